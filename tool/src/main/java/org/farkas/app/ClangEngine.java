@@ -21,6 +21,7 @@ import org.farkas.base.DiagnosticException;
 import org.farkas.cfg.CallGraph;
 import org.farkas.cfg.PointerNumbers;
 import org.farkas.criteria.Criterion;
+import org.farkas.emit.QuietWarnings;
 import org.farkas.emit.SuiteCompilers;
 import org.farkas.emit.frameworks.SuiteFormat;
 import org.farkas.emit.frameworks.TestComp;
@@ -74,6 +75,7 @@ public final class ClangEngine implements UnitEngine {
   private final Map<TestFramework, FrameworkSuite> suites = new ConcurrentHashMap<>();
   private final AtomicReference<SuiteCompilers> compilers =
       new AtomicReference<>(SuiteCompilers.BOTH);
+  private final AtomicReference<QuietWarnings> warnings = new AtomicReference<>(QuietWarnings.NONE);
   private NativeProgram built;
 
   private ClangEngine(SourceRequest request, SolverFactory solvers, ScratchFolder scratch) {
@@ -262,6 +264,7 @@ public final class ClangEngine implements UnitEngine {
                   replaySource.endingStubs(),
                   this::calls,
                   compilers,
+                  warnings,
                   scratch.path())
               .programs(
                   delivery,

@@ -130,13 +130,20 @@ public final class GenerateJob {
 
   private List<ExitStatus> all(
       UnitEngine engine, List<String> functions, List<OutputFolder> folders) {
-    try (ExecutorService workers =
-        Executors.newFixedThreadPool(Math.clamp(functions.size(), 1, options.work().jobs()))) {
+    UnitPipeline pipeline = new UnitPipeline(options.work().jobs());
+    try (ExecutorService workers = Executors.newCachedThreadPool()) {
       List<Future<ExitStatus>> running = new ArrayList<>();
       for (int i = 0; i < functions.size(); i++) {
         String function = functions.get(i);
         OutputFolder folder = folders.get(i);
-        running.add(workers.submit(() -> guarded(engine, function, folder)));
+        UnitPipeline.Passage passage = pipeline.enter();
+        running.add(
+            workers.submit(
+                () -> {
+                  try (passage) {
+                    return guarded(engine, function, folder, passage);
+                  }
+                }));
       }
       List<ExitStatus> results = new ArrayList<>();
       for (Future<ExitStatus> each : running) {
@@ -157,12 +164,13 @@ public final class GenerateJob {
     }
   }
 
-  private ExitStatus guarded(UnitEngine engine, String function, OutputFolder folder) {
+  private ExitStatus guarded(
+      UnitEngine engine, String function, OutputFolder folder, UnitPipeline.Passage passage) {
     if (whole.cancelled()) {
       return ExitStatus.INTERRUPTED;
     }
     try {
-      ExitStatus status = unit(engine, function, folder);
+      ExitStatus status = unit(engine, function, folder, passage);
       reported.incrementAndGet();
       return status;
     } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
@@ -170,6 +178,7 @@ public final class GenerateJob {
         return ExitStatus.INTERRUPTED;
       }
       reported.incrementAndGet();
+      passage.awaitDelivery();
       return user.failed(function, e);
     }
   }
@@ -180,9 +189,11 @@ public final class GenerateJob {
         : whole.slice(own.work().budgetMillis() + SIMPLIFICATION_MILLIS);
   }
 
-  private ExitStatus unit(UnitEngine engine, String function, OutputFolder folder) {
+  private ExitStatus unit(
+      UnitEngine engine, String function, OutputFolder folder, UnitPipeline.Passage passage) {
     GenerateOptions own = sections.of(function, options);
     if (own.paths().isPresent()) {
+      passage.awaitDelivery(); // it writes while it searches
       return new PathsUnit(own, engine, user, whole).run(function, folder);
     }
     long startNanos = System.nanoTime();
@@ -217,8 +228,12 @@ public final class GenerateJob {
                     user.progress(function, budget))
                 .with(seeds.inputs()));
     StrategyResult result = outcome.result();
+    boolean interrupted = whole.cancelled();
+    long searchedNanos = System.nanoTime();
+    passage.endSearch();
+    long waitedNanos = System.nanoTime() - searchedNanos;
     seeds.notKept(result).forEach(message -> user.note(function + ": " + message));
-    if (whole.cancelled()) {
+    if (interrupted) {
       explainInterruption(ledger);
     }
     result.mismatches().stream()
@@ -264,7 +279,7 @@ public final class GenerateJob {
             decisions,
             new VerdictExplanation(ledger),
             outcome.paths(),
-            effort(result, startNanos));
+            effort(result, startNanos + waitedNanos));
     files.add(OutputFile.text("result.json", ResultJson.write(report), true));
     List<Path> written = folder.write(files);
     Set<Path> shown =

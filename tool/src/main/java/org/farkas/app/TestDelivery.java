@@ -50,6 +50,7 @@ final class TestDelivery {
   private final Set<String> endingStubs;
   private final Function<InputVector, List<ObservedCall>> observer;
   private final AtomicReference<SuiteCompilers> compilers;
+  private final AtomicReference<QuietWarnings> warnings;
   private final Path scratch;
 
   /**
@@ -57,6 +58,7 @@ final class TestDelivery {
    * @param endingStubs functions without source that never return
    * @param observer tells the calls of functions without source in a run
    * @param compilers which take the file, as far as is known: all its suites are for the same
+   * @param warnings about the file, as earlier suites met them: knowing them saves a trial
    */
   TestDelivery(
       Program program,
@@ -64,12 +66,14 @@ final class TestDelivery {
       Set<String> endingStubs,
       Function<InputVector, List<ObservedCall>> observer,
       AtomicReference<SuiteCompilers> compilers,
+      AtomicReference<QuietWarnings> warnings,
       Path scratch) {
     this.program = program;
     this.output = output;
     this.endingStubs = endingStubs;
     this.observer = observer;
     this.compilers = compilers;
+    this.warnings = warnings;
     this.scratch = scratch;
   }
 
@@ -103,7 +107,7 @@ final class TestDelivery {
     List<EmissionTest> suite = tests(delivery).stream().map(this::observing).toList();
     Set<String> replaced = StreamStubs.needed(stubs, suite);
     Map<String, Remark> remarks = new HashMap<>(); // by the tests' ids
-    QuietWarnings quiet = QuietWarnings.NONE;
+    QuietWarnings quiet = warnings.get();
     while (true) {
       EmissionRequest request =
           new EmissionRequest(
@@ -134,6 +138,7 @@ final class TestDelivery {
         continue;
       }
       if (trial.failedTests().isEmpty()) {
+        warnings.set(quiet.ofEverySuite());
         return delivered(delivery, suite, outcome(request, tried, emitted, trial), remarks);
       }
       // Each round makes a test weaker or leaves one out, so these rounds end, too.

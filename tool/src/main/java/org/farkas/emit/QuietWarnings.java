@@ -99,6 +99,17 @@ public record QuietWarnings(
     return new QuietWarnings(ofGcc, ofClang, own);
   }
 
+  /** Those that every suite of the same source needs: which statics are unused differs. */
+  public QuietWarnings ofEverySuite() {
+    return new QuietWarnings(lasting(gcc), lasting(clang), new TreeSet<>());
+  }
+
+  private static SortedSet<String> lasting(SortedSet<String> names) {
+    SortedSet<String> lasting = new TreeSet<>(names);
+    lasting.removeAll(Set.of("unused-function", "unneeded-internal-declaration"));
+    return lasting;
+  }
+
   /** Whether the source itself needs no pragma. */
   boolean isEmpty() {
     return gcc.isEmpty() && clang.isEmpty();

@@ -49,10 +49,7 @@ public record FrameworkTrial(FrameworkLibrary library, TrialSource source) {
 
     Optional<String> problem(List<EmittedFile> files, int tests) throws IOException {
       List<String> objects = new ArrayList<>();
-      objects.add(
-          ReplayRuntime.object(
-                  ReplayRuntime.FRAMEWORK_TRIAL_FILE, source.clang(), List.of(), source.scratch())
-              .toString());
+      objects.add(source.container(ReplayRuntime.FRAMEWORK_TRIAL_FILE).toString());
       for (EmittedFile each : files.subList(1, files.size())) {
         Optional<String> problem = compileBeside(written(each), "-O0", objects);
         if (problem.isPresent()) {

@@ -4,6 +4,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import org.farkas.base.Executables;
 
 /**
  * Links with what the machine has: gcc's start files and the system's linker where clang finds
@@ -16,7 +18,15 @@ record LinkCommand(Path clang, List<String> targetFlags) {
   private static final List<String> FLAGS = List.of("-no-pie", "-Wl,-z,now", "-Wl,-z,noexecstack");
 
   ToolProcess run(List<String> objects, Path executable, Path log) {
-    ToolProcess usual = run(usual(objects, executable), log);
+    // gcc calls the same linker, and clang takes as long to start as that takes to link.
+    Optional<Path> gcc = targetFlags.isEmpty() ? Executables.find("gcc") : Optional.empty();
+    if (gcc.isPresent()) {
+      ToolProcess linked = run(gcc.get(), usual(objects, executable), log);
+      if (linked.succeeded() || !NativeBuild.undefined(linked.output()).isEmpty()) {
+        return linked;
+      }
+    }
+    ToolProcess usual = run(clang, usual(objects, executable), log);
     if (usual.succeeded() || !startFilesMissing(usual.output())) {
       return usual;
     }
@@ -25,11 +35,11 @@ record LinkCommand(Path clang, List<String> targetFlags) {
     if (!Files.isExecutable(linker) || !Files.exists(library.resolve("crt1.o"))) {
       return usual;
     }
-    return run(withoutGcc(objects, executable, library), log);
+    return run(clang, withoutGcc(objects, executable, library), log);
   }
 
-  private ToolProcess run(List<String> arguments, Path log) {
-    List<String> command = new ArrayList<>(List.of(clang.toString()));
+  private ToolProcess run(Path driver, List<String> arguments, Path log) {
+    List<String> command = new ArrayList<>(List.of(driver.toString()));
     command.addAll(targetFlags);
     command.addAll(FLAGS);
     command.addAll(arguments);

@@ -10,8 +10,10 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.farkas.base.Background;
 import org.farkas.emit.CompilerMessage;
 import org.farkas.emit.EmittedFile;
 import org.farkas.emit.QuietWarnings;
@@ -23,9 +25,6 @@ import org.farkas.emit.QuietWarnings;
  */
 public record SuiteTrial(TrialSource source) {
   private static final long RUN_TIMEOUT_MILLIS = 120_000;
-
-  /** What a program says of a test that it has stopped. */
-  private static final String TOO_LONG = "took too long";
 
   private static final Pattern FAILED =
       Pattern.compile("((?:^# .*\\R)*)^not ok (\\d+) - ", Pattern.MULTILINE);
@@ -49,6 +48,14 @@ public record SuiteTrial(TrialSource source) {
       this(failedTests, problem, QuietWarnings.NONE, Optional.empty());
     }
 
+    private boolean ends() {
+      return problem.isPresent() || refusal.isPresent();
+    }
+
+    private static Result warned(QuietWarnings loud) {
+      return new Result(new TreeMap<>(), Optional.empty(), loud, Optional.empty());
+    }
+
     private static Result refused(Refusal refusal) {
       return new Result(
           new TreeMap<>(), Optional.empty(), QuietWarnings.NONE, Optional.of(refusal));
@@ -64,77 +71,92 @@ public record SuiteTrial(TrialSource source) {
   public record Refusal(boolean byGcc, String why, boolean withoutAtomicLibrary) {}
 
   /**
-   * Compiles a program with each compiler and runs it.
+   * Compiles a program and runs it, with both compilers at the same time.
    *
    * @param run false for programs that show undefined behaviour: those are only compiled
    * @param quiet what the file keeps quiet about the source under test, as well as it can
    */
   public Result of(EmittedFile file, boolean run, QuietWarnings quiet) {
-    SortedMap<Integer, String> failed = new TreeMap<>();
-    QuietWarnings loud = QuietWarnings.NONE;
+    List<String> compilers = source.compilers();
+    Path container = source.container(ReplayRuntime.TRIAL_FILE);
+    Function<String, Result> trial = compiler -> with(compiler, container, file, run, quiet);
+    if (compilers.size() == 1) {
+      return trial.apply(compilers.getFirst());
+    }
+    try (Background<Result> second =
+        Background.start("suite trial", () -> trial.apply(compilers.getLast()))) {
+      Result first = trial.apply(compilers.getFirst());
+      return first.ends() ? first : both(first, second.result());
+    }
+  }
+
+  /** What can be mended comes first: the file is then written and tried again. */
+  private static Result both(Result first, Result second) {
+    QuietWarnings loud = first.warnings().with(second.warnings());
+    if (!loud.equals(QuietWarnings.NONE)) {
+      return Result.warned(loud);
+    }
+    if (first.failedTests().isEmpty()) {
+      return second;
+    }
+    SortedMap<Integer, String> failed = new TreeMap<>(second.failedTests());
+    failed.putAll(first.failedTests());
+    return new Result(failed, Optional.empty());
+  }
+
+  private Result with(
+      String compiler, Path container, EmittedFile file, boolean run, QuietWarnings quiet) {
     try {
       Files.createDirectories(source.folder());
       Path work = Files.createTempDirectory(source.scratch(), "trial");
       Path emitted = Files.writeString(work.resolve(file.name()), file.content());
-      Path container =
-          ReplayRuntime.object(
-              ReplayRuntime.TRIAL_FILE, source.clang(), List.of(), source.scratch());
-      for (String compiler : source.compilers()) {
-        Path log = work.resolve("output.txt");
-        Path program = work.resolve("program");
-        Path object = work.resolve("program.o");
-        ToolProcess built = source.compile(compiler, List.of(), emitted, object, log);
-        QuietWarnings more = loud(compiler, built.output(), quiet);
-        loud = loud.with(more);
-        if (!more.equals(QuietWarnings.NONE)
-            || built.succeeded() && !loud.equals(QuietWarnings.NONE)) {
-          continue; // the file will be written anew
-        }
-        boolean silent = built.succeeded() && !warnsOfEmitted(built.output());
-        if (silent) {
-          List<String> objects = source.otherObjects(compiler, work, log);
-          objects.addAll(List.of(object.toString(), container.toString()));
-          built = link(compiler, objects, source.suited().libraries(), program, log);
-          boolean atomic = TrialSource.missesAtomic(built.output());
-          List<String> larger = source.suited().withAtomicLibrary().libraries();
-          if (atomic && link(compiler, objects, larger, program, log).succeeded()) {
-            return Result.refused(new Refusal(false, "", true));
-          }
-        }
-        if (!built.succeeded()) {
-          Optional<String> why = source.refusal(compiler, built.output(), log);
-          if (why.isPresent()) {
-            return Result.refused(new Refusal(!source.isOurs(compiler), why.get(), false));
-          }
-        }
-        if (!silent || !built.succeeded() || !built.output().isBlank()) {
-          String said = NativeBuild.firstErrors(built.output());
-          return new Result(failed, Optional.of(compiler + " says: " + said));
-        }
-        if (run) {
-          // What the source prints goes to standard error there, and may be without end.
-          ToolProcess ran =
-              ToolProcess.runQuietly(program, source.folder(), log, RUN_TIMEOUT_MILLIS);
-          Matcher matcher = FAILED.matcher(ran.output());
-          while (matcher.find()) {
-            failed.putIfAbsent(
-                Integer.valueOf(matcher.group(2)), reason(compiler, matcher.group(1)));
-          }
-          if (failed.values().stream().anyMatch(why -> why.contains(TOO_LONG))) {
-            break; // it would take as long with the next compiler
-          }
-          if (!ran.succeeded() && failed.isEmpty()) {
-            String said = "built by " + compiler + " it exits with " + ran.exitCode();
-            return new Result(failed, Optional.of(said));
-          }
+      Path log = work.resolve("output.txt");
+      Path program = work.resolve("program");
+      Path object = work.resolve("program.o");
+      ToolProcess built = source.compile(compiler, List.of(), emitted, object, log);
+      QuietWarnings loud = loud(compiler, built.output(), quiet);
+      if (!loud.equals(QuietWarnings.NONE)) {
+        return Result.warned(loud);
+      }
+      boolean silent = built.succeeded() && !warnsOfEmitted(built.output());
+      if (silent) {
+        List<String> objects = source.otherObjects(compiler, work, log);
+        objects.addAll(List.of(object.toString(), container.toString()));
+        built = link(objects, source.suited().libraries(), program, log);
+        boolean atomic = TrialSource.missesAtomic(built.output());
+        List<String> larger = source.suited().withAtomicLibrary().libraries();
+        if (atomic && link(objects, larger, program, log).succeeded()) {
+          return Result.refused(new Refusal(false, "", true));
         }
       }
-      return loud.equals(QuietWarnings.NONE)
-          ? new Result(failed, Optional.empty())
-          : new Result(new TreeMap<>(), Optional.empty(), loud, Optional.empty());
+      if (!built.succeeded()) {
+        Optional<String> why = source.refusal(compiler, built.output(), log);
+        if (why.isPresent()) {
+          return Result.refused(new Refusal(!source.isOurs(compiler), why.get(), false));
+        }
+      }
+      if (!silent || !built.succeeded() || !built.output().isBlank()) {
+        String said = NativeBuild.firstErrors(built.output());
+        return new Result(new TreeMap<>(), Optional.of(compiler + " says: " + said));
+      }
+      return run ? run(compiler, program, log) : new Result(new TreeMap<>(), Optional.empty());
     } catch (IOException e) {
       throw NativeBuild.scratchFailure(source.scratch(), e);
     }
+  }
+
+  private Result run(String compiler, Path program, Path log) {
+    // What the source prints goes to standard error there, and may be without end.
+    ToolProcess ran = ToolProcess.runQuietly(program, source.folder(), log, RUN_TIMEOUT_MILLIS);
+    SortedMap<Integer, String> failed = new TreeMap<>();
+    Matcher matcher = FAILED.matcher(ran.output());
+    while (matcher.find()) {
+      failed.putIfAbsent(Integer.valueOf(matcher.group(2)), reason(compiler, matcher.group(1)));
+    }
+    return ran.succeeded() || !failed.isEmpty()
+        ? new Result(failed, Optional.empty())
+        : new Result(
+            failed, Optional.of("built by " + compiler + " it exits with " + ran.exitCode()));
   }
 
   /**
@@ -168,16 +190,9 @@ public record SuiteTrial(TrialSource source) {
     return ours ? new QuietWarnings(none, names, own) : new QuietWarnings(names, none, own);
   }
 
-  private ToolProcess link(
-      String compiler, List<String> objects, List<String> libraries, Path program, Path log) {
+  private ToolProcess link(List<String> objects, List<String> libraries, Path program, Path log) {
     List<String> all = new ArrayList<>(objects);
     all.addAll(libraries);
-    if (source.isOurs(compiler)) {
-      return new LinkCommand(source.clang(), List.of()).run(all, program, log);
-    }
-    List<String> command = new ArrayList<>(List.of(compiler, "-no-pie"));
-    command.addAll(all);
-    command.addAll(List.of("-o", program.toString()));
-    return ToolProcess.run(command, log, NativeBuild.TIMEOUT_MILLIS);
+    return new LinkCommand(source.clang(), List.of()).run(all, program, log);
   }
 }

@@ -75,6 +75,11 @@ public record TrialSource(
     return Executables.find(cpp ? "g++" : "gcc").map(Path::toString);
   }
 
+  /** The object file that puts a program into the container. */
+  Path container(String mainFile) {
+    return ReplayRuntime.object(mainFile, clang, List.of(), scratch);
+  }
+
   boolean isOurs(String compiler) {
     return compiler.equals(clang.toString());
   }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.farkas.base.Background;
 import org.farkas.base.Category;
 import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
@@ -67,7 +68,7 @@ public final class ClangFrontEnd {
     String stem = stem(file);
     Path instrumented = scratchDir.resolve(stem + ".instrumented.c");
     Path bitcode = scratchDir.resolve(stem + ".c" + BitcodeFile.SUFFIX);
-    try {
+    try (Background<?> _ = tools.loadLibrariesAhead()) {
       driver.check(file, flags.original());
       ReadSource source =
           SourceReader.ofUnit(tools, driver, flags, onRequest, others.isEmpty(), calls)

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import org.bytedeco.javacpp.Loader;
 import org.bytedeco.llvm.global.LLVM;
 import org.bytedeco.llvm.global.clang;
+import org.farkas.base.Background;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.NativeLibraries;
 
@@ -46,6 +47,16 @@ public record ClangTools(Path clang, Path linker, Path resourceDirectory) {
       Loader.load(LLVM.class);
       librariesLoaded = true;
     }
+  }
+
+  /** Loads them while the caller runs clang. A failure shows again where they are needed. */
+  Background<ClangTools> loadLibrariesAhead() {
+    return Background.start(
+        "libclang loader",
+        () -> {
+          loadLibraries();
+          return this;
+        });
   }
 
   /**

@@ -109,20 +109,21 @@ final class SourceReader {
    * @param preprocessed where to put the preprocessed text
    */
   ReadSource read(Path file, Path preprocessed) throws IOException {
+    SystemHeaderPragmas pragmas = new SystemHeaderPragmas(preprocessed.getParent());
+    String raw = preprocess(file, preprocessed, pragmas);
     ClangTools.loadLibraries();
     synchronized (SourceReader.class) {
       return LargeStack.call(
           () -> {
             try (PointerScope _ = new PointerScope()) {
-              return readScoped(file, preprocessed);
+              return readScoped(file, preprocessed, raw, pragmas);
             }
           });
     }
   }
 
-  private ReadSource readScoped(Path file, Path preprocessed) throws IOException {
-    SystemHeaderPragmas pragmas = new SystemHeaderPragmas(preprocessed.getParent());
-    String raw = preprocess(file, preprocessed, pragmas);
+  private ReadSource readScoped(
+      Path file, Path preprocessed, String raw, SystemHeaderPragmas pragmas) throws IOException {
     Set<String> conflicts = new LinkedHashSet<>();
     for (int round = 0; round < MAX_ROUNDS; round++) {
       String text = PreprocessedText.of(raw, conflicts);
