@@ -34,6 +34,7 @@ import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.frontend.clang.Program;
 import org.farkas.proof.ProofCheck;
 import org.farkas.replay.FrameworkLibrary;
+import org.farkas.replay.NarrowTarget;
 import org.farkas.replay.NativeBuild;
 import org.farkas.replay.NativeProgram;
 import org.farkas.replay.NativeReplay;
@@ -82,17 +83,32 @@ public final class ClangEngine implements UnitEngine {
     this.request = request;
     this.solvers = solvers;
     this.scratch = scratch;
-    this.program =
-        ClangFrontEnd.load(
-            request.file(),
-            request.others(),
-            flags(request.clangFlags(), request.wrap()),
-            request.onRequest(),
-            request.calls(),
-            scratch.path());
+    this.program = load(request, scratch.path());
     this.calls = CallGraph.of(program.module());
     this.units = new RunUnits(program, calls);
     this.replaySource = ReplaySource.of(program);
+  }
+
+  private static Program load(SourceRequest request, Path scratch) {
+    try {
+      return ClangFrontEnd.load(
+          request.file(),
+          request.others(),
+          flags(request.clangFlags(), request.wrap()),
+          request.onRequest(),
+          request.calls(),
+          scratch);
+    } catch (DiagnosticException e) {
+      if (e.diagnostic().message().contains("file not found")) {
+        requireRunnable(request, scratch); // the target's headers may be what is missing
+      }
+      throw e;
+    }
+  }
+
+  private static void requireRunnable(SourceRequest request, Path scratch) {
+    ClangFrontEnd.requireTargetOfThisMachine(request.clangFlags());
+    NarrowTarget.requireRunnable(request.clangFlags(), scratch);
   }
 
   private static List<String> flags(List<String> clangFlags, boolean wrap) {
@@ -239,7 +255,7 @@ public final class ClangEngine implements UnitEngine {
 
   private synchronized NativeProgram built() {
     if (built == null) {
-      ClangFrontEnd.requireTargetOfThisMachine(request.clangFlags());
+      requireRunnable(request, scratch.path());
       built = NativeBuild.build(replaySource, scratch.path());
     }
     return built;

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.farkas.base.Executables;
 import org.farkas.emit.frameworks.TestFramework;
+import org.farkas.frontend.clang.ClangFrontEnd;
 
 /**
  * A test framework that is installed on this machine.
@@ -48,7 +49,7 @@ public record FrameworkLibrary(
           framework.packageName().isPresent()
               ? packaged(framework, work)
               : vendored(framework, flags, folder, work);
-      return found.filter(library -> library.builds(folder, work));
+      return found.filter(library -> library.builds(ClangFrontEnd.widthFlags(flags), folder, work));
     } catch (IOException e) {
       throw NativeBuild.scratchFailure(scratch, e);
     }
@@ -118,7 +119,7 @@ public record FrameworkLibrary(
   }
 
   /** Whether a program that includes the header and links the library can be built. */
-  private boolean builds(Path folder, Path work) {
+  private boolean builds(List<String> widthFlags, Path folder, Path work) {
     Optional<String> compiler = TrialSource.compiler(framework.cpp());
     if (compiler.isEmpty()) {
       return false;
@@ -131,6 +132,7 @@ public record FrameworkLibrary(
           file,
           before + "#include <%s>\nint main(void) { return 0; }\n".formatted(framework.header()));
       List<String> command = new ArrayList<>(List.of(compiler.get()));
+      command.addAll(widthFlags);
       command.addAll(compileFlags);
       command.addAll(List.of("-o", work.resolve("probe").toString(), file.toString()));
       command.addAll(linkFlags);

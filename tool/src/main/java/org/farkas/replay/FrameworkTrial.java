@@ -87,6 +87,7 @@ public record FrameworkTrial(FrameworkLibrary library, TrialSource source) {
       Path object = work.resolve(file.getFileName() + ".o");
       List<String> command =
           new ArrayList<>(List.of(linker, "-Wall", "-Wextra", flag, TrialSource.SECONDS));
+      command.addAll(source.widthFlags());
       command.addAll(library.compileFlags());
       command.addAll(List.of("-fno-pie", "-c", file.toString(), "-o", object.toString()));
       objects.add(object.toString());
@@ -112,6 +113,7 @@ public record FrameworkTrial(FrameworkLibrary library, TrialSource source) {
     private Optional<String> linkAndRun(List<String> objects, int tests) {
       Path program = work.resolve("program");
       List<String> command = new ArrayList<>(List.of(linker, "-no-pie"));
+      command.addAll(source.widthFlags());
       command.addAll(objects);
       command.addAll(library.linkFlags());
       command.addAll(source.suited().libraries());

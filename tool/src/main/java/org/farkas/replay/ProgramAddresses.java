@@ -29,12 +29,14 @@ final class ProgramAddresses {
   private static final long MAX_ALL_SNAPSHOTS_BYTES = 32L << 20;
 
   private final SymbolTable symbols;
+  private final int pointerBytes;
   private final Map<String, String> wrapped = new HashMap<>();
   private final Map<Long, String> functions = new HashMap<>();
   private final NavigableMap<Long, Extent> variables = new TreeMap<>();
   private final SortedMap<String, Place> mutable = new TreeMap<>();
 
   private ProgramAddresses(NativeProgram program) {
+    pointerBytes = program.source().pointerBytes();
     symbols = SymbolTable.read(program.executable(), ReplayRuntime.SOURCE_FILE);
     for (String stub : program.stubs()) {
       wrapped.put(stub, StubNames.isPointerStub(stub) ? stub : Harness.WRAP_PREFIX + stub);
@@ -46,6 +48,10 @@ final class ProgramAddresses {
 
   static ProgramAddresses of(NativeProgram program) {
     return new ProgramAddresses(program);
+  }
+
+  int pointerBytes() {
+    return pointerBytes;
   }
 
   private void addFunctions(NativeProgram program) {

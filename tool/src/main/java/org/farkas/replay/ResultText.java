@@ -53,7 +53,8 @@ final class ResultText {
         shortened(
             text(element, value)
                 .filter(_ -> skipped.isEmpty())
-                .orElseGet(() -> digits(value, skipped))));
+                .orElseGet(
+                    () -> digits(value, skipped, pointerBytes(element).orElse(Long.BYTES)))));
   }
 
   private static Optional<CType.Int> integer(CType type) {
@@ -99,11 +100,30 @@ final class ResultText {
         '"' + new String(Arrays.copyOf(bytes, length), StandardCharsets.US_ASCII) + '"');
   }
 
-  private String digits(ObjectValue value, BitSet skipped) {
+  /** The size of the pointers in a type, if it has any. */
+  private static Optional<Integer> pointerBytes(CType type) {
+    return switch (type) {
+      case CType.Pointer pointer -> Optional.of((int) pointer.sizeBytes());
+      case CType.Array array -> pointerBytes(array.element());
+      case CType.Record record ->
+          record.fields().stream()
+              .flatMap(field -> pointerBytes(field.type()).stream())
+              .findFirst();
+      case CType.Void _,
+          CType.Int _,
+          CType.Enumeration _,
+          CType.Floating _,
+          CType.Function _,
+          CType.Opaque _ ->
+          Optional.empty();
+    };
+  }
+
+  private String digits(ObjectValue value, BitSet skipped, int pointerBytes) {
     StringBuilder text = new StringBuilder();
     for (int i = 0; i < value.sizeBytes(); ) {
       PointerTarget target = value.pointers().get((long) i);
-      int end = target == null ? i + 1 : Math.min(value.sizeBytes(), i + Long.BYTES);
+      int end = target == null ? i + 1 : Math.min(value.sizeBytes(), i + pointerBytes);
       int unknown = skipped.nextSetBit(i);
       if (unknown >= 0 && unknown < end) {
         text.append("??".repeat(end - i));

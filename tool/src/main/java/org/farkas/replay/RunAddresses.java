@@ -22,6 +22,7 @@ final class RunAddresses {
   private static final long PAGE_BYTES = 4096;
   private static final long LOWEST_MAPPED = 0x1_0000;
   private static final long HIGHEST_MAPPED = 0x7fff_ffff_ffffL;
+  private static final long HIGHEST_MAPPED_NARROW = 0xffff_dfffL;
 
   private final ProgramAddresses program;
   private final List<InputObject> objects = new ArrayList<>();
@@ -35,7 +36,7 @@ final class RunAddresses {
     for (int id = 0; id < inputs.objectCount(); id++) {
       objects.add(inputs.object(id));
     }
-    area = ObjectAddresses.of(objects);
+    area = ObjectAddresses.of(objects, program.pointerBytes());
     for (InputObject object : objects) {
       switch (object.origin()) {
         case InputObject.Global global -> variableObjects.put(global.irName(), object.id());
@@ -90,7 +91,7 @@ final class RunAddresses {
 
   /** The size of the memory area that holds the objects. */
   long areaBytes() {
-    return Math.ceilDiv(area.endAddress() - ObjectAddresses.BASE, PAGE_BYTES) * PAGE_BYTES;
+    return Math.ceilDiv(area.sizeBytes(), PAGE_BYTES) * PAGE_BYTES;
   }
 
   long address(InputObject object) {
@@ -135,7 +136,8 @@ final class RunAddresses {
     if (known.isPresent()) {
       return known.get();
     }
-    boolean unmapped = number < LOWEST_MAPPED || number > HIGHEST_MAPPED;
+    long highest = program.pointerBytes() == Long.BYTES ? HIGHEST_MAPPED : HIGHEST_MAPPED_NARROW;
+    boolean unmapped = number < LOWEST_MAPPED || number > highest;
     return unmapped || numbers.contains(number)
         ? new PointerTarget.Raw(number)
         : new PointerTarget.Elsewhere();

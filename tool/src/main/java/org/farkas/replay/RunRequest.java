@@ -145,7 +145,13 @@ final class RunRequest {
     byte[] bytes = value.bytes();
     ByteBuffer view = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
     for (Map.Entry<Long, PointerTarget> pointer : value.pointers().entrySet()) {
-      view.putLong(Math.toIntExact(pointer.getKey()), addresses.number(pointer.getValue()));
+      int offset = Math.toIntExact(pointer.getKey());
+      long number = addresses.number(pointer.getValue());
+      if (symbols.pointerBytes() == Long.BYTES) {
+        view.putLong(offset, number);
+      } else {
+        view.putInt(offset, (int) number);
+      }
     }
     return bytes;
   }

@@ -61,7 +61,7 @@ final class Snapshot {
       return;
     }
     switch (type) {
-      case CType.Pointer _ -> pointers.put((long) offset, targets.apply(view.getLong(offset)));
+      case CType.Pointer _ -> pointers.put((long) offset, target(type, offset));
       case CType.Floating floating -> keep(offset, floating.valueBits() / 8);
       case CType.Array array -> {
         for (long i = 0; i < array.count(); i++) {
@@ -71,6 +71,13 @@ final class Snapshot {
       case CType.Record record -> readRecord(record, offset);
       case CType.Void _, CType.Int _, CType.Enumeration _, CType.Function _, CType.Opaque _ -> {}
     }
+  }
+
+  private PointerTarget target(CType pointer, int offset) {
+    return targets.apply(
+        pointer.sizeBytes() == Long.BYTES
+            ? view.getLong(offset)
+            : Integer.toUnsignedLong(view.getInt(offset)));
   }
 
   private void readRecord(CType.Record record, int offset) {
@@ -91,14 +98,15 @@ final class Snapshot {
   private void readUnionPointers(CType type, int offset) {
     switch (type) {
       case CType.Pointer _ -> {
-        PointerTarget target = targets.apply(view.getLong(offset));
+        PointerTarget target = target(type, offset);
         switch (target) {
           case PointerTarget.Into _, PointerTarget.Function _, PointerTarget.Variable _ -> {
+            int size = (int) type.sizeBytes();
             boolean free = // another member's may overlap, which is then the number that it is
-                pointers.subMap(offset - Long.BYTES + 1L, offset + (long) Long.BYTES).isEmpty();
+                pointers.subMap(offset - size + 1L, offset + (long) size).isEmpty();
             if (free) {
               pointers.put((long) offset, target);
-              Arrays.fill(bytes, offset, offset + Long.BYTES, (byte) 0);
+              Arrays.fill(bytes, offset, offset + size, (byte) 0);
             }
           }
           case PointerTarget.Null _,

@@ -131,7 +131,7 @@ final class SuiteFromJson {
       }
       boolean inside =
           value.pointers().keySet().stream()
-              .allMatch(offset -> offset >= 0 && offset <= value.sizeBytes() - Long.BYTES);
+              .allMatch(offset -> offset >= 0 && offset <= value.sizeBytes() - Integer.BYTES);
       if (!inside) {
         throw members.damaged("a pointer lies outside its object");
       }

@@ -193,6 +193,6 @@ public record SuiteTrial(TrialSource source) {
   private ToolProcess link(List<String> objects, List<String> libraries, Path program, Path log) {
     List<String> all = new ArrayList<>(objects);
     all.addAll(libraries);
-    return new LinkCommand(source.clang(), List.of()).run(all, program, log);
+    return new LinkCommand(source.clang(), source.widthFlags()).run(all, program, log);
   }
 }

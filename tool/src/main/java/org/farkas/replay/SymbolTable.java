@@ -12,9 +12,9 @@ import java.util.Optional;
 import org.farkas.base.DiagnosticException;
 
 /**
- * Functions and variables of a linked executable: the 64-bit little-endian ELF symbol table (System
- * V ABI, "Symbol Table"). Static locals are in it under their IR names. The executable is linked to
- * fixed addresses, so that values are addresses.
+ * Functions and variables of a linked executable: the little-endian ELF symbol table (System V ABI,
+ * "Symbol Table"). Static locals are in it under their IR names. The executable is linked to fixed
+ * addresses, so that values are addresses.
  */
 final class SymbolTable {
   /** A function or variable; a thread-local one's address is negative, see below. */
@@ -28,7 +28,8 @@ final class SymbolTable {
   private static final int TYPE_THREAD_LOCAL = 6;
   private static final int SEGMENT_THREAD_LOCAL = 7;
   private static final int MACHINE_X86_64 = 62;
-  private static final int SYMBOL_BYTES = 24;
+  private static final int MACHINE_386 = 3;
+  private static final int CLASS_64 = 2;
 
   private final Map<String, Symbol> symbols;
 
@@ -62,22 +63,23 @@ final class SymbolTable {
   }
 
   private static SymbolTable parse(ByteBuffer elf, String runtimeFile) {
-    long sectionTable = elf.getLong(0x28);
-    int sectionBytes = elf.getShort(0x3a) & 0xffff;
-    int sectionCount = elf.getShort(0x3c) & 0xffff;
+    long sectionTable = word(elf, 0, 0x28, 0x20);
+    int sectionBytes = elf.getShort(wide(elf) ? 0x3a : 0x2e) & 0xffff;
+    int sectionCount = elf.getShort(wide(elf) ? 0x3c : 0x30) & 0xffff;
     Map<String, Symbol> symbols = new HashMap<>();
     long threadBlock = threadBlockBytes(elf);
     for (int i = 0; i < sectionCount; i++) {
       int header = Math.toIntExact(sectionTable + (long) i * sectionBytes);
       if (elf.getInt(header + 4) == SECTION_SYMBOLS) {
-        int names = Math.toIntExact(sectionTable + (long) elf.getInt(header + 0x28) * sectionBytes);
-        int start = Math.toIntExact(elf.getLong(header + 0x18));
-        int count = Math.toIntExact(elf.getLong(header + 0x20) / SYMBOL_BYTES);
+        long link = elf.getInt(header + (wide(elf) ? 0x28 : 0x18));
+        int names = Math.toIntExact(sectionTable + link * sectionBytes);
+        int start = Math.toIntExact(word(elf, header, 0x18, 0x10));
+        int count = Math.toIntExact(word(elf, header, 0x20, 0x14) / symbolBytes(elf));
         collect(
             elf,
             start,
             count,
-            Math.toIntExact(elf.getLong(names + 0x18)),
+            Math.toIntExact(word(elf, names, 0x18, 0x10)),
             runtimeFile,
             threadBlock,
             symbols);
@@ -88,14 +90,16 @@ final class SymbolTable {
 
   /** Size of the thread-local variables, which end at the thread pointer; 0 if there are none. */
   private static long threadBlockBytes(ByteBuffer elf) {
-    int table = Math.toIntExact(elf.getLong(0x20));
-    int entryBytes = elf.getShort(0x36) & 0xffff;
-    int count = elf.getShort(0x38) & 0xffff;
+    int table = Math.toIntExact(word(elf, 0, 0x20, 0x1c));
+    int entryBytes = elf.getShort(wide(elf) ? 0x36 : 0x2a) & 0xffff;
+    int count = elf.getShort(wide(elf) ? 0x38 : 0x2c) & 0xffff;
+    int machine = elf.getShort(0x12);
     for (int i = 0; i < count; i++) {
       int header = table + i * entryBytes;
-      if (elf.getInt(header) == SEGMENT_THREAD_LOCAL && elf.getShort(0x12) == MACHINE_X86_64) {
-        long alignment = Math.max(1, elf.getLong(header + 0x30));
-        return Math.ceilDiv(elf.getLong(header + 0x28), alignment) * alignment;
+      if (elf.getInt(header) == SEGMENT_THREAD_LOCAL
+          && (machine == MACHINE_X86_64 || machine == MACHINE_386)) {
+        long alignment = Math.max(1, word(elf, header, 0x30, 0x1c));
+        return Math.ceilDiv(word(elf, header, 0x28, 0x14), alignment) * alignment;
       }
     }
     return 0;
@@ -111,15 +115,16 @@ final class SymbolTable {
       Map<String, Symbol> symbols) {
     boolean ours = false;
     for (int i = 0; i < count; i++) {
-      int entry = start + i * SYMBOL_BYTES;
-      int type = elf.get(entry + 4) & 0xf;
-      boolean local = (elf.get(entry + 4) & 0xff) >>> 4 == 0;
+      int entry = start + i * symbolBytes(elf);
+      int info = elf.get(entry + (wide(elf) ? 4 : 12)) & 0xff;
+      int type = info & 0xf;
+      boolean local = info >>> 4 == 0;
       String name = text(elf, names + elf.getInt(entry));
       if (type == TYPE_FILE) {
         ours = name.equals(runtimeFile);
       }
       boolean function = type == TYPE_FUNCTION;
-      long address = elf.getLong(entry + 8);
+      long address = word(elf, entry, 8, 4);
       boolean variable = type == TYPE_OBJECT || type == TYPE_COMMON;
       if (type == TYPE_THREAD_LOCAL && threadBlock > 0) {
         variable = true;
@@ -129,9 +134,24 @@ final class SymbolTable {
         // the C library's versioned names: the part before the @ is what C sees
         int version = name.indexOf('@');
         String plain = version > 0 ? name.substring(0, version) : name;
-        symbols.putIfAbsent(plain, new Symbol(plain, address, elf.getLong(entry + 16), function));
+        symbols.putIfAbsent(plain, new Symbol(plain, address, word(elf, entry, 16, 8), function));
       }
     }
+  }
+
+  private static boolean wide(ByteBuffer elf) {
+    return elf.get(4) == CLASS_64;
+  }
+
+  private static int symbolBytes(ByteBuffer elf) {
+    return wide(elf) ? 24 : 16;
+  }
+
+  /** An address or size in an entry, by its offset there in 64-bit and in 32-bit files. */
+  private static long word(ByteBuffer elf, int entry, int offset64, int offset32) {
+    return wide(elf)
+        ? elf.getLong(entry + offset64)
+        : Integer.toUnsignedLong(elf.getInt(entry + offset32));
   }
 
   private static String text(ByteBuffer elf, int start) {

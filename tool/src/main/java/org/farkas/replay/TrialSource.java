@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.farkas.base.Executables;
 import org.farkas.emit.OtherFile;
 import org.farkas.emit.SuiteCompilers;
+import org.farkas.frontend.clang.ClangFrontEnd;
 
 /**
  * The source under test as emitted files include it, and the compilers that they are tried with:
@@ -77,7 +78,11 @@ public record TrialSource(
 
   /** The object file that puts a program into the container. */
   Path container(String mainFile) {
-    return ReplayRuntime.object(mainFile, clang, List.of(), scratch);
+    return ReplayRuntime.object(mainFile, clang, widthFlags(), scratch);
+  }
+
+  List<String> widthFlags() {
+    return ClangFrontEnd.widthFlags(flags);
   }
 
   boolean isOurs(String compiler) {

@@ -10,7 +10,10 @@ import java.util.List;
  */
 public final class ObjectAddresses {
   /** Address of the area that holds the objects. */
-  public static final long BASE = 0x1000_0000_0000L;
+  private static final long BASE = 0x1000_0000_0000L;
+
+  /** The same with 32-bit pointers: away from where microcontrollers usually have registers. */
+  private static final long NARROW_BASE = 0x7a00_0000L;
 
   /** Unused bytes around each object. */
   public static final int RED_ZONE_BYTES = 64;
@@ -18,19 +21,20 @@ public final class ObjectAddresses {
   private static final int MINIMUM_ALIGNMENT_BYTES = 16;
 
   private final long[] addresses;
-  private final long endAddress;
+  private final long sizeBytes;
 
-  private ObjectAddresses(long[] addresses, long endAddress) {
+  private ObjectAddresses(long[] addresses, long sizeBytes) {
     this.addresses = addresses;
-    this.endAddress = endAddress;
+    this.sizeBytes = sizeBytes;
   }
 
   /**
    * @param objects by number, dynamic ones included; adding objects does not move earlier ones
    */
-  public static ObjectAddresses of(List<InputObject> objects) {
+  public static ObjectAddresses of(List<InputObject> objects, int pointerBytes) {
     long[] addresses = new long[objects.size()];
-    long next = BASE;
+    long base = pointerBytes == Long.BYTES ? BASE : NARROW_BASE;
+    long next = base;
     for (InputObject object : objects) {
       if (object.origin() instanceof InputObject.Global
           || object.origin() instanceof InputObject.InitialVariable) {
@@ -45,7 +49,7 @@ public final class ObjectAddresses {
       addresses[object.id()] = address;
       next = Math.addExact(address, object.sizeBytes());
     }
-    return new ObjectAddresses(addresses, next + RED_ZONE_BYTES);
+    return new ObjectAddresses(addresses, next + RED_ZONE_BYTES - base);
   }
 
   /** The object's address; 0 for a variable. */
@@ -53,8 +57,8 @@ public final class ObjectAddresses {
     return addresses[object];
   }
 
-  /** The first address behind the last red zone. */
-  public long endAddress() {
-    return endAddress;
+  /** The size of the area, up to the end of the last red zone. */
+  public long sizeBytes() {
+    return sizeBytes;
   }
 }

@@ -1,5 +1,5 @@
 /* Puts memory where the device that the code drives has its registers (POSIX mmap; Linux flags). */
-extern void *(mmap)(void *where, unsigned long size, int protection, int flags, int file, long at);
+extern void *(mmap)(void *where, __SIZE_TYPE__ size, int protection, int flags, int file, long at);
 extern int (puts)(const char *text);
 extern void (abort)(void);
 

@@ -27,7 +27,8 @@ static uint64_t *farkas_streams; /* addresses of what can be read from them */
 static uint64_t farkas_result_used;
 static int farkas_returned_value;
 
-#define farkas_arena_base UINT64_C(0x100000000000)
+/* As org.farkas.testcase.ObjectAddresses has it. */
+#define farkas_arena_base (sizeof(void *) == 8 ? UINT64_C(0x100000000000) : UINT64_C(0x7a000000))
 
 static void farkas_die(enum farkas_end end) {
   farkas_recorder.shared->end = end;

@@ -63,6 +63,11 @@ static uint32_t farkas_allowed_calls[] = {
 #ifdef __NR_time
     __NR_time,
 #endif
+#ifdef __i386__
+    __NR_fstat64,       __NR__llseek,         __NR_sigreturn,     __NR_getuid32,
+    __NR_geteuid32,     __NR_getgid32,        __NR_getegid32,     __NR_clock_gettime64,
+    __NR_futex_time64,  __NR_clock_getres_time64, __NR_clock_nanosleep_time64,
+#endif
 #ifdef FARKAS_CONTAINER_FOR_TRIALS
     __NR_clone,         __NR_wait4,           __NR_waitid,        __NR_dup,
     __NR_dup3,          __NR_setitimer,       __NR_set_robust_list, __NR_pipe2,
@@ -78,6 +83,9 @@ static uint32_t farkas_allowed_calls[] = {
     __NR_fcntl,         __NR_setpgid,         __NR_getpgid,
     __NR_timer_create,  __NR_timer_settime,   __NR_timer_delete,  __NR_memfd_create,
     __NR_ftruncate,     __NR_getcwd,
+#ifdef __NR_fcntl64
+    __NR_fcntl64,
+#endif
 #ifdef __NR_getpgrp
     __NR_getpgrp,
 #endif

@@ -23,6 +23,27 @@ static uint64_t farkas_thread_pointer(void) {
   return pointer;
 }
 #define FARKAS_AUDIT_ARCH 0xc000003eu
+#elif defined(__i386__)
+/* The sixth argument goes in the frame pointer, which can't be an operand. */
+static long farkas_call6(long number, long a, long b, long c, long d, long e, long f) {
+  long result;
+  long rest[2] = {number, f};
+  __asm__ volatile("push %%ebp; mov 4(%%eax), %%ebp; mov (%%eax), %%eax; int $0x80; pop %%ebp"
+                   : "=a"(result)
+                   : "a"(rest), "b"(a), "c"(b), "d"(c), "S"(d), "D"(e)
+                   : "memory");
+  return result;
+}
+
+static uint64_t farkas_thread_pointer(void) {
+  uint32_t pointer;
+  __asm__("mov %%gs:0, %0" : "=r"(pointer));
+  return pointer;
+}
+#define FARKAS_AUDIT_ARCH 0x40000003u
+/* The call of this name takes its arguments from memory. */
+#undef __NR_mmap
+#define __NR_mmap __NR_mmap2
 #elif defined(__aarch64__)
 static long farkas_call6(long number, long a, long b, long c, long d, long e, long f) {
   register long x8 __asm__("x8") = number;
@@ -44,7 +65,7 @@ static uint64_t farkas_thread_pointer(void) {
 }
 #define FARKAS_AUDIT_ARCH 0xc00000b7u
 #else
-#error "the replay run-time knows x86-64 and aarch64"
+#error "the replay run-time knows x86-64, i386 and aarch64"
 #endif
 
 #define farkas_call5(n, a, b, c, d, e) farkas_call6(n, (long)(a), (long)(b), (long)(c), (long)(d), (long)(e), 0)
@@ -134,7 +155,7 @@ static void *farkas_map(void *where, uint64_t size, int flags) {
 }
 
 static uint64_t farkas_nanos(void) {
-  int64_t time[2] = {0, 0};
+  long time[2] = {0, 0};
   farkas_call2(__NR_clock_gettime, 1 /* monotonic */, time);
   return (uint64_t)time[0] * 1000000000u + (uint64_t)time[1];
 }

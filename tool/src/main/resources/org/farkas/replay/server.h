@@ -78,9 +78,7 @@ static void farkas_share(uint64_t result_capacity) {
 }
 
 static long farkas_fork(void) {
-#if defined(__x86_64__) || defined(__aarch64__)
   return farkas_call5(__NR_clone, farkas_sigchld, 0, 0, 0, 0);
-#endif
 }
 
 static void farkas_child_signals(void) {
@@ -152,8 +150,7 @@ static int farkas_wait(long child, uint64_t deadline, int *timed_out) {
       }
       return status;
     }
-    int64_t left[2] = {
-        (int64_t)((deadline - now) / 1000000000u), (int64_t)((deadline - now) % 1000000000u)};
+    long left[2] = {(long)((deadline - now) / 1000000000u), (long)((deadline - now) % 1000000000u)};
     farkas_call4(__NR_rt_sigtimedwait, &signals, 0, left, sizeof signals);
   }
 }
@@ -218,7 +215,10 @@ static uint64_t farkas_parse_head(uint64_t *result_capacity) {
   farkas_cursor += 2 * farkas_fixed_count;
   farkas_argument_count = farkas_next();
   farkas_arguments = (void **)(void *)farkas_cursor;
-  farkas_cursor += farkas_argument_count;
+  for (uint64_t i = 0; i < farkas_argument_count; i++) {
+    void *argument = (void *)farkas_next(); /* in place: pointers may be narrower than numbers */
+    farkas_copy(&farkas_arguments[i], &argument, sizeof argument);
+  }
   farkas_input_size = farkas_next();
   farkas_input = (unsigned char *)farkas_cursor;
   farkas_cursor += farkas_padded(farkas_input_size) / 8;

@@ -39,6 +39,7 @@ abstract sealed class CppStyle extends TestFramework permits GoogleTest, CppUTes
   final Usage twoFiles(SuiteTests suite) {
     String name = SuiteHeader.quoted(suite.name());
     String found = packageName().orElseThrow();
+    String width = suite.request().source().pointerBytes() == Integer.BYTES ? " -m32" : "";
     return new Usage(this, suite, name)
         .preparing(suite)
         .building(
@@ -48,8 +49,9 @@ abstract sealed class CppStyle extends TestFramework permits GoogleTest, CppUTes
                     found,
                     name,
                     SuiteHeader.otherSources(suite.request())),
-            "g++ $(pkg-config --cflags %s) -o %s %s.cpp %s_cases.o%s \\"
-                .formatted(found, name, name, name, SuiteHeader.otherObjects(suite.request())),
+            "g++%s $(pkg-config --cflags %s) -o %s %s.cpp %s_cases.o%s \\"
+                .formatted(
+                    width, found, name, name, name, SuiteHeader.otherObjects(suite.request())),
             "    $(pkg-config --libs %s) %s"
                 .formatted(found, SuiteHeader.libraries(suite.request())));
   }

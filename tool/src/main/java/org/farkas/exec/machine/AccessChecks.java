@@ -262,11 +262,13 @@ final class AccessChecks {
           .map(x::bound)
           .orElseGet(() -> x.unsupported("access through a pointer made from an integer"));
     }
+    long address = x.addresses.truncated(bits);
     boolean device =
         x.program.source().fixedMemory().stream()
             .anyMatch(
                 fixed ->
-                    bits >= fixed.address() && bits - fixed.address() < fixed.type().sizeBytes());
+                    address >= fixed.address()
+                        && address - fixed.address() < fixed.type().sizeBytes());
     if (!device && bits > -FIRST_PAGE_BYTES && bits < FIRST_PAGE_BYTES) {
       return x.undefined(
           UndefinedKind.NULL_DEREFERENCE, Pointers.nullMessage(object), object.guess());
@@ -274,8 +276,8 @@ final class AccessChecks {
     return x.unsupported(
         "access to the absolute address 0x%x%s"
             .formatted(
-                bits,
-                device && bits < FixedMemory.LOWEST_ADDRESS
+                address,
+                device && address < FixedMemory.LOWEST_ADDRESS
                     ? ", where no program of this system has memory"
                     : ""));
   }

@@ -83,7 +83,7 @@ final class AddressArithmetic {
   }
 
   private boolean shifted(Op.Binary op, int address, Term by) {
-    pointers.add(x.bits(address), x.reference(address), pointers.extended(by), x.slot);
+    pointers.addWrapping(x.bits(address), x.reference(address), pointers.extended(by), x.slot);
     x.set(op.result(), x.slot);
     return true;
   }
@@ -281,8 +281,8 @@ final class AddressArithmetic {
     boolean secondNumber = second.kind() == Kind.ABSOLUTE;
     if (first == second || firstNumber && secondNumber) {
       return x.terms.eq(
-          pointers.offset(left.bits(), left.reference()),
-          pointers.offset(right.bits(), right.reference()));
+          x.addresses.offset(pointers.offset(left.bits(), left.reference())),
+          x.addresses.offset(pointers.offset(right.bits(), right.reference())));
     }
     if (firstNumber && left.reference() instanceof SymbolicPointer
         || secondNumber && right.reference() instanceof SymbolicPointer) {

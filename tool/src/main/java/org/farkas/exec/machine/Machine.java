@@ -357,7 +357,10 @@ public final class Machine {
       InputObject input = state.inputState().input(id);
       after.add(
           TypedSnapshot.of(
-              snapshots.of(objects.get(id)), input.contents().element(), input.contents().count()));
+              snapshots.of(objects.get(id)),
+              input.contents().element(),
+              input.contents().count(),
+              program.pointerBits() / 8));
     }
     TreeMap<String, Snapshot> variables = new TreeMap<>();
     for (Map.Entry<String, MemoryObject> global : program.globals().entrySet()) {
@@ -404,9 +407,9 @@ public final class Machine {
         : Optional.of(typed(snapshots.value(type, state.returned()), result));
   }
 
-  private static Snapshot typed(Snapshot raw, Optional<CType> type) {
+  private Snapshot typed(Snapshot raw, Optional<CType> type) {
     return type.filter(t -> t.sizeBytes() <= raw.value().sizeBytes())
-        .map(t -> TypedSnapshot.of(raw, t, 1))
+        .map(t -> TypedSnapshot.of(raw, t, 1, program.pointerBits() / 8))
         .orElse(raw);
   }
 }

@@ -43,9 +43,10 @@ final class NumberedMemory {
         || object.kind() != MemoryObject.Kind.ABSOLUTE) {
       return option;
     }
-    return at(x.state.inputState().numbered(), option.bits())
-        .filter(at -> option.bits() - at.getKey() < at.getValue().sizeBytes())
-        .map(at -> new Option(option.guard(), option.bits() - at.getKey(), at.getValue()))
+    long address = x.addresses.truncated(option.bits());
+    return at(x.state.inputState().numbered(), address)
+        .filter(at -> address - at.getKey() < at.getValue().sizeBytes())
+        .map(at -> new Option(option.guard(), address - at.getKey(), at.getValue()))
         .orElse(option);
   }
 
@@ -70,8 +71,9 @@ final class NumberedMemory {
         yield new Option(guard, bits, changed ? new ChoicePointer(options) : reference);
       }
       case MemoryObject object when object.kind() == MemoryObject.Kind.ABSOLUTE ->
-          at(numbered, bits)
-              .map(at -> new Option(guard, bits - at.getKey(), at.getValue()))
+          at(numbered, x.addresses.truncated(bits))
+              .map(
+                  at -> new Option(guard, x.addresses.truncated(bits) - at.getKey(), at.getValue()))
               .orElse(new Option(guard, bits, reference));
       case MemoryObject object
           when object.fixedAddress().isPresent() && (bits < 0 || bits >= object.sizeBytes()) ->
@@ -97,12 +99,14 @@ final class NumberedMemory {
       add(numbered, x.terms.not(condition), number.operand(2), pointer.object(), options);
       return new ChoicePointer(options);
     }
-    Optional<Map.Entry<Long, MemoryObject>> at = at(numbered, constantPart(number));
+    Optional<Map.Entry<Long, MemoryObject>> at =
+        at(numbered, x.addresses.truncated(constantPart(number)));
     if (at.isEmpty()) {
       return pointer;
     }
     Term start = x.terms.constant(number.widthBits(), at.get().getKey());
-    return new SymbolicPointer(at.get().getValue(), x.terms.make(Operator.SUB, number, start));
+    return new SymbolicPointer(
+        at.get().getValue(), x.addresses.offset(x.terms.make(Operator.SUB, number, start)));
   }
 
   private void add(
@@ -129,7 +133,7 @@ final class NumberedMemory {
    * What a number is where all in it that may vary is 0. Which object it belongs to is guessed by
    * that: where it really leads is asked of its offset there.
    */
-  private static long constantPart(Term number) {
+  private long constantPart(Term number) {
     if (number.isConstant()) {
       return number.value();
     }
@@ -137,6 +141,10 @@ final class NumberedMemory {
       case ADD -> masked(number, constantPart(number.operand(0)) + constantPart(number.operand(1)));
       case OR -> constantPart(number.operand(0)) | constantPart(number.operand(1));
       case ZERO_EXTEND -> constantPart(number.operand(0));
+      case SIGN_EXTEND ->
+          number.operand(0).widthBits() == x.program.pointerBits()
+              ? constantPart(number.operand(0))
+              : 0;
       default -> 0;
     };
   }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.farkas.exec.machine.Alternative.Side;
 import org.farkas.exec.memory.Addresses;
 import org.farkas.exec.memory.ChoicePointer;
@@ -107,15 +108,27 @@ final class Pointers {
 
   /** Puts {@code pointer + increment} into a slot. */
   void add(long bits, Object reference, Term increment, ValueSlot result) {
+    move(bits, reference, offset -> x.terms.make(Operator.ADD, offset, increment), result);
+  }
+
+  /** The same for an address as an integer, whose sums wrap around at the pointer's width. */
+  void addWrapping(long bits, Object reference, Term increment, ValueSlot result) {
+    move(
+        bits,
+        reference,
+        offset -> x.addresses.offset(x.terms.make(Operator.ADD, offset, increment)),
+        result);
+  }
+
+  private void move(long bits, Object reference, UnaryOperator<Term> change, ValueSlot result) {
     switch (reference) {
-      case MemoryObject object ->
-          place(object, x.terms.make(Operator.ADD, x.terms.constant(64, bits), increment), result);
+      case MemoryObject object -> place(object, change.apply(x.terms.constant(64, bits)), result);
       case SymbolicPointer pointer ->
-          place(pointer.object(), x.terms.make(Operator.ADD, pointer.offset(), increment), result);
+          place(pointer.object(), change.apply(pointer.offset()), result);
       case ChoicePointer choice -> {
         List<Option> moved = new ArrayList<>();
         for (Option option : choice.options()) {
-          add(option.bits(), option.reference(), increment, result);
+          move(option.bits(), option.reference(), change, result);
           moved.add(new Option(option.guard(), result.bits, result.reference));
         }
         result.set(0, new ChoicePointer(moved));

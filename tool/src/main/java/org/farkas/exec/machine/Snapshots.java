@@ -169,7 +169,10 @@ final class Snapshots {
       return new PointerTarget.Into(id, offset);
     }
     return switch (object.kind()) {
-      case ABSOLUTE -> offset == 0 ? new PointerTarget.Null() : new PointerTarget.Raw(offset);
+      case ABSOLUTE ->
+          offset == 0
+              ? new PointerTarget.Null()
+              : new PointerTarget.Raw(x.addresses.truncated(offset));
       case FUNCTION -> new PointerTarget.Function(object.name());
       case GLOBAL ->
           object.literal()

@@ -13,8 +13,7 @@ import org.farkas.testcase.PointerTarget;
  * such to the machine alone, and its bytes to native runs alone: they say nothing.
  */
 final class TypedSnapshot {
-  private static final int POINTER_BYTES = Long.BYTES;
-
+  private final int pointerBytes;
   private final Snapshot raw;
   private final byte[] memory;
   private final byte[] bytes;
@@ -22,7 +21,8 @@ final class TypedSnapshot {
   private final BitSet rawUnknown; // each call of the getter makes a copy
   private final TreeMap<Long, PointerTarget> pointers = new TreeMap<>();
 
-  private TypedSnapshot(Snapshot raw) {
+  private TypedSnapshot(Snapshot raw, int pointerBytes) {
+    this.pointerBytes = pointerBytes;
     this.raw = raw;
     this.memory = raw.value().bytes();
     this.bytes = new byte[memory.length];
@@ -31,8 +31,8 @@ final class TypedSnapshot {
   }
 
   /** The contents as {@code count} elements of a type. */
-  static Snapshot of(Snapshot raw, CType type, long count) {
-    TypedSnapshot typed = new TypedSnapshot(raw);
+  static Snapshot of(Snapshot raw, CType type, long count, int pointerBytes) {
+    TypedSnapshot typed = new TypedSnapshot(raw, pointerBytes);
     if (type.sizeBytes() <= 0) {
       return raw;
     }
@@ -77,7 +77,7 @@ final class TypedSnapshot {
       if (target != null && !(target instanceof PointerTarget.Null)) {
         pointers.put((long) i, target);
         if (!union || target instanceof PointerTarget.Elsewhere) {
-          unknown.set(i, Math.min(i + POINTER_BYTES, memory.length));
+          unknown.set(i, Math.min(i + pointerBytes, memory.length));
         }
       }
     }

@@ -74,9 +74,10 @@ final class VariableArguments {
     int size = 0;
     for (int i = 0; i < offsets.length; i++) {
       int bytes = bytes(values, i);
-      size = bytes > 8 && values.byValueBytes[i] == 0 ? (size + 15) / 16 * 16 : size;
+      size = !narrow() && bytes > 8 && values.byValueBytes[i] == 0 ? (size + 15) / 16 * 16 : size;
       offsets[i] = size;
-      size += (bytes + 7) / 8 * 8;
+      int slot = x.program.pointerBits() / 8;
+      size += Math.ceilDiv(bytes, slot) * slot;
     }
     MemoryObject area =
         x.memory()
@@ -89,10 +90,23 @@ final class VariableArguments {
       put(values, i, area, offsets[i]);
     }
     int at = (int) x.bits(op.arguments()[0]);
+    if (narrow()) {
+      x.access.store(x.memory(), list, at, 32, 0, area);
+      return;
+    }
     x.access.store(x.memory(), list, at, 32, REGISTERS_USED_UP, null);
     x.access.store(x.memory(), list, at + 4, 32, FLOAT_REGISTERS_USED_UP, null);
     x.access.store(x.memory(), list, at + AREA_OFFSET, 64, 0, area);
     x.access.store(x.memory(), list, at + 16, 64, 0, MemoryObject.ABSOLUTE);
+  }
+
+  /** On 32-bit x86 all arguments lie on the stack, and a list is a pointer to the next one. */
+  private boolean narrow() {
+    return x.program.pointerBits() == 32;
+  }
+
+  private int listBytes() {
+    return narrow() ? Integer.BYTES : LIST_BYTES;
   }
 
   private static PassedArguments passed(Values values, int[] offsets, boolean unsaid) {
@@ -111,9 +125,7 @@ final class VariableArguments {
     if (values.types[index] instanceof Type.Aggregate) {
       throw x.unsupported("an aggregate among variable arguments");
     }
-    return values.types[index] instanceof Type.Float f
-        ? f.format().storeBytes()
-        : (x.program.width(values.types[index]) + 7) / 8;
+    return (x.program.width(values.types[index]) + 7) / 8;
   }
 
   private void put(Values values, int index, MemoryObject area, int offset) {
@@ -164,10 +176,14 @@ final class VariableArguments {
 
   /** Whether an operand leads to a list of the arguments that nobody has said. */
   private boolean isUnsaid(int operand) {
+    if (narrow()) {
+      return Pointers.objects(x.reference(operand)).stream()
+          .anyMatch(area -> area.passed().map(PassedArguments::unsaid).orElse(false));
+    }
     if (!(x.reference(operand) instanceof MemoryObject object)
         || !object.hasContents()
         || x.bits(operand) < 0
-        || x.bits(operand) > object.sizeBytes() - LIST_BYTES
+        || x.bits(operand) > object.sizeBytes() - listBytes()
         || x.memory().find(object) == null) {
       return false;
     }
@@ -199,16 +215,15 @@ final class VariableArguments {
         (int) x.bits(op.arguments()[1]),
         target,
         (int) x.bits(op.arguments()[0]),
-        LIST_BYTES);
+        listBytes());
   }
 
   /** The object that a {@code va_list *} points into. */
   private MemoryObject list(int argument) {
     int operand = pointers.resolve(argument, true);
-    checks.check(x.bits(operand), x.reference(operand), LIST_BYTES, true);
-    if (x.program.pointerBits() != 64
-        || !(x.reference(operand) instanceof MemoryObject object)
-        || object.kind() == MemoryObject.Kind.STACK && object.sizeBytes() % LIST_BYTES != 0) {
+    checks.check(x.bits(operand), x.reference(operand), listBytes(), true);
+    if (!(x.reference(operand) instanceof MemoryObject object)
+        || object.kind() == MemoryObject.Kind.STACK && object.sizeBytes() % listBytes() != 0) {
       throw x.unsupported("variable arguments on this target");
     }
     return object;

@@ -145,7 +145,7 @@ public final class Addresses {
       }
       Optional<SymbolicPointer> found = decompose(memory, number);
       if (found.isPresent()) {
-        Term offset = resized(found.get().offset(), 64);
+        Term offset = offset(found.get().offset());
         if (offset.isConstant()) {
           result.set(offset.value(), found.get().object());
         } else {
@@ -154,7 +154,7 @@ public final class Addresses {
         return;
       }
     }
-    result.set(0, new SymbolicPointer(MemoryObject.ABSOLUTE, resized(number, 64)));
+    result.set(0, new SymbolicPointer(MemoryObject.ABSOLUTE, offset(number)));
   }
 
   /** Splits nested choices between addresses; false if there are too many. */
@@ -229,6 +229,12 @@ public final class Addresses {
     return new SymbolicPointer(object, terms.constant(pointerBits, offset));
   }
 
+  /** A number as a 64-bit offset, wrapped around as the target's addresses are. */
+  public Term offset(Term number) {
+    Term address = resized(number, pointerBits);
+    return pointerBits == 64 ? address : terms.convert(Operator.SIGN_EXTEND, address, 64);
+  }
+
   private Term sum(Term left, Term right) {
     return terms.make(Operator.ADD, left, right);
   }
@@ -239,12 +245,7 @@ public final class Addresses {
     }
     return term.widthBits() > widthBits
         ? terms.extract(term, 0, widthBits)
-        : terms.convert(
-            widthBits == 64 && term.widthBits() == pointerBits
-                ? Operator.SIGN_EXTEND
-                : Operator.ZERO_EXTEND,
-            term,
-            widthBits);
+        : terms.convert(Operator.ZERO_EXTEND, term, widthBits);
   }
 
   private long signed(long bits) {
@@ -252,7 +253,8 @@ public final class Addresses {
     return bits << shift >> shift;
   }
 
-  private long truncated(long bits) {
+  /** An address as an unsigned number; in registers and offsets it is sign-extended. */
+  public long truncated(long bits) {
     return pointerBits == 64 ? bits : bits & (1L << pointerBits) - 1;
   }
 }

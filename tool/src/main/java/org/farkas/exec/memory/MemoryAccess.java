@@ -85,7 +85,7 @@ public final class MemoryAccess {
     } else if (Addresses.isPointer(reference) && widthBits == 8 * pointerBytes) {
       result.set(bits, reference);
       if (reference instanceof MemoryObject object && object.kind() == MemoryObject.Kind.ABSOLUTE) {
-        result.reference = null;
+        result.set(addresses.truncated(bits), null);
       }
     } else {
       setTerm(addresses.number(memory, bits, reference, widthBits), result);

@@ -66,6 +66,9 @@ record ClangFlags(List<String> original, List<String> preprocessed) {
   private static final Pattern ABOUT_WARNINGS =
       Pattern.compile("-W(?!p,|no-).*|-?-pedantic.*|-Wno-pedantic");
 
+  /** Without them, 32-bit x86 may keep intermediate results with more precision than their type. */
+  private static final List<String> SSE_FLOATS = List.of("-msse2", "-mfpmath=sse");
+
   ClangFlags {
     original = List.copyOf(original);
     preprocessed = List.copyOf(preprocessed);
@@ -102,6 +105,10 @@ record ClangFlags(List<String> original, List<String> preprocessed) {
       }
     }
     FlagMeanings.requireExactFloats(original);
+    if (FlagMeanings.narrow(original)) {
+      original.addAll(SSE_FLOATS);
+      preprocessed.addAll(SSE_FLOATS);
+    }
     return new ClangFlags(original, preprocessed);
   }
 

@@ -157,6 +157,11 @@ public final class ClangFrontEnd {
     FlagMeanings.requireTargetOfThisMachine(clangFlags);
   }
 
+  /** {@code -m32} if flags choose 32-bit x86, else nothing: all parts of a program need it. */
+  public static List<String> widthFlags(List<String> clangFlags) {
+    return FlagMeanings.narrow(clangFlags) ? List.of("-m32") : List.of();
+  }
+
   /** The user's text has been checked, so an error in ours is a bug of ours. */
   private static void compile(
       ClangDriver driver, Path instrumented, ClangFlags flags, SourceModel model, Path bitcode) {

@@ -128,6 +128,17 @@ final class FlagMeanings {
             });
   }
 
+  /** Whether they choose 32-bit x86. */
+  static boolean narrow(List<String> flags) {
+    List<String> all = expanded(flags, 0);
+    int narrow = all.lastIndexOf("-m32");
+    int wide = all.lastIndexOf("-m64");
+    return narrow > wide
+        || wide < 0
+            && all.stream()
+                .anyMatch(flag -> flag.matches("(--target=)?i[3-6]86-(.+-)?linux(-.*)?"));
+  }
+
   private static String opposite(String flag) {
     return flag.startsWith("-fno-")
         ? "-f" + flag.substring("-fno-".length())
