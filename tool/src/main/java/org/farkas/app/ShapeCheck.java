@@ -110,7 +110,7 @@ final class ShapeCheck {
           "say it by a --precondition");
     }
     if (leaf instanceof CType.Floating floating) {
-      if (floating.valueBits() != 32 && floating.valueBits() != 64) {
+      if (!ScalarCell.varies(floating)) {
         throw DiagnosticException.user(
             NOT_APPLICABLE,
             "--range '%s': inputs of type %s are not varied".formatted(text, floating.spelling()),

@@ -1,12 +1,8 @@
 package org.farkas.emit;
 
-import java.math.BigDecimal;
-import java.math.BigInteger;
-import java.math.MathContext;
-import java.math.RoundingMode;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.Locale;
+import org.farkas.base.ExtendedFloat;
 import org.farkas.source.CType;
 import org.farkas.testcase.ObjectValue;
 
@@ -16,11 +12,7 @@ import org.farkas.testcase.ObjectValue;
  * its bits by {@code farkas_float} and {@code farkas_double}, which each framework carries along.
  */
 public final class FloatingLiterals {
-  /** Significant digits that tell any two x87 numbers apart. */
-  private static final int EXTENDED_DIGITS = 21;
-
-  private static final int EXTENDED_BIAS = 16383;
-  private static final int FRACTION_BITS = 63;
+  private static final long EXTENDED_QUIET = 1L << 62;
 
   private static final int USUAL_FLOAT_BITS = 0x7fc0_0000;
   private static final long USUAL_DOUBLE_BITS = 0x7ff8_0000_0000_0000L;
@@ -38,7 +30,7 @@ public final class FloatingLiterals {
     return switch (type.valueBits()) {
       case 32 -> ofFloat((int) value.bits(bitOffset, 32));
       case 64 -> ofDouble(value.bits(bitOffset, 64));
-      case 80 -> ofExtended(value.bits(bitOffset, 64), (int) value.bits(bitOffset + 64, 16));
+      case 80 -> ofExtended(ExtendedFloat.ofBits(value.number(bitOffset, ExtendedFloat.BITS)));
       default -> throw new IllegalArgumentException("no literals of type " + type.spelling());
     };
   }
@@ -91,27 +83,20 @@ public final class FloatingLiterals {
     return decimal(Double.toString(number));
   }
 
-  /** The x87 format: a 64-bit significand with its leading bit, then sign and exponent. */
-  private static String ofExtended(long significand, int signAndExponent) {
-    String sign = (signAndExponent & 0x8000) != 0 ? "-" : "";
-    int exponent = signAndExponent & 0x7fff;
-    if (exponent == 0x7fff) {
-      return sign + (significand << 1 == 0 ? "__builtin_infl()" : "__builtin_nanl(\"\")");
+  private static String ofExtended(ExtendedFloat number) {
+    if (number.finite()) {
+      return decimal(number.toString()) + "L";
     }
-    if (significand == 0) {
-      return sign + "0.0L";
+    String sign = number.negative() ? "-" : "";
+    if (!number.isNaN()) {
+      return sign + "__builtin_infl()";
     }
-    int power = Math.max(exponent, 1) - EXTENDED_BIAS - FRACTION_BITS;
-    BigDecimal integer = new BigDecimal(new BigInteger(Long.toUnsignedString(significand)));
-    BigDecimal two = BigDecimal.TWO.pow(Math.abs(power));
-    BigDecimal exact =
-        power >= 0
-            ? integer.multiply(two)
-            : integer.divide(two, new MathContext(EXTENDED_DIGITS + 20, RoundingMode.HALF_EVEN));
-    BigDecimal rounded = exact.round(new MathContext(EXTENDED_DIGITS)).stripTrailingZeros();
-    String digits = rounded.toString().toLowerCase(Locale.ROOT);
-    boolean plain = digits.indexOf('.') < 0 && digits.indexOf('e') < 0;
-    return sign + digits + (plain ? ".0L" : "L");
+    long payload = number.significand() & EXTENDED_QUIET - 1;
+    return "%s__builtin_%s(\"%s\")"
+        .formatted(
+            sign,
+            (number.significand() & EXTENDED_QUIET) == 0 ? "nansl" : "nanl",
+            payload == 0 ? "" : "0x" + Long.toHexString(payload));
   }
 
   private static String decimal(String javaText) {

@@ -4,6 +4,7 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.farkas.exec.semantics.ExtendedTerms;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
@@ -106,6 +107,9 @@ final class FixedByUser {
 
   private Term within(Term variable, ScalarCell cell, ShapeOptions.Range range) {
     int width = variable.widthBits();
+    if (cell.extended()) {
+      return ExtendedTerms.within(terms, variable, range.low(), range.high());
+    }
     if (cell.type() instanceof CType.Floating) {
       return terms.and(
           terms.make(Operator.FLOAT_LE, floating(range.low(), width), variable),

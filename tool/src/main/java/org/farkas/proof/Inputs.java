@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.farkas.cfg.WrittenVariables;
+import org.farkas.exec.semantics.ExtendedTerms;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
@@ -307,6 +308,7 @@ final class Inputs {
         fixed.range(variable, cell).ifPresent(assumptions::add);
         variable = fixed.value(cell).orElse(variable);
       }
+      variable = cell.extended() ? ExtendedTerms.value(terms, variable) : variable;
       value = above(value, terms.convert(Operator.ZERO_EXTEND, variable, cell.bitWidth()));
       at = cell.bitOffset() + cell.bitWidth();
     }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
+import org.farkas.base.ExtendedFloat;
 import org.farkas.source.CType;
 import org.farkas.source.CallSequence;
 import org.farkas.testcase.InputObject;
@@ -121,6 +122,8 @@ public final class InputListing {
     return switch (cell.type()) {
       case CType.Floating floating when floating.valueBits() == 32 ->
           new InputValue.Real(Float.intBitsToFloat(bits.intValue()), true);
+      case CType.Floating _ when cell.extended() ->
+          new InputValue.Word(ExtendedFloat.ofBits(bits).toString());
       case CType.Floating _ ->
           new InputValue.Real(Double.longBitsToDouble(bits.longValue()), false);
       case CType.Enumeration enumeration -> {

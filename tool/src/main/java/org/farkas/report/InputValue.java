@@ -33,7 +33,9 @@ public sealed interface InputValue {
     }
   }
 
-  /** An enumerator's name, where a pointer points, that an allocation fails. */
+  /**
+   * An enumerator's name, a {@code long double}, where a pointer points, that an allocation fails.
+   */
   record Word(String value) implements InputValue {
     @Override
     public String toString() {

@@ -205,7 +205,7 @@ final class SeedVectors {
         bits = scalar(cell, index, smallOnly);
       }
       bits = address.orElse(clampToRange(cell, bits));
-      ObjectValue.putBits(bytes, cell.bitOffset(), cell.bitWidth(), bits & mask(cell.valueBits()));
+      cell.put(bytes, bits & mask(cell.valueBits()));
     }
     SortedMap<Long, PointerTarget> pointers = new TreeMap<>();
     for (int i = 0; i < object.slots().size(); i++) {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import org.farkas.base.ExtendedFloat;
 import org.farkas.source.CType;
 
 /**
@@ -112,6 +113,11 @@ public final class ContractWalk {
 
   private boolean scalar(ScalarCell cell, int object) {
     Optional<ShapeOptions.Range> range = options.givenRangeAt(cell.path());
+    if (range.isPresent() && cell.extended()) {
+      return ExtendedFloat.ofBits(
+              inputs.values().get(object).number(cell.bitOffset(), ExtendedFloat.BITS))
+          .within(Double.parseDouble(range.get().low()), Double.parseDouble(range.get().high()));
+    }
     if (range.isEmpty() || cell.valueBits() > 64) {
       return true;
     }

@@ -6,6 +6,7 @@ import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.farkas.base.ExtendedFloat;
 import org.farkas.source.CType;
 import org.farkas.source.TypeBytes;
 
@@ -46,6 +47,36 @@ public record ScalarCell(long bitOffset, int bitWidth, int valueBits, CType type
           CType.Opaque _ ->
           false;
     };
+  }
+
+  /** Whether inputs of a floating type are varied. */
+  public static boolean varies(CType.Floating type) {
+    return type.valueBits() == 32
+        || type.valueBits() == 64
+        || type.valueBits() == ExtendedFloat.BITS;
+  }
+
+  /** Whether it is a {@code long double} of the x87. */
+  public boolean extended() {
+    return type instanceof CType.Floating floating && floating.valueBits() == ExtendedFloat.BITS;
+  }
+
+  /** Stores a value of at most 64 bits; for a {@code long double} they are those of a double. */
+  public void put(byte[] bytes, long bits) {
+    if (extended()) {
+      ObjectValue.putNumber(
+          bytes, bitOffset, bitWidth, ExtendedFloat.of(Double.longBitsToDouble(bits)).bits());
+    } else {
+      ObjectValue.putBits(bytes, bitOffset, bitWidth, bits);
+    }
+  }
+
+  /** The value as {@link #put} takes it; a {@code long double} is rounded. */
+  public long get(ObjectValue value) {
+    return extended()
+        ? Double.doubleToRawLongBits(
+            ExtendedFloat.ofBits(value.number(bitOffset, bitWidth)).approximately())
+        : value.bits(bitOffset, valueBits);
   }
 
   /** The free cells of an object in order of offset; pointers are in {@link InputObject#slots}. */
@@ -89,7 +120,7 @@ public record ScalarCell(long bitOffset, int bitWidth, int valueBits, CType type
                   enumeration,
                   path));
       case CType.Floating floating -> {
-        if (floating.valueBits() == 32 || floating.valueBits() == 64) {
+        if (varies(floating)) {
           cells.add(
               new ScalarCell(
                   bitOffset, floating.valueBits(), floating.valueBits(), floating, path));

@@ -58,7 +58,7 @@ class ShapeCheckTest {
             new CType.Field("title", new CType.Array(CHAR, 16), 320, -1),
             new CType.Field("bits", INT, 448, 3),
             new CType.Field("both", both, 512, -1),
-            new CType.Field("quad", new CType.Floating("long double", 80, 16, 16), 576, -1),
+            new CType.Field("quad", new CType.Floating("__float128", 128, 16, 16), 576, -1),
             new CType.Field("tail", new CType.Array(INT, -1), 768, -1)));
     List<FunctionInfo.Parameter> parameters =
         List.of(
@@ -132,7 +132,7 @@ class ShapeCheckTest {
         "p-|put 'list->length' between quotes",
         "b[*]|has a subscript too many",
         "p->both.number|a part of a union",
-        "p->quad|inputs of type long double are not varied",
+        "p->quad|inputs of type __float128 are not varied",
       })
   void aRangeMustNameANumber(String path, String message) {
     assertThatThrownBy(() -> range(path, "0", "5"))

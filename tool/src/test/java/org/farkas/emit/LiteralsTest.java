@@ -146,12 +146,12 @@ class LiteralsTest {
     assertThat(extended(0x8000, 0)).isEqualTo("-0.0L");
     assertThat(extended(0x3fff, 0x8000_0000_0000_0000L)).isEqualTo("1.0L");
     assertThat(extended(0xbfff, 0xa000_0000_0000_0000L)).isEqualTo("-1.25L");
-    assertThat(extended(0x3ffd, 0xaaaa_aaaa_aaaa_aaabL)).isEqualTo("0.333333333333333333342L");
+    assertThat(extended(0x3ffd, 0xaaaa_aaaa_aaaa_aaabL)).isEqualTo("0.33333333333333333334L");
     assertThat(extended(0x7fff, 0x8000_0000_0000_0000L)).isEqualTo("__builtin_infl()");
     assertThat(extended(0x7fff, 0xc000_0000_0000_0000L)).isEqualTo("__builtin_nanl(\"\")");
-    assertThat(extended(0x43ff, 0x8000_0000_0000_0000L)).isEqualTo("1.79769313486231590773e+308L");
+    assertThat(extended(0x43ff, 0x8000_0000_0000_0000L)).isEqualTo("1.7976931348623159077e+308L");
     assertThat(extended(0x4009, 0x8000_0000_0000_0000L)).isEqualTo("1024.0L");
-    assertThat(extended(0, 1)).isEqualTo("3.64519953188247460253e-4951L");
+    assertThat(extended(0, 1)).isEqualTo("4e-4951L");
   }
 
   private static String extended(long signAndExponent, long significand) {

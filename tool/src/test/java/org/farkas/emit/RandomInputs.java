@@ -3,6 +3,7 @@ package org.farkas.emit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.farkas.base.ExtendedFloat;
 import org.farkas.source.CType;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputObject;
@@ -90,6 +91,15 @@ final class RandomInputs {
   }
 
   private ObjectValue fill(ObjectValue value, ScalarCell cell) {
+    if (cell.extended()) {
+      ExtendedFloat number =
+          random.nextBoolean()
+              ? new ExtendedFloat(random.nextInt(1 << 16), random.nextLong())
+              : ExtendedFloat.of(Double.longBitsToDouble(scalar(cell)));
+      return value
+          .withBits(cell.bitOffset(), 64, number.significand())
+          .withBits(cell.bitOffset() + 64, 16, number.top());
+    }
     if (cell.bitWidth() > 64) {
       return value
           .withBits(cell.bitOffset(), 64, scalar(cell))

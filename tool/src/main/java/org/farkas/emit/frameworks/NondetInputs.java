@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.farkas.base.ExtendedFloat;
 import org.farkas.emit.EmissionRequest;
 import org.farkas.emit.EmissionTest;
 import org.farkas.source.CType;
@@ -151,6 +152,10 @@ final class NondetInputs {
     return switch (type.valueBits()) {
       case 32 -> decimal(Float.intBitsToFloat((int) value.bits(0, 32)));
       case 64 -> decimal(Double.longBitsToDouble(value.bits(0, 64)));
+      case ExtendedFloat.BITS -> {
+        ExtendedFloat number = ExtendedFloat.ofBits(value.number(0, ExtendedFloat.BITS));
+        yield number.finite() ? Optional.of(number.toString()) : decimal(number.approximately());
+      }
       default -> Optional.empty();
     };
   }

@@ -36,7 +36,7 @@ final class BuiltInFunctions {
               "sin", "cos", "tan", "asin", "acos", "atan", "atan2", "sinh", "cosh", "tanh", "asinh",
               "acosh", "atanh", "exp", "exp2", "exp10", "expm1", "log", "log2", "log10", "log1p",
               "pow", "cbrt", "hypot", "erf", "erfc")
-          .flatMap(name -> Stream.of(name, name + "f"))
+          .flatMap(name -> Stream.of(name, name + "f", name + "l"))
           .collect(Collectors.toUnmodifiableSet());
 
   private BuiltInFunctions() {}

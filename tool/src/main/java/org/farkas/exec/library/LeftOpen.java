@@ -73,7 +73,7 @@ public final class LeftOpen {
   /** What C says of a function's result, if it is less than the model does. */
   public static Optional<Result> result(String function) {
     return switch (spelled(function)) {
-      case "fmin", "fminf", "fmax", "fmaxf" -> Optional.of(Result.ZERO_SIGN);
+      case "fmin", "fminf", "fminl", "fmax", "fmaxf", "fmaxl" -> Optional.of(Result.ZERO_SIGN);
       case "strcmp", "strcoll", "strncmp", "strcasecmp", "strncasecmp", "memcmp" ->
           Optional.of(Result.SIGN);
       case "bcmp",

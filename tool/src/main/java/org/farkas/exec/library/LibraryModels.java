@@ -45,6 +45,7 @@ public final class LibraryModels {
       List.of(
           HEADER,
           TEMPLATE,
+          "extended.h",
           "errno.c",
           "allocation.c",
           "memory.c",
@@ -63,6 +64,8 @@ public final class LibraryModels {
           "jumps.c",
           "doubles.c",
           "singles.c",
+          "long_doubles.c",
+          "extended.c",
           "verifier.c");
 
   /**
@@ -161,7 +164,7 @@ public final class LibraryModels {
 
   /** Models that leave {@code errno} alone where the C library's functions may set it. */
   private static final Set<String> NOT_ABOUT_ERRNO =
-      Set.of("input.c", "scanning.c", "formatting.c", "doubles.c", "singles.c");
+      Set.of("input.c", "scanning.c", "formatting.c", "doubles.c", "singles.c", "long_doubles.c");
 
   /** What a model calls where the C library's function may set {@code errno}, or not. */
   private static final String MAY_CHANGE_ERRNO = "__errno_may_change";

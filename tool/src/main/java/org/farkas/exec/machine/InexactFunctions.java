@@ -3,6 +3,7 @@ package org.farkas.exec.machine;
 import java.math.BigInteger;
 import java.util.Map;
 import java.util.OptionalDouble;
+import org.farkas.base.ExtendedFloat;
 import org.farkas.exec.semantics.ConcreteFloats;
 import org.farkas.expr.Term;
 import org.farkas.ir.Type;
@@ -24,12 +25,12 @@ final class InexactFunctions {
       return false;
     }
     int width = x.program.width(type);
-    if (width != 32 && width != 64) {
+    if (width != 32 && width != 64 && width != ExtendedFloat.BITS) {
       return false;
     }
     double first = argument(op, 0, width);
     double second = op.arguments().length > 1 ? argument(op, 1, width) : 0;
-    String base = width == 32 ? name.substring(0, name.length() - 1) : name;
+    String base = width != 64 ? name.substring(0, name.length() - 1) : name;
     OptionalDouble likely = value(base, first, second);
     if (likely.isEmpty()) {
       return false;
@@ -41,7 +42,12 @@ final class InexactFunctions {
         width == 32
             ? ConcreteFloats.bits((float) likely.getAsDouble())
             : ConcreteFloats.bits(likely.getAsDouble());
-    x.state.suggest(Map.of(result, new BigInteger(Long.toUnsignedString(bits))));
+    x.state.suggest(
+        Map.of(
+            result,
+            width == ExtendedFloat.BITS
+                ? ExtendedFloat.of(likely.getAsDouble()).bits()
+                : new BigInteger(Long.toUnsignedString(bits))));
     x.set(op.result(), 0, result);
     return true;
   }
@@ -51,7 +57,9 @@ final class InexactFunctions {
     if (term.tainted()) {
       x.taints.of(term).suggestValues(x.state);
     }
-    return ConcreteFloats.value(width, x.state.evaluator().narrow(term));
+    return width == ExtendedFloat.BITS
+        ? ExtendedFloat.ofBits(x.state.evaluator().value(term)).approximately()
+        : ConcreteFloats.value(width, x.state.evaluator().narrow(term));
   }
 
   private static OptionalDouble value(String name, double a, double b) {

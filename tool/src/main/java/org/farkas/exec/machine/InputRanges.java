@@ -2,6 +2,8 @@ package org.farkas.exec.machine;
 
 import java.math.BigInteger;
 import java.util.Optional;
+import org.farkas.base.ExtendedFloat;
+import org.farkas.exec.semantics.ExtendedTerms;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
@@ -22,6 +24,9 @@ final class InputRanges {
   private static Term within(
       TermContext terms, Term variable, CType type, ShapeOptions.Range range) {
     int width = variable.widthBits();
+    if (type instanceof CType.Floating && width == ExtendedFloat.BITS) {
+      return ExtendedTerms.within(terms, variable, range.low(), range.high());
+    }
     if (type instanceof CType.Floating) {
       return terms.and(
           terms.make(Operator.FLOAT_LE, number(terms, range.low(), width), variable),

@@ -4,6 +4,7 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import org.farkas.base.ExtendedFloat;
 import org.farkas.exec.memory.MemoryObject;
 import org.farkas.expr.TermContext;
 import org.farkas.expr.eval.Assignment;
@@ -63,6 +64,9 @@ final class InputVectors {
     byte[] bytes = new byte[Math.toIntExact(object.sizeBytes())];
     for (ScalarCell cell : ScalarCell.of(object)) {
       BigInteger value = assignment.value(InputMemory.variable(terms, object.id(), cell));
+      if (cell.extended()) {
+        value = ExtendedFloat.ofBits(value).bits();
+      }
       ObjectValue.putNumber(bytes, cell.bitOffset(), cell.bitWidth(), value);
     }
     TreeMap<Long, PointerTarget> pointers = new TreeMap<>();

@@ -3,6 +3,7 @@ package org.farkas.exec.machine;
 import java.util.ArrayList;
 import java.util.List;
 import org.farkas.exec.memory.MemoryObject;
+import org.farkas.exec.semantics.ExtendedTerms;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
 import org.farkas.testcase.ScalarCell;
@@ -54,7 +55,7 @@ final class SymbolicCells {
           cell.valueBits() == cell.bitWidth()
               ? variable
               : x.terms.convert(Operator.ZERO_EXTEND, variable, cell.bitWidth());
-      value = above(value, stored);
+      value = above(value, cell.extended() ? ExtendedTerms.value(x.terms, stored) : stored);
       at = cell.bitOffset() + cell.bitWidth();
     }
     if (at < endBit) {

@@ -113,6 +113,7 @@ public final class BitcodeReader {
       TypeReader types = new TypeReader(LLVM.LLVMGetModuleDataLayout(file.module()));
       ObjectSizes.resolve(file.module(), types);
       Promises.check(file);
+      Lowering.apply(file);
       LocalNames names = LocalNames.of(file.module());
       UninitialisedLocals uninitialised = UninitialisedLocals.mark(file, names);
       file.run("mem2reg");

@@ -1,6 +1,7 @@
 package org.farkas.frontend.clang;
 
 import java.util.List;
+import java.util.regex.Pattern;
 import org.bytedeco.llvm.LLVM.LLVMValueRef;
 import org.bytedeco.llvm.global.LLVM;
 
@@ -20,12 +21,20 @@ final class Intrinsics {
           "llvm.pseudoprobe",
           "llvm.codeview.annotation");
 
+  private static final Pattern PREFIX_AND_TYPES =
+      Pattern.compile("^llvm\\.|(\\.(v\\d+)?[fip]\\d+)+$");
+
   private Intrinsics() {}
 
   /** The name of the intrinsic that a call calls, or the empty string. */
   static String name(LLVMValueRef call) {
     LLVMValueRef callee = LLVM.LLVMIsAFunction(LLVM.LLVMGetCalledValue(call));
     return Llvm.exists(callee) && LLVM.LLVMGetIntrinsicID(callee) != 0 ? Llvm.name(callee) : "";
+  }
+
+  /** That name without prefix and types: {@code sadd.sat} for {@code llvm.sadd.sat.i32}. */
+  static String operation(LLVMValueRef call) {
+    return PREFIX_AND_TYPES.matcher(name(call)).replaceAll("");
   }
 
   static boolean withoutMeaning(String name) {

@@ -205,7 +205,7 @@ final class VectorShrinker {
       if (!(object.origin() instanceof InputObject.InitialVariable)) {
         int number = id;
         ScalarCell.of(object).stream()
-            .filter(cell -> cell.bitWidth() <= Long.SIZE)
+            .filter(cell -> cell.bitWidth() <= Long.SIZE || cell.extended())
             .forEach(cell -> all.add(new Place(number, cell)));
       }
     }
@@ -276,9 +276,7 @@ final class VectorShrinker {
   }
 
   private long bits(Place place) {
-    return best.values()
-        .get(place.object())
-        .bits(place.cell().bitOffset(), place.cell().valueBits());
+    return place.cell().get(best.values().get(place.object()));
   }
 
   /** All to their plainest values at once, or each half by itself. */
@@ -292,7 +290,7 @@ final class VectorShrinker {
           changed.computeIfAbsent(place.object(), object -> best.values().get(object).bytes());
       ScalarCell cell = place.cell();
       long value = plain.plainest(cell).orElseThrow();
-      ObjectValue.putBits(bytes, cell.bitOffset(), cell.bitWidth(), value);
+      cell.put(bytes, value);
     }
     List<ObjectValue> values = new ArrayList<>(best.values());
     changed.forEach(
@@ -424,7 +422,9 @@ final class VectorShrinker {
   }
 
   private static ObjectValue put(ObjectValue object, ScalarCell cell, long bits) {
-    return object.withBits(cell.bitOffset(), cell.bitWidth(), bits);
+    byte[] bytes = object.bytes();
+    cell.put(bytes, bits);
+    return new ObjectValue(bytes, object.pointers());
   }
 
   private InputVector with(int object, ObjectValue value) {

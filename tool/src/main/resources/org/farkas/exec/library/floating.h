@@ -4,12 +4,18 @@
  *   GREATEST_EXPONENT    of a finite power of two
  *   NAME(x), BUILTIN(x)  the function x, and the compiler's function x, for this type
  *   ISNAN, ISINF, FINITE BSD's names
+ *   OWN_BITS             only if of_bits and bits_of are defined already: how many bits they use
  * Rounding is to the nearest even number. */
+
+#ifdef OWN_BITS
+enum { SIGN_BIT = OWN_BITS - 1 };
+#else
+enum { SIGN_BIT = sizeof(BITS) * CHAR_BIT - 1 };
+#endif
 
 enum {
   FRACTION_BITS = PRECISION - 1,
   LEAST_EXPONENT = 1 - GREATEST_EXPONENT,
-  SIGN_BIT = sizeof(BITS) * CHAR_BIT - 1,
   /* The greatest exponent field, of infinities and NaN. */
   SPECIAL = 2 * GREATEST_EXPONENT + 1
 };
@@ -19,6 +25,7 @@ enum { CLASS_NAN, CLASS_INFINITE, CLASS_ZERO, CLASS_SUBNORMAL, CLASS_NORMAL };
 
 #define INFINITE ((REAL)__builtin_inf())
 
+#ifndef OWN_BITS
 union real {
   REAL value;
   BITS bits;
@@ -33,6 +40,7 @@ static BITS bits_of(REAL value) {
   union real real = {.value = value};
   return real.bits;
 }
+#endif
 
 static REAL power_of_two(int exponent) {
   return of_bits((BITS)(exponent + GREATEST_EXPONENT) << FRACTION_BITS);

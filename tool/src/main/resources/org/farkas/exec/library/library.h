@@ -345,6 +345,57 @@ long long llrintf(float value);
 float remainderf(float value, float divisor);
 float dremf(float value, float divisor);
 
+/* long_doubles.c */
+int isnanl(long double value);
+int __isnanl(long double value);
+int isinfl(long double value);
+int __isinfl(long double value);
+int finitel(long double value);
+int __finitel(long double value);
+int __signbitl(long double value);
+int __fpclassifyl(long double value);
+long double ldexpl(long double value, int exponent);
+long double scalbnl(long double value, int exponent);
+long double scalblnl(long double value, long exponent);
+long double frexpl(long double value, int *exponent);
+long double modfl(long double value, long double *whole);
+long double fdiml(long double left, long double right);
+long double nextafterl(long double value, long double direction);
+int ilogbl(long double value);
+long double logbl(long double value);
+long double roundevenl(long double value);
+long lroundl(long double value);
+long long llroundl(long double value);
+long lrintl(long double value);
+long long llrintl(long double value);
+long double remainderl(long double value, long double divisor);
+long double dreml(long double value, long double divisor);
+long double fabsl(long double value);
+long double sqrtl(long double value);
+long double floorl(long double value);
+long double ceill(long double value);
+long double truncl(long double value);
+long double roundl(long double value);
+long double rintl(long double value);
+long double nearbyintl(long double value);
+long double copysignl(long double value, long double sign);
+long double fminl(long double left, long double right);
+long double fmaxl(long double left, long double right);
+long double fmodl(long double value, long double divisor);
+
+/* extended.c */
+long double __extended_add(long double left, long double right);
+long double __extended_subtract(long double left, long double right);
+long double __extended_multiply(long double left, long double right);
+long double __extended_divide(long double left, long double right);
+long double __extended_root(long double value);
+int __extended_compare(long double left, long double right);
+int __extended_class(long double value);
+long double __extended_of_integer(uint64_t value, int is_signed);
+uint64_t __extended_to_integer(long double value, int is_signed, int bits);
+long double __extended_widen(uint64_t bits, int exponent_bits, int fraction_bits);
+uint64_t __extended_narrow(long double value, int exponent_bits, int fraction_bits);
+
 /* jumps.c */
 int setjmp(void *environment);
 int _setjmp(void *environment);

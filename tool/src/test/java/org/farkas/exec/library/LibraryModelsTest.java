@@ -52,7 +52,8 @@ class LibraryModelsTest {
           "compare_jumps.c",
           "compare_floating.h",
           "compare_doubles.c",
-          "compare_singles.c");
+          "compare_singles.c",
+          "compare_long_doubles.c");
 
   private static final List<String> SANITIZERS =
       List.of(

@@ -320,7 +320,7 @@ class ExploreStrategyTest {
             int unit(int x)
             {
                 if (x == 1) {
-                    long double d = x;
+                    __float128 d = x;
                     d = d * 2;
                     if (d > 3) return 2;
                 }

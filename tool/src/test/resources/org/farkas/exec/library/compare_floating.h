@@ -2,11 +2,16 @@
  *   REAL, BITS      the type, and an unsigned integer type of its size
  *   FRACTION_BITS   of its representation
  *   F(x), M(x)      the library's function x for this type, and its model
- *   COMPARE         the function to define */
+ *   COMPARE         the function to define
+ *   OWN_BITS        only if of_bits and bits_of are defined already: how many bits they use */
 #include "comparison.h"
 
-#define SIGN ((BITS)1 << (8 * sizeof(BITS) - 1))
 #define FIELD (SIGN - ((BITS)1 << FRACTION_BITS))
+
+#ifdef OWN_BITS
+#define SIGN ((BITS)1 << (OWN_BITS - 1))
+#else
+#define SIGN ((BITS)1 << (8 * sizeof(BITS) - 1))
 
 static REAL of_bits(BITS bits) {
   REAL value;
@@ -19,6 +24,7 @@ static BITS bits_of(REAL value) {
   memcpy(&bits, &value, sizeof bits);
   return bits;
 }
+#endif
 
 /* The same number, with the sign of a zero; or both no number. */
 static int same_real(REAL left, REAL right) {
@@ -46,7 +52,7 @@ static REAL any_real(void) {
     case 7:
       return (REAL)((int)below(40) - 20) / 4;
     default:
-      return of_bits((BITS)random_bits());
+      return of_bits((BITS)random_bits() << 16 ^ (BITS)random_bits());
   }
 }
 
@@ -118,7 +124,12 @@ static void one_round(void) {
   REAL x = any_real();
   REAL y = below(4) ? any_real() : x;
   int exponent = any_exponent();
+#ifdef OWN_BITS /* for long double, glibc says yes with another number than 1 */
+  int M(__isnan)(REAL);
+  SAME_INTEGER(F(__isnan), M(__isnan)(x), !!F(__isnan)(x));
+#else
   INTEGER(__isnan, int);
+#endif
   INTEGER(__isinf, int);
   INTEGER(__finite, int);
   INTEGER(__fpclassify, int);

@@ -89,6 +89,7 @@ int main(int count, char **arguments) {
   compare_jumps(rounds);
   compare_doubles(rounds);
   compare_singles(rounds);
+  compare_long_doubles(rounds);
   for (int i = 0; functions[i].name != NULL; i++) {
     printf("%s %ld\n", functions[i].name, functions[i].comparisons);
   }

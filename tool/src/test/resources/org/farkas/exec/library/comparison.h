@@ -70,6 +70,7 @@ void compare_formatting(int rounds);
 void compare_sorting(int rounds);
 void compare_doubles(int rounds);
 void compare_singles(int rounds);
+void compare_long_doubles(int rounds);
 void compare_jumps(int rounds);
 
 #endif
