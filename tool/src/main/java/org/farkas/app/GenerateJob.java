@@ -230,7 +230,11 @@ public final class GenerateJob {
     StrategyResult result = outcome.result();
     boolean interrupted = whole.cancelled();
     long searchedNanos = System.nanoTime();
-    passage.endSearch();
+    if (Runtime.getRuntime().availableProcessors() > 1) {
+      passage.endSearch();
+    } else {
+      passage.awaitDelivery(); // the compilers would only take from the next unit's budget
+    }
     long waitedNanos = System.nanoTime() - searchedNanos;
     seeds.notKept(result).forEach(message -> user.note(function + ": " + message));
     if (interrupted) {
