@@ -51,8 +51,9 @@ public final class Declarators {
       case CType.Opaque opaque -> based(opaque.spelling(), name, qualifiers);
       case CType.Record record -> based(record.spelling(), name, qualifiers);
       case CType.Pointer pointer -> {
-        boolean spaced = !qualifiers.isEmpty() && !name.isEmpty();
-        String starred = "*" + qualifiers + (spaced ? " " : "") + name;
+        String own = pointer.atomic() ? (qualifiers + " _Atomic").strip() : qualifiers;
+        boolean spaced = !own.isEmpty() && !name.isEmpty();
+        String starred = "*" + own + (spaced ? " " : "") + name;
         String inner = isDerived(pointer.pointee()) ? "(" + starred + ")" : starred;
         yield declare(pointer.pointee(), inner, pointer.qualifiers());
       }

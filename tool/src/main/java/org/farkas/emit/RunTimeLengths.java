@@ -20,7 +20,13 @@ final class RunTimeLengths {
                   each ->
                       each
                                   instanceof
-                                  CType.Pointer(CType _, boolean _, long _, long elements, String _)
+                                  CType.Pointer(
+                                      CType _,
+                                      boolean _,
+                                      long _,
+                                      long elements,
+                                      String _,
+                                      boolean _)
                               && elements == CType.Pointer.RUN_TIME
                           || in(each));
       case CType.Void _,

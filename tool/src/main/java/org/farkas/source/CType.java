@@ -111,9 +111,15 @@ public sealed interface CType {
    * @param promises what else the pointee is declared, as C writes it ({@code volatile}, {@code
    *     restrict}); empty for numbers, whose spelling has it, and where a declaration is never said
    *     again
+   * @param atomic whether the pointer itself is {@code _Atomic}
    */
   record Pointer(
-      CType pointee, boolean pointeeConst, long sizeBytes, long elements, String promises)
+      CType pointee,
+      boolean pointeeConst,
+      long sizeBytes,
+      long elements,
+      String promises,
+      boolean atomic)
       implements CType {
     /** As many elements as the run says: {@code int f(int n, int to[n])}, {@code int (*to)[n]}. */
     public static final long RUN_TIME = -1;
@@ -122,9 +128,19 @@ public sealed interface CType {
       this(pointee, pointeeConst, sizeBytes, 0, "");
     }
 
+    public Pointer(
+        CType pointee, boolean pointeeConst, long sizeBytes, long elements, String promises) {
+      this(pointee, pointeeConst, sizeBytes, elements, promises, false);
+    }
+
+    /** The same as an atomic type. */
+    public Pointer asAtomic() {
+      return new Pointer(pointee, pointeeConst, sizeBytes, elements, promises, true);
+    }
+
     /** The same to another type, declared as so many elements. */
     public Pointer to(CType pointee, long elements) {
-      return new Pointer(pointee, pointeeConst, sizeBytes, elements, promises);
+      return new Pointer(pointee, pointeeConst, sizeBytes, elements, promises, atomic);
     }
 
     /** What the pointee is declared, {@code const} included, as C writes it before its type. */
@@ -169,8 +185,13 @@ public sealed interface CType {
     }
   }
 
-  /** A type whose values Farkas cannot form yet ({@code _Complex}, vectors, atomic pointers...). */
+  /**
+   * A type whose values Farkas cannot form yet ({@code _Complex}, vectors, atomic structures...).
+   */
   record Opaque(String spelling, long sizeBytes, int alignBytes, String why) implements CType {
+    /** Each compiler's own header says what is in it (C11 7.17.8); the name is the same in all. */
+    public static final String ATOMIC_FLAG = "atomic_flag";
+
     private static final String STREAM = "a stream of the C library";
 
     /** The C library's {@code FILE}: only the library looks into it. */

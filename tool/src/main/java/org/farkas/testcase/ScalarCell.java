@@ -132,6 +132,8 @@ public record ScalarCell(long bitOffset, int bitWidth, int valueBits, CType type
           collect(array.element(), offset, path + "[" + i + "]", cells);
         }
       }
+      case CType.Opaque flag when flag.spelling().equals(CType.Opaque.ATOMIC_FLAG) ->
+          collect(new CType.Int("_Bool", 8, false, CType.IntKind.BOOL, 1), bitOffset, path, cells);
       case CType.Record record -> collectRecord(record, bitOffset, path, cells);
       case CType.Void _, CType.Pointer _, CType.Function _, CType.Opaque _ -> {}
     }

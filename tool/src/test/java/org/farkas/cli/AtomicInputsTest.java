@@ -3,10 +3,11 @@ package org.farkas.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Atomic numbers are inputs like others, and accesses to them like others. */
+/** Atomic numbers, pointers and flags are inputs like others, and accesses to them like others. */
 class AtomicInputsTest extends CommandLineFixture {
   private static final String UNIT =
       """
@@ -51,8 +52,28 @@ class AtomicInputsTest extends CommandLineFixture {
     assertThat(result("unit").get("replayMismatches")).as(said()).isEmpty();
     assertThat(notCovered(result("unit")))
         .as(said())
-        .allMatch(target -> target.contains("x == 78") || target.contains("last"))
-        .anyMatch(target -> target.equals("x == 77 && x == 78 true infeasible"))
-        .noneMatch(target -> target.contains("last") && target.endsWith("infeasible"));
+        .containsExactly("x == 77 && x == 78 true infeasible");
+  }
+
+  @Test
+  void flagsAndPointersAreVaried() throws IOException {
+    assertThat(
+            notCoveredIn(
+                """
+                #include <stdatomic.h>
+                #include <stddef.h>
+                static atomic_flag lock = ATOMIC_FLAG_INIT;
+                int *_Atomic last;
+                extern const char *_Atomic name;
+                _Atomic(int (*)(int)) hook;
+                int try_lock(void) { return atomic_flag_test_and_set(&lock) ? 0 : 1; }
+                int try_given(atomic_flag *f) { return atomic_flag_test_and_set(f) ? 0 : 1; }
+                int peek(void) { int *p = atomic_load(&last); return p && *p == 3 && name && *name == 'x'; }
+                int called(int x) { int (*h)(int) = hook; return h && h(x) == 9; }
+                int take(int *_Atomic *slot) { int *p = atomic_exchange(slot, NULL); return p && *p == 4711; }
+                int claim(void *_Atomic slots[2], void *mine) { void *none = NULL; return atomic_compare_exchange_strong(&slots[1], &none, mine) ? 1 : 0; }
+                """))
+        .as(said())
+        .isEmpty();
   }
 }

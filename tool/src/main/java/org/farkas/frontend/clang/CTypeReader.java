@@ -67,10 +67,7 @@ final class CTypeReader {
     };
   }
 
-  /**
-   * A number that is read and written at once holds the same values as others; as for structures
-   * and pointers, the type itself would have to say that it is atomic.
-   */
+  /** Atomic numbers and pointers hold the same values as others. */
   private CType atomic(String spelling, CXType canonical) {
     CType value = read(clang_Type_getValueType(canonical));
     int align = align(canonical);
@@ -82,7 +79,8 @@ final class CTypeReader {
           new CType.Enumeration(spelling, it.underlying(), it.constants());
       case CType.Floating it when same ->
           new CType.Floating(spelling, it.valueBits(), it.sizeBytes(), align);
-      default -> opaque(spelling, canonical, "atomic types other than numbers");
+      case CType.Pointer it when same -> it.asAtomic();
+      default -> opaque(spelling, canonical, "atomic types other than numbers and pointers");
     };
   }
 
@@ -321,11 +319,8 @@ final class CTypeReader {
   /** What {@code setjmp} saves means something to {@code longjmp} only. */
   private static final String JUMP_ENVIRONMENT = "__jmp_buf_tag";
 
-  /** Each compiler's own header says what is in it (C11 7.17.8); the name is the same in all. */
-  private static final String ATOMIC_FLAG = "atomic_flag";
-
   private static boolean isAtomicFlag(CXCursor declaration) {
-    return clang_getCursorSpelling(declaration).getString().equals(ATOMIC_FLAG)
+    return clang_getCursorSpelling(declaration).getString().equals(CType.Opaque.ATOMIC_FLAG)
         && clang_Location_isInSystemHeader(clang_getCursorLocation(declaration)) != 0;
   }
 
@@ -339,7 +334,7 @@ final class CTypeReader {
       return opaque(unqualified(canonical), canonical, "environments of setjmp");
     }
     if (isAtomicFlag(declaration)) {
-      return opaque(ATOMIC_FLAG, canonical, "flags of atomics");
+      return opaque(CType.Opaque.ATOMIC_FLAG, canonical, "flags of atomics");
     }
     CType.Record known = records.get(key);
     if (known != null) {

@@ -202,11 +202,11 @@ class CTypeReaderTest {
   void whatCannotBeFormedYetSaysSo() {
     SourceModel model =
         model(
-            "_Complex double z; int *_Atomic a; _Atomic int i; int v"
+            "_Complex double z; _Atomic struct { int n; } a; _Atomic int i; int v"
                 + " __attribute__((vector_size(16)));");
     assertThat(((CType.Opaque) type(model, "z")).why()).isEqualTo("complex numbers");
     assertThat(((CType.Opaque) type(model, "a")).why())
-        .isEqualTo("atomic types other than numbers");
+        .isEqualTo("atomic types other than numbers and pointers");
     assertThat(type(model, "i"))
         .isInstanceOfSatisfying(CType.Int.class, it -> assertThat(it.widthBits()).isEqualTo(32));
     assertThat(((CType.Opaque) type(model, "v")).why()).isEqualTo("vectors");
