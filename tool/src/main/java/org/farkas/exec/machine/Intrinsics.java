@@ -1,8 +1,11 @@
 package org.farkas.exec.machine;
 
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.farkas.exec.memory.MemoryObject;
 import org.farkas.exec.semantics.BitFunction;
 import org.farkas.exec.semantics.UndefinedKind;
@@ -12,6 +15,11 @@ import org.farkas.ir.Type;
 
 /** Compiler intrinsics. */
 final class Intrinsics {
+  /** What these give depends on the build or on the moment. */
+  private static final Pattern UNPREDICTABLE =
+      Pattern.compile(
+          "(returnaddress|frameaddress|thread[.]pointer|eh[.]dwarf[.]cfa)([.]p0)?|read(cycle|steady)counter|x86[.]rdtsc");
+
   private final Execution x;
   private final MemoryBlocks blocks;
   private final VariableArguments variableArguments;
@@ -36,7 +44,25 @@ final class Intrinsics {
     } else if (OverflowIntrinsics.handles(name)) {
       overflow.call(name, op);
     } else if (!memory(base, op) && !control(base, name, op) && !floats.intrinsic(base, op)) {
-      throw x.unsupported("compiler intrinsic " + fullName);
+      if (!UNPREDICTABLE.matcher(name).matches()) {
+        throw x.unsupported("compiler intrinsic " + fullName);
+      }
+      unpredictable(name, op);
+    }
+  }
+
+  /** Any value, so that what it decides is approximate; it is probably not zero. */
+  private void unpredictable(String name, Op.Call op) {
+    int width = x.program.width(op.resultType());
+    int number = x.state.inputState().takeUnknownResult();
+    Term value =
+        x.terms.variable(name + "#" + number + "." + width, width, Term.VariableKind.APPROXIMATE);
+    x.state.suggest(Map.of(value, BigInteger.valueOf(number + 1L << 12)));
+    if (op.resultType() instanceof Type.Pointer) {
+      x.addresses.pointer(x.memory(), 0, value, x.slot);
+      x.set(op.result(), x.slot);
+    } else {
+      x.set(op.result(), value);
     }
   }
 
@@ -78,7 +104,7 @@ final class Intrinsics {
     boolean absolute = function == BitFunction.ABSOLUTE;
     Term forbidden =
         absolute
-            ? x.terms.constant(width, java.math.BigInteger.ONE.shiftLeft(width - 1))
+            ? x.terms.constant(width, BigInteger.ONE.shiftLeft(width - 1))
             : x.terms.constant(width, 0);
     UndefinedKind kind = absolute ? UndefinedKind.SIGNED_OVERFLOW : UndefinedKind.LIBRARY_ARGUMENT;
     String message =

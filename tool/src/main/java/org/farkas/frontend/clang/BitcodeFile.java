@@ -4,12 +4,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.function.Function;
 import org.bytedeco.javacpp.BytePointer;
 import org.bytedeco.llvm.LLVM.LLVMContextRef;
 import org.bytedeco.llvm.LLVM.LLVMErrorRef;
 import org.bytedeco.llvm.LLVM.LLVMMemoryBufferRef;
 import org.bytedeco.llvm.LLVM.LLVMModuleRef;
 import org.bytedeco.llvm.LLVM.LLVMPassBuilderOptionsRef;
+import org.bytedeco.llvm.LLVM.LLVMValueRef;
 import org.bytedeco.llvm.global.LLVM;
 import org.farkas.base.DiagnosticException;
 
@@ -113,9 +115,18 @@ final class BitcodeFile implements AutoCloseable {
 
   /** Runs optimiser passes, in the syntax of LLVM's {@code opt -passes}. */
   void run(String passes) {
+    run(passes, options -> LLVM.LLVMRunPasses(module, passes, null, options));
+  }
+
+  /** Likewise, on one function. */
+  void run(String passes, LLVMValueRef function) {
+    run(passes, options -> LLVM.LLVMRunPassesOnFunction(function, passes, null, options));
+  }
+
+  private static void run(String passes, Function<LLVMPassBuilderOptionsRef, LLVMErrorRef> runner) {
     LLVMPassBuilderOptionsRef options = LLVM.LLVMCreatePassBuilderOptions();
     try {
-      LLVMErrorRef error = LLVM.LLVMRunPasses(module, passes, null, options);
+      LLVMErrorRef error = runner.apply(options);
       if (error != null && !error.isNull()) {
         BytePointer message = LLVM.LLVMGetErrorMessage(error);
         String text = message.getString();

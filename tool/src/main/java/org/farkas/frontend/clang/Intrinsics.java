@@ -7,7 +7,7 @@ import org.bytedeco.llvm.global.LLVM;
 
 /** Which of the compiler's built-in functions matter. */
 final class Intrinsics {
-  /** Hints for debuggers and optimisers: calls of them mean nothing at run time. */
+  /** Hints for debuggers, optimisers and the processor: a single thread sees no effect. */
   private static final List<String> WITHOUT_MEANING =
       List.of(
           "llvm.dbg.",
@@ -17,6 +17,12 @@ final class Intrinsics {
           "llvm.experimental.noalias.scope.decl",
           "llvm.prefetch",
           "llvm.donothing",
+          "llvm.clear_cache",
+          "llvm.eh.unwind.init",
+          "llvm.x86.sse.sfence",
+          "llvm.x86.sse2.lfence",
+          "llvm.x86.sse2.mfence",
+          "llvm.x86.sse2.pause",
           "llvm.sideeffect",
           "llvm.pseudoprobe",
           "llvm.codeview.annotation");

@@ -30,6 +30,12 @@ final class Lowering {
     try {
       Lowering lowering = new Lowering(file, builder);
       for (LLVMValueRef function : Llvm.functions(file.module())) {
+        // Each step may leave work for the later ones.
+        lowering.replace(function, each -> VectorOperations.reduction(lowering, each));
+        if (VectorOperations.occurIn(function)) {
+          file.run("scalarizer", function);
+        }
+        lowering.replace(function, new IntrinsicExpansions(lowering)::lowered);
         lowering.replace(function, new ExtendedOperations(lowering)::lowered);
       }
     } finally {
@@ -82,6 +88,19 @@ final class Lowering {
     }
     return LLVM.LLVMBuildCall2(
         builder, type, function, new PointerPointer<>(arguments), arguments.length, "");
+  }
+
+  /** Calls an intrinsic whose operands and result have one type. */
+  LLVMValueRef intrinsic(String operation, LLVMValueRef left, LLVMValueRef right) {
+    String name = "llvm." + operation;
+    LLVMTypeRef[] types = {LLVM.LLVMTypeOf(left)};
+    LLVMValueRef function =
+        LLVM.LLVMGetIntrinsicDeclaration(
+            file.module(),
+            LLVM.LLVMLookupIntrinsicID(name, name.length()),
+            new PointerPointer<>(types),
+            1);
+    return call(Llvm.name(function), types[0], left, right);
   }
 
   /** Whether a name means the C library's function, not something of the file's own. */

@@ -86,7 +86,7 @@ final class Obstacles {
   }
 
   /** Whether an instruction works on numbers rather than only moving a value. */
-  private static boolean computes(int opcode) {
+  static boolean computes(int opcode) {
     return Operators.binary(opcode).isPresent()
         || Operators.floating(opcode).isPresent()
         || Operators.conversion(opcode).isPresent()

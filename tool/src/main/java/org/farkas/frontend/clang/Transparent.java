@@ -12,6 +12,7 @@ final class Transparent {
           "llvm.threadlocal.address.",
           "llvm.ptr.annotation.",
           "llvm.annotation.",
+          "llvm.arithmetic.fence.",
           "llvm.launder.invariant.group",
           "llvm.strip.invariant.group",
           "llvm.ssa.copy");

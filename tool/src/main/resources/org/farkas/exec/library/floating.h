@@ -212,6 +212,22 @@ REAL NAME(logb)(REAL value) {
   return is_finite(value) ? exponent_of(value) : value * value;
 }
 
+/* __builtin_powi: by squaring, with the roundings of the compilers' run-time libraries. */
+REAL NAME(__powi)(REAL base, int exponent) {
+  unsigned left = exponent < 0 ? -(unsigned)exponent : (unsigned)exponent;
+  REAL result = left & 1 ? base : 1;
+  while (left >>= 1) {
+    base *= base;
+    if (left & 1) {
+      result *= base;
+    }
+  }
+  if (exponent >= 0) {
+    return result;
+  }
+  return result == 0 ? BUILTIN(copysign)(INFINITE, result) : 1 / result;
+}
+
 REAL NAME(roundeven)(REAL value) {
   return BUILTIN(rint)(value);
 }

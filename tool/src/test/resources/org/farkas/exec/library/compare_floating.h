@@ -158,6 +158,8 @@ static void one_round(void) {
   SCALE(ldexp, int);
   SCALE(scalbn, int);
   SCALE(scalbln, long);
+  REAL M(__powi)(REAL, int);
+  SAME_REAL(F(__powi), M(__powi)(x, exponent % 40), F(__builtin_powi)(x, exponent % 40));
   REAL M(frexp)(REAL, int *);
   int our_exponent;
   int their_exponent;
