@@ -14,17 +14,22 @@ final class Results {
 
   /** Replaces a section, or adds it at the end. */
   static void writeSection(Path root, String name, String text) throws IOException {
+    writeSectionOf(file(root), name, text);
+  }
+
+  /** The same in another page. */
+  static void writeSectionOf(Path page, String name, String text) throws IOException {
     String begin = COMMENT + name + ": begin -->\n";
     String end = COMMENT + name + ": end -->\n";
-    String before = Files.readString(file(root));
+    String before = Files.readString(page);
     int first = before.indexOf(begin);
     int last = before.indexOf(end);
     if (first >= 0 && last < first) {
-      throw new IOException("the section \"" + name + "\" has no end in " + file(root));
+      throw new IOException("the section \"" + name + "\" has no end in " + page);
     }
     String section = begin + text.strip() + "\n" + end;
     Files.writeString(
-        file(root),
+        page,
         first < 0
             ? before.stripTrailing() + "\n\n" + section
             : before.substring(0, first) + section + before.substring(last + end.length()));
