@@ -40,10 +40,13 @@ void UnityAssertTrue(int holds, const char *wanted, const char *message, UNITY_L
 #define RUN_TEST(test) UnityDefaultTestRun(test, #test, __LINE__)
 #define UNITY_TEST_FAIL(line, message) UnityFail((message), (UNITY_LINE_TYPE)(line))
 #define TEST_IGNORE_MESSAGE(message) UnityIgnore((message), __LINE__)
+#if UINTPTR_MAX > 0xffffffffu
+#define UNITY_SUPPORT_64
 #define TEST_ASSERT_EQUAL_INT64_MESSAGE(expected, actual, message) \
     UnityAssertEqual((int64_t)(expected), (int64_t)(actual), (message), __LINE__, 0)
 #define TEST_ASSERT_EQUAL_HEX64_MESSAGE(expected, actual, message) \
     UnityAssertEqual((int64_t)(expected), (int64_t)(actual), (message), __LINE__, 1)
+#endif
 #define TEST_ASSERT_EQUAL_PTR_MESSAGE(expected, actual, message) \
     UnityAssertEqual((intptr_t)(expected), (intptr_t)(actual), (message), __LINE__, 1)
 #define TEST_ASSERT_NOT_NULL_MESSAGE(pointer, message) \

@@ -74,11 +74,23 @@ static __attribute__((unused)) const char *farkas_where(const char *what)
 
 #define farkas_fail(message) UNITY_TEST_FAIL(farkas_line, message)
 
+#ifdef UNITY_SUPPORT_64
 #define expect_int(actual, expected) \
     TEST_ASSERT_EQUAL_INT64_MESSAGE(expected, actual, farkas_where(#actual))
+#else /* on most 32-bit targets */
+#define expect_int(actual, expected) \
+    TEST_ASSERT_TRUE_MESSAGE((long long)(actual) == (long long)(expected), \
+                             farkas_where(#actual " is not " #expected))
+#endif
 
+#ifdef UNITY_SUPPORT_64
 #define expect_unsigned(actual, expected) \
     TEST_ASSERT_EQUAL_HEX64_MESSAGE(expected, actual, farkas_where(#actual))
+#else /* on most 32-bit targets */
+#define expect_unsigned(actual, expected) \
+    TEST_ASSERT_TRUE_MESSAGE((unsigned long long)(actual) == (unsigned long long)(expected), \
+                             farkas_where(#actual " is not " #expected))
+#endif
 
 #define expect_double(actual, expected) \
     (farkas_line = __LINE__, \

@@ -21,7 +21,7 @@ class NarrowTargetTest extends CommandLineFixture {
       abort(e.getMessage());
     }
     List<String> all = new ArrayList<>(List.of(options));
-    all.addAll(List.of("--", "-m32"));
+    all.addAll(List.of("--", "-m32", "-I", "src/test/resources/unity"));
     List<String> left = notCoveredIn(text, all.toArray(String[]::new));
     assertThat(said()).doesNotContain("mismatch");
     return left;
@@ -81,10 +81,18 @@ class NarrowTargetTest extends CommandLineFixture {
                 }
                 """))
         .isEmpty();
-    assertThat(suite("heavier")).contains("-m32 -msse2 -mfpmath=sse");
+    assertThat(suite("heavier")).contains("-m32", "-msse2 -mfpmath=sse");
     for (String unit : units()) {
       assertThat(farkas("replay", results().resolve(unit).toString())).as(said()).isZero();
     }
+  }
+
+  @Test
+  void suitesForUnityNeedNo64BitAssertions() throws IOException {
+    String text =
+        "unsigned seen;\nlong long f(int x) { seen = x; return x > 3 ? 1LL << 40 : -1; }\n";
+    assertThat(notCoveredWith32Bits(text, "--framework", "unity")).isEmpty();
+    assertThat(said()).doesNotContain("not installed");
   }
 
   @Test

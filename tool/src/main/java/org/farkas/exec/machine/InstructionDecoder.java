@@ -220,11 +220,8 @@ final class InstructionDecoder {
   }
 
   private static Op unsupportedFloat(Type type) {
-    String name =
-        type instanceof Type.Float f && f.format() == Type.Format.X87
-            ? "long double"
-            : String.valueOf(type);
-    return new Op.Unsupported("arithmetic on " + name);
+    int bits = ((Type.Float) type).format().bits();
+    return new Op.Unsupported("arithmetic on " + bits + "-bit floating-point numbers");
   }
 
   private static int[] path(List<Integer> path) {
