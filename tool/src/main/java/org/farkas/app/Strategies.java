@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.farkas.base.DiagnosticException;
 import org.farkas.strategy.LateSearch;
+import org.farkas.strategy.NumeralSearch;
 import org.farkas.strategy.Portfolio;
 import org.farkas.strategy.Search;
 import org.farkas.strategy.StrategyResult;
@@ -44,6 +45,7 @@ public final class Strategies {
                   ExploreSearch::new,
                   BoundedSearch::new,
                   LateSearch.of(RefineSearch::new),
+                  NumeralSearch::new,
                   TextSearch::new)));
 
   private Strategies() {}

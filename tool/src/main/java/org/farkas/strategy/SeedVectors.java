@@ -113,7 +113,7 @@ final class SeedVectors {
   }
 
   /** Those of the unit's functions that are no models of library functions. */
-  private static Set<String> usersFunctions(UnitTask task) {
+  static Set<String> usersFunctions(UnitTask task) {
     Set<String> functions = new LinkedHashSet<>(task.source().otherFunctions());
     task.source().functions().stream()
         .filter(function -> function.defined() && !function.fromSystemHeader())

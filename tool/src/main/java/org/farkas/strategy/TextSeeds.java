@@ -6,6 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.farkas.ir.Block;
 import org.farkas.ir.Function;
 import org.farkas.ir.Global;
@@ -25,6 +28,7 @@ final class TextSeeds {
   private static final int MOST_LINES = 4;
   private static final int MOST_KEPT = 64;
   private static final int LONGEST = 512;
+  private static final Pattern INTEGER = Pattern.compile("%\\*?([0-9]{0,2})[hljzt]*[duxXo]");
 
   private final TextWords words;
   private final TextLines structured;
@@ -123,6 +127,39 @@ final class TextSeeds {
       }
     }
     return text.toString();
+  }
+
+  /**
+   * A format filled in, or else a list of numerals. Each integer has as many digits as its field
+   * allows, or so many.
+   */
+  String numerals(int digits) {
+    if (!formats.isEmpty() && random.nextInt(4) > 0) {
+      return filled(
+          INTEGER
+              .matcher(words.any(formats))
+              .replaceAll(
+                  field ->
+                      field.group(1).isEmpty()
+                          ? numeral(digits)
+                          : fullField(Integer.parseInt(field.group(1)))));
+    }
+    String separator =
+        words.separators().isEmpty() || random.nextInt(4) == 0
+            ? " "
+            : words.any(words.separators()).toString();
+    return Stream.generate(() -> numeral(digits))
+        .limit(1 + random.nextInt(MOST_TOKENS))
+        .collect(Collectors.joining(separator));
+  }
+
+  private String numeral(int digits) {
+    return (random.nextInt(6) == 0 ? "-" : "") + "0".repeat(digits);
+  }
+
+  /** Conversions tell a leading zero from other digits. */
+  private String fullField(int width) {
+    return (random.nextInt(3) == 0 ? "0" : "1").repeat(width);
   }
 
   /** A text that was kept: every other time one of the last, which lead furthest. */
