@@ -142,7 +142,7 @@ public final class ClangEngine implements UnitEngine {
 
   @Override
   public Collection<String> callees(String function) {
-    return calls.callees(function);
+    return ScopeCallees.of(program, calls, function);
   }
 
   @Override
