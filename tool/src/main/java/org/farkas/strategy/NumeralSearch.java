@@ -45,7 +45,11 @@ public final class NumeralSearch implements Search {
   private static final int FRUITLESS_TEXTS = 100;
   private static final int QUERIES_PER_TEXT = 24;
   private static final long QUERY_MILLIS = 200;
-  private static final int FORKS_PER_PATH = 2_000;
+  private static final long PATH_MILLIS = 250;
+
+  /** A path that takes longer counts as so many fruitless texts: the unit does more than parse. */
+  private static final int SLOW_PATH_TEXTS = 34;
+
   private static final long INSTRUCTIONS_PER_STEP = 100_000;
 
   private final UnitTask task;
@@ -143,16 +147,19 @@ public final class NumeralSearch implements Search {
 
     private void follow(State state) {
       long before = state.instructions();
-      int forks = 0;
-      while (forks++ < FORKS_PER_PATH
-          && !task.budget().exhausted()
+      Budget time = task.budget().slice(PATH_MILLIS);
+      while (!time.exhausted()
           && machine.run(state, INSTRUCTIONS_PER_STEP) instanceof StepResult.Forked forked) {
         forked.alternatives().stream().filter(this::keepsSpelling).forEach(sides::add);
+        time.spend(Effort.STRAND_NANOS);
       }
       states++;
       instructions += state.instructions() - before;
       task.budget().spend((state.instructions() - before) * Effort.INSTRUCTION_NANOS);
-      if (!isAllowed(state)) {
+      if (time.exhausted()) {
+        fruitless += SLOW_PATH_TEXTS;
+        sides.clear();
+      } else if (!isAllowed(state)) {
         sides.clear();
       } else if (confirmer.confirm(state.inputs(state.model()))) {
         fruitless = 0;
