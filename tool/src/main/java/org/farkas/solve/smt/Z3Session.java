@@ -36,6 +36,12 @@ final class Z3Session implements AutoCloseable, BackendModel.Backend {
   /** How much longer than its count says a query may take, where work is counted. */
   private static final long PATIENCE = 20;
 
+  /**
+   * Far more than Z3 ever counts. On a busy machine it can miss a very short timeout, and would
+   * then go on without any limit.
+   */
+  private static final long MOST_STEPS_PER_MILLI = 100_000;
+
   private final Context context = new Context();
   private final Z3Terms library = new Z3Terms(context);
   private final Translation<Expr<?>> translation = new Translation<>(library);
@@ -71,7 +77,8 @@ final class Z3Session implements AutoCloseable, BackendModel.Backend {
       limits.add("unsat_core", true); // or the cores of these solvers are empty
       long millis = Math.clamp(limit.leftMillis(), 1, MAX_MILLIS);
       limits.add("timeout", (int) (limit.counts() ? PATIENCE * millis : millis));
-      limits.add("rlimit", (int) (limit.counts() ? STEPS_PER_MILLI * millis : 0));
+      long mostSteps = (limit.counts() ? STEPS_PER_MILLI : MOST_STEPS_PER_MILLI) * millis;
+      limits.add("rlimit", mostSteps > Integer.MAX_VALUE ? 0 : (int) mostSteps);
       solver.setParameters(limits);
       long before = steps();
       Status status = solver.check();
