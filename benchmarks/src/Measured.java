@@ -12,13 +12,27 @@ import java.util.stream.Stream;
 record Measured(int exit, double seconds, long peakKibibytes, String output) {
   /** Runs a command; the peak is that of the whole process tree, shared pages counted once. */
   static Measured run(List<String> command, Path scratch) throws Exception {
+    return run(command, scratch, true);
+  }
+
+  /**
+   * Likewise without a peak: watching the memory slows a command that keeps all processors busy.
+   */
+  static Measured timed(List<String> command, Path scratch) throws Exception {
+    return run(command, scratch, false);
+  }
+
+  private static Measured run(List<String> command, Path scratch, boolean watched)
+      throws Exception {
     Path log = Files.createTempFile(scratch, "output", ".txt");
     long start = System.nanoTime();
     Process process =
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
     long peak = 0;
     while (process.isAlive()) {
-      peak = Math.max(peak, proportionalKibibytes(process.toHandle()));
+      if (watched) {
+        peak = Math.max(peak, proportionalKibibytes(process.toHandle()));
+      }
       process.waitFor(50, TimeUnit.MILLISECONDS);
     }
     double seconds = (System.nanoTime() - start) / 1e9;

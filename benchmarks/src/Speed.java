@@ -89,7 +89,8 @@ public final class Speed {
         workload.title,
         median(all.stream().mapToDouble(Measured::seconds)),
         all.stream().mapToDouble(Measured::seconds).max().orElseThrow(),
-        all.stream().mapToLong(Measured::peakKibibytes).max().orElseThrow() / 1024,
+        Measured.run(command(launcher(), workload, folder()), scratch).decided().peakKibibytes()
+            / 1024,
         aim);
   }
 
@@ -176,11 +177,15 @@ public final class Speed {
   }
 
   private Measured generate(List<String> program, Workload workload, Path out) throws Exception {
+    return Measured.timed(command(program, workload, out), scratch).decided();
+  }
+
+  private List<String> command(List<String> program, Workload workload, Path out) {
     List<String> command = new ArrayList<>(program);
     Path file = root.resolve("benchmarks").resolve(workload.file);
     command.addAll(List.of("generate", file.toString(), "--out", out.toString()));
     command.addAll(List.of(workload.options.split(" ")));
-    return Measured.run(command, scratch).decided();
+    return command;
   }
 
   private Path folder() throws Exception {
