@@ -130,8 +130,7 @@ public final class GenerateJob {
 
   private List<ExitStatus> all(
       UnitEngine engine, List<String> functions, List<OutputFolder> folders) {
-    UnitPipeline pipeline =
-        new UnitPipeline(Math.clamp(functions.size(), 1, options.work().jobs()));
+    UnitPipeline pipeline = new UnitPipeline(options.work().jobs());
     try (ExecutorService workers = Executors.newCachedThreadPool()) {
       List<Future<ExitStatus>> running = new ArrayList<>();
       for (int i = 0; i < functions.size(); i++) {

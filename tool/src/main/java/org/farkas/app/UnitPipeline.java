@@ -1,60 +1,26 @@
 package org.farkas.app;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.Optional;
 import java.util.concurrent.Semaphore;
 
 /**
  * Lets units pass through two stages, search and delivery, so that the compilers try one unit's
- * suite while the next unit is searched. Deliveries begin in the order in which searches end.
+ * suite while the next unit is searched. A unit keeps its place in the search until it has one in
+ * the delivery: results do not pile up in memory, and with one job they keep their order.
  */
 final class UnitPipeline {
-  /** So many results may wait: that evens out the stages, and more would only take memory. */
-  private static final int BACKLOG = 4;
-
-  private final int jobs;
   private final Semaphore searches;
-  private final Semaphore admitted;
-
-  /** The turns of the units that are waiting for the delivery, oldest first. */
-  private final Deque<Semaphore> waiting = new ArrayDeque<>();
-
-  private int deliveries;
+  private final Semaphore deliveries;
 
   /**
    * @param jobs how many units each stage holds
    */
   UnitPipeline(int jobs) {
-    this.jobs = jobs;
     searches = new Semaphore(jobs);
-    admitted = new Semaphore(2 * jobs + BACKLOG);
-  }
-
-  /** What gets a permit when it is the caller's turn to deliver. */
-  private synchronized Semaphore lineUp() {
-    Semaphore turn = new Semaphore(0);
-    if (deliveries < jobs) {
-      deliveries++;
-      turn.release();
-    } else {
-      waiting.add(turn);
-    }
-    return turn;
-  }
-
-  private synchronized void delivered() {
-    if (waiting.isEmpty()) {
-      deliveries--;
-    } else {
-      waiting.remove().release();
-    }
-    admitted.release();
+    deliveries = new Semaphore(jobs, true);
   }
 
   /** Waits until another unit may be searched. */
   Passage enter() {
-    admitted.acquireUninterruptibly();
     searches.acquireUninterruptibly();
     return new Passage();
   }
@@ -67,26 +33,24 @@ final class UnitPipeline {
     /** Waits until the unit may deliver and report; it may go on searching, too. */
     void awaitDelivery() {
       if (!delivering) {
-        lineUp().acquireUninterruptibly();
+        deliveries.acquireUninterruptibly();
         delivering = true;
       }
     }
 
     /** Moves on to the delivery, and lets the next unit be searched. */
     void endSearch() {
-      Optional<Semaphore> turn = delivering ? Optional.empty() : Optional.of(lineUp());
+      awaitDelivery();
       if (searching) {
         searching = false;
         searches.release();
       }
-      turn.ifPresent(Semaphore::acquireUninterruptibly);
-      delivering = true;
     }
 
     @Override
     public void close() {
       endSearch();
-      delivered();
+      deliveries.release();
     }
   }
 }
