@@ -1,7 +1,5 @@
 package org.farkas.app;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,12 +20,10 @@ import org.farkas.criteria.Certificate;
 import org.farkas.criteria.CertificateBasis;
 import org.farkas.criteria.Criterion;
 import org.farkas.criteria.Target;
+import org.farkas.frontend.clang.HarmlessFlags;
 import org.farkas.proof.ProofCheck;
-import org.farkas.replay.StoredJson;
+import org.farkas.report.json.CertificateDigest;
 import org.farkas.report.json.CertificateReader;
-import org.farkas.solve.TextSolver;
-import org.farkas.solve.smt.BitwuzlaTextSolver;
-import org.farkas.solve.smt.Z3TextSolver;
 import org.farkas.source.CallCounts;
 import org.farkas.source.CallSequence;
 import org.farkas.source.SourceModel;
@@ -54,7 +50,8 @@ public final class CertifyJob {
   }
 
   /** One certificate's file. */
-  private record Stored(String unit, Certificate certificate, Optional<CertificateBasis> basis) {}
+  private record Stored(
+      String unit, Certificate certificate, Optional<CertificateBasis> basis, boolean intact) {}
 
   /** What a program is made of; certificates that agree in it share one. */
   private record Request(SourceRequest source) {}
@@ -63,12 +60,12 @@ public final class CertifyJob {
   public CertifyResult run() {
     Map<Request, List<Stored>> byProgram = new LinkedHashMap<>();
     for (Path unit : units()) {
-      Set<String> claimed = new HashSet<>();
+      List<Certificate> beside = new ArrayList<>();
       for (Path file : jsonFiles(unit.resolve(FOLDER))) {
         read(unit, file)
             .ifPresent(
                 stored -> {
-                  stored.certificate().claims().forEach(claim -> claimed.add(claim.target()));
+                  beside.add(stored.certificate());
                   stored
                       .basis()
                       .flatMap(basis -> request(stored, basis))
@@ -79,26 +76,14 @@ public final class CertifyJob {
                                   .add(stored));
                 });
       }
-      infeasibleIn(unit.resolve(RESULT)).stream()
-          .filter(id -> !claimed.contains(id))
+      StoredVerdicts.uncertified(unit.resolve(RESULT), beside)
           .forEach(id -> uncertified.add(unit.getFileName() + ": " + id));
     }
     try (ScratchFolder scratch = ScratchFolder.create()) {
-      TextSolver solver = solver(scratch.path());
-      byProgram.forEach((request, certificates) -> check(request, certificates, solver));
+
+      byProgram.forEach((request, certificates) -> check(request, certificates, scratch.path()));
     }
     return new CertifyResult(items, uncertified);
-  }
-
-  private TextSolver solver(Path scratch) {
-    TextSolver solver =
-        switch (options.solver()) {
-          case "z3" -> new Z3TextSolver();
-          case "bitwuzla" -> new BitwuzlaTextSolver();
-          default -> new ProgramSolver(options.solver(), scratch);
-        };
-    return (text, millis) ->
-        budget.cancelled() ? TextSolver.Answer.UNKNOWN : solver.check(text, millis);
   }
 
   /** The folders of units: the given one, or those in it. */
@@ -136,7 +121,7 @@ public final class CertifyJob {
     }
   }
 
-  private static DiagnosticException unreadable(Path file) {
+  static DiagnosticException unreadable(Path file) {
     return DiagnosticException.user("file-unreadable", "can't read " + file, "");
   }
 
@@ -152,12 +137,22 @@ public final class CertifyJob {
         refuse(folder, name, "it does not say what it rests on: generate again");
         return Optional.empty();
       }
+      Optional<String> flag =
+          options.trustFlags() ? Optional.empty() : HarmlessFlags.firstOther(basis.get().flags());
+      if (flag.isPresent()) {
+        refuse(
+            folder,
+            name,
+            "its flag '%s' may make clang run or write something; --trust-flags allows it"
+                .formatted(flag.get()));
+        return Optional.empty();
+      }
       if (certificate.claims().isEmpty()) {
         refuse(folder, name, "it claims nothing");
         return Optional.empty();
       }
       String function = CallSequence.unitOf(certificate.function());
-      Optional<String> expected = functionOf(unit.resolve(RESULT));
+      Optional<String> expected = StoredVerdicts.function(unit.resolve(RESULT));
       if (expected.isPresent() && !expected.get().equals(function)) {
         // What is true of one function's runs says nothing of another one's.
         refuse(
@@ -167,7 +162,7 @@ public final class CertifyJob {
                 .formatted(function, expected.get()));
         return Optional.empty();
       }
-      return Optional.of(new Stored(folder, certificate, basis));
+      return Optional.of(new Stored(folder, certificate, basis, CertificateDigest.intact(text)));
     } catch (DiagnosticException e) {
       refuse(folder, name, e.diagnostic().message());
       return Optional.empty();
@@ -223,7 +218,7 @@ public final class CertifyJob {
     refuse(stored.unit(), stored.certificate().id(), why);
   }
 
-  private void check(Request request, List<Stored> certificates, TextSolver solver) {
+  private void check(Request request, List<Stored> certificates, Path scratch) {
     user.status("", "reading " + request.source().file());
     try (UnitEngine engine = engines.open(request.source())) {
       for (Stored each : certificates) {
@@ -233,32 +228,40 @@ public final class CertifyJob {
         user.status(each.unit(), each.unit() + ": checking " + each.certificate().id());
         items.add(
             new CertifyResult.Item(
-                each.unit(), each.certificate().id(), verdict(engine, each, solver)));
+                each.unit(), each.certificate().id(), verdict(engine, each, scratch)));
       }
     }
   }
 
-  private CertifyResult.Verdict verdict(UnitEngine engine, Stored stored, TextSolver solver) {
+  private CertifyResult.Verdict verdict(UnitEngine engine, Stored stored, Path scratch) {
     Certificate certificate = stored.certificate();
     CertificateBasis basis = stored.basis().orElseThrow();
     if (!engine.programHash(basis.flags()).equals(basis.programHash())) {
       return new CertifyResult.Refused("the source, what it includes, or the flags have changed");
     }
-    Optional<String> edited = edited(engine, certificate, basis);
+    Optional<String> edited;
+    try {
+      edited = edited(engine, certificate, basis);
+    } catch (DiagnosticException e) {
+      edited = Optional.of("its basis does not fit the source: " + e.diagnostic().message());
+    }
     if (edited.isPresent()) {
       return new CertifyResult.Refused(edited.get());
     }
+    if (!stored.intact()) {
+      return new CertifyResult.Refused("it was edited: its digest is not that of its contents");
+    }
     Map<String, Target> targets = targets(engine.source(), basis.criterion());
-    ProofCheck check =
-        new ProofCheck(
-            engine.checkable(certificate.function(), basis.shapes(), basis.precondition()),
-            solver,
-            options.timeoutMillis());
+    CheckingSolver solver = CheckingSolver.of(options.solver(), basis.foundWithZ3(), scratch);
     ProofCheck.Outcome outcome =
-        check.check(
+        ClaimsCheck.of(
+            engine,
+            certificate,
+            basis,
             certificate.claims().stream().map(claim -> targets.get(claim.target())).toList(),
-            certificate.argument(),
-            certificate.assumptions());
+            solver.under(budget),
+            options.timeoutMillis(),
+            budget);
     options.export().ifPresent(folder -> export(folder, stored, outcome));
     List<Certificate.Claim> shown = new ArrayList<>();
     List<CertifyResult.Missing> missing = new ArrayList<>();
@@ -271,7 +274,8 @@ public final class CertifyJob {
       }
     }
     return missing.isEmpty()
-        ? new CertifyResult.Confirmed(shown, outcome.refuted().size(), certificate.assumptions())
+        ? new CertifyResult.Confirmed(
+            solver.name(), shown, outcome.refuted().size(), certificate.assumptions())
         : new CertifyResult.NotConfirmed(shown, missing);
   }
 
@@ -367,36 +371,5 @@ public final class CertifyJob {
                   .formatted(
                       stored.unit(), stored.certificate().id(), questions - proved, questions));
     }
-  }
-
-  /** The function that results are about, if they are there and say so. */
-  private static Optional<String> functionOf(Path file) throws IOException {
-    if (!Files.exists(file)) {
-      return Optional.empty();
-    }
-    JsonNode root = StoredJson.mapper().readTree(file.toFile());
-    return Optional.ofNullable(root.path("unit").path("function").textValue());
-  }
-
-  /** Ids of the infeasible items of a result. */
-  private static List<String> infeasibleIn(Path file) {
-    if (!Files.exists(file)) {
-      return List.of();
-    }
-    List<String> ids = new ArrayList<>();
-    try {
-      for (JsonNode item : StoredJson.mapper().readTree(file.toFile()).path("items")) {
-        if (item.path("verdict").asText().equals("infeasible")
-            && !item.path("outcome").asText().equals("independent")) {
-          ids.add(item.path("id").asText());
-        }
-      }
-    } catch (JsonProcessingException e) {
-      throw DiagnosticException.user(
-          "suite-damaged", "the results in " + file + " are damaged", "generate them again");
-    } catch (IOException e) {
-      throw unreadable(file);
-    }
-    return ids;
   }
 }

@@ -28,10 +28,11 @@ public record CertifyResult(List<Item> items, List<String> uncertified) {
   /**
    * All its claims were shown again.
    *
+   * @param solver who refuted the questions
    * @param questions how many were refuted
    */
   public record Confirmed(
-      List<Certificate.Claim> claims, int questions, List<Assumption> assumptions)
+      String solver, List<Certificate.Claim> claims, int questions, List<Assumption> assumptions)
       implements Verdict {}
 
   /**

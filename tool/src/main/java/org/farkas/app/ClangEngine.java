@@ -14,13 +14,17 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
+import org.farkas.base.Budget;
 import org.farkas.base.Category;
 import org.farkas.base.ContentHash;
 import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
 import org.farkas.cfg.CallGraph;
 import org.farkas.cfg.PointerNumbers;
+import org.farkas.criteria.Certificate;
+import org.farkas.criteria.CertificateBasis;
 import org.farkas.criteria.Criterion;
+import org.farkas.criteria.Target;
 import org.farkas.emit.QuietWarnings;
 import org.farkas.emit.SuiteCompilers;
 import org.farkas.emit.frameworks.SuiteFormat;
@@ -56,6 +60,7 @@ import org.farkas.strategy.Precondition;
 import org.farkas.strategy.SolverFactory;
 import org.farkas.strategy.UnitCode;
 import org.farkas.strategy.VerdictAssumptions;
+import org.farkas.strategy.refine.InvariantHints;
 import org.farkas.testcase.Assumption;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRunner;
@@ -212,16 +217,28 @@ public final class ClangEngine implements UnitEngine {
   @Override
   public List<Assumption> assumptions(
       String function, ShapeOptions shapes, Optional<String> precondition) {
-    RunUnits.RunUnit run = run(function, shapes, precondition);
-    return VerdictAssumptions.of(
-        new UnitCode(
-            program.module(),
-            program.source(),
-            run.entry(),
-            run.functions(),
-            run.variables(),
-            run.shapes(),
-            run.precondition()));
+    return VerdictAssumptions.of(code(run(function, shapes, precondition)));
+  }
+
+  @Override
+  public Optional<Certificate.Invariant> invariant(
+      String function, CertificateBasis basis, List<Target> targets, Budget budget) {
+    return InvariantHints.of(
+        code(run(function, basis.shapes(), basis.precondition())),
+        targets,
+        ClangEngine::solver,
+        budget);
+  }
+
+  private UnitCode code(RunUnits.RunUnit run) {
+    return new UnitCode(
+        program.module(),
+        program.source(),
+        run.entry(),
+        run.functions(),
+        run.variables(),
+        run.shapes(),
+        run.precondition());
   }
 
   private RunUnits.RunUnit run(

@@ -70,7 +70,8 @@ final class Gathered {
             effort.solverMillis() + more.solverMillis(),
             effort.instructions() + more.instructions(),
             effort.states() + more.states(),
-            effort.nativeRuns() + more.nativeRuns());
+            effort.nativeRuns() + more.nativeRuns(),
+            effort.refutedByFallback() || more.refutedByFallback());
   }
 
   /** Adds what goes wrong in what a search found, not its tests. */

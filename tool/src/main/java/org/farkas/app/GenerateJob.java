@@ -30,6 +30,7 @@ import org.farkas.report.json.ResultJson;
 import org.farkas.source.Decision;
 import org.farkas.source.SourceModel;
 import org.farkas.strategy.Candidate;
+import org.farkas.strategy.Effort;
 import org.farkas.strategy.Finding;
 import org.farkas.strategy.ReplayMismatch;
 import org.farkas.strategy.StrategyResult;
@@ -261,7 +262,7 @@ public final class GenerateJob {
                 files.add(
                     OutputFile.text(
                         "certificates/" + certificate.id() + ".json",
-                        CertificateJson.write(certificate, basis(engine, own)),
+                        CertificateJson.write(certificate, basis(engine, own, result.effort())),
                         false)));
     Report report =
         ReportBuilder.build(
@@ -301,7 +302,7 @@ public final class GenerateJob {
   }
 
   /** What the certificates rest on. */
-  private static CertificateBasis basis(UnitEngine engine, GenerateOptions own) {
+  private static CertificateBasis basis(UnitEngine engine, GenerateOptions own, Effort effort) {
     SourceRequest source = own.source();
     return new CertificateBasis(
         Version.text(),
@@ -316,7 +317,8 @@ public final class GenerateJob {
         own.shapes(),
         own.precondition(),
         source.calls().further(),
-        source.calls().volatileReads());
+        source.calls().volatileReads(),
+        effort.refutedByFallback());
   }
 
   private static Set<Integer> tests(SuitePlan plan) {

@@ -12,8 +12,10 @@ import org.farkas.strategy.StrategyResult;
 import org.farkas.strategy.TextSearch;
 import org.farkas.strategy.UnitTask;
 import org.farkas.strategy.bounded.BoundedSearch;
+import org.farkas.strategy.bounded.PairSearch;
 import org.farkas.strategy.explore.ExploreSearch;
 import org.farkas.strategy.intervals.IntervalSearch;
+import org.farkas.strategy.refine.InvariantSearch;
 import org.farkas.strategy.refine.RefineSearch;
 
 /** The strategies by their names. */
@@ -32,11 +34,14 @@ public final class Strategies {
               "explore",
               List.of(ExploreSearch::new),
               "bounded",
-              List.of(BoundedSearch::new),
+              List.of(BoundedSearch::new, PairSearch::new),
               REFINE,
-              List.of(RefineSearch::new),
+              List.of(RefineSearch::new, LateSearch.after(1_000, InvariantSearch::new)),
               UNCOARSENED,
-              List.of(RefineSearch::withoutCoarsening),
+              List.of(
+                  RefineSearch::withoutCoarsening, LateSearch.after(1_000, InvariantSearch::new)),
+              "invariants",
+              List.of(InvariantSearch::new),
               "intervals",
               List.of(IntervalSearch::new),
               DEFAULT,
@@ -44,7 +49,9 @@ public final class Strategies {
                   IntervalSearch::new,
                   ExploreSearch::new,
                   BoundedSearch::new,
-                  LateSearch.of(RefineSearch::new),
+                  LateSearch.after(150, InvariantSearch::new),
+                  LateSearch.after(1_500, RefineSearch::new),
+                  PairSearch::new,
                   NumeralSearch::new,
                   TextSearch::new)));
 
@@ -82,6 +89,10 @@ public final class Strategies {
   static StrategyResult run(String name, UnitTask task, int workers) {
     // Only the exploration counts paths.
     String counting = task.countPaths() ? "explore" : name;
-    return new Portfolio(task, SEARCHES.get(checked(counting)), workers).run();
+    List<Search.Factory> searches = SEARCHES.get(checked(counting));
+    // Refinement begins with a single run, as in its paper, and gets help only when it stalls.
+    return counting.startsWith(REFINE)
+        ? new Portfolio(task, searches, 1).runSearchesFirst()
+        : new Portfolio(task, searches, workers).run();
   }
 }

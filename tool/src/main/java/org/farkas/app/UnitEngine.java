@@ -10,8 +10,11 @@ import java.util.Set;
 import java.util.function.Function;
 import org.farkas.base.Budget;
 import org.farkas.base.DiagnosticException;
+import org.farkas.criteria.Certificate;
+import org.farkas.criteria.CertificateBasis;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.SuitePlan;
+import org.farkas.criteria.Target;
 import org.farkas.emit.OracleCheck;
 import org.farkas.proof.ProofCheck;
 import org.farkas.report.Remark;
@@ -84,6 +87,12 @@ public interface UnitEngine extends AutoCloseable {
 
   /** What every verdict about a function takes for granted: certificates say the same. */
   List<Assumption> assumptions(String function, ShapeOptions shapes, Optional<String> precondition);
+
+  /** Looks for an invariant that excludes targets of a function: a hint for the checker. */
+  default Optional<Certificate.Invariant> invariant(
+      String function, CertificateBasis basis, List<Target> targets, Budget budget) {
+    return Optional.empty();
+  }
 
   /** What is to be known before a run of the form that its suites will have. */
   default Optional<String> remark(GenerateOptions options) {

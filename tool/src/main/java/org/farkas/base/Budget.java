@@ -95,14 +95,18 @@ public final class Budget {
     return cancelled.get();
   }
 
+  /** Whether nobody waits for the work any more. Unlike {@link #exhausted}, to ask is no work. */
+  boolean calledOff() {
+    return cancelled.get() || stopped.get();
+  }
+
   public boolean exhausted() {
     clock.spend(ASKING_NANOS);
-    return cancelled.get() || stopped.get() || clock.wallNanos() - deadlineNanos >= 0;
+    return calledOff() || clock.wallNanos() - deadlineNanos >= 0;
   }
 
   /** Milliseconds left, 0 when exhausted. */
   public long remainingMillis() {
-    boolean ended = cancelled.get() || stopped.get();
-    return ended ? 0 : Math.max(0, (deadlineNanos - clock.wallNanos()) / 1_000_000L);
+    return calledOff() ? 0 : Math.max(0, (deadlineNanos - clock.wallNanos()) / 1_000_000L);
   }
 }

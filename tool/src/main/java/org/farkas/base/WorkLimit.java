@@ -71,6 +71,11 @@ public final class WorkLimit {
         || budget.exhausted();
   }
 
+  /** Whether its budget was cancelled or stopped; this alone may be asked by any thread. */
+  public boolean calledOff() {
+    return budget.calledOff();
+  }
+
   /** Milliseconds left, 0 when {@link #passed}. */
   public long leftMillis() {
     long left = Math.max(0, nanos - spentNanos()) / 1_000_000L;

@@ -141,7 +141,16 @@ final class CodeGraph {
     Function callee = module.functions().get(direct.name());
     if (callee == null || callee.declaration()) {
       boolean returns = callee == null || !callee.noReturn();
-      return new CallSite(instruction, List.of(), returns);
+      // Who gets a function may call it, as signal and pthread_create do.
+      List<Integer> given =
+          addressTaken.stream()
+              .filter(
+                  each ->
+                      reaching
+                          && call.arguments()
+                              .contains(new Value.FunctionAddress(functions.get(each).name)))
+              .toList();
+      return new CallSite(instruction, given, returns);
     }
     return new CallSite(instruction, List.of(indexOf.get(direct.name())), false);
   }

@@ -35,10 +35,10 @@ final class CertifyCommand implements Callable<ExitStatus> {
   @Option(
       names = "--solver",
       paramLabel = "SOLVER",
-      defaultValue = "z3",
       description =
-          "z3 (default) or bitwuzla; or a program that is given the path of an SMT-LIB 2 script"
-              + " and answers sat, unsat or unknown.")
+          "z3 or bitwuzla; or a program that is given the path of an SMT-LIB 2 script and answers"
+              + " sat, unsat or unknown (default: z3, and bitwuzla too where z3 helped to find the"
+              + " proof).")
   String solver;
 
   @Option(
@@ -55,6 +55,13 @@ final class CertifyCommand implements Callable<ExitStatus> {
       description = "For each certificate (default: 2m).")
   long timeoutMillis;
 
+  @Option(
+      names = "--trust-flags",
+      description =
+          "Give clang all flags that certificates name, also those that may load code or write"
+              + " files (-Xclang, -fplugin, @FILE).")
+  boolean trustFlags;
+
   CertifyCommand(Session session) {
     this.session = session;
   }
@@ -65,9 +72,10 @@ final class CertifyCommand implements Callable<ExitStatus> {
         new CertifyJob(
                 new CertifyOptions(
                     FileArguments.path(folder),
-                    solver,
+                    Optional.ofNullable(solver),
                     Optional.ofNullable(export).map(FileArguments::path),
-                    timeoutMillis),
+                    timeoutMillis,
+                    trustFlags),
                 session.engines(),
                 session.console(),
                 session.budget())
@@ -91,7 +99,7 @@ final class CertifyCommand implements Callable<ExitStatus> {
         case CertifyResult.Confirmed confirmed -> {
           text.append(
               "%s: confirmed by %s, %s\n"
-                  .formatted(name, solver, counted(confirmed.questions(), "question")));
+                  .formatted(name, confirmed.solver(), counted(confirmed.questions(), "question")));
           confirmed.claims().forEach(claim -> text.append(line(claim)));
           SequencedSet<String> assuming = new LinkedHashSet<>();
           confirmed.assumptions().forEach(each -> assuming.add(each.toString()));
@@ -113,7 +121,10 @@ final class CertifyCommand implements Callable<ExitStatus> {
     }
     result
         .uncertified()
-        .forEach(each -> text.append(each).append(" is called infeasible without a certificate\n"));
+        .forEach(
+            each ->
+                text.append(each)
+                    .append(" is called infeasible without a certificate for its assumptions\n"));
     text.append(
         "%d of %s confirmed\n"
             .formatted(result.confirmed(), counted(result.items().size(), "certificate")));

@@ -89,12 +89,13 @@ final class GenerateCommand implements Callable<ExitStatus> {
 
   @Option(
       names = "--strategy",
-      paramLabel = "portfolio|explore|bounded|refine|intervals",
+      paramLabel = "portfolio|explore|bounded|refine|invariants|intervals",
       defaultValue = Strategies.DEFAULT,
       description =
-          "How to search: path by path (explore), the whole unit as one formula (bounded), both by"
-              + " turns (default: portfolio), by refining a model of the unit where tests get"
-              + " stuck (refine), or only for what intervals of numbers exclude (intervals).")
+          "How to search: path by path (explore), the whole unit as one formula (bounded), by"
+              + " refining a model of it where tests get stuck (refine), only for what invariants"
+              + " of loops or intervals of numbers exclude (invariants, intervals), or all by turns"
+              + " (default: portfolio).")
   String strategy = Strategies.DEFAULT;
 
   @Option(
@@ -253,7 +254,8 @@ final class GenerateCommand implements Callable<ExitStatus> {
         criterion(),
         Strategies.checked(strategy, coarsening),
         shapes(),
-        new GenerateOptions.Work(budgetMillis, deterministic, seed, work.jobs, work.workers),
+        new GenerateOptions.Work(
+            budgetMillis, deterministic, seed, work.jobs, work.workers(deterministic)),
         countPaths,
         folder,
         force,

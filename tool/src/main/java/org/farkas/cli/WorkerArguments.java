@@ -1,5 +1,6 @@
 package org.farkas.cli;
 
+import java.util.Optional;
 import org.farkas.base.DiagnosticException;
 import picocli.CommandLine.Option;
 
@@ -17,17 +18,23 @@ final class WorkerArguments {
   @Option(
       names = "--workers",
       paramLabel = "N",
-      defaultValue = "1",
       description =
-          "Searches of one function that work at the same time (default: 1; more want a processor"
-              + " each, and one to spare).")
-  int workers = 1;
+          "Searches of one function that work at the same time (default: 2 if each job has two"
+              + " processors, else 1).")
+  Optional<Integer> given = Optional.empty();
+
+  /** How many searches of a function work at the same time. */
+  int workers(boolean deterministic) {
+    return given.orElse(
+        !deterministic && Runtime.getRuntime().availableProcessors() >= 2 * jobs ? 2 : 1);
+  }
 
   /** Says so if they can't be followed. */
   void check(boolean deterministic) {
     if (jobs < 1 || jobs > MOST) {
       throw DiagnosticException.user("bad-option", "--jobs must be between 1 and " + MOST, "");
     }
+    int workers = workers(deterministic);
     if (workers < 1 || workers > MOST) {
       throw DiagnosticException.user("bad-option", "--workers must be between 1 and " + MOST, "");
     }

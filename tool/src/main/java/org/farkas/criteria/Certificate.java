@@ -1,9 +1,13 @@
 package org.farkas.criteria;
 
 import java.math.BigInteger;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Locale;
+import java.util.SequencedMap;
 import org.farkas.base.SourceSpan;
+import org.farkas.ir.CodePoint;
 import org.farkas.testcase.Assumption;
 
 /**
@@ -41,20 +45,10 @@ public record Certificate(
    *
    * @param iterations how often each loop was unrolled before an abstraction took its place
    * @param loopFacts what the abstractions suppose of loops, checked to be inductive
-   * @param definitions the terms that the refuted constraints name, as text, operands first
    */
-  public record Unrolling(
-      int iterations,
-      List<String> loopFacts,
-      List<String> definitions,
-      List<Refuted> labels,
-      List<Left> left)
-      implements Argument {
+  public record Unrolling(int iterations, List<String> loopFacts) implements Argument {
     public Unrolling {
       loopFacts = List.copyOf(loopFacts);
-      definitions = List.copyOf(definitions);
-      labels = List.copyOf(labels);
-      left = List.copyOf(left);
     }
   }
 
@@ -68,24 +62,12 @@ public record Certificate(
    * @param loops in which the k iterations begin with anything, and in what
    * @param loopFacts what is supposed of loops at the start of those k, checked to hold at the
    *     start of the last k that were unrolled, and behind k for which it holds
-   * @param definitions the terms that the refuted constraints name, as text, operands first
-   * @param labels when a claimed label is satisfied for the first time
    */
-  public record KInduction(
-      int window,
-      int iterations,
-      List<Havoc> loops,
-      List<String> loopFacts,
-      List<String> definitions,
-      List<Refuted> labels,
-      List<Left> left)
+  public record KInduction(int window, int iterations, List<Havoc> loops, List<String> loopFacts)
       implements Argument {
     public KInduction {
       loops = List.copyOf(loops);
       loopFacts = List.copyOf(loopFacts);
-      definitions = List.copyOf(definitions);
-      labels = List.copyOf(labels);
-      left = List.copyOf(left);
     }
   }
 
@@ -144,26 +126,6 @@ public record Certificate(
       BigInteger remainder) {}
 
   /**
-   * A claimed label.
-   *
-   * @param constraint when some input satisfies it: never
-   */
-  public record Refuted(String target, String constraint) {}
-
-  /**
-   * A place where the ways were left.
-   *
-   * @param stack the frames' code points, outermost first
-   * @param constraint when some input comes there: never; absent if by control flow alone no
-   *     claimed label can be satisfied from there
-   */
-  public record Left(List<String> stack, String why, Optional<String> constraint) {
-    public Left {
-      stack = List.copyOf(stack);
-    }
-  }
-
-  /**
    * All ways through the unit were followed, and none satisfies a claimed label.
    *
    * @param definitions the terms that the constraints name, as text, operands before their users
@@ -179,30 +141,46 @@ public record Certificate(
     }
   }
 
-  /**
-   * An inductive invariant, place by place: what never holds there. No run begins where one of
-   * these holds, and no step from where none does leads to where one does, nor satisfies a claimed
-   * label.
-   *
-   * @param definitions the terms that the predicates name, as text, operands before their users
-   * @param never what does not happen
-   */
-  public record Refinement(List<String> definitions, List<Never> never) implements Argument {
-    public Refinement {
-      definitions = List.copyOf(definitions);
-      never = List.copyOf(never);
+  /** How an invariant was found. */
+  public enum Method {
+    /** What abstraction refinement left of its model. */
+    REFINEMENT,
+    /** Facts at the headers of loops. */
+    INVARIANTS;
+
+    /** Its name in files. */
+    public String label() {
+      return name().toLowerCase(Locale.ROOT);
     }
   }
 
   /**
-   * Something that does not happen.
+   * An inductive invariant, place by place. Runs begin within it, no piece of code leads out of it,
+   * and none leads from it to a claimed label.
+   *
+   * @param variables by their names in the terms
+   * @param definitions the terms that facts and addresses name, as text, operands first
+   */
+  public record Invariant(
+      Method method,
+      SequencedMap<String, StateVariable> variables,
+      List<String> definitions,
+      List<Fact> facts)
+      implements Argument {
+    public Invariant {
+      variables = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(variables));
+      definitions = List.copyOf(definitions);
+      facts = List.copyOf(facts);
+    }
+  }
+
+  /**
+   * Something that holds whenever a run stands at a place.
    *
    * @param stack the code points of the frames, outermost first
-   * @param predicate over registers ({@code %activation.number.width}), variables' addresses and
-   *     memory
    */
-  public record Never(List<String> stack, String predicate) {
-    public Never {
+  public record Fact(List<CodePoint> stack, String holds) {
+    public Fact {
       stack = List.copyOf(stack);
     }
   }

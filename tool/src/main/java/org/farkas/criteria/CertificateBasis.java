@@ -22,6 +22,7 @@ import org.farkas.testcase.ShapeOptions;
  * @param further what the program's variadic functions get behind their parameters
  * @param volatileReads how many reads of volatile objects have values of their own in runs of the
  *     function that is named so
+ * @param foundWithZ3 whether Z3 refuted something in the search, so that it is no second opinion
  */
 public record CertificateBasis(
     String version,
@@ -36,7 +37,8 @@ public record CertificateBasis(
     ShapeOptions shapes,
     Optional<String> precondition,
     FurtherArguments further,
-    int volatileReads) {
+    int volatileReads,
+    boolean foundWithZ3) {
   public CertificateBasis {
     others = List.copyOf(others);
     flags = List.copyOf(flags);

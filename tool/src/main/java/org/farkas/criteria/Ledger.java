@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedMap;
@@ -46,6 +47,10 @@ public final class Ledger {
   private final SequencedMap<DecisionRow, TreeSet<Integer>> rows = new LinkedHashMap<>();
   private final SortedMap<Integer, Observations> tests = new TreeMap<>();
   private int coveredCount;
+
+  /** Searches ask for it at every step; empty once something was decided. */
+  private Optional<List<Target>> undecided = Optional.empty();
+
   private Trace lastTrace = Trace.EMPTY;
   private Observations lastObservations;
 
@@ -182,6 +187,7 @@ public final class Ledger {
     for (Target target : index.satisfied(observations)) {
       covering.computeIfAbsent(target, _ -> new TreeSet<>()).add(test);
     }
+    undecided = Optional.empty();
     coveredCount += credit.newlyCovered().size();
     for (Target target : credit.newlyCovered()) {
       if (verdicts.get(target) instanceof Verdict.Infeasible infeasible) {
@@ -200,10 +206,19 @@ public final class Ledger {
    * pair needs any more are left out.
    */
   public synchronized List<Target> undecided() {
-    List<PairTarget> open =
-        pairs.stream()
-            .filter(pair -> PairVerdicts.verdict(this, pair) instanceof Verdict.Open)
-            .toList();
+    undecided = undecided.or(() -> Optional.of(listUndecided()));
+    return undecided.get();
+  }
+
+  /** The pairs that are neither covered nor infeasible. */
+  public synchronized List<PairTarget> openPairs() {
+    return pairs.stream()
+        .filter(pair -> PairVerdicts.verdict(this, pair) instanceof Verdict.Open)
+        .toList();
+  }
+
+  private List<Target> listUndecided() {
+    List<PairTarget> open = openPairs();
     return targets.stream()
         .filter(this::open)
         .filter(target -> !auxiliary.contains(target) || needed(target, open))
@@ -253,6 +268,7 @@ public final class Ledger {
       Target target, String certificate, List<Assumption> assumptions) {
     SortedSet<Integer> by = covering.get(target);
     verdicts.put(target, new Verdict.Infeasible(certificate, assumptions));
+    undecided = Optional.empty();
     if (by != null) {
       throw contradiction(target, certificate, by.first());
     }

@@ -7,14 +7,14 @@ import org.farkas.trace.ConditionValue;
 import org.farkas.trace.DecisionRow;
 
 /**
- * A condition that wants a unique-cause pair: two rows, which two tests may show. No search knows
- * of it: searches are given the labels of the rows, and the verdict follows from theirs.
+ * A condition that wants a unique-cause pair: two rows, which two tests may show. Searches are
+ * given the labels of the rows, and the verdict follows from theirs.
  *
  * @param id {@code c12.unique-cause}
  * @param decision and {@code position}: the condition's place
  * @param pairs every pair that would do; empty if {@code listed} is false
- * @param listed whether the decision has few enough rows for its pairs to be listed; if not, only
- *     the condition's two masking labels are searched for
+ * @param listed whether the decision has few enough rows for its pairs to be listed; if not, the
+ *     condition's two masking labels are searched for, and then the pair as a whole
  */
 public record PairTarget(
     String id,

@@ -88,7 +88,7 @@ public final class PairVerdicts {
     }
     return new Verdict.Open(
         OpenReason.BOUND,
-        "the decision has more than %d rows: its pairs are not searched for one by one"
+        "the decision has more than %d rows: no pair was found, and that there is none is not proved row by row"
             .formatted(UniqueCauseMcdcCriterion.MAX_ROWS),
         SourceSpan.UNKNOWN);
   }

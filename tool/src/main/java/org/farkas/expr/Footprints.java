@@ -2,6 +2,7 @@ package org.farkas.expr;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -89,16 +90,32 @@ public final class Footprints {
   /** The variables and array variables that some terms depend on, term by term. */
   public SequencedSet<Term> variables(Collection<Term> terms) {
     SequencedSet<Term> all = new LinkedHashSet<>();
-    terms.forEach(term -> all.addAll(of(term).variables()));
+    long[] seen = NOTHING;
+    for (Term term : terms) {
+      long[] own = sets(term).variables;
+      if (!contains(seen, own)) {
+        BitSet fresh = BitSet.valueOf(own);
+        fresh.andNot(BitSet.valueOf(seen));
+        all.addAll(variables.list(fresh.toLongArray()));
+        seen = union(seen, own);
+      }
+    }
     return all;
+  }
+
+  /** A term's variables by numbers that mean the same in all answers of this; a set of its own. */
+  public BitSet variableNumbers(Term term) {
+    return BitSet.valueOf(sets(term).variables);
+  }
+
+  private Sets sets(Term root) {
+    Sets sets = lookUp(root);
+    return sets == null ? compute(root) : sets;
   }
 
   /** What a term depends on. */
   public Footprint of(Term root) {
-    Sets sets = lookUp(root);
-    if (sets == null) {
-      sets = compute(root);
-    }
+    Sets sets = sets(root);
     if (sets.listed == null) {
       sets.listed =
           sets == NONE

@@ -236,4 +236,9 @@ public final class TermContext {
     }
     return result;
   }
+
+  /** The disjunction; false for none. */
+  public Term any(Collection<Term> disjuncts) {
+    return disjuncts.stream().reduce(bool(false), this::or);
+  }
 }

@@ -1,7 +1,9 @@
 package org.farkas.ir;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.farkas.base.SourceSpan;
 
 /**
@@ -47,6 +49,29 @@ public record Function(
         newRegisterCount,
         newBlocks,
         where);
+  }
+
+  /** Whether another function gets as many parameters, of the same types, in the same way. */
+  public boolean takesTheSameAs(Function other) {
+    return parameterAttributes.equals(other.parameterAttributes)
+        && parameters.stream()
+            .map(Value::type)
+            .toList()
+            .equals(other.parameters.stream().map(Value::type).toList());
+  }
+
+  /** The register of a number; takes time in proportion to the function's size. */
+  public Optional<Value.Register> register(int index) {
+    Stream<Value.Register> defined =
+        blocks.stream()
+            .flatMap(
+                block ->
+                    Stream.concat(
+                        block.phis().stream().map(Block.Phi::result),
+                        block.instructions().stream().flatMap(each -> each.defines().stream())));
+    return Stream.concat(parameters.stream(), defined)
+        .filter(each -> each.index() == index)
+        .findFirst();
   }
 
   public boolean declaration() {

@@ -1,5 +1,6 @@
 package org.farkas.ir;
 
+import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -43,6 +44,27 @@ public record Global(
     public Initialiser {
       bytes = bytes.clone();
       relocations = List.copyOf(relocations);
+    }
+
+    /** So many bytes as a little-endian number; empty if a pointer lies there, or nothing known. */
+    public Optional<BigInteger> number(int offsetBytes, int count) {
+      boolean pointer =
+          relocations.stream()
+              .anyMatch(
+                  each ->
+                      each.offsetBytes() < offsetBytes + count
+                          && offsetBytes < each.offsetBytes() + Long.BYTES);
+      if (pointer
+          || unsupported.isPresent()
+          || offsetBytes < 0
+          || offsetBytes > bytes.length - count) {
+        return Optional.empty();
+      }
+      byte[] highestFirst = new byte[count];
+      for (int i = 0; i < count; i++) {
+        highestFirst[count - 1 - i] = bytes[offsetBytes + i];
+      }
+      return Optional.of(new BigInteger(1, highestFirst));
     }
 
     @Override

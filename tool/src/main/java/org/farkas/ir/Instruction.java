@@ -35,6 +35,24 @@ public sealed interface Instruction {
     };
   }
 
+  /** Whether the result follows from the operands alone. */
+  default boolean pure() {
+    return switch (this) {
+      case Binary _,
+          Compare _,
+          FloatBinary _,
+          FloatNegate _,
+          FloatCompare _,
+          Convert _,
+          Select _,
+          PointerAdd _,
+          ExtractMember _,
+          InsertMember _ ->
+          true;
+      case Allocate _, Load _, Store _, Call _, Freeze _, Uninitialised _, Unsupported _ -> false;
+    };
+  }
+
   /** Integer arithmetic; flags make overflow (or a dropped bit) undefined. */
   record Binary(
       Value.Register result,

@@ -19,4 +19,10 @@ public record Module(
     functions = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(functions));
     globals = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(globals));
   }
+
+  /** Whether it has the body of a function, or the initial contents of a variable, of this name. */
+  public boolean defines(String name) {
+    return functions.containsKey(name) && !functions.get(name).declaration()
+        || globals.containsKey(name) && globals.get(name).initialiser().isPresent();
+  }
 }

@@ -27,7 +27,8 @@ import org.farkas.testcase.UntypedOverlaps;
 
 /** One walk through a unit, as some hints say, and what it shows of targets. */
 final class Attempt {
-  private static final String NO_INPUT =
+  static final String OTHER_MACHINE = "not represented: a machine other than x86-64";
+  static final String NO_INPUT =
       "no input is as the user fixed them: there is nothing that it could be about";
 
   private static final long QUICK_MILLIS = 1_000;
@@ -158,11 +159,7 @@ final class Attempt {
       whyNot(target, formula, terms, refutations, share)
           .ifPresent(text -> whyNot.put(target.id(), text));
     }
-    List<ProofCheck.Query> queries =
-        refutations.all().stream()
-            .map(q -> new ProofCheck.Query(q.name(), q.terms(), q.smtLib()))
-            .toList();
-    return new ProofCheck.Outcome(whyNot, queries);
+    return new ProofCheck.Outcome(whyNot, refutations.all());
   }
 
   private org.farkas.ir.Function function(String name) {
@@ -265,11 +262,13 @@ final class Attempt {
     return CodeDistances.to(unit.module(), places);
   }
 
-  private static Optional<String> why(TextSolver.Answer answer, String name, String satisfiable) {
+  /** Why an answer is no refutation, if it is none. */
+  static Optional<String> why(TextSolver.Answer answer, String name, String satisfiable) {
     return switch (answer) {
       case UNSAT -> Optional.empty();
       case SAT -> Optional.of(satisfiable);
-      case UNKNOWN -> Optional.of("the solver did not answer in time (" + name + ")");
+      case UNKNOWN ->
+          Optional.of("the solver did not answer in time, or did not know (" + name + ")");
     };
   }
 
@@ -286,7 +285,7 @@ final class Attempt {
   /** What keeps the whole unit from being represented. */
   private Optional<String> obstacle() {
     if (unit.module().pointerBytes() != 8 || !unit.module().littleEndian()) {
-      return Optional.of("not represented: a machine other than x86-64");
+      return Optional.of(OTHER_MACHINE);
     }
     InputLayout layout = layout();
     if (!SharedChoices.complete(layout)) {

@@ -9,7 +9,9 @@ import org.farkas.exec.library.LibraryCalls;
 import org.farkas.exec.library.LibraryModels;
 import org.farkas.exec.library.LibraryNames;
 import org.farkas.exec.library.LibraryResults;
+import org.farkas.exec.library.OpaqueCalls;
 import org.farkas.exec.library.PlainOutput;
+import org.farkas.exec.library.UnsupportedFunctions;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
@@ -29,17 +31,6 @@ import org.farkas.source.SourceModel;
 
 /** Calls of functions that the program has no body for: marks, intrinsics, the C library, stubs. */
 final class Calls {
-  private static final Set<String> ENDING =
-      Set.of(
-          "exit",
-          "_exit",
-          "_Exit",
-          "quick_exit",
-          "abort",
-          "__assert_fail",
-          "__farkas_undefined",
-          "llvm.trap",
-          "llvm.debugtrap");
 
   private final Data data;
   private final TermContext terms;
@@ -99,10 +90,10 @@ final class Calls {
         return mark;
       }
     }
-    if (name.startsWith("__farkas_") && !ENDING.contains(name)) {
+    if (name.startsWith("__farkas_") && !OpaqueCalls.endsRun(name)) {
       throw new Unrepresented("what a model of the library says", call.where());
     }
-    if (ENDING.contains(name)) {
+    if (OpaqueCalls.endsRun(name)) {
       state.guard = terms.bool(false);
       return Optional.empty();
     }
@@ -126,7 +117,7 @@ final class Calls {
     if (number.isPresent()) {
       return number;
     }
-    boolean jump = name.contains("longjmp") || name.equals("vfork");
+    boolean jump = name.contains("longjmp") || UnsupportedFunctions.contains(name);
     if (jump || name.equals("aligned_alloc")) {
       throw new Unrepresented("a call of " + LibraryNames.spelled(name), call.where());
     }

@@ -16,6 +16,7 @@ import org.farkas.ir.Instruction;
 import org.farkas.ir.Instruction.BinaryOperator;
 import org.farkas.ir.Instruction.Predicate;
 import org.farkas.ir.Type;
+import org.farkas.ir.Value;
 import org.farkas.proof.Datum.Lead;
 import org.farkas.proof.Datum.Number;
 import org.farkas.proof.Datum.Pointer;
@@ -287,7 +288,9 @@ final class Operations {
       Term scale = data.offset(i.indices().get(k).scaleBytes());
       by = terms.make(Operator.ADD, by, terms.make(Operator.MUL, wide, scale));
     }
-    Pointer moved = accesses.moved(base, by);
+    // Programs reach device registers as elements of an array at address 0.
+    Pointer moved =
+        i.base() instanceof Value.Null ? data.pointer(new Number(by)) : accesses.moved(base, by);
     if (i.inBounds()) {
       for (Lead lead : moved.leads()) {
         Place place = lead.place();

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.farkas.criteria.Certificate;
 import org.farkas.criteria.Target;
 import org.farkas.expr.Term;
-import org.farkas.expr.TermContext;
 import org.farkas.expr.simplify.Simplifications;
 import org.farkas.ir.Module;
 import org.farkas.solve.TextSolver;
@@ -28,8 +28,14 @@ public final class ProofCheck {
   private final TextSolver solver;
   private final long timeoutMillis;
 
+  /** Enough for what the code on the way excludes by itself, however the inputs share memory. */
+  public static final Certificate.Invariant NO_FACTS =
+      new Certificate.Invariant(
+          Certificate.Method.INVARIANTS, new LinkedHashMap<>(), List.of(), List.of());
+
   private static final int FEW_ITERATIONS = 8;
   private static final int MANY_ITERATIONS = 40;
+  private static final int MOST_ITERATIONS = 260;
   private static final int MOST_WINDOW = 8;
   private static final int GUESSING_ITERATIONS = 2;
 
@@ -94,7 +100,12 @@ public final class ProofCheck {
    * @param terms that can't all be true
    * @param smtLib the same as a script, which the solver was given
    */
-  public record Query(String name, List<Term> terms, String smtLib) {}
+  public record Query(String name, List<Term> terms, String smtLib) {
+    /** The same with something before its name. */
+    public Query named(String prefix) {
+      return new Query(prefix + name, terms, smtLib);
+    }
+  }
 
   public ProofCheck(Unit unit, TextSolver solver, long timeoutMillis) {
     this.unit = unit;
@@ -107,37 +118,66 @@ public final class ProofCheck {
       List<Target> targets, Certificate.Argument argument, List<Assumption> assumptions) {
     Set<Assumption.Kind> named = EnumSet.noneOf(Assumption.Kind.class);
     assumptions.forEach(assumption -> named.add(assumption.kind()));
-    boolean listsRegions =
-        switch (argument) {
-          case Certificate.Refinement _, Certificate.Intervals _ -> true;
-          case Certificate.Exhaustion _, Certificate.Unrolling _, Certificate.KInduction _ -> false;
-        };
-    if (!listsRegions || !named.contains(Assumption.Kind.NO_UNDEFINED_BEHAVIOUR)) {
+    if (!named.contains(Assumption.Kind.NO_UNDEFINED_BEHAVIOUR)) {
       return check(targets, hints(argument), named);
     }
-    TermContext terms = Simplifications.newContext();
-    Refutations refutations = new Refutations(List.of(), solver, timeoutMillis);
-    List<Target> open = new ArrayList<>(targets);
-    open.removeAll(new RegionProof(unit, argument, terms, refutations).shown(targets));
-    List<Query> queries = new ArrayList<>();
-    if (open.size() < targets.size()) {
-      refutations
-          .all()
-          .forEach(q -> queries.add(new Query("region-" + q.name(), q.terms(), q.smtLib())));
-    }
+    Outcome first =
+        switch (argument) {
+          case Certificate.Intervals intervals -> ranges(targets, intervals);
+          case Certificate.Invariant invariant -> check(targets, invariant, named);
+          case Certificate.Exhaustion _, Certificate.Unrolling _, Certificate.KInduction _ ->
+              check(targets, hints(argument), named);
+        };
+    List<Target> open =
+        targets.stream().filter(each -> first.whyNot().containsKey(each.id())).toList();
     if (open.isEmpty()) {
-      return new Outcome(Map.of(), queries);
+      return first;
     }
-    Outcome others = check(open, hints(argument), named);
-    queries.addAll(others.refuted());
-    return new Outcome(others.whyNot(), queries);
+    Outcome second =
+        switch (argument) {
+          case Certificate.Intervals _, Certificate.Invariant _ ->
+              check(open, hints(argument), named);
+          case Certificate.Exhaustion _, Certificate.Unrolling _, Certificate.KInduction _ ->
+              check(open, NO_FACTS, named);
+        };
+    Map<String, String> whyNot =
+        new LinkedHashMap<>((argument instanceof Certificate.Intervals ? second : first).whyNot());
+    whyNot.keySet().retainAll(second.whyNot().keySet());
+    return new Outcome(
+        whyNot, Stream.concat(first.refuted().stream(), second.refuted().stream()).toList());
+  }
+
+  /**
+   * Tries to show that an invariant is inductive and excludes the targets. That rests on all that
+   * verdicts about the unit take for granted: the caller sees to it that a certificate names it.
+   */
+  public Outcome check(
+      List<Target> targets, Certificate.Invariant invariant, Set<Assumption.Kind> named) {
+    boolean typed =
+        unit.source().effectiveTypes() && named.contains(Assumption.Kind.EFFECTIVE_TYPES);
+    return new InvariantCheck(unit, solver, timeoutMillis, typed).check(targets, invariant);
+  }
+
+  private Outcome ranges(List<Target> targets, Certificate.Intervals intervals) {
+    Refutations refutations = new Refutations(List.of(), solver, timeoutMillis);
+    List<Target> shown =
+        new RegionProof(unit, intervals, Simplifications.newContext(), refutations).shown(targets);
+    Map<String, String> whyNot = new LinkedHashMap<>();
+    targets.stream()
+        .filter(each -> !shown.contains(each))
+        .forEach(each -> whyNot.put(each.id(), "its ranges do not exclude it"));
+    return new Outcome(
+        whyNot,
+        shown.isEmpty()
+            ? List.of()
+            : refutations.all().stream().map(q -> q.named("region-")).toList());
   }
 
   private static List<Hints> hints(Certificate.Argument argument) {
     return switch (argument) {
       case Certificate.Unrolling unrolling -> {
         List<Hints> hints = new ArrayList<>();
-        int own = Math.clamp(unrolling.iterations(), 1, MANY_ITERATIONS);
+        int own = Math.clamp(unrolling.iterations(), 1, MOST_ITERATIONS);
         hints.add(Hints.guessing(unrolling.loopFacts()));
         hints.add(new Hints(own, unrolling.loopFacts()));
         if (own != FEW_ITERATIONS) {
@@ -156,11 +196,12 @@ public final class ProofCheck {
             new Hints(FEW_ITERATIONS, induction.loopFacts(), window),
             new Hints(FEW_ITERATIONS, induction.loopFacts()));
       }
-      case Certificate.Refinement _, Certificate.Intervals _, Certificate.Exhaustion _ ->
+      case Certificate.Invariant _, Certificate.Intervals _, Certificate.Exhaustion _ ->
           List.of(
               Hints.guessing(List.of()),
               new Hints(FEW_ITERATIONS, List.of()),
-              new Hints(MANY_ITERATIONS, List.of()));
+              new Hints(MANY_ITERATIONS, List.of()),
+              new Hints(MOST_ITERATIONS, List.of()));
     };
   }
 
@@ -199,14 +240,13 @@ public final class ProofCheck {
       }
       if (helped) {
         String prefix = "attempt-%d-".formatted(i + 1);
-        outcome
-            .refuted()
-            .forEach(q -> queries.add(new Query(prefix + q.name(), q.terms(), q.smtLib())));
+        outcome.refuted().forEach(q -> queries.add(q.named(prefix)));
       }
       if (!attempt.loopsCut()) {
         break; // another one would ask the same
       }
     }
+    open.forEach(target -> whyNot.putIfAbsent(target.id(), "no time was left to ask about it"));
     return new Outcome(whyNot, queries);
   }
 }

@@ -19,17 +19,8 @@ final class Refutations {
   private final List<Term> assumptions;
   private final TextSolver solver;
   private final Map<Term, TextSolver.Answer> known = new LinkedHashMap<>();
-  private final List<Refuted> refuted = new ArrayList<>();
+  private final List<ProofCheck.Query> refuted = new ArrayList<>();
   private long deadlineNanos;
-
-  /**
-   * A question that has the answer no.
-   *
-   * @param name of a file that holds it
-   * @param terms that can't all be true
-   * @param smtLib its text
-   */
-  record Refuted(String name, List<Term> terms, String smtLib) {}
 
   /**
    * @param assumptions about the inputs, part of every question
@@ -63,7 +54,7 @@ final class Refutations {
     TextSolver.Answer answer = solver.check(text, millis);
     known.put(condition, answer);
     if (answer == TextSolver.Answer.UNSAT) {
-      refuted.add(new Refuted("%03d-%s".formatted(refuted.size() + 1, name), all, text));
+      refuted.add(new ProofCheck.Query("%03d-%s".formatted(refuted.size() + 1, name), all, text));
     }
     return answer;
   }
@@ -73,10 +64,7 @@ final class Refutations {
    * no answer in a part of the time, in halves, and one that is alone by cases.
    */
   TextSolver.Answer none(List<Term> conditions, TermContext terms, String name, long mostMillis) {
-    Term any = terms.bool(false);
-    for (Term each : conditions) {
-      any = terms.or(any, each);
-    }
+    Term any = terms.any(conditions);
     long millis = Math.min(mostMillis, leftMillis());
     long end = System.nanoTime() + 1_000_000L * millis;
     TextSolver.Answer answer = ask(any, name, Math.max(millis / 3, LEAST_MILLIS));
@@ -84,6 +72,9 @@ final class Refutations {
       return answer;
     }
     List<List<Term>> parts = parts(conditions, terms);
+    if (!parts.isEmpty() && !answersAtAll(terms)) {
+      return answer;
+    }
     for (int i = 0; i < parts.size(); i++) {
       long left = (end - System.nanoTime()) / 1_000_000L;
       answer = none(parts.get(i), terms, name, left / (parts.size() - i));
@@ -92,6 +83,12 @@ final class Refutations {
       }
     }
     return answer;
+  }
+
+  /** Cases end in rewriting alone at last, which must not pass for a broken solver's answer. */
+  private boolean answersAtAll(TermContext terms) {
+    String nothing = new SmtText(List.of(terms.bool(false))).text();
+    return !refuted.isEmpty() || solver.check(nothing, LEAST_MILLIS) == TextSolver.Answer.UNSAT;
   }
 
   private static List<List<Term>> parts(List<Term> conditions, TermContext terms) {
@@ -120,7 +117,7 @@ final class Refutations {
     return (deadlineNanos - System.nanoTime()) / 1_000_000;
   }
 
-  List<Refuted> all() {
+  List<ProofCheck.Query> all() {
     return List.copyOf(refuted);
   }
 }

@@ -91,23 +91,17 @@ final class RegionCheck {
     if (goals.isEmpty() || regions.isEmpty() || savesItsPlace() || !inductive(goals)) {
       return List.of();
     }
-    if (!refutations.refuted(any(left), "what-is-not-represented", Long.MAX_VALUE)) {
+    if (!refutations.refuted(terms.any(left), "what-is-not-represented", Long.MAX_VALUE)) {
       return List.of();
     }
     return goals.stream()
         .filter(
             goal ->
                 refutations.refuted(
-                    any(passed.getOrDefault(goal, List.of())), goal.target().id(), Long.MAX_VALUE))
+                    terms.any(passed.getOrDefault(goal, List.of())),
+                    goal.target().id(),
+                    Long.MAX_VALUE))
         .toList();
-  }
-
-  private Term any(List<Term> conditions) {
-    Term result = terms.bool(false);
-    for (Term each : conditions) {
-      result = terms.or(result, each);
-    }
-    return result;
   }
 
   private boolean inductive(List<Goal> goals) {
@@ -183,7 +177,7 @@ final class RegionCheck {
     }
 
     private void begin(Value.Register register) {
-      if (scalar(register.type())) {
+      if (FlatRegisters.isScalar(register.type())) {
         int width = Data.bits(register.type());
         registers.put(Regions.register(register.index(), width), data.anything("register", width));
       }
@@ -229,7 +223,7 @@ final class RegionCheck {
       if (instruction instanceof Instruction.Call call) {
         MarkCall.of(call).ifPresent(mark -> pass(mark, call));
       }
-      if (instruction.defines().filter(r -> scalar(r.type())).isEmpty()) {
+      if (instruction.defines().filter(r -> FlatRegisters.isScalar(r.type())).isEmpty()) {
         return true;
       }
       Value.Register result = instruction.defines().get();
@@ -329,7 +323,7 @@ final class RegionCheck {
       }
       Map<String, Term> after = new LinkedHashMap<>(registers);
       for (Block.Phi phi : function.blocks().get(to).phis()) {
-        if (scalar(phi.result().type())) {
+        if (FlatRegisters.isScalar(phi.result().type())) {
           int width = Data.bits(phi.result().type());
           after.put(
               Regions.register(phi.result().index(), width),
@@ -344,12 +338,5 @@ final class RegionCheck {
       return refutations.refuted(
           comes, "step-from-%d-to-%d".formatted(block.index(), there.block()), Long.MAX_VALUE);
     }
-  }
-
-  private static boolean scalar(Type type) {
-    return switch (type) {
-      case Type.Int _, Type.Float _, Type.Pointer _ -> true;
-      case Type.Aggregate _, Type.Void _, Type.Unsupported _ -> false;
-    };
   }
 }

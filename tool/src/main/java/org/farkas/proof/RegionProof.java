@@ -21,7 +21,7 @@ import org.farkas.ir.MarkCall;
  */
 final class RegionProof {
   private final ProofCheck.Unit unit;
-  private final Certificate.Argument argument;
+  private final Certificate.Intervals argument;
   private final TermContext terms;
   private final Data data;
   private final Refutations refutations;
@@ -31,7 +31,7 @@ final class RegionProof {
 
   RegionProof(
       ProofCheck.Unit unit,
-      Certificate.Argument argument,
+      Certificate.Intervals argument,
       TermContext terms,
       Refutations refutations) {
     this.unit = unit;
@@ -82,14 +82,7 @@ final class RegionProof {
     if (!listed(function.name()) || unit.source().compilerChoices().ofTypes(function.name())) {
       return List.of();
     }
-    Regions regions =
-        switch (argument) {
-          case Certificate.Refinement refinement ->
-              Regions.read(terms, function.name(), refinement);
-          case Certificate.Intervals intervals -> Regions.of(terms, function.name(), intervals);
-          case Certificate.Exhaustion _, Certificate.Unrolling _, Certificate.KInduction _ ->
-              throw new IllegalStateException("there are no regions in " + argument);
-        };
+    Regions regions = Regions.of(terms, function.name(), argument);
     try {
       boolean pointersKnown = 8 * unit.module().pointerBytes() == Data.POINTER_BITS;
       return new RegionCheck(unit.source(), function, regions, data, refutations, pointersKnown)
@@ -101,12 +94,7 @@ final class RegionProof {
 
   /** Whether the certificate speaks of a function's own activations, by themselves. */
   private boolean listed(String function) {
-    return switch (argument) {
-      case Certificate.Refinement _ -> function.equals(unit.function().name());
-      case Certificate.Intervals intervals ->
-          intervals.ranges().stream().anyMatch(at -> at.function().equals(function));
-      case Certificate.Exhaustion _, Certificate.Unrolling _, Certificate.KInduction _ -> false;
-    };
+    return argument.ranges().stream().anyMatch(at -> at.function().equals(function));
   }
 
   private Set<String> functionsWith(Set<MarkCall> marks) {

@@ -5,49 +5,19 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import org.farkas.base.DiagnosticException;
 import org.farkas.criteria.Certificate;
 import org.farkas.expr.Rewriting;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
-import org.farkas.expr.text.TermParser;
 import org.farkas.ir.CodePoint;
 
-/**
- * What a certificate says never holds at points of the unit's own code, in any activation of it.
- * Predicates are over registers and addresses of variables; whatever else they mention (memory,
- * marks, other activations) may be anything each time one looks.
- */
+/** What a certificate's ranges exclude where blocks of a function begin, in any activation. */
 final class Regions {
   private final TermContext terms;
   private final Map<CodePoint, List<Term>> never = new LinkedHashMap<>();
 
   private Regions(TermContext terms) {
     this.terms = terms;
-  }
-
-  /** Those about a function's own activation that can be read. */
-  static Regions read(TermContext terms, String function, Certificate.Refinement refinement) {
-    Regions regions = new Regions(terms);
-    StringBuilder text = new StringBuilder();
-    refinement.definitions().forEach(line -> text.append(line).append('\n'));
-    refinement.never().forEach(each -> text.append("(root " + each.predicate() + ")\n"));
-    List<Term> roots;
-    try {
-      roots = TermParser.document(terms, text.toString());
-    } catch (DiagnosticException e) {
-      return regions; // nothing is believed of it, nor needed
-    }
-    for (int i = 0; i < roots.size() && i < refinement.never().size(); i++) {
-      List<String> stack = refinement.never().get(i).stack();
-      Optional<CodePoint> point = stack.size() == 1 ? point(stack.getFirst()) : Optional.empty();
-      if (point.filter(p -> p.function().equals(function)).isPresent()
-          && roots.get(i).widthBits() == 1) {
-        regions.never.computeIfAbsent(point.get(), _ -> new ArrayList<>()).add(roots.get(i));
-      }
-    }
-    return regions;
   }
 
   /** What a certificate's ranges exclude where blocks of a function begin. */
@@ -70,18 +40,6 @@ final class Regions {
       }
     }
     return regions;
-  }
-
-  private static Optional<CodePoint> point(String text) {
-    String[] parts = text.split(":");
-    try {
-      return parts.length == 3
-          ? Optional.of(
-              new CodePoint(parts[0], Integer.parseInt(parts[1]), Integer.parseInt(parts[2])))
-          : Optional.empty();
-    } catch (NumberFormatException e) {
-      return Optional.empty();
-    }
   }
 
   /** The name of a register's variable. */
@@ -113,13 +71,9 @@ final class Regions {
             variable -> {
               Term known = registers.get(variable.name());
               boolean fits = known != null && known.widthBits() == variable.widthBits();
-              boolean address = variable.name().startsWith("&");
               return fits
                   ? known
-                  : address
-                      ? variable
-                      : others.computeIfAbsent(
-                          variable, v -> data.anything("state", v.widthBits()));
+                  : others.computeIfAbsent(variable, v -> data.anything("state", v.widthBits()));
             });
     for (Term each : never.getOrDefault(point, List.of())) {
       result = terms.or(result, rewriting.of(each));

@@ -4,6 +4,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.farkas.exec.library.OpaqueCalls;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
 import org.farkas.ir.CodePoint;
@@ -17,7 +18,6 @@ import org.farkas.testcase.Assumption;
 
 /** What calls may write that is known of no longer. */
 final class UnknownEffects {
-  private static final String ERROR_NUMBER = "__farkas_error_number";
 
   /** With more places in an object to which a pointer may lead all of it may change. */
   private static final int MOST_STARTS = 64;
@@ -48,7 +48,7 @@ final class UnknownEffects {
 
   /** {@code errno} may hold anything from here on. */
   void errorNumber(PathState state) {
-    inputs.variable(ERROR_NUMBER, 0).leads().stream()
+    inputs.variable(OpaqueCalls.ERROR_NUMBER, 0).leads().stream()
         .map(Lead::place)
         .filter(Place::isObject)
         .forEach(place -> forget(state, place));

@@ -1,5 +1,6 @@
 package org.farkas.report;
 
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -377,6 +378,21 @@ public record Report(
 
   /** Numbers of items by their verdicts. */
   public record Totals(long all, long covered, long infeasible, long open) {
+    /** The covered targets among all, in percent. */
+    public BigDecimal percentOfAll() {
+      return percentOf(all);
+    }
+
+    /** The same among the feasible ones; an open target counts as feasible. */
+    public BigDecimal percentOfFeasible() {
+      return percentOf(all - infeasible);
+    }
+
+    /** Rounded down to one decimal, so that 100.0 means that none is missing. */
+    private BigDecimal percentOf(long whole) {
+      return BigDecimal.valueOf(whole == 0 ? 1_000 : 1_000 * covered / whole, 1);
+    }
+
     private static Totals ofPaths(long feasible, long confirmed) {
       return new Totals(feasible, confirmed, 0, feasible - confirmed);
     }

@@ -111,15 +111,25 @@ public final class ReportBuilder {
   private Map<String, String> arguments() {
     Map<String, String> result = new HashMap<>();
     for (Certificate certificate : found.certificates()) {
-      switch (certificate.argument()) {
-        case Certificate.KInduction induction ->
-            result.put(
-                certificate.id(),
-                "by k-induction over loops with k = %d".formatted(induction.window()));
-        case Certificate.Intervals _ ->
-            result.put(certificate.id(), "by intervals of what numbers can be");
-        case Certificate.Unrolling _, Certificate.Exhaustion _, Certificate.Refinement _ -> {}
-      }
+      result.put(
+          certificate.id(),
+          switch (certificate.argument()) {
+            case Certificate.Intervals _ -> "by intervals of what numbers can be";
+            case Certificate.Exhaustion _ -> "by following every path";
+            case Certificate.Unrolling unrolling ->
+                unrolling.loopFacts().isEmpty()
+                    ? "by refuting one formula of all paths"
+                    : "by refuting one formula of all paths, with invariants of its loops";
+            case Certificate.KInduction induction ->
+                "by k-induction over loops with k = %d".formatted(induction.window());
+            case Certificate.Invariant invariant when invariant.facts().isEmpty() ->
+                "by the code on the way there, without any invariant";
+            case Certificate.Invariant invariant ->
+                switch (invariant.method()) {
+                  case REFINEMENT -> "by an inductive invariant that refinement found";
+                  case INVARIANTS -> "by invariants that every iteration of the loops keeps";
+                };
+          });
     }
     return result;
   }

@@ -86,4 +86,19 @@ public record FunctionInfo(
   public boolean takesVariableRows() {
     return parameters.stream().anyMatch(Parameter::variableRows);
   }
+
+  /** Whether the IR has one parameter for each of its own, and no other: all are small scalars. */
+  public boolean passedAsWritten() {
+    return type.parameters().size() == parameters.size()
+        && type.parameters().stream().allMatch(FunctionInfo::fitsRegister)
+        && (type.result() instanceof CType.Void || fitsRegister(type.result()));
+  }
+
+  private static boolean fitsRegister(CType type) {
+    return (type instanceof CType.Int
+            || type instanceof CType.Enumeration
+            || type instanceof CType.Pointer
+            || type instanceof CType.Floating)
+        && type.sizeBytes() <= Long.BYTES;
+  }
 }

@@ -66,4 +66,9 @@ public record Blocker(
                     Optional.empty()))
         .orElse(UNCONFIRMED);
   }
+
+  /** One that has no place in the code. */
+  public static Blocker everywhere(OpenReason reason, String text) {
+    return new Blocker(List.of(), reason, text, SourceSpan.UNKNOWN, Optional.empty());
+  }
 }

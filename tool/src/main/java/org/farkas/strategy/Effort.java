@@ -1,8 +1,24 @@
 package org.farkas.strategy;
 
-/** What a search cost, and what its steps count where work is counted instead of time. */
+/**
+ * What a search cost, and what its steps count where work is counted instead of time.
+ *
+ * @param refutedByFallback whether a proof may rest on an answer of the fallback solver
+ */
 public record Effort(
-    long solverQueries, long solverMillis, long instructions, long states, long nativeRuns) {
+    long solverQueries,
+    long solverMillis,
+    long instructions,
+    long states,
+    long nativeRuns,
+    boolean refutedByFallback) {
+
+  /** That of a search which certifies nothing. */
+  public Effort(
+      long solverQueries, long solverMillis, long instructions, long states, long nativeRuns) {
+    this(solverQueries, solverMillis, instructions, states, nativeRuns, false);
+  }
+
   /** An instruction of the machine on symbolic inputs. */
   public static final long INSTRUCTION_NANOS = 300;
 

@@ -11,7 +11,7 @@ import org.farkas.solve.chain.SolverStatistics;
  * not even its preparation.
  */
 public final class LateSearch implements Search {
-  private static final long JOINS_AFTER_MILLIS = 1_000;
+  private final long joinsAfterMillis;
 
   private final Factory factory;
   private final UnitTask task;
@@ -20,21 +20,27 @@ public final class LateSearch implements Search {
   private Optional<Search> inner = Optional.empty();
 
   private LateSearch(
-      Factory factory, UnitTask task, Confirmer confirmer, SolverStatistics statistics) {
+      long joinsAfterMillis,
+      Factory factory,
+      UnitTask task,
+      Confirmer confirmer,
+      SolverStatistics statistics) {
+    this.joinsAfterMillis = joinsAfterMillis;
     this.factory = factory;
     this.task = task;
     this.confirmer = confirmer;
     this.statistics = statistics;
   }
 
-  /** Makes another factory's searches late. */
-  public static Factory of(Factory factory) {
-    return (task, confirmer, statistics) -> new LateSearch(factory, task, confirmer, statistics);
+  /** Makes searches that join when the others have stalled for so long. */
+  public static Factory after(long millis, Factory factory) {
+    return (task, confirmer, statistics) ->
+        new LateSearch(millis, factory, task, confirmer, statistics);
   }
 
   @Override
   public long joinsAfterMillis() {
-    return JOINS_AFTER_MILLIS;
+    return joinsAfterMillis;
   }
 
   @Override

@@ -10,6 +10,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.Stream;
 import org.farkas.base.Budget;
 import org.farkas.base.SourceSpan;
 import org.farkas.base.WorkClock;
@@ -65,19 +66,31 @@ public final class Portfolio {
 
   /** Runs until everything is decided, nothing is left to try, or the budget ends. */
   public StrategyResult run() {
+    return run(true);
+  }
+
+  /** The same, but random inputs are tried only when the searches stall. */
+  public StrategyResult runSearchesFirst() {
+    return run(false);
+  }
+
+  private StrategyResult run(boolean randomFirst) {
     boolean complete = false;
     try {
       task.seeds().forEach(confirmer::keep);
       if (task.precondition().isPresent()) {
         MeantInputs.confirmFirst(task, confirmer, statistics);
       }
-      new RandomInputs(task, confirmer).run(task.budget().remainingMillis() / 8);
       UnitTask own = task.with(searching);
+      RandomInputs random = new RandomInputs(own, confirmer);
+      if (randomFirst) {
+        random.begin();
+      }
       factories.forEach(each -> searches.add(each.open(own, confirmer, statistics)));
       if (!task.ledger().undecided().isEmpty()) {
         searches.stream().filter(Search::goesFirst).forEach(each -> each.advance(searching));
       }
-      complete = done() || takeTurns();
+      complete = done() || takeTurns(random);
       List.copyOf(searches).forEach(this::answerSideQuestions);
       confirmer.creditReserve();
       searches.forEach(Search::explainOpenTargets);
@@ -94,11 +107,10 @@ public final class Portfolio {
   }
 
   /** Returns whether all searches have nothing left to try. */
-  private boolean takeTurns() {
-    List<Search> inTurns = searches.stream().filter(each -> !each.goesFirst()).toList();
-    if (inTurns.isEmpty()) {
-      return true;
-    }
+  private boolean takeTurns(Search random) {
+    List<Search> inTurns =
+        Stream.concat(searches.stream().filter(each -> !each.goesFirst()), Stream.of(random))
+            .toList();
     Turns<Search> turns = new Turns<>(inTurns, Search::joinsAfterMillis, Search::chargedInVain);
     takeTurn(turns); // what the first search closes in that, it closes more quickly than anybody
     int helpers = Math.min(workers, turns.size()) - 1;
@@ -145,6 +157,7 @@ public final class Portfolio {
     // With several workers what the others decided meanwhile counts too: it is a measure, no more.
     int decided = undecided - task.ledger().undecided().size();
     turns.taken(next.get().who(), work.spentMillis(), undecided, decided, left);
+
     return true;
   }
 
@@ -249,6 +262,7 @@ public final class Portfolio {
             statistics.millis(),
             confirmer.instructions() + searches.stream().mapToLong(Search::instructions).sum(),
             searches.stream().mapToLong(Search::states).sum(),
-            confirmer.nativeRuns()));
+            confirmer.nativeRuns(),
+            statistics.refutedByFallback()));
   }
 }

@@ -266,13 +266,17 @@ public final class ProofObstacles {
     return blocking(target).stream()
         .min(
             Comparator.comparingInt((Blocker each) -> rank(each.reason()))
-                .thenComparingInt(
-                    each -> each.assumption().map(ProofObstacles::lasting).orElse(1)));
+                .thenComparingInt(each -> lasting(each, target)));
   }
 
-  /** 0 for what is taken for granted of the world, which no growth of a guess lifts, else 1. */
-  private static int lasting(Assumption assumption) {
-    return assumption.kind() == Assumption.Kind.ENVIRONMENT ? 0 : 1;
+  /**
+   * Least for what is taken for granted of the world, which no growth of a guess lifts; and of that
+   * for what stands nearest to the target.
+   */
+  private static int lasting(Blocker blocker, Target target) {
+    return blocker.assumption().filter(each -> each.kind() == Assumption.Kind.ENVIRONMENT).isEmpty()
+        ? Integer.MAX_VALUE
+        : Math.abs(blocker.where().line() - target.where().line());
   }
 
   /** Gives a target that stays open its reason. */

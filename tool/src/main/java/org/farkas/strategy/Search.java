@@ -57,15 +57,21 @@ public interface Search extends AutoCloseable {
   default void answerSideQuestions() {}
 
   /** Gives targets that are open their reasons, where it knows better ones than they have. */
-  void explainOpenTargets();
+  default void explainOpenTargets() {}
 
-  List<Certificate> certificates();
+  default List<Certificate> certificates() {
+    return List.of();
+  }
 
   /** Number of states that were followed. */
-  long states();
+  default long states() {
+    return 0;
+  }
 
   /** Instructions that were executed on the way. */
-  long instructions();
+  default long instructions() {
+    return 0;
+  }
 
   /** How many paths there are, if they were to be counted. */
   default Optional<StrategyResult.PathCounts> pathCounts() {
@@ -78,5 +84,5 @@ public interface Search extends AutoCloseable {
   }
 
   @Override
-  void close();
+  default void close() {}
 }

@@ -29,12 +29,13 @@ import org.farkas.testcase.ShapeGuess;
 import org.farkas.testcase.ShapeOptions;
 
 /**
- * Cheap candidates: a few regular ones (all zero, all one, extremes), then random ones that mix the
- * program's own constants, their neighbours, boundary values, small numbers and copies of other
- * cells. The sequence depends only on the seed. Not thread-safe.
+ * Cheap candidates: a few regular ones (all zero, all one, extremes, full arrays of zeros), then
+ * random ones that mix the program's own constants, their neighbours, boundary values, small
+ * numbers and copies of other cells. The sequence depends only on the seed. Not thread-safe.
  */
 final class SeedVectors {
   private static final int MOST_ARGUMENTS = 6;
+  private static final int REGULAR = 4;
   private static final PointerTarget NUMBER = new PointerTarget.Number();
 
   /** How often a union holds a number where it may hold a pointer, too. */
@@ -67,7 +68,18 @@ final class SeedVectors {
   private final List<Aliases.Equal> equalPointers;
   private final TextSeeds texts;
   private final StreamSeeds streams;
+
+  /** The fewest elements that an array of numbers has; 0 if there is none. */
+  private final long room;
+
   private int produced;
+
+  /**
+   * Whether the candidate at hand keeps to what callers mostly do: pointers lead to objects of
+   * their own, and numbers beside the arrays would do as their lengths. With many arrays hardly any
+   * other run comes to its end.
+   */
+  private boolean orderly;
 
   /**
    * @param texts makes the texts that the program may understand, from a source of randomness
@@ -83,6 +95,12 @@ final class SeedVectors {
     this.layout = layout;
     this.constants = constants;
     this.random = new SplittableRandom(seed);
+    this.room =
+        layout.objects().stream()
+            .filter(SeedVectors::isArray)
+            .mapToLong(SeedVectors::elements)
+            .min()
+            .orElse(0);
     this.equalPointers = Aliases.equal(layout, options);
     this.texts = texts.apply(new SplittableRandom(~seed));
     this.streams = streams.apply(new SplittableRandom(seed ^ Long.MIN_VALUE));
@@ -122,6 +140,11 @@ final class SeedVectors {
     return functions;
   }
 
+  /** How many objects a candidate has. */
+  int objects() {
+    return layout.objects().size();
+  }
+
   /** Whether some inputs are made of texts that the program may understand. */
   boolean writesTexts() {
     return streams.givesInput()
@@ -146,8 +169,9 @@ final class SeedVectors {
   InputVector next() {
     int index = produced++;
     recent.clear();
-    boolean smallOnly = random.nextInt(3) == 0;
-    int nullPercent = index < 6 ? 0 : random.nextInt(4) == 0 ? 50 : 8;
+    orderly = room > 0 && index >= REGULAR && (index < 2 * REGULAR || index % 3 == 1);
+    boolean smallOnly = random.nextInt(3) == 0 || orderly && index % 4 != 0;
+    int nullPercent = index < 6 || orderly ? 0 : random.nextInt(4) == 0 ? 50 : 8;
     List<ObjectValue> values = new ArrayList<>();
     for (InputObject object : layout.objects()) {
       values.add(value(object, index, smallOnly, nullPercent));
@@ -193,15 +217,18 @@ final class SeedVectors {
     String written = understood ? texts.next(lines) : "";
     int length =
         understood ? Math.min(most - 1, written.length()) : text ? random.nextInt(most) : 0;
+    boolean uniform = orderly && isArray(object) && (index == REGULAR || random.nextBoolean());
+    long bits = 0;
     for (ScalarCell cell : cells.get(object.id())) {
-      long bits;
       if (text) {
         long position = cell.bitOffset() / cell.bitWidth();
         bits =
             position >= length
                 ? 0
                 : understood ? stored(cell, written.charAt((int) position)) : character(cell);
-      } else {
+      } else if (orderly && mayBeLength(object)) {
+        bits = index == REGULAR ? room : random.nextLong(room + 1);
+      } else if (!uniform || cell.bitOffset() == 0 && index > REGULAR) {
         bits = scalar(cell, index, smallOnly);
       }
       bits = address.orElse(clampToRange(cell, bits));
@@ -213,6 +240,26 @@ final class SeedVectors {
       object.slots().get(i).put(target, bytes, pointers);
     }
     return new ObjectValue(bytes, pointers);
+  }
+
+  private static boolean isArray(InputObject object) {
+    return elements(object) > 1;
+  }
+
+  /** How many numbers an object is an array of; 0 if it is something else. */
+  private static long elements(InputObject object) {
+    CType type = object.elementType();
+    long count = object.count();
+    for (; type instanceof CType.Array array; type = array.element()) {
+      count *= array.count();
+    }
+    return !object.terminated() && (type instanceof CType.Int || type instanceof CType.Floating)
+        ? count
+        : 0;
+  }
+
+  private static boolean mayBeLength(InputObject object) {
+    return object.count() == 1 && object.elementType() instanceof CType.Int;
   }
 
   private Targets targets(InputObject owner, PointerSlot slot) {
@@ -252,7 +299,8 @@ final class SeedVectors {
       return possible.get(Math.min(one, possible.size() - 1));
     }
     // The pointer's own object comes first; sharing is tried now and then.
-    boolean own = random.nextInt(4) != 0 || possible.get(first) instanceof PointerTarget.Function;
+    boolean own =
+        orderly || random.nextInt(4) != 0 || possible.get(first) instanceof PointerTarget.Function;
     if (own && !(possible.get(first) instanceof PointerTarget.Function)) {
       return possible.get(first);
     }

@@ -22,6 +22,9 @@ final class Turns<T> {
   /** The part of what is open that a turn decides if that is much. */
   private static final double MUCH = 0.1;
 
+  /** Deciding a target in so much time is no stalling either, however many are open. */
+  private static final long STEADY_MILLIS = 150;
+
   /** What of its time the search that decides most is not charged for. */
   private static final double GREATEST_DISCOUNT = 0.75;
 
@@ -107,7 +110,7 @@ final class Turns<T> {
     if (!left) {
       contenders.remove(contender);
     }
-    if (decided > 0 && decided >= MUCH * open) {
+    if (decided > 0 && (decided >= MUCH * open || used <= STEADY_MILLIS * decided)) {
       keepHeadStart();
     }
   }

@@ -67,7 +67,7 @@ public final class VerdictAssumptions {
               false));
     }
     declaredArrays(unit, result);
-    if (instructions(unit).anyMatch(VerdictAssumptions::looksAtAddresses)) {
+    if (looksAtAddresses(unit)) {
       result.add(
           new Assumption(
               Assumption.Kind.POINTER_VALUES,
@@ -204,7 +204,7 @@ public final class VerdictAssumptions {
   }
 
   /** Whether the unit writes where, but for types, it could notice that inputs share memory. */
-  private static boolean keptApartByTypes(UnitCode unit) {
+  public static boolean keptApartByTypes(UnitCode unit) {
     return unit.source().effectiveTypes()
         && SharingSensitivity.of(unit.module(), unit.functions())
         && !UntypedOverlaps.of(
@@ -250,6 +250,10 @@ public final class VerdictAssumptions {
   }
 
   /** Whether more of a pointer than what it leads to, and whether it is NULL, can matter. */
+  public static boolean looksAtAddresses(UnitCode unit) {
+    return instructions(unit).anyMatch(VerdictAssumptions::looksAtAddresses);
+  }
+
   private static boolean looksAtAddresses(Instruction instruction) {
     return switch (instruction) {
       case Instruction.Compare compare ->

@@ -286,6 +286,11 @@ public final class SharedChoices {
     return -1;
   }
 
+  /** Whether a pointer to either type may lead into an object of the other. */
+  public static boolean mayShare(CType one, CType other) {
+    return !places(one, other, 1).isEmpty() || !places(other, one, 1).isEmpty();
+  }
+
   static List<Long> places(CType wanted, CType element, long count) {
     List<Long> offsets = new ArrayList<>();
     if (element.equals(CType.Int.INPUT)) {

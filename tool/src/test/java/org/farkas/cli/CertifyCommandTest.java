@@ -398,7 +398,7 @@ class CertifyCommandTest extends CertifyFixture {
     for (String[] damage :
         new String[][] {
           {whole, "{", "it is no JSON from line 1 on"},
-          {"\"format\":1", "\"format\":2", "its format is 2, this version reads 1"},
+          {"\"format\":2", "\"format\":3", "its format is 3, this version reads 2"},
           {"\"claims\"", "\"claim\"", "it has no 'claims' where one belongs"},
           {"\"line\":", "\"line\":\"x\",\"other\":", "'line' is no whole number"},
           {"NO_UNDEFINED_BEHAVIOUR", "MAGIC", "it holds a value that Farkas does not write"}
@@ -415,5 +415,15 @@ class CertifyCommandTest extends CertifyFixture {
   void aFolderWithoutResultsIsNamed() {
     assertThat(farkas("certify", folder.toString())).isEqualTo(2);
     assertThat(errors.toString()).contains("[results-missing]");
+  }
+
+  @Test
+  void lackOfTimeConfirmsNothing() throws IOException {
+    generated(CLAMP, "speed");
+    edit(CertifyFixture::turn);
+    for (String timeout : List.of("1ms", "5ms", "11ms", "40ms")) {
+      assertThat(certify("--timeout", timeout)).as(said()).isOne();
+      assertThat(said()).contains("not confirmed").doesNotContain("confirmed by");
+    }
   }
 }

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.farkas.report.json.CertificateDigest;
 
 /** What {@code farkas generate} wrote, and what {@code farkas certify} says of it. */
 abstract class CertifyFixture extends CommandLineFixture {
@@ -40,7 +41,13 @@ abstract class CertifyFixture extends CommandLineFixture {
     }
   }
 
+  /** Edits the certificate as a forger would, who knows how to make its digest. */
   void edit(Consumer<ObjectNode> change) throws IOException {
+    editCarelessly(change.andThen(root -> root.remove("digest")));
+    Files.writeString(certificate(), CertificateDigest.sealed(Files.readString(certificate())));
+  }
+
+  void editCarelessly(Consumer<ObjectNode> change) throws IOException {
     ObjectMapper mapper = new ObjectMapper();
     ObjectNode root = (ObjectNode) mapper.readTree(certificate().toFile());
     change.accept(root);

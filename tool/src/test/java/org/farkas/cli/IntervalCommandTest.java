@@ -34,7 +34,8 @@ class IntervalCommandTest extends CertifyFixture {
 
   @Test
   void editedRangesAreNotBelieved() throws IOException {
-    generated(TEXT, "f", "--criterion", "branch", "--range", "y=0..100");
+    // So many iterations that the checker can't do without the ranges, by following them all.
+    generated(TEXT, "f", "--criterion", "branch", "--range", "y=0..100000");
     edit(
         root ->
             root.get("intervals")

@@ -10,11 +10,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Proofs by k-induction from the C file to the confirmed certificate, and edited ones. */
-class KInductionCommandTest extends CommandLineFixture {
+class KInductionCommandTest extends CertifyFixture {
   /** An alarm that is three steps late, and the sample from which it comes, three steps late. */
   private static final String LATE_ALARM =
       """
@@ -36,14 +36,6 @@ class KInductionCommandTest extends CommandLineFixture {
           return alarm;
       }
       """;
-
-  private Path certificate() {
-    return results().resolve("watch/certificates/k-induction-1.json");
-  }
-
-  private int certify() {
-    return farkas("certify", results().toString());
-  }
 
   private void generated() throws IOException {
     int code = generate(LATE_ALARM, "--function", "watch", "--strategy", "bounded");
@@ -67,8 +59,17 @@ class KInductionCommandTest extends CommandLineFixture {
   @Test
   void aSmallerWindowIsNotEnoughForTheChecker() throws IOException {
     generated();
+    assertThat(questions("whole")).isNotEmpty().noneMatch(name -> name.contains("consecution"));
     edit(root -> ((ObjectNode) root.get("kInduction")).put("window", 2));
-    assertThat(certify()).as(said()).isEqualTo(1);
+    // The claims are true all the same, but it takes an invariant to see that.
+    assertThat(questions("smaller")).anyMatch(name -> name.contains("consecution"));
+  }
+
+  private List<String> questions(String export) throws IOException {
+    assertThat(certify("--export", folder.resolve(export).toString())).as(said()).isZero();
+    try (Stream<Path> files = Files.walk(folder.resolve(export))) {
+      return files.map(Path::toString).filter(name -> name.endsWith(".smt2")).toList();
+    }
   }
 
   @Test
@@ -90,12 +91,5 @@ class KInductionCommandTest extends CommandLineFixture {
         });
     assertThat(certify()).as(said()).isEqualTo(1);
     assertThat(out.toString()).contains("not confirmed");
-  }
-
-  private void edit(Consumer<ObjectNode> change) throws IOException {
-    ObjectMapper mapper = new ObjectMapper();
-    ObjectNode root = (ObjectNode) mapper.readTree(certificate().toFile());
-    change.accept(root);
-    Files.writeString(certificate(), mapper.writeValueAsString(root));
   }
 }

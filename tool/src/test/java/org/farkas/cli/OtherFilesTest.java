@@ -151,6 +151,8 @@ class OtherFilesTest extends CommandLineFixture {
   @Test
   void aMutableVariableThatTheFileDoesNotDeclareIsNoGroundForAProof() throws IOException {
     file("mod.c", Files.readString(folder.resolve("mod.c")) + "void grow(void) { state++; }\n");
+    // helper() gives that only after grow().
+    file("app.c", Files.readString(folder.resolve("app.c")).replace("== 12", "== 4002"));
     assertThat(generateStep("mod.c", "other.c")).isEqualTo(1);
     assertThat(out.toString()).contains("initial state of file1.state", "another file");
   }

@@ -120,7 +120,8 @@ class VolatileReadsTest extends CommandLineFixture {
         }
         """;
     assertThat(open("third", text, "--volatile-reads=2")).contains("c != d true infeasible");
-    assertThat(said()).contains("behind the first 2 reads of volatile numbers in a run");
+    assertThat(said())
+        .containsIgnoringWhitespaces("behind the first 2 reads of volatile numbers in a run");
     assertThat(open("third", text, "--volatile-reads=4")).isEmpty();
   }
 

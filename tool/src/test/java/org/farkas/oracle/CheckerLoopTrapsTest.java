@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * that wrap, that are pointers, that other names change, that are no numbers.
  */
 class CheckerLoopTrapsTest {
-  private static final String PRELUDE =
+  static final String PRELUDE =
       CheckerTrapsTest.PRELUDE
           + """
           #include <stdarg.h>
@@ -23,7 +23,7 @@ class CheckerLoopTrapsTest {
           static int sum(int n, ...) { va_list a; va_start(a, n); int s = 0; for (int i = 0; i < n; i++) s += va_arg(a, int); va_end(a); return s; }
           """;
 
-  private static Stream<String> loops() {
+  static Stream<String> loops() {
     return """
     (int n) { int i = 0; while (i < n) i += 5; if (R(i - n == 4)) return 1; return 0; }
     (unsigned n) { unsigned i = 10; while (n-- > 7) i -= 3; if (R(i > 10)) return 1; return 0; }
@@ -64,7 +64,7 @@ class CheckerLoopTrapsTest {
         .lines();
   }
 
-  private static Stream<String> wrapping() {
+  static Stream<String> wrapping() {
     return """
     (int n) { int i = 2147483640; while (n-- > 0) i++; if (R(i < 0)) return 1; return 0; }
     (int n, int k) { int i = k; do i += 1 << 30; while (n-- > 0); if (R(i < k)) return 1; return 0; }

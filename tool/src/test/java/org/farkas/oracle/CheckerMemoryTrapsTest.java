@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * through pointers of which nothing is known, and of memory behind what is represented.
  */
 class CheckerMemoryTrapsTest {
-  private static final String PRELUDE =
+  static final String PRELUDE =
       CheckerTrapsTest.PRELUDE
           + """
           struct whole { int before, x, after; unsigned char code[4]; struct pair inner; int last; };

@@ -383,6 +383,12 @@ class CheckerTrapsTest {
       }
       if (reached) {
         assertThat(confirmed).isEmpty();
+        assertThat(
+                new ProofCheck(unit, new BitwuzlaTextSolver(), 20_000)
+                    .check(claimed, ProofCheck.NO_FACTS, EnumSet.allOf(Assumption.Kind.class))
+                    .whyNot())
+            .as("over flat memory")
+            .hasSameSizeAs(claimed);
       }
       for (Target target : reached ? List.<Target>of() : claimed) {
         assertThat(confirmed).anyMatch(each -> each.startsWith(target.id() + " with "));

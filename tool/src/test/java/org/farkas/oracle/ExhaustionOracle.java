@@ -93,10 +93,16 @@ final class ExhaustionOracle {
 
   static Outcome compare(GeneratedUnit unit, Path folder, long budgetMillis, String criterion)
       throws IOException {
+    return compare(unit, folder, budgetMillis, criterion, STRATEGY);
+  }
+
+  static Outcome compare(
+      GeneratedUnit unit, Path folder, long budgetMillis, String criterion, String strategy)
+      throws IOException {
     ExhaustionOracle oracle =
         new ExhaustionOracle(unit, folder, budgetMillis, Criterion.named(criterion).orElseThrow());
     oracle.enumerate();
-    oracle.search();
+    oracle.search(strategy);
     return new Outcome(
         unit, oracle.wrong, oracle.open, oracle.beyond, oracle.covered, oracle.infeasible);
   }
@@ -178,7 +184,7 @@ final class ExhaustionOracle {
     }
   }
 
-  private void search() throws IOException {
+  private void search(String strategy) throws IOException {
     SourceRequest request = UnitText.request(folder, unit.text());
     try (UnitEngine engine = ClangEngine.open(request)) {
       checkNumbering(engine.source());
@@ -195,7 +201,7 @@ final class ExhaustionOracle {
                   false,
                   Scope.STATIC,
                   criterion,
-                  STRATEGY,
+                  strategy,
                   unit.shapes(),
                   GenerateOptions.Work.ofMillis(budgetMillis),
                   false,

@@ -8,6 +8,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -21,6 +22,7 @@ class ExhaustionOracleTest {
   private static final long SEED = Long.getLong("farkas.exhaustion.seed", 1);
   private static final long BUDGET_MILLIS = Long.getLong("farkas.exhaustion.budgetMillis", 20_000);
   private static final long SHORT_BUDGET_MILLIS = 150;
+  private static final long PROVER_MILLIS = 3_000;
 
   /** Some of their targets stay open, however long the search. */
   private static final long POINTER_MILLIS = 1_500;
@@ -79,5 +81,27 @@ class ExhaustionOracleTest {
             "condition,multiple-condition,mcdc-unique-cause");
     assertThat(outcome.wrong()).as(outcome.unit().text()).isEmpty();
     assertThat(outcome.open()).as(outcome.unit().text()).isEmpty();
+  }
+
+  static Stream<Arguments> seedsAndProvers() {
+    return someSeeds()
+        .flatMap(
+            seed ->
+                Stream.of("bounded", "invariants", "refine")
+                    .map(strategy -> Arguments.of(seed, strategy)));
+  }
+
+  /** In the portfolio others mostly come first. */
+  @ParameterizedTest
+  @MethodSource("seedsAndProvers")
+  void noVerdictOfASingleProverIsWrong(long seed, String strategy) throws IOException {
+    ExhaustionOracle.Outcome outcome =
+        ExhaustionOracle.compare(
+            ExhaustionProgramGenerator.generate(seed),
+            folder,
+            Math.min(PROVER_MILLIS, BUDGET_MILLIS),
+            "branch,mcdc",
+            strategy);
+    assertThat(outcome.wrong()).as(outcome.unit().text()).isEmpty();
   }
 }

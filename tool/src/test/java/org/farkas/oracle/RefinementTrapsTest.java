@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -15,6 +16,7 @@ import org.farkas.criteria.BranchCriterion;
 import org.farkas.criteria.Certificate;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
+import org.farkas.ir.CodePoint;
 import org.farkas.proof.ProofCheck;
 import org.farkas.solve.smt.BitwuzlaTextSolver;
 import org.farkas.strategy.Portfolio;
@@ -50,7 +52,7 @@ class RefinementTrapsTest {
             new BranchCriterion(),
             BUDGET_MILLIS,
             false,
-            task -> new Portfolio(task, List.of(RefineSearch::new), 1).run());
+            task -> new Portfolio(task, List.of(RefineSearch::new), 1).runSearchesFirst());
     assertThat(MarkedConditions.whenTrue(unit.ledger().targets(), function, "R("))
         .allSatisfy(
             target ->
@@ -74,7 +76,7 @@ class RefinementTrapsTest {
 
   /** Which claims about the check in the loop the checker confirms. */
   private static List<String> confirmed(
-      UnitEngine engine, List<Certificate.Never> never, List<String> definitions) {
+      UnitEngine engine, List<Certificate.Fact> facts, List<String> definitions) {
     List<Target> claimed = new ArrayList<>();
     for (Target target : new BranchCriterion().targets(engine.source(), Set.of("unit"))) {
       if (target.text().startsWith("i ==") && target.outcome().equals("true")) {
@@ -86,7 +88,8 @@ class RefinementTrapsTest {
         new ProofCheck(checkable(engine), new BitwuzlaTextSolver(), CHECK_MILLIS)
             .check(
                 claimed,
-                new Certificate.Refinement(definitions, never),
+                new Certificate.Invariant(
+                    Certificate.Method.REFINEMENT, new LinkedHashMap<>(), definitions, facts),
                 List.of(new Assumption(Assumption.Kind.NO_UNDEFINED_BEHAVIOUR, "", "", false)));
     return claimed.stream()
         .map(Target::id)
@@ -102,27 +105,28 @@ class RefinementTrapsTest {
   void aForgedInvariantIsNotConfirmed() throws IOException {
     try (UnitEngine engine = ClangEngine.open(UnitText.request(folder, LOOP))) {
       int blocks = checkable(engine).module().functions().get("unit").blocks().size();
-      List<Certificate.Never> all = new ArrayList<>();
+      List<Certificate.Fact> all = new ArrayList<>();
       for (int block = 1; block < blocks; block++) {
-        Certificate.Never one = new Certificate.Never(List.of("unit:" + block + ":0"), "#b1");
+        Certificate.Fact one =
+            new Certificate.Fact(List.of(new CodePoint("unit", block, 0)), "#b0");
         all.add(one);
         assertThat(confirmed(engine, List.of(one), List.of())).as("block " + block).isEmpty();
       }
       assertThat(confirmed(engine, all, List.of())).isEmpty();
-      all.add(new Certificate.Never(List.of("unit:0:0"), "#b1"));
+      all.add(new Certificate.Fact(List.of(new CodePoint("unit", 0, 0)), "#b0"));
       assertThat(confirmed(engine, all, List.of())).isEmpty();
     }
   }
 
   @Test
   void aDamagedInvariantIsNoHelp() throws IOException {
-    List<Certificate.Never> never =
+    List<Certificate.Fact> facts =
         List.of(
-            new Certificate.Never(List.of("unit:1:0"), "(no such thing"),
-            new Certificate.Never(List.of("unit:x:0"), "#b1"),
-            new Certificate.Never(List.of("unit:99:99"), "#b1"));
+            new Certificate.Fact(List.of(new CodePoint("unit", 1, 0)), "(no such thing"),
+            new Certificate.Fact(List.of(new CodePoint("unit", -1, 0)), "#b0"),
+            new Certificate.Fact(List.of(new CodePoint("unit", 99, 99)), "#b0"));
     try (UnitEngine engine = ClangEngine.open(UnitText.request(folder, LOOP))) {
-      assertThat(confirmed(engine, never, List.of("(define"))).isEmpty();
+      assertThat(confirmed(engine, facts, List.of("(define"))).isEmpty();
     }
   }
 }

@@ -67,6 +67,9 @@ class PortfolioTest {
       turn++;
       long millis = budget.remainingMillis();
       log.add(name + " " + (millis > 5_000 ? "all" : (millis + 25) / 50 * 50));
+      if (name.equals("stalling") && millis <= 5_000) {
+        budget.spend(1_000_000 * millis);
+      }
       if (name.equals("greedy")) {
         throw new OutOfMemoryError("on purpose");
       }
@@ -143,7 +146,7 @@ class PortfolioTest {
   void searchesTakeTurnsThatGrowAndThoseWithNothingLeftAreDropped() {
     SearchedUnit unit = run(scripted("a", 5), scripted("b", 3));
     assertThat(turns())
-        .containsExactly("a 300", "b 300", "a 450", "b 450", "a 650", "b 650", "a all", "a all");
+        .containsExactly("a 300", "b 300", "a 450", "b 450", "a 650", "b 650", "a 1000", "a 1500");
     assertThat(unit.result().complete()).isTrue();
     assertThat(unit.result().effort().states()).isEqualTo(20);
   }
@@ -173,7 +176,7 @@ class PortfolioTest {
     assertThat(log)
         .containsExactly(
             "a 300",
-            "b all",
+            "b 300",
             "a side questions",
             "b side questions",
             "a explains",
@@ -183,15 +186,15 @@ class PortfolioTest {
   }
 
   @Test
-  void oneSearchAloneHasAllTheTime() {
-    run(scripted("a", 2));
-    assertThat(turns()).containsExactly("a all", "a all");
+  void oneSearchAloneHasAllTheTimeOnceRandomInputsHadTheirTurn() {
+    run(scripted("stalling", 5));
+    assertThat(log).startsWith("stalling 300").containsSequence("stalling all", "stalling all");
   }
 
   @Test
   void aSearchThatRunsOutOfMemoryIsGivenUpAndTheOthersGoOn() {
     SearchedUnit unit = run(scripted("greedy", 5), scripted("b", 2, 1));
-    assertThat(log).startsWith("greedy 300", "greedy closed", "b all");
+    assertThat(log).startsWith("greedy 300", "greedy closed", "b 300");
     assertThat(unit.result().complete()).isFalse();
     assertThat(unit.notCovered()).containsValue("infeasible").containsValue("budget");
   }

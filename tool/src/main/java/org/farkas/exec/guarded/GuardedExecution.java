@@ -249,7 +249,11 @@ public final class GuardedExecution {
 
   private void meet(State state, Standing standing) {
     // Not at every iteration: to ask costs more than to follow one iteration more.
-    boolean power = standing.iterations() >= 4 && Integer.bitCount(standing.iterations()) == 1;
+    boolean power =
+        standing
+            .enteredLoop(orders)
+            .filter(loop -> loop.iteration() > 4 && Integer.bitCount(loop.iteration() - 2) == 1)
+            .isPresent();
     if ((power || standing.activations() > 1) && !possible.test(state)) {
       return;
     }

@@ -172,11 +172,6 @@ final class Standing implements Comparable<Standing> {
     return false;
   }
 
-  /** The largest number of iterations that the innermost frame is in, of any loop around it. */
-  int iterations() {
-    return frames.isEmpty() ? 0 : Arrays.stream(frames.getLast().iterations()).max().orElse(0);
-  }
-
   /** How often the innermost frame's function is active. */
   int activations() {
     if (frames.isEmpty()) {

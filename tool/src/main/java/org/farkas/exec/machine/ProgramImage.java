@@ -12,7 +12,9 @@ import org.farkas.base.DiagnosticException;
 import org.farkas.cfg.CallGraph;
 import org.farkas.cfg.WrittenVariables;
 import org.farkas.exec.library.LibraryModels;
+import org.farkas.exec.library.OpaqueCalls;
 import org.farkas.exec.library.StreamFunctions;
+import org.farkas.exec.library.UnsupportedFunctions;
 import org.farkas.exec.memory.AggregateValue;
 import org.farkas.exec.memory.Memory;
 import org.farkas.exec.memory.MemoryAccess;
@@ -41,8 +43,6 @@ import org.farkas.testcase.VerifierFunctions;
 
 /** The program as all states share it: decoded functions, global objects, initial memory. */
 final class ProgramImage {
-  /** The library models' variable. */
-  private static final String ERROR_NUMBER = "__farkas_error_number";
 
   /** Above those that memories give: these objects are made while states have theirs already. */
   private static final int FIRST_SERIAL_WITHOUT_CONTENTS = 1 << 27;
@@ -187,7 +187,7 @@ final class ProgramImage {
 
   /** Where {@code errno} is, if the program names it. */
   Optional<MemoryObject> errorNumber() {
-    return global(ERROR_NUMBER);
+    return global(OpaqueCalls.ERROR_NUMBER);
   }
 
   /** Whether an object is the stream that the C library reads standard input from. */

@@ -83,14 +83,22 @@ public final class Summary {
     for (String name : report.criteria()) {
       Report.Totals of = report.totalsOf(name);
       line(
-          "  %s: %d of %s covered, %d infeasible, %d open"
+          "  %s: %d of %s covered, %d infeasible, %d open; %s"
               .formatted(
                   criterion(name),
                   of.covered(),
                   count(of.all(), "target"),
                   of.infeasible(),
-                  of.open()));
+                  of.open(),
+                  percentages(of)));
     }
+  }
+
+  private static String percentages(Report.Totals totals) {
+    return "%s %% of all targets, %s %% of the feasible ones"
+        .formatted(
+            totals.percentOfAll(),
+            (totals.open() > 0 ? "at least " : "") + totals.percentOfFeasible());
   }
 
   private void refinement() {
@@ -132,6 +140,7 @@ public final class Summary {
                     + (faulty == 0 ? "" : " and %d whose run goes wrong".formatted(faulty)),
                 totals.infeasible(),
                 totals.open() == 0 ? "0" : style.attention(String.valueOf(totals.open()))));
+    line("  " + percentages(totals));
     InstrumentedTests.told(report).ifPresent(text -> out.append(style.wrap(text, "  ", "      ")));
     report
         .paths()

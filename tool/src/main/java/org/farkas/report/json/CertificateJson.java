@@ -19,14 +19,20 @@ import org.farkas.testcase.ShapeOptions;
  * Writes certificates; see {@code docs/formats/certificate.md}. {@link CertificateReader} reads.
  */
 public final class CertificateJson {
+  static final int FORMAT = 2;
+
   private CertificateJson() {}
 
   /** The file's text. */
   public static String write(Certificate certificate, CertificateBasis basis) {
+    return CertificateDigest.sealed(unsealed(certificate, basis));
+  }
+
+  private static String unsealed(Certificate certificate, CertificateBasis basis) {
     return JsonText.of(
         json -> {
           json.writeStartObject();
-          json.writeNumberField("format", 1);
+          json.writeNumberField("format", FORMAT);
           json.writeStringField("id", certificate.id());
           json.writeStringField("file", certificate.file());
           json.writeStringField("function", CallSequence.unitOf(certificate.function()));
@@ -61,7 +67,7 @@ public final class CertificateJson {
             case Certificate.Exhaustion exhaustion -> exhaustion(json, exhaustion);
             case Certificate.Unrolling unrolling -> unrolling(json, unrolling);
             case Certificate.KInduction induction -> induction(json, induction);
-            case Certificate.Refinement refinement -> refinement(json, refinement);
+            case Certificate.Invariant invariant -> InvariantJson.write(json, invariant);
             case Certificate.Intervals intervals -> IntervalsJson.write(json, intervals);
           }
           json.writeEndObject();
@@ -103,6 +109,7 @@ public final class CertificateJson {
       json.writeEndObject();
     }
     json.writeEndArray();
+    json.writeBooleanField("foundWithZ3", basis.foundWithZ3());
     further(json, basis.further());
     if (basis.volatileReads() > 0) {
       json.writeNumberField("volatileReads", basis.volatileReads());
@@ -136,7 +143,7 @@ public final class CertificateJson {
     json.writeObjectFieldStart("unrolling");
     json.writeNumberField("iterations", unrolling.iterations());
     strings(json, "loopFacts", unrolling.loopFacts());
-    refutations(json, unrolling.definitions(), unrolling.labels(), unrolling.left());
+
     json.writeEndObject();
   }
 
@@ -156,50 +163,7 @@ public final class CertificateJson {
     }
     json.writeEndArray();
     strings(json, "loopFacts", induction.loopFacts());
-    refutations(json, induction.definitions(), induction.labels(), induction.left());
-    json.writeEndObject();
-  }
 
-  private static void refutations(
-      JsonGenerator json,
-      List<String> definitions,
-      List<Certificate.Refuted> labels,
-      List<Certificate.Left> places)
-      throws IOException {
-    strings(json, "definitions", definitions);
-    json.writeArrayFieldStart("labels");
-    for (Certificate.Refuted label : labels) {
-      json.writeStartObject();
-      json.writeStringField("target", label.target());
-      json.writeStringField("refuted", label.constraint());
-      json.writeEndObject();
-    }
-    json.writeEndArray();
-    json.writeArrayFieldStart("left");
-    for (Certificate.Left left : places) {
-      json.writeStartObject();
-      strings(json, "stack", left.stack());
-      json.writeStringField("why", left.why());
-      if (left.constraint().isPresent()) {
-        json.writeStringField("refuted", left.constraint().get());
-      }
-      json.writeEndObject();
-    }
-    json.writeEndArray();
-  }
-
-  private static void refinement(JsonGenerator json, Certificate.Refinement refinement)
-      throws IOException {
-    json.writeObjectFieldStart("refinement");
-    strings(json, "definitions", refinement.definitions());
-    json.writeArrayFieldStart("never");
-    for (Certificate.Never never : refinement.never()) {
-      json.writeStartObject();
-      strings(json, "stack", never.stack());
-      json.writeStringField("predicate", never.predicate());
-      json.writeEndObject();
-    }
-    json.writeEndArray();
     json.writeEndObject();
   }
 
@@ -253,8 +217,7 @@ public final class CertificateJson {
     json.writeEndObject();
   }
 
-  private static void strings(JsonGenerator json, String name, List<String> values)
-      throws IOException {
+  static void strings(JsonGenerator json, String name, List<String> values) throws IOException {
     json.writeArrayFieldStart(name);
     for (String value : values) {
       json.writeString(value);

@@ -59,8 +59,9 @@ public final class CertificateReader {
     }
     try {
       int format = JsonMembers.number(root, "format");
-      if (format != 1) {
-        throw new JsonMembers.Damaged("its format is %d, this version reads 1".formatted(format));
+      if (format != CertificateJson.FORMAT) {
+        throw new JsonMembers.Damaged(
+            "its format is %d, this version reads %d".formatted(format, CertificateJson.FORMAT));
       }
       return reader.apply(root);
     } catch (JsonMembers.Damaged e) {
@@ -88,6 +89,10 @@ public final class CertificateReader {
       bounds.forEach(BigDecimal::new); // no number is no range
       ranges.put(path, new ShapeOptions.Range(bounds.getFirst(), bounds.getLast()));
     }
+    if (node.toString().contains("\\u0000")) {
+      throw new JsonMembers.Damaged(
+          "its 'basis' holds a NUL, as no name of a file and no flag does");
+    }
     return new CertificateBasis(
         JsonMembers.string(node, "version"),
         JsonMembers.string(node, "programHash"),
@@ -110,7 +115,8 @@ public final class CertificateReader {
                 : List.of()),
         Optional.ofNullable(JsonMembers.member(node, "precondition").textValue()),
         further(node),
-        volatileReads(node));
+        volatileReads(node),
+        JsonMembers.flag(node, "foundWithZ3"));
   }
 
   private static FurtherArguments further(JsonNode node) {
@@ -149,8 +155,12 @@ public final class CertificateReader {
 
   private static Certificate certificate(JsonNode root) {
     String run = CallSequence.nameOf(JsonMembers.string(root, "function"), calls(root));
+    String id = JsonMembers.string(root, "id");
+    if (!id.matches("[\\w-]+")) { // it names the folder of exported questions
+      throw new JsonMembers.Damaged("its 'id' is no plain name");
+    }
     return new Certificate(
-        JsonMembers.string(root, "id"),
+        id,
         JsonMembers.string(root, "file"),
         root.path("instrumented").asBoolean(false) ? VolatileReads.nameOf(run) : run,
         JsonMembers.list(root, "claims", CertificateReader::claim),
@@ -179,10 +189,7 @@ public final class CertificateReader {
       JsonNode unrolling = root.get("unrolling");
       return new Certificate.Unrolling(
           JsonMembers.number(unrolling, "iterations"),
-          JsonMembers.list(unrolling, "loopFacts", JsonNode::textValue),
-          JsonMembers.list(unrolling, "definitions", JsonNode::textValue),
-          JsonMembers.list(unrolling, "labels", CertificateReader::refuted),
-          JsonMembers.list(unrolling, "left", CertificateReader::left));
+          JsonMembers.list(unrolling, "loopFacts", JsonNode::textValue));
     }
     if (root.has("kInduction")) {
       JsonNode induction = root.get("kInduction");
@@ -190,22 +197,12 @@ public final class CertificateReader {
           JsonMembers.number(induction, "window"),
           JsonMembers.number(induction, "iterations"),
           JsonMembers.list(induction, "loops", CertificateReader::havoc),
-          JsonMembers.list(induction, "loopFacts", JsonNode::textValue),
-          JsonMembers.list(induction, "definitions", JsonNode::textValue),
-          JsonMembers.list(induction, "labels", CertificateReader::refuted),
-          JsonMembers.list(induction, "left", CertificateReader::left));
+          JsonMembers.list(induction, "loopFacts", JsonNode::textValue));
     }
-    if (root.has("refinement")) {
-      JsonNode refinement = root.get("refinement");
-      return new Certificate.Refinement(
-          JsonMembers.list(refinement, "definitions", JsonNode::textValue),
-          JsonMembers.list(
-              refinement,
-              "never",
-              node ->
-                  new Certificate.Never(
-                      JsonMembers.list(node, "stack", JsonNode::textValue),
-                      JsonMembers.string(node, "predicate"))));
+    for (Certificate.Method method : Certificate.Method.values()) {
+      if (root.has(method.label())) {
+        return InvariantJson.read(method, root.get(method.label()));
+      }
     }
     if (root.has("intervals")) {
       return IntervalsJson.read(root.get("intervals"));
@@ -222,18 +219,6 @@ public final class CertificateReader {
         place(node),
         JsonMembers.list(node, "registers", JsonNode::textValue),
         JsonMembers.list(node, "memory", JsonNode::textValue));
-  }
-
-  private static Certificate.Refuted refuted(JsonNode node) {
-    return new Certificate.Refuted(
-        JsonMembers.string(node, "target"), JsonMembers.string(node, "refuted"));
-  }
-
-  private static Certificate.Left left(JsonNode node) {
-    return new Certificate.Left(
-        JsonMembers.list(node, "stack", JsonNode::textValue),
-        JsonMembers.string(node, "why"),
-        node.has("refuted") ? Optional.of(JsonMembers.string(node, "refuted")) : Optional.empty());
   }
 
   private static Certificate.Claim claim(JsonNode node) {

@@ -85,6 +85,10 @@ public final class ResultJson {
     json.writeNumberField("infeasible", totals.infeasible());
     json.writeNumberField("open", totals.open());
     json.writeEndObject();
+    json.writeObjectFieldStart("percentCovered");
+    json.writeNumberField("ofAll", totals.percentOfAll());
+    json.writeNumberField("ofFeasible", totals.percentOfFeasible());
+    json.writeEndObject();
   }
 
   private void item(Report.Item item) throws IOException {

@@ -7,6 +7,9 @@ import org.farkas.solve.Solver;
 
 /** Asks a second solver, in the last third of the time, what the first one did not decide. */
 final class Fallback implements Solver {
+  /** With less, the second solver would hardly be loaded before its time is over. */
+  private static final long LEAST_MILLIS = 200;
+
   private final Solver first;
   private final Solver second;
 
@@ -17,6 +20,9 @@ final class Fallback implements Solver {
 
   @Override
   public Answer check(Query query) {
+    if (query.limit().millis() < LEAST_MILLIS) {
+      return first.check(query);
+    }
     WorkLimit share = query.limit().share(2, 3);
     Answer answer = first.check(query.within(share));
     if (!(answer instanceof Answer.Unknown unknown)

@@ -1,9 +1,7 @@
 package org.farkas.solve.chain;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.farkas.expr.Footprints;
 import org.farkas.expr.Term;
@@ -57,7 +55,7 @@ final class IndependentSlices implements Solver {
   private Answer checkAllSlices(Query query) {
     List<Assignment> parts = new ArrayList<>();
     Optional<Answer> undecided = Optional.empty();
-    for (List<Term> slice : slices(query.constraints())) {
+    for (List<Term> slice : Slices.all(query.constraints(), footprints)) {
       Answer answer;
       if (last.holdAll(slice)) {
         statistics.answered(SolverStatistics.Layer.RECENT_MODELS);
@@ -84,36 +82,6 @@ final class IndependentSlices implements Solver {
 
   private static Query allOf(List<Term> slice, Query query) {
     return new Query(slice, Optional.empty(), query.near(), query.limit().rest());
-  }
-
-  /** The parts, ordered by their first constraint (union-find over variables). */
-  private List<List<Term>> slices(List<Term> constraints) {
-    Map<Term, Term> parents = new LinkedHashMap<>();
-    for (Term constraint : constraints) {
-      List<Term> variables = footprints.of(constraint).variables();
-      for (Term variable : variables) {
-        parents.put(root(parents, variable), root(parents, variables.getFirst()));
-      }
-    }
-    Map<Term, List<Term>> parts = new LinkedHashMap<>();
-    for (Term constraint : constraints) {
-      List<Term> variables = footprints.of(constraint).variables();
-      Term key = variables.isEmpty() ? constraint : root(parents, variables.getFirst());
-      parts.computeIfAbsent(key, it -> new ArrayList<>()).add(constraint);
-    }
-    return List.copyOf(parts.values());
-  }
-
-  private static Term root(Map<Term, Term> parents, Term variable) {
-    Term at = variable;
-    while (true) {
-      Term parent = parents.getOrDefault(at, at);
-      if (parent == at) {
-        return at;
-      }
-      parents.put(at, parents.getOrDefault(parent, parent));
-      at = parent;
-    }
   }
 
   @Override

@@ -2,9 +2,8 @@ package org.farkas.solve.chain;
 
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.HashSet;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 import org.farkas.expr.Footprints;
 import org.farkas.expr.Term;
 
@@ -12,42 +11,51 @@ import org.farkas.expr.Term;
 public final class Slices {
   private Slices() {}
 
-  /** A constraint that is not known to hang together with the last one. */
-  private record Open(int number, List<Term> variables) {}
+  /** Constraints that hang together, by their positions, and their variables. */
+  private record Part(BitSet constraints, BitSet variables) {}
 
   /** The constraints that hang together with the last one, in their order. */
   public static List<Term> ofLast(List<Term> constraints, Footprints footprints) {
-    Term last = constraints.getLast();
-    Set<Term> reached = new HashSet<>(footprints.of(last).variables());
-    List<Open> open = new ArrayList<>();
-    for (int i = constraints.size() - 2; i >= 0; i--) {
-      open.add(new Open(i, footprints.of(constraints.get(i)).variables()));
-    }
+    List<BitSet> variables = constraints.stream().map(footprints::variableNumbers).toList();
+    BitSet reached = variables.getLast();
     BitSet taken = new BitSet();
     taken.set(constraints.size() - 1);
-    boolean grown = true;
-    while (grown) {
-      grown = false;
-      List<Open> left = new ArrayList<>();
-      for (Open each : open) {
-        if (containsAny(reached, each.variables())) {
-          taken.set(each.number());
-          grown |= reached.addAll(each.variables());
-        } else {
-          left.add(each);
+    for (int before = 0; before < reached.cardinality(); ) {
+      before = reached.cardinality();
+      for (int i = constraints.size() - 2; i >= 0; i--) {
+        if (!taken.get(i) && reached.intersects(variables.get(i))) {
+          taken.set(i);
+          reached.or(variables.get(i));
         }
       }
-      open = left;
     }
     return taken.stream().mapToObj(constraints::get).toList();
   }
 
-  private static boolean containsAny(Set<Term> reached, List<Term> variables) {
-    for (Term variable : variables) {
-      if (reached.contains(variable)) {
-        return true;
+  /** All parts, ordered by their first constraints. */
+  static List<List<Term>> all(List<Term> constraints, Footprints footprints) {
+    List<Part> parts = new ArrayList<>();
+    BitSet seen = new BitSet();
+    for (int i = 0; i < constraints.size(); i++) {
+      Part joined = new Part(new BitSet(), footprints.variableNumbers(constraints.get(i)));
+      joined.constraints().set(i);
+      BitSet shared = (BitSet) joined.variables().clone();
+      shared.and(seen);
+      // A constraint is mostly about what the ones just before it are about.
+      for (int k = parts.size() - 1; !shared.isEmpty(); k--) {
+        if (parts.get(k).variables().intersects(shared)) {
+          Part part = parts.remove(k);
+          shared.andNot(part.variables());
+          joined.variables().or(part.variables());
+          joined.constraints().or(part.constraints());
+        }
       }
+      seen.or(joined.variables());
+      parts.add(joined);
     }
-    return false;
+    parts.sort(Comparator.comparingInt(part -> part.constraints().nextSetBit(0)));
+    return parts.stream()
+        .map(part -> part.constraints().stream().mapToObj(constraints::get).toList())
+        .toList();
   }
 }

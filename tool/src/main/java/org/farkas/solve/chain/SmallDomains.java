@@ -1,6 +1,8 @@
 package org.farkas.solve.chain;
 
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -14,6 +16,7 @@ import org.farkas.expr.Footprint;
 import org.farkas.expr.Footprints;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
+import org.farkas.expr.Terms;
 import org.farkas.expr.eval.CompiledTerms;
 import org.farkas.solve.Answer;
 import org.farkas.solve.Query;
@@ -24,7 +27,8 @@ import org.farkas.solve.Solver;
  * within a narrow range. However hard the arithmetic is, that takes the time it takes.
  *
  * <p>How much of a query's time that may take goes by how it went before: queries of one unit are
- * alike, so half of it where all could be tried, and less and less where time ran out.
+ * alike, so half of it where all could be tried, and less and less where time ran out. A trial
+ * whose end is in sight is finished.
  */
 final class SmallDomains implements Solver {
   private static final int DEADLINE_EVERY = 64;
@@ -105,7 +109,7 @@ final class SmallDomains implements Solver {
   public Answer check(Query query) {
     WorkLimit limit = query.limit().share(1, divisor);
     long before = limit.spentNanos();
-    Optional<Answer> answer = tried(query.constraints(), limit);
+    Optional<Answer> answer = tried(query.constraints(), limit, query.limit());
     if (answer.isEmpty()) {
       if (limit.passed()) {
         divisor = Math.min(greatestDivisor, 2 * divisor);
@@ -131,7 +135,7 @@ final class SmallDomains implements Solver {
       if (result.contains(constraint) && !limit.passed()) {
         List<Term> fewer = new ArrayList<>(result);
         fewer.remove(constraint);
-        if (tried(fewer, limit).orElse(null) instanceof Answer.Unsat(List<Term> found)) {
+        if (tried(fewer, limit, limit).orElse(null) instanceof Answer.Unsat(List<Term> found)) {
           result = found;
         }
       }
@@ -139,8 +143,13 @@ final class SmallDomains implements Solver {
     return result;
   }
 
-  /** Empty if there is too much to try. */
-  private Optional<Answer> tried(List<Term> constraints, WorkLimit limit) {
+  /**
+   * Empty if there is too much to try.
+   *
+   * @param limit when to give up
+   * @param whole but for trials that, at their pace so far, come to an end within this
+   */
+  private Optional<Answer> tried(List<Term> constraints, WorkLimit limit, WorkLimit whole) {
     Optional<Domain> domain = domain(constraints);
     if (domain.isEmpty()) {
       return Optional.empty();
@@ -158,12 +167,22 @@ final class SmallDomains implements Solver {
       toCheck.add(i);
     }
     SequencedSet<Term> violated = new LinkedHashSet<>();
-    int tried = 0;
+    long tried = 0;
+    long size = domain.get().size();
+    long startNanos = whole.spentNanos();
+    boolean overtime = false;
     int changed = inputs.length - 1;
     do {
       if (++tried % DEADLINE_EVERY == 0) {
         limit.spend(DEADLINE_EVERY * TRIAL_NANOS);
-        if (limit.passed()) {
+        if (!overtime && limit.passed()) {
+          double neededMillis = (whole.spentNanos() - startNanos) / 1e6 * (size - tried) / tried;
+          overtime = neededMillis < whole.leftMillis();
+          if (!overtime) {
+            return Optional.empty();
+          }
+        }
+        if (overtime && whole.passed()) {
           return Optional.empty();
         }
       }
@@ -201,6 +220,10 @@ final class SmallDomains implements Solver {
    */
   private record Domain(
       List<Term> variables, List<long[]> values, List<Term> explained, List<Term> unexplained) {
+    long size() {
+      return values.stream().mapToLong(each -> each.length).reduce(1, Math::multiplyExact);
+    }
+
     long[] first() {
       return values.stream().mapToLong(each -> each[0]).toArray();
     }
@@ -255,12 +278,28 @@ final class SmallDomains implements Solver {
     if (!fewTerms(unexplained, maxEvaluations / combinations)) {
       return Optional.empty();
     }
+    List<Term> ordered =
+        combinations > FEW_INPUTS ? cheapestFirst(variables, unexplained) : List.copyOf(variables);
     List<long[]> values = new ArrayList<>();
-    for (Term variable : variables) {
+    for (Term variable : ordered) {
       ValueRanges all = ValueRanges.all(variable.widthBits());
       values.add(allowed.getOrDefault(variable, all).toArray());
     }
-    return Optional.of(new Domain(List.copyOf(variables), values, explained, unexplained));
+    return Optional.of(new Domain(ordered, values, explained, unexplained));
+  }
+
+  /** The first variable changes with every trial: the day, not the year, on which much depends. */
+  private List<Term> cheapestFirst(Collection<Term> variables, List<Term> constraints) {
+    Map<Term, Integer> dependent = new HashMap<>();
+    for (Term part : Terms.reachable(constraints, Term::operands)) {
+      footprints
+          .of(part)
+          .variables()
+          .forEach(variable -> dependent.merge(variable, 1, Integer::sum));
+    }
+    return variables.stream()
+        .sorted(Comparator.comparingInt(each -> dependent.getOrDefault(each, 0)))
+        .toList();
   }
 
   private static boolean fewTerms(List<Term> roots, long limit) {

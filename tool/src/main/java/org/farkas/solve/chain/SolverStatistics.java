@@ -8,6 +8,7 @@ public final class SolverStatistics {
   private long queries;
   private long nanos;
   private long backendNanos;
+  private boolean refutedByFallback;
   private final Map<Layer, Long> answered = new EnumMap<>(Layer.class);
 
   /** Who answered a query, or an independent part of one. */
@@ -40,6 +41,17 @@ public final class SolverStatistics {
 
   synchronized void answered(Layer layer) {
     answered.merge(layer, 1L, Long::sum);
+  }
+
+  synchronized void refuted(Layer layer) {
+    refutedByFallback |= layer == Layer.FALLBACK;
+  }
+
+  /**
+   * Whether some refutation is the word of the last backend, which is asked when others give up.
+   */
+  public synchronized boolean refutedByFallback() {
+    return refutedByFallback;
   }
 
   /** Queries that the chain was asked. */

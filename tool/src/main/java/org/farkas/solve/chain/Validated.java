@@ -30,6 +30,9 @@ final class Validated implements Solver {
     if (!(answer instanceof Answer.Unknown)) {
       statistics.answered(layer);
     }
+    if (answer instanceof Answer.Unsat) {
+      statistics.refuted(layer);
+    }
     return answer;
   }
 

@@ -190,19 +190,30 @@ final class Words {
         extended(low.quotient(), width, byZero), extended(low.remainder(), width, Circuit.FALSE));
   }
 
-  /** Digit by digit from above. */
+  /**
+   * Digit by digit from above. What is left stays below a divisor that is not zero, so it needs no
+   * more bits than that has: three for {@code % 7}, whatever is divided.
+   */
   private Division dividedByDigits(int[] dividend, int[] divisor) {
     int width = dividend.length;
-    int[] quotient = new int[width];
-    int[] rest = filled(width, Circuit.FALSE);
-    for (int i = width - 1; i >= 0; i--) {
-      int out = rest[width - 1];
-      int[] next = concatenated(part(rest, 0, width - 1), new int[] {dividend[i]});
-      int fits = circuit.or(out, Circuit.not(less(next, divisor)));
-      quotient[i] = fits;
-      rest = choice(fits, difference(next, divisor), next);
+    int bits = width;
+    while (bits > 1 && divisor[bits - 1] == Circuit.FALSE) {
+      bits--;
     }
-    return new Division(quotient, rest);
+    int[] by = part(divisor, 0, bits);
+    int[] quotient = new int[width];
+    int[] rest = filled(bits, Circuit.FALSE);
+    for (int i = width - 1; i >= 0; i--) {
+      int out = rest[bits - 1];
+      int[] next = concatenated(part(rest, 0, bits - 1), new int[] {dividend[i]});
+      int fits = circuit.or(out, Circuit.not(less(next, by)));
+      quotient[i] = fits;
+      rest = choice(fits, difference(next, by), next);
+    }
+    int byZero = equal(by, filled(bits, Circuit.FALSE));
+    int[] above =
+        choice(byZero, part(dividend, bits, width - bits), filled(width - bits, Circuit.FALSE));
+    return new Division(quotient, concatenated(above, rest));
   }
 
   /** The quotient rounded toward zero, the remainder with the dividend's sign. */

@@ -15,6 +15,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import org.farkas.base.WorkLimit;
 import org.farkas.expr.Footprints;
 import org.farkas.expr.Term;
@@ -32,6 +34,7 @@ final class Z3Session implements AutoCloseable, BackendModel.Backend {
   private static final long STEPS_PER_MILLI = 300;
 
   private static final long MAX_MILLIS = 1_000_000;
+  private static final long WATCH_NANOS = 20_000_000;
 
   /** How much longer than its count says a query may take, where work is counted. */
   private static final long PATIENCE = 20;
@@ -81,7 +84,7 @@ final class Z3Session implements AutoCloseable, BackendModel.Backend {
       limits.add("rlimit", mostSteps > Integer.MAX_VALUE ? 0 : (int) mostSteps);
       solver.setParameters(limits);
       long before = steps();
-      Status status = solver.check();
+      Status status = solve(limit);
       limit.spend((steps() - before) * 1_000_000L / STEPS_PER_MILLI);
       translation.unlimited(); // the model is read in any case
       return switch (status) {
@@ -107,6 +110,29 @@ final class Z3Session implements AutoCloseable, BackendModel.Backend {
     } finally {
       model = null;
       solver.pop();
+    }
+  }
+
+  /** Z3 knows its timeout, but not that another worker has decided the last target meanwhile. */
+  private Status solve(WorkLimit limit) {
+    AtomicBoolean solving = new AtomicBoolean(true);
+    Thread.startVirtualThread(
+        () -> {
+          while (solving.get()) {
+            LockSupport.parkNanos(WATCH_NANOS);
+            synchronized (solving) { // or the solver might be gone when it is interrupted
+              if (solving.get() && limit.calledOff()) {
+                solver.interrupt();
+              }
+            }
+          }
+        });
+    try {
+      return solver.check();
+    } finally {
+      synchronized (solving) {
+        solving.set(false);
+      }
     }
   }
 

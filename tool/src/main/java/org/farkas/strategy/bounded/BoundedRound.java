@@ -106,6 +106,8 @@ final class BoundedRound implements AutoCloseable {
   /** What a round does, in this order. */
   private enum Phase {
     FOLLOW,
+    /** Asks briefly about all targets, so that a hard one does not hold up the others. */
+    GLANCE,
     ASK,
     SETTLE,
     FINISHED
@@ -176,6 +178,11 @@ final class BoundedRound implements AutoCloseable {
           eventsOf.computeIfAbsent(target, _ -> new ArrayList<>()).add(event);
         }
       }
+      phase = Phase.GLANCE;
+    }
+    if (phase == Phase.GLANCE && askAll()) {
+      unknown.clear();
+
       phase = Phase.ASK;
     }
     if (phase == Phase.ASK && askAll()) {
@@ -213,7 +220,7 @@ final class BoundedRound implements AutoCloseable {
     return tooSmall;
   }
 
-  private static boolean overAfterStrand(Budget budget) {
+  static boolean overAfterStrand(Budget budget) {
     budget.spend(Effort.STRAND_NANOS);
     return budget.exhausted();
   }
@@ -266,8 +273,12 @@ final class BoundedRound implements AutoCloseable {
     if (returnsFirst) {
       return;
     }
-    switch (questions.check(question)) {
-      case Answer.Sat(Assignment model) -> {
+    switch (phase == Phase.GLANCE ? questions.glance(question) : questions.check(question)) {
+      case Answer.Sat(Assignment found) -> {
+        // Inputs that the question is not about stay as they were: the test covers what the last
+        // one did, too.
+        Assignment model =
+            lastGood.map(last -> questions.completed(question, found, last)).orElse(found);
         State state = questions.along(paths, model);
         confirmer.confirm(state.inputs(model));
         if (task.ledger().covered(target)) {
@@ -355,6 +366,11 @@ final class BoundedRound implements AutoCloseable {
         .toList();
   }
 
+  /** Whether its questions have covered anything. */
+  boolean foundTests() {
+    return lastGood.isPresent();
+  }
+
   /** Whether everything was asked that this round can ask. */
   boolean finished() {
     return phase == Phase.FINISHED;
@@ -435,7 +451,8 @@ final class BoundedRound implements AutoCloseable {
 
   /** Whether targets are open only for a limit behind which an abstraction could be followed. */
   boolean abstractionMayHelp() {
-    return !openOf(refuted).isEmpty() || !openOf(refutedByGuess.keySet()).isEmpty();
+    return !execution.ends().isEmpty() && !openOf(refuted).isEmpty()
+        || !openOf(refutedByGuess.keySet()).isEmpty();
   }
 
   /** Whether refuted targets are open only since inputs may share memory. */
@@ -506,21 +523,7 @@ final class BoundedRound implements AutoCloseable {
 
   /** The certificate for targets that this round proves infeasible. */
   Certificate certificate(String id, List<Target> infeasible, List<Assumption> assumptions) {
-    SequencedMap<Target, Term> labels = new LinkedHashMap<>();
-    for (Target target : infeasible) {
-      labels.put(target, questions.condition(allPathsTo(target)));
-    }
-    SequencedMap<Blocker, Optional<Term>> left = new LinkedHashMap<>();
-    for (GuardedEnd end : execution.ends()) {
-      Blocker blocker = PlaceLeft.blocker(end);
-      boolean relevant = infeasible.stream().anyMatch(t -> reach.canSatisfy(blocker, t));
-      left.put(
-          blocker, relevant ? Optional.of(questions.condition(end.paths())) : Optional.empty());
-    }
-    for (Blocker sharing : ProofObstacles.sharing(machine, plan.guess().sharing())) {
-      left.put(sharing, Optional.empty());
-    }
-    return new RoundCertificate(task, plan, execution).of(id, labels, left, assumptions);
+    return new RoundCertificate(task, plan, execution).of(id, infeasible, assumptions);
   }
 
   /** Numbers for the report: states followed. */

@@ -35,6 +35,14 @@ import org.farkas.testcase.ShapeGuess;
 public final class BoundedSearch implements Search {
   private static final int FIRST_ITERATIONS = 4;
   private static final int PROVING_ITERATIONS = 1;
+  private static final int SHORT_LOOP_ITERATIONS = 64;
+  private static final int MOST_DEEPENED = 3;
+
+  /** A round of at most so many states takes a fraction of a second. */
+  private static final int FEW_STATES = 3_000;
+
+  private static final int FEW_TARGETS = 4;
+
   private static final int MAX_ITERATIONS = 4_096;
   private static final long FIRST_QUERY_MILLIS = 1_000;
   private static final long MAX_QUERY_MILLIS = 60_000;
@@ -72,6 +80,9 @@ public final class BoundedSearch implements Search {
   private final RangeMemo ranges = new RangeMemo();
 
   private final InductionRounds induction = new InductionRounds();
+
+  /** How many rounds went deeper before anything was tried by induction. */
+  private int deepened;
 
   private boolean exhausted;
   private long states;
@@ -126,6 +137,7 @@ public final class BoundedSearch implements Search {
 
   private void close(BoundedRound round) {
     states += round.states();
+
     round.close();
     current = Optional.empty(); // a round holds much memory
   }
@@ -189,14 +201,15 @@ public final class BoundedSearch implements Search {
       induction.begin(round.inductionMayHelp(), firstGuess, failed, task.budget());
       return true;
     }
-    proving = !abstraction && round.abstractionMayHelp();
-    boolean grown = proving;
+    boolean deeper = !abstraction && deepensFirst(round);
+    proving = !abstraction && !deeper && round.abstractionMayHelp();
+    boolean grown = proving || deeper;
     if (round.limitedByQueries() && queryMillis < MAX_QUERY_MILLIS) {
       queryMillis *= 4;
       grown = true;
     }
     if (round.limitedByUnrolling() && iterations < MAX_ITERATIONS) {
-      iterations *= 2;
+      iterations *= deeper && round.states() <= FEW_STATES ? 4 : 2;
       grown = true;
     }
     List<Assumption> sizes = new ArrayList<>(round.blockingGuesses());
@@ -204,6 +217,26 @@ public final class BoundedSearch implements Search {
     grown |= enlarge(round, sizes);
     // Inputs that share memory make everything harder: last.
     return grown || sharing && enlarge(round, round.blockingGuesses());
+  }
+
+  /**
+   * Whether to unroll further before anything is tried by induction. Loops over the bits of a word
+   * or the bytes of a frame end by themselves, and then one formula decides all.
+   */
+  private boolean deepensFirst(BoundedRound round) {
+    // Few targets are infeasible: where many are open, most of them lie deeper.
+    boolean manyOpen =
+        task.ledger().undecided().size()
+            > Math.max(FEW_TARGETS, task.ledger().targets().size() / 4);
+    boolean onlyLoops = round.limitedByUnrolling() && round.sizesLeft().isEmpty();
+    boolean deepens =
+        deepened < MOST_DEEPENED
+            && iterations < SHORT_LOOP_ITERATIONS
+            && !round.limitedByQueries()
+            && (round.limitedByUnrolling() || !round.sizesLeft().isEmpty())
+            && (round.foundTests() || round.states() <= FEW_STATES && (onlyLoops || manyOpen));
+    deepened += deepens ? 1 : 0;
+    return deepens;
   }
 
   private boolean enlarge(BoundedRound round, Collection<Assumption> blocking) {

@@ -22,6 +22,7 @@ import org.farkas.solve.chain.Slices;
 /** What a round asks the solver about bundles of paths. */
 final class PathQuestions implements AutoCloseable {
   private static final long POSSIBLE_MILLIS = 20;
+  private static final long GLANCE_MILLIS = 150;
   private static final int MOST_IN_VAIN = 6;
 
   private final TermContext terms;
@@ -132,10 +133,19 @@ final class PathQuestions implements AutoCloseable {
    * @param near inputs that the answer should be like, where that is easy
    */
   Answer check(Question question, Optional<Assignment> near) {
-    Answer answer = check(question.constraints(), near);
+    return withoutGuessesIfPossible(question, check(question.constraints(), near));
+  }
+
+  /** The same, if a moment is enough to find out. */
+  Answer glance(Question question) {
+    return withoutGuessesIfPossible(
+        question, solver.check(new Query(question.constraints(), budget.work(GLANCE_MILLIS))));
+  }
+
+  private Answer withoutGuessesIfPossible(Question question, Answer answer) {
     if (answer instanceof Answer.Unsat(List<Term> core) && question.guessIn(core).isPresent()) {
       // The core need not be the smallest: what was guessed may not matter.
-      Answer withoutGuesses = check(question.conditions(), near);
+      Answer withoutGuesses = check(question.conditions(), Optional.empty());
       return withoutGuesses instanceof Answer.Unsat ? withoutGuesses : answer;
     }
     return answer;
@@ -151,13 +161,11 @@ final class PathQuestions implements AutoCloseable {
     return paths.when().map(when -> terms.and(condition, when)).orElse(condition);
   }
 
-  /** When some input comes along any of the bundles. */
-  Term condition(List<Question.Bundle> paths) {
-    Term any = terms.bool(false);
-    for (Question.Bundle each : paths) {
-      any = terms.or(any, condition(each));
-    }
-    return any;
+  /** A question's model, with other inputs' values for the variables that it does not mention. */
+  Assignment completed(Question question, Assignment model, Assignment others) {
+    Set<Term> free = new LinkedHashSet<>(others.values().keySet());
+    free.removeAll(footprints.variables(question.constraints()));
+    return model.overriddenBy(others.restrictedTo(free));
   }
 
   /** The state of the paths that a model leads along. */

@@ -27,6 +27,11 @@ import org.farkas.testcase.Assumption;
 public final class IntervalSearch implements Search {
   private static final String ID = "intervals-1";
 
+  /** Larger functions take seconds: they wait until other searches stall. */
+  private static final int MOST_BLOCKS_AT_FIRST = 800;
+
+  private static final long JOINS_AFTER_MILLIS = 800;
+
   private final UnitTask task;
   private final Confirmer confirmer;
   private Optional<Certificate> certificate = Optional.empty();
@@ -36,10 +41,17 @@ public final class IntervalSearch implements Search {
     this.confirmer = confirmer;
   }
 
-  /** It needs no more than a look, which may spare others much. */
+  /** Of most units it needs no more than a look, which may spare others much. */
   @Override
   public boolean goesFirst() {
-    return true;
+    return task.functions().stream()
+        .allMatch(
+            name -> task.module().functions().get(name).blocks().size() <= MOST_BLOCKS_AT_FIRST);
+  }
+
+  @Override
+  public long joinsAfterMillis() {
+    return JOINS_AFTER_MILLIS;
   }
 
   @Override
@@ -95,27 +107,7 @@ public final class IntervalSearch implements Search {
   }
 
   @Override
-  public void explainOpenTargets() {
-    // Others have better reasons.
-  }
-
-  @Override
   public List<Certificate> certificates() {
     return certificate.stream().toList();
-  }
-
-  @Override
-  public long states() {
-    return 0;
-  }
-
-  @Override
-  public long instructions() {
-    return 0;
-  }
-
-  @Override
-  public void close() {
-    // It holds nothing.
   }
 }

@@ -13,8 +13,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.farkas.base.SourceSpan;
+import org.farkas.criteria.OpenReason;
 import org.farkas.expr.Term;
+import org.farkas.strategy.Blocker;
 import org.farkas.strategy.RefinementCounts;
+import org.farkas.strategy.refine.graph.Place;
+import org.farkas.strategy.refine.graph.ProgramGraph;
+import org.farkas.strategy.refine.graph.Step;
 
 /**
  * The nodes into which places are split, and the edges that are left between them. See the package
@@ -36,17 +42,26 @@ final class Model {
   private record Split(Place place, Term predicate) {}
 
   /** An edge from one node to another. */
-  record Edge(Node from, Step step, Node to) {}
+  record Edge(Node from, Step step, Node to) {
+    /** A reason to leave it alone. */
+    Blocker blocker(OpenReason reason, String text) {
+      SourceSpan where =
+          from.place() instanceof Place.Code code
+              ? code.activation().function().where()
+              : SourceSpan.UNKNOWN;
+      return new Blocker(List.of(), reason, text, where, Optional.empty());
+    }
+  }
 
   /** What was done so far. */
   static final class Statistics {
     int largest;
-    int predicates;
+    final Set<Term> predicates = new HashSet<>();
     int refinements;
     int coarsenings;
 
     RefinementCounts counts(int places) {
-      return new RefinementCounts(places, largest, predicates, refinements, coarsenings);
+      return new RefinementCounts(places, largest, predicates.size(), refinements, coarsenings);
     }
   }
 
@@ -179,7 +194,7 @@ final class Model {
   List<Node> split(Edge edge, Term keeps) {
     Node node = edge.from();
     statistics.refinements++;
-    statistics.predicates++;
+    statistics.predicates.add(keeps);
     List<Node> halves = new ArrayList<>();
     for (boolean side : List.of(true, false)) {
       Map<Term, Boolean> literals = new LinkedHashMap<>(node.literals());
@@ -228,38 +243,6 @@ final class Model {
       for (Node node : all) {
         node.visits.clear();
         node.covered = false;
-      }
-    }
-  }
-
-  /**
-   * Undoes all splits at some places: what is known now makes others.
-   *
-   * @param again places that are one node each afterwards, unless nothing leads there any more
-   */
-  void restart(Collection<Place> again) {
-    for (Place place : again) {
-      List<Node> old = List.copyOf(at(place));
-      if (old.isEmpty()) {
-        continue;
-      }
-      Node whole = node(place, Map.of());
-      nodes.get(place).add(whole);
-      for (Node each : old) {
-        each.visits.forEach(visit -> whole.visit(visit, keptVisits()));
-        whole.covered |= each.covered;
-        splitFor.remove(each);
-        remove(each);
-      }
-    }
-    for (Place place : again) {
-      for (Node whole : at(place)) {
-        for (Step step : graph.to(place)) {
-          at(step.from()).forEach(from -> from.connect(step, whole));
-        }
-        for (Step step : graph.from(place)) {
-          at(step.to()).forEach(to -> whole.connect(step, to));
-        }
       }
     }
   }

@@ -1,6 +1,7 @@
 package org.farkas.strategy.refine;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -8,6 +9,8 @@ import java.util.Map;
 import java.util.Set;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
+import org.farkas.strategy.refine.graph.Place;
+import org.farkas.strategy.refine.graph.Step;
 
 /** A place and what holds there: a set of states. Compared by identity. */
 final class Node {
@@ -23,7 +26,7 @@ final class Node {
   /** Steps, with the nodes they may come from. */
   final Map<Step, Set<Node>> in = new LinkedHashMap<>();
 
-  /** Some of the runs that came here. */
+  /** Some of the runs that came here, the shortest first. */
   final List<Visit> visits = new ArrayList<>();
 
   boolean covered;
@@ -58,9 +61,17 @@ final class Node {
    */
   void visit(Visit visit, int most) {
     covered = true;
-    if (visits.size() < most) {
+    if (wants(visit, most)) {
       visits.add(visit.kept());
+      visits.sort(Comparator.comparingLong(each -> each.state().instructions()));
+      visits.subList(Math.min(most, visits.size()), visits.size()).clear();
     }
+  }
+
+  /** Whether it would keep a visit: there is room for it, or none has come here sooner. */
+  boolean wants(Visit visit, int most) {
+    return visits.size() < most
+        || visit.state().instructions() < visits.getFirst().state().instructions();
   }
 
   void connect(Step step, Node to) {

@@ -2,14 +2,13 @@ package org.farkas.strategy.refine;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.farkas.base.Budget;
+import org.farkas.cfg.regions.Activation;
+import org.farkas.cfg.regions.MemoryRegions;
 import org.farkas.exec.machine.Alternative;
 import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.PathEnd;
@@ -20,12 +19,19 @@ import org.farkas.expr.Operator;
 import org.farkas.expr.Rewriting;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
+import org.farkas.expr.Terms;
 import org.farkas.expr.eval.Assignment;
 import org.farkas.expr.eval.Evaluator;
 import org.farkas.ir.CodePoint;
 import org.farkas.strategy.Effort;
 import org.farkas.strategy.RunComparison;
 import org.farkas.strategy.UnitEntrance;
+import org.farkas.strategy.refine.graph.FlatUnit;
+import org.farkas.strategy.refine.graph.Place;
+import org.farkas.strategy.refine.graph.Preimage;
+import org.farkas.strategy.refine.graph.ProgramGraph;
+import org.farkas.strategy.refine.graph.Step;
+import org.farkas.strategy.refine.graph.Vocabulary;
 
 /**
  * Follows runs on the machine from place to place, and says what predicates mean where a run
@@ -45,17 +51,17 @@ final class Runs {
   private final Vocabulary words;
   private final TermContext terms;
   private final ProgramGraph graph;
-  private final Aliasing aliasing;
+  private final MemoryRegions regions;
   private long instructions;
   private int runs;
 
-  Runs(Machine machine, Vocabulary words, ProgramGraph graph, Aliasing aliasing) {
+  Runs(Machine machine, FlatUnit unit) {
     this.machine = machine;
     this.reader = machine.reader();
-    this.words = words;
+    this.words = unit.words();
     this.terms = words.terms();
-    this.graph = graph;
-    this.aliasing = aliasing;
+    this.graph = unit.graph();
+    this.regions = unit.regions();
   }
 
   /** Gets the places that a run comes to. */
@@ -155,27 +161,27 @@ final class Runs {
       return Optional.empty();
     }
     CodePoint at = stack.getLast();
-    Context context = from.context();
+    Activation activation = from.activation();
     int depth = stack.size() - 1;
-    if (depth == context.depth() + 1) {
+    if (depth == activation.depth() + 1) {
       for (Step step : graph.from(from)) {
         if (step.to() instanceof Place.Code to
-            && to.context().caller().filter(context::equals).isPresent()) {
-          return known(new Place.Code(to.context(), at.block(), at.instruction()), at);
+            && to.activation().caller().filter(activation::equals).isPresent()) {
+          return known(new Place.Code(to.activation(), at.block(), at.instruction()), at);
         }
       }
       return Optional.empty();
     }
-    while (context.depth() > depth) {
-      context = context.caller().orElseThrow();
+    while (activation.depth() > depth) {
+      activation = activation.caller().orElseThrow();
     }
-    return context.depth() == depth
-        ? known(new Place.Code(context, at.block(), at.instruction()), at)
+    return activation.depth() == depth
+        ? known(new Place.Code(activation, at.block(), at.instruction()), at)
         : Optional.empty();
   }
 
   private Optional<Place.Code> known(Place.Code place, CodePoint at) {
-    boolean same = place.context().function().name().equals(at.function());
+    boolean same = place.activation().function().name().equals(at.function());
     return same && graph.contains(place) ? Optional.of(place) : Optional.empty();
   }
 
@@ -193,7 +199,7 @@ final class Runs {
     Term term = translation.of(predicate);
     List<Term> result = new ArrayList<>(translation.places);
     for (Term each : List.of(term, terms.all(translation.places))) {
-      for (Term variable : variables(each)) {
+      for (Term variable : Terms.variables(each)) {
         StateReader.likelyAddress(terms, variable)
             .ifPresent(value -> result.add(terms.eq(variable, value)));
       }
@@ -246,16 +252,16 @@ final class Runs {
 
     private Optional<Term> value(Term variable) {
       return switch (words.name(variable).orElse(null)) {
-        case Vocabulary.Register(Context context, int index) ->
+        case Vocabulary.Register(Activation activation, int index) ->
             reader
-                .register(state, context.depth(), index, variable.widthBits())
-                .map(value -> made(context, index, value));
+                .register(state, activation.depth(), index, variable.widthBits())
+                .map(value -> made(activation, index, value));
         case Vocabulary.Variable(String name) -> reader.variable(state, name);
         case Vocabulary.FunctionAddress(String name) -> Optional.of(reader.function(state, name));
         case Vocabulary.Mark _ ->
             Optional.of(visit.marks().getOrDefault(variable, terms.constant(2, 0)));
-        case Vocabulary.Read(Term address, int bytes) -> {
-          Term there = new Rewriting(terms, this::known).of(address);
+        case Vocabulary.Read(_, Term address, int bytes) -> {
+          Term there = rewriting.of(address);
           Optional<Term> read = reader.read(state, there, bytes);
           if (read.isPresent()) {
             yield read;
@@ -278,15 +284,13 @@ final class Runs {
    * A register's value. The address of a local that the run has not made yet is one apart from all
    * others: predicates speak of it all along, and null it will not be.
    */
-  private Term made(Context context, int register, Term value) {
+  private Term made(Activation activation, int register, Term value) {
     boolean coming =
-        value.isConstant()
-            && value.value() == 0
-            && aliasing.locals(context.function()).object(register).isPresent();
+        value.isConstant() && value.value() == 0 && regions.isLocal(activation, register);
     return coming
         ? terms.constant(
             Vocabulary.POINTER_BITS,
-            COMING_LOCALS + COMING_BYTES * (64L * context.depth() + register))
+            COMING_LOCALS + COMING_BYTES * (64L * activation.depth() + register))
         : value;
   }
 
@@ -300,23 +304,17 @@ final class Runs {
     return term.isConstant() ? Optional.of(term.value()) : number(new Translation(visit), term);
   }
 
-  /** Those of some predicates that are known not to hold where a run stands. */
-  Set<Term> contradicted(Visit visit, Collection<Term> predicates) {
+  /** The same for many terms, which share what is worked out. */
+  Preimage.Addresses numbers(Visit visit) {
     Translation translation = new Translation(visit);
-    Set<Term> result = new HashSet<>();
-    for (Term predicate : predicates) {
-      if (number(translation, predicate).filter(value -> value == 0).isPresent()) {
-        result.add(predicate);
-      }
-    }
-    return result;
+    return term -> number(translation, term);
   }
 
   private Optional<Long> number(Translation translation, Term term) {
     Visit visit = translation.visit;
     Term there = translation.of(term);
     Map<Term, BigInteger> values = new HashMap<>();
-    for (Term variable : variables(there)) {
+    for (Term variable : Terms.variables(there)) {
       StateReader.likelyAddress(terms, variable)
           .ifPresent(value -> values.put(variable, value.bigValue()));
     }
@@ -336,21 +334,5 @@ final class Runs {
     Assignment model = visit.state().model();
     return new Evaluator(
         values.isEmpty() ? model : model.overriddenBy(new Assignment(values, Map.of())));
-  }
-
-  static Set<Term> variables(Term root) {
-    Set<Term> seen = new HashSet<>();
-    Set<Term> result = new java.util.LinkedHashSet<>();
-    List<Term> open = new ArrayList<>(List.of(root));
-    while (!open.isEmpty()) {
-      Term term = open.removeLast();
-      if (seen.add(term)) {
-        if (term.operator() == Operator.VARIABLE) {
-          result.add(term);
-        }
-        open.addAll(term.operands());
-      }
-    }
-    return result;
   }
 }

@@ -5,9 +5,16 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.farkas.base.Budget;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
+import org.farkas.strategy.refine.graph.Aliasing;
+import org.farkas.strategy.refine.graph.FlatUnit;
+import org.farkas.strategy.refine.graph.Place;
+import org.farkas.strategy.refine.graph.Preimage;
+import org.farkas.strategy.refine.graph.ProgramGraph;
+import org.farkas.strategy.refine.graph.Questions;
+import org.farkas.strategy.refine.graph.Step;
+import org.farkas.strategy.refine.graph.Vocabulary;
 
 /**
  * What no run comes to, place by place, shown by induction over runs: no run begins there, and no
@@ -23,11 +30,11 @@ final class Unreachable {
   private final Questions questions;
   private final Map<Place, List<Term>> shown = new LinkedHashMap<>();
 
-  Unreachable(ProgramGraph graph, Vocabulary words, Aliasing aliasing, Questions questions) {
-    this.graph = graph;
-    this.words = words;
+  Unreachable(FlatUnit unit, Questions questions) {
+    this.graph = unit.graph();
+    this.words = unit.words();
     this.terms = words.terms();
-    this.aliasing = aliasing;
+    this.aliasing = unit.aliasing();
     this.questions = questions;
   }
 
@@ -36,31 +43,24 @@ final class Unreachable {
    *
    * @return whether it did
    */
-  boolean show(Collection<Node> nodes, Budget budget) {
+  boolean show(Collection<Node> nodes) {
     Map<Place, List<Term>> claimed = new LinkedHashMap<>();
     for (Node node : nodes) {
       claimed.computeIfAbsent(node.place(), _ -> new ArrayList<>()).add(node.predicate(terms));
     }
-    return show(claimed, budget);
-  }
 
-  /**
-   * Shows that predicates never hold, if that is so.
-   *
-   * @return whether it did
-   */
-  boolean show(Map<Place, List<Term>> claimed, Budget budget) {
     for (Map.Entry<Place, List<Term>> claim : claimed.entrySet()) {
-      Term there = any(claim.getValue());
-      if (claim.getKey().equals(graph.entry()) && !questions.refuted(there, budget, QUERY_MILLIS)) {
+      Term there = terms.any(claim.getValue());
+      if (claim.getKey().equals(graph.entry()) && !questions.refuted(there, QUERY_MILLIS)) {
         return false;
       }
       for (Step step : graph.to(claim.getKey())) {
         Term elsewhere =
             terms.and(
-                terms.not(any(claimed.getOrDefault(step.from(), List.of()))), known(step.from()));
+                terms.not(terms.any(claimed.getOrDefault(step.from(), List.of()))),
+                known(step.from()));
         Term comes = terms.and(elsewhere, Preimage.exact(words, aliasing, step, there));
-        if (!questions.refuted(comes, budget, QUERY_MILLIS)) {
+        if (!questions.refuted(comes, QUERY_MILLIS)) {
           return false;
         }
       }
@@ -79,19 +79,13 @@ final class Unreachable {
 
   /** What holds at a place on every run, as far as it was shown. */
   Term known(Place place) {
-    return terms.not(any(shown.getOrDefault(place, List.of())));
+    return terms.not(terms.any(shown.getOrDefault(place, List.of())));
   }
 
-  /** All that was shown. */
-  Map<Place, List<Term>> shown() {
-    return shown;
-  }
-
-  private Term any(List<Term> predicates) {
-    Term result = terms.bool(false);
-    for (Term each : predicates) {
-      result = terms.or(result, each);
-    }
+  /** All that was shown, as what holds at places. */
+  Map<Place, List<Term>> invariant() {
+    Map<Place, List<Term>> result = new LinkedHashMap<>(shown);
+    result.replaceAll((_, never) -> never.stream().map(terms::not).distinct().toList());
     return result;
   }
 }

@@ -32,6 +32,7 @@ class SummaryTest {
             """
             f in sketch.c: MC/DC (masking) coverage, 1.8 s
               2 of 6 targets covered by 1 test, 1 infeasible, 3 open
+              33.3 % of all targets, at least 40.0 % of the feasible ones
               unique-cause pairs: 0 of 3 conditions
 
             Open (3 targets): for MC/DC a condition counts where it decides the outcome
@@ -127,7 +128,7 @@ class SummaryTest {
   }
 
   @Test
-  void aUnitWithNothingLeftIsTwoLines() {
+  void aUnitWithNothingLeftIsThreeLines() {
     String text =
         Summary.of(
             ReportSketch.branch(new SourceSketch().decision("a"))
@@ -140,6 +141,7 @@ class SummaryTest {
             """
             f in sketch.c: branch coverage, 1.8 s
               2 of 2 targets covered by 2 tests, 0 infeasible, 0 open
+              100.0 % of all targets, 100.0 % of the feasible ones
             """);
   }
 

@@ -3,6 +3,7 @@ package org.farkas.report.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +14,8 @@ import org.farkas.criteria.Certificate;
 import org.farkas.criteria.CertificateBasis;
 import org.farkas.criteria.ExplorationTree;
 import org.farkas.criteria.ExplorationTreeBuilder;
+import org.farkas.criteria.StateVariable;
+import org.farkas.ir.CodePoint;
 import org.farkas.source.FurtherArguments;
 import org.farkas.testcase.Assumption;
 import org.farkas.testcase.RunEnd;
@@ -44,7 +47,8 @@ class CertificateJsonTest {
               false),
           Optional.of("meant"),
           FurtherArguments.of("log", List.of("int", "const char *")),
-          3);
+          3,
+          true);
 
   private static Certificate certificate() {
     ExplorationTreeBuilder<String> tree = new ExplorationTreeBuilder<>();
@@ -90,15 +94,7 @@ class CertificateJsonTest {
             "größe.c",
             "f",
             List.of(new Certificate.Claim("c0.true", WHERE, "x > 10", "true")),
-            new Certificate.Unrolling(
-                8,
-                List.of("f#0: %4 >=s 0"),
-                List.of("t3 = (slt x 10)", "t4 = (not t3)"),
-                List.of(new Certificate.Refuted("c0.true", "t4")),
-                List.of(
-                    new Certificate.Left(
-                        List.of("main:3", "f:1"), "a loop \"i\"", Optional.of("t3")),
-                    new Certificate.Left(List.of(), "", Optional.empty()))),
+            new Certificate.Unrolling(8, List.of("f#0: %4 >=s 0")),
             List.of());
     String text = CertificateJson.write(unrolled, BASIS);
     assertThat(CertificateReader.read(text)).isEqualTo(unrolled);
@@ -117,10 +113,7 @@ class CertificateJsonTest {
                 3,
                 4,
                 List.of(new Certificate.Havoc("f#0", WHERE, List.of("%4 i"), List.of("table"))),
-                List.of("f#0: %4 >=s 0"),
-                List.of("t3 = (slt x 10)", "t4 = (not t3)"),
-                List.of(new Certificate.Refuted("c0.true", "t4")),
-                List.of(new Certificate.Left(List.of("main:3"), "recursion", Optional.of("t3")))),
+                List.of("f#0: %4 >=s 0")),
             List.of());
     String text = CertificateJson.write(induction, BASIS);
     assertThat(CertificateReader.read(text)).isEqualTo(induction);
@@ -135,9 +128,26 @@ class CertificateJsonTest {
             "größe.c",
             "f",
             List.of(new Certificate.Claim("c0.true", WHERE, "x > 10", "true")),
-            new Certificate.Refinement(
-                List.of("(declare |%0.1.32| 32 input)"),
-                List.of(new Certificate.Never(List.of("main:3:1", "f:1:0"), "(= |%0.1.32| #x1)"))),
+            new Certificate.Invariant(
+                Certificate.Method.REFINEMENT,
+                new LinkedHashMap<>(
+                    Map.of(
+                        "i",
+                        new StateVariable.Register(List.of(new CodePoint("main", 3, 1)), 1),
+                        "g",
+                        new StateVariable.Address("g"),
+                        "c",
+                        new StateVariable.Condition(List.of(), 4),
+                        "own",
+                        new StateVariable.Cell(new StateVariable.Address("g"), "g"),
+                        "any",
+                        new StateVariable.Cell(
+                            new StateVariable.Typed(StateVariable.Unnamed.INPUTS, 2), "i"))),
+                List.of("(declare i 32)"),
+                List.of(
+                    new Certificate.Fact(
+                        List.of(new CodePoint("main", 3, 1), new CodePoint("f", 1, 0)),
+                        "(= i #x1)"))),
             List.of());
     String text = CertificateJson.write(refined, BASIS);
     assertThat(CertificateReader.read(text)).isEqualTo(refined);

@@ -334,15 +334,7 @@ class BoundedProofTest {
     assertThat(certificate.argument())
         .isInstanceOfSatisfying(
             Certificate.Unrolling.class,
-            unrolling -> {
-              assertThat(unrolling.labels()).hasSameSizeAs(certificate.claims());
-              assertThat(unrolling.left())
-                  .anySatisfy(
-                      left -> {
-                        assertThat(left.why()).startsWith("a loop was followed for");
-                        assertThat(left.constraint()).isEmpty();
-                      });
-            });
+            unrolling -> assertThat(unrolling.iterations()).isPositive());
   }
 
   @Test

@@ -9,6 +9,7 @@ import org.farkas.criteria.BranchCriterion;
 import org.farkas.criteria.Certificate;
 import org.farkas.criteria.Criterion;
 import org.farkas.criteria.MaskingMcdcCriterion;
+import org.farkas.strategy.LateSearch;
 import org.farkas.strategy.Portfolio;
 import org.farkas.strategy.SearchedUnit;
 import org.junit.jupiter.api.Test;
@@ -33,7 +34,12 @@ class RefineSearchTest {
             criterion,
             budgetMillis,
             false,
-            task -> new Portfolio(task, List.of(RefineSearch::new), 1).run());
+            task ->
+                new Portfolio(
+                        task,
+                        List.of(RefineSearch::new, LateSearch.after(1_000, InvariantSearch::new)),
+                        1)
+                    .runSearchesFirst());
     assertThat(unit.result().mismatches()).isEmpty();
     return unit;
   }
@@ -61,8 +67,8 @@ class RefineSearchTest {
     SearchedUnit unit = searched(SCAN, BUDGET_MILLIS);
     assertThat(unit.notCovered()).isEqualTo(Map.of("s < 0 || s >= n true", "infeasible"));
     Certificate certificate = unit.result().certificates().getFirst();
-    assertThat(certificate.argument()).isInstanceOf(Certificate.Refinement.class);
-    assertThat(((Certificate.Refinement) certificate.argument()).never()).isNotEmpty();
+    assertThat(certificate.argument()).isInstanceOf(Certificate.Invariant.class);
+    assertThat(((Certificate.Invariant) certificate.argument()).facts()).isNotEmpty();
     assertThat(certificate.assumptions())
         .extracting(each -> each.kind().text())
         .containsExactly("no undefined behaviour");
@@ -304,7 +310,8 @@ class RefineSearchTest {
                     return 0;
                 }
                 """))
-        .doesNotContainValue("infeasible");
+        .as("functions without source change no variables: the assumption 'stub effects'")
+        .isEqualTo(Map.of("level > 5 true", "infeasible"));
   }
 
   /** Each check is dead by a fact that holds in every round, and that no branch speaks of. */

@@ -1,0 +1,87 @@
+package org.farkas.app;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.farkas.base.Budget;
+import org.farkas.criteria.Certificate;
+import org.farkas.criteria.CertificateBasis;
+import org.farkas.criteria.Target;
+import org.farkas.proof.ProofCheck;
+import org.farkas.solve.TextSolver;
+
+/**
+ * Has one certificate's claims checked: by its own argument for a short time; then by an invariant
+ * that is searched for now, which is often far easier to check than an unrolling; then by its own
+ * argument with all the time.
+ */
+final class ClaimsCheck {
+  /** By what the time is divided for each of the first tries. */
+  private static final int SHORT = 6;
+
+  private final ProofCheck.Unit unit;
+  private final Certificate certificate;
+  private final TextSolver solver;
+  private final List<Target> open;
+  private final Map<String, String> whyNot = new LinkedHashMap<>();
+  private final List<ProofCheck.Query> refuted = new ArrayList<>();
+  private int tries;
+
+  private ClaimsCheck(
+      ProofCheck.Unit unit, Certificate certificate, TextSolver solver, List<Target> claimed) {
+    this.unit = unit;
+    this.certificate = certificate;
+    this.solver = solver;
+    this.open = new ArrayList<>(claimed);
+  }
+
+  /**
+   * @param budget tells whether the user has interrupted
+   */
+  static ProofCheck.Outcome of(
+      UnitEngine engine,
+      Certificate certificate,
+      CertificateBasis basis,
+      List<Target> claimed,
+      TextSolver solver,
+      long millis,
+      Budget budget) {
+    ClaimsCheck check =
+        new ClaimsCheck(
+            engine.checkable(certificate.function(), basis.shapes(), basis.precondition()),
+            certificate,
+            solver,
+            claimed);
+    boolean again = true;
+    if (!(certificate.argument() instanceof Certificate.Intervals
+        || certificate.argument() instanceof Certificate.Invariant)) {
+      // Its attempts have parts of that time; if all took less than any had, more is no help.
+      Budget leastShare = budget.slice(millis / SHORT / 16);
+      check.by(certificate.argument(), millis / SHORT);
+      again = leastShare.exhausted();
+      if (!check.open.isEmpty()) {
+        engine
+            .invariant(certificate.function(), basis, check.open, budget.slice(millis / SHORT))
+            .ifPresent(invariant -> check.by(invariant, millis / SHORT));
+      }
+    }
+    if (again && !check.open.isEmpty()) {
+      check.by(certificate.argument(), millis);
+    }
+    return new ProofCheck.Outcome(check.whyNot, check.refuted);
+  }
+
+  private void by(Certificate.Argument argument, long millis) {
+    ProofCheck.Outcome outcome =
+        new ProofCheck(unit, solver, millis)
+            .check(List.copyOf(open), argument, certificate.assumptions());
+    if (argument == certificate.argument()) {
+      whyNot.putAll(outcome.whyNot());
+    }
+    whyNot.keySet().retainAll(outcome.whyNot().keySet());
+    open.removeIf(target -> !outcome.whyNot().containsKey(target.id()));
+    String prefix = ++tries == 1 ? "" : "try-%d-".formatted(tries);
+    outcome.refuted().forEach(query -> refuted.add(query.named(prefix)));
+  }
+}

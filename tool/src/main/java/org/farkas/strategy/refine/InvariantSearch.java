@@ -1,0 +1,92 @@
+package org.farkas.strategy.refine;
+
+import java.util.List;
+import java.util.Optional;
+import org.farkas.base.Budget;
+import org.farkas.criteria.Certificate;
+import org.farkas.criteria.OpenReason;
+import org.farkas.expr.TermContext;
+import org.farkas.expr.simplify.Simplifications;
+import org.farkas.solve.Solver;
+import org.farkas.solve.chain.SolverStatistics;
+import org.farkas.strategy.Blocker;
+import org.farkas.strategy.Confirmer;
+import org.farkas.strategy.Search;
+import org.farkas.strategy.UnitTask;
+import org.farkas.strategy.refine.graph.FlatUnit;
+import org.farkas.strategy.refine.graph.Place;
+import org.farkas.strategy.refine.graph.Questions;
+import org.farkas.strategy.refine.invariants.InvariantProver;
+
+/** Proves targets infeasible by inductive invariants of loops. Finds no tests. */
+public final class InvariantSearch implements Search {
+  private final UnitTask task;
+  private final Solver solver;
+
+  /** Empty if the unit has no graph. */
+  private final Optional<Work> work;
+
+  private record Work(Goals goals, InvariantProver prover) {}
+
+  public InvariantSearch(UnitTask task, Confirmer confirmer, SolverStatistics statistics) {
+    TermContext terms = Simplifications.newContext();
+    this.task = task;
+    this.solver = task.solvers().open(terms, statistics);
+    this.work =
+        FlatUnit.of(task.code(), task.ledger().undecided(), terms)
+            .map(
+                unit -> {
+                  Goals goals = new Goals(task, confirmer, unit, Certificate.Method.INVARIANTS);
+                  return new Work(
+                      goals,
+                      new InvariantProver(
+                          unit, new Questions(unit, solver, task.budget()), goals::wanted));
+                });
+  }
+
+  @Override
+  public boolean advance(Budget budget) {
+    return work.filter(each -> advance(each, budget)).isPresent();
+  }
+
+  private boolean advance(Work at, Budget budget) {
+    boolean left = true;
+    while (left && !budget.exhausted() && !task.ledger().undecided().isEmpty()) {
+      int before = at.prover().provedFacts();
+      left = at.prover().step();
+      if (at.prover().provedFacts() > before) {
+        at.goals().conclude(at.prover()::excludes);
+      }
+    }
+    return left;
+  }
+
+  @Override
+  public void explainOpenTargets() {
+    Goals.explain(
+        task,
+        target ->
+            work.flatMap(
+                    at ->
+                        at.goals()
+                            .leftBefore(target)
+                            .filter(left -> !at.prover().excludes(left))
+                            .findFirst())
+                .map(Place.Left::blocker)
+                .orElse(
+                    Blocker.everywhere(
+                        OpenReason.NOT_TRIED,
+                        "no invariant was found that excludes it, and this strategy does not search"
+                            + " for tests")));
+  }
+
+  @Override
+  public List<Certificate> certificates() {
+    return work.map(at -> at.goals().certificates(at.prover().invariant())).orElse(List.of());
+  }
+
+  @Override
+  public void close() {
+    solver.close();
+  }
+}
