@@ -1,11 +1,9 @@
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -17,67 +15,76 @@ import java.util.stream.Stream;
  * {@code benchmarks/families}.
  */
 public final class Families {
-  private static final ObjectMapper JSON = new ObjectMapper();
+  static final List<String> NAMES = List.of("scan", "valves_rep", "valves_nest");
+  static final List<Integer> COPIES = List.of(1, 2, 5, 10, 20, 50, 100);
 
   private Families() {}
 
   public static void main(String[] arguments) throws Exception {
     Path root = Path.of(arguments[0]).toAbsolutePath();
-    String budget = "60s";
-    String strategy = "portfolio";
-    List<Integer> copies = List.of(1, 2, 5, 10, 20, 50, 100);
+    String budget = "30s";
+    List<String> strategies = List.of("explore", "bounded", "portfolio");
+    List<Integer> copies = COPIES;
+    boolean write = false;
     for (int i = 1; i < arguments.length; i++) {
       switch (arguments[i]) {
         case "--budget" -> budget = arguments[++i];
-        case "--strategy" -> strategy = arguments[++i];
-        case "--copies" ->
-            copies = Stream.of(arguments[++i].split(",")).map(Integer::valueOf).toList();
+        case "--strategy" -> strategies = List.of(arguments[++i].split(","));
+        case "--write" -> write = true;
+        case "--copies" -> copies = copies(arguments[++i]);
         default -> throw new IllegalArgumentException("unknown option " + arguments[i]);
       }
     }
-    System.out.println(
-        "| program | branches | covered | infeasible | open | tests | seconds | peak MiB |");
-    System.out.println("|---|---|---|---|---|---|---|---|");
-    Path folder = Files.createTempDirectory("farkas-families");
-    for (String family : List.of("scan", "valves_rep", "valves_nest")) {
+    StringBuilder text =
+        new StringBuilder(
+            "By `benchmarks/families` on %s, at most %s of search each; seconds are those of the whole run.%n%n"
+                .formatted(LocalDate.now(), budget));
+    Results.header(
+        text,
+        "program | branches | "
+            + strategies.stream()
+                .map(each -> each + ": decided | tests | seconds | MiB")
+                .collect(Collectors.joining(" | ")));
+    Path scratch = Files.createTempDirectory("farkas-families");
+    for (String family : NAMES) {
       for (int k : copies) {
-        Path file = Files.writeString(folder.resolve(family + k + ".c"), program(family, k));
-        System.out.println(row(root, file, family + k, budget, strategy));
+        List<Generated> runs = new ArrayList<>();
+        for (String strategy : strategies) {
+          runs.add(
+              run(root, scratch, family, k, List.of("--budget", budget, "--strategy", strategy)));
+        }
+        List<Object> cells = new ArrayList<>(List.of(family + k, runs.getFirst().targets("total")));
+        runs.forEach(
+            run ->
+                cells.addAll(
+                    List.of(
+                        run.targets("total") - run.targets("open"),
+                        run.tests(),
+                        run.seconds(),
+                        run.peakMebibytes())));
+        Results.row(text, cells.toArray());
       }
+    }
+    System.out.println(text);
+    if (write) {
+      Results.writeSection(root, "families", "## Programs of k equal loops\n\n" + text);
     }
   }
 
-  private static String row(Path root, Path file, String name, String budget, String strategy)
+  /** Writes a program and runs it. */
+  static Generated run(Path root, Path scratch, String family, int k, List<String> options)
       throws IOException, InterruptedException {
-    Path out = file.resolveSibling("out");
-    List<String> command = new ArrayList<>(List.of(root.resolve("farkas").toString(), "generate"));
-    command.addAll(List.of(file.toString(), "--function", "unit", "--criterion", "branch"));
-    command.addAll(List.of("--budget", budget, "--strategy", strategy, "--force"));
-    command.addAll(List.of("--out", out.toString()));
-    long start = System.nanoTime();
-    Process process =
-        new ProcessBuilder(command)
-            .redirectErrorStream(true)
-            .redirectOutput(file.resolveSibling(name + ".log").toFile())
-            .start();
-    int code = process.waitFor();
-    double seconds = (System.nanoTime() - start) / 1e9;
-    if (code > 1) {
-      return "| %s | failed with exit code %d: %s |".formatted(name, code, file);
-    }
-    JsonNode result = JSON.readTree(out.resolve("unit/result.json").toFile());
-    JsonNode targets = result.get("targets");
-    return String.format(
-        Locale.ROOT,
-        "| %s | %d | %d | %d | %d | %d | %.1f | %d |",
-        name,
-        targets.get("total").asInt(),
-        targets.get("covered").asInt(),
-        targets.get("infeasible").asInt(),
-        targets.get("open").asInt(),
-        result.get("tests").size(),
-        seconds,
-        result.get("effort").get("peakMemoryBytes").asLong() >> 20);
+    Path file = Files.writeString(scratch.resolve(family + k + ".c"), program(family, k));
+    return Generated.of(
+        root,
+        scratch,
+        file,
+        "unit",
+        Stream.concat(Stream.of("--criterion", "branch"), options.stream()).toList());
+  }
+
+  static List<Integer> copies(String list) {
+    return Stream.of(list.split(",")).map(Integer::valueOf).toList();
   }
 
   private static String program(String family, int k) {

@@ -1,51 +1,60 @@
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
- * Programs whose branches must all be decided, some of them dead for reasons that loops hide. For
- * each: what the generator says, what its proofs take for granted of the inputs' sizes, and whether
- * the checker confirms them. Run through {@code benchmarks/proofs}.
+ * Programs whose branches must all be decided, some of them dead for reasons that loops hide,
+ * beside the tables of Baluda, Braione, Denaro and Pezzè (2011). Run through {@code
+ * benchmarks/proofs}.
  */
 public final class Proofs {
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final String VERDICTS = "branches | covered | infeasible | open";
+  private static final int MOST_COPIES_REFINED = 50;
 
-  /** Assumptions that bound something: loops, lengths, shapes. */
-  private static final Set<String> BOUNDS =
-      Set.of("CAPACITY", "STRING_CAPACITY", "OBJECT_START", "RANGE", "NOT_NULL", "CALLS");
+  /**
+   * @param paper what is printed of the paper's program of this kind: covered, infeasible, open
+   */
+  private record Unit(String file, String function, String paper) {}
 
-  /** A program, and its functions with what the paper says of the like: covered, infeasible. */
-  private record Program(String file, List<String> functions) {}
-
-  private static final List<Program> PROGRAMS =
+  private static final List<Unit> AS_IN_THE_PAPER =
       List.of(
-          new Program("search.c", List.of("linear_search", "binary_search")),
-          new Program(
-              "week.c",
-              List.of(
-                  "week0", "week1", "week2", "week3", "week4", "week5", "week6", "week7", "week_")),
-          new Program(
-              "dead.c",
-              List.of(
-                  "search_checked",
-                  "add_saturating",
-                  "quadrant",
-                  "pump_run",
-                  "ring_run",
-                  "merge_sorted")));
+          new Unit("claims/search.c", "linear_search", "8, 0, 0"),
+          new Unit("claims/search.c", "binary_search", "12, 0, 0"),
+          new Unit("subjects/advisory/advisory.c", "advise", "99, 7, 0"),
+          new Unit("claims/week.c", "week0", "53, 3, 2"),
+          new Unit("claims/week.c", "week1", "53, 3, 2"),
+          new Unit("claims/week.c", "week2", "52, 4, 0"),
+          new Unit("claims/week.c", "week3", "52, 4, 0"),
+          new Unit("claims/week.c", "week4", "43, 13, 2"),
+          new Unit("claims/week.c", "week5", "53, 3, 2"),
+          new Unit("claims/week.c", "week6", "52, 4, 0"),
+          new Unit("claims/week.c", "week7", "52, 4, 0"),
+          new Unit("claims/week.c", "week_", "81, 3, 0"));
+
+  private static final List<Unit> DEAD_CODE =
+      Stream.concat(
+              Stream.of(
+                      "search_checked",
+                      "add_saturating",
+                      "quadrant",
+                      "pump_run",
+                      "ring_run",
+                      "merge_sorted")
+                  .map(function -> new Unit("claims/dead.c", function, "-")),
+              Stream.of("table_find", "sum_up_to", "climate_run", "queue_run", "merge_any_length")
+                  .map(function -> new Unit("claims/structures.c", function, "-")))
+          .toList();
 
   private final Path root;
   private final Path scratch;
+  private final StringBuilder text = new StringBuilder();
   private String budget = "30s";
   private String strategy = "portfolio";
+  private List<Integer> copies = Families.COPIES;
   private Set<String> only = Set.of();
   private boolean write;
 
@@ -56,6 +65,7 @@ public final class Proofs {
       switch (arguments[i]) {
         case "--budget" -> budget = arguments[++i];
         case "--strategy" -> strategy = arguments[++i];
+        case "--copies" -> copies = Families.copies(arguments[++i]);
         case "--only" -> only = Set.of(arguments[++i].split(","));
         case "--write" -> write = true;
         default -> throw new IllegalArgumentException("unknown option " + arguments[i]);
@@ -68,95 +78,109 @@ public final class Proofs {
   }
 
   private void run() throws IOException, InterruptedException {
-    StringBuilder text = new StringBuilder();
-    text.append("%s, strategy %s, %s for each%n%n".formatted(LocalDate.now(), strategy, budget));
     text.append(
-        "| function | branches | covered | infeasible | open | bounds assumed | certify"
-            + " | seconds |\n|---|---|---|---|---|---|---|---|\n");
-    int total = 0;
-    int open = 0;
-    for (Program program : PROGRAMS) {
-      for (String function : program.functions()) {
-        if (!only.isEmpty() && !only.contains(function)) {
-          continue;
-        }
-        Path file = root.resolve("benchmarks/claims").resolve(program.file());
-        Path out = scratch.resolve("out");
-        double seconds = generate(file, function, out);
-        JsonNode result = JSON.readTree(out.resolve(function + "/result.json").toFile());
-        JsonNode targets = result.get("targets");
-        total += targets.get("total").asInt();
-        open += targets.get("open").asInt();
-        String row =
-            String.format(
-                Locale.ROOT,
-                "| %s | %d | %d | %d | %d | %s | %s | %.1f |",
-                function,
-                targets.get("total").asInt(),
-                targets.get("covered").asInt(),
-                targets.get("infeasible").asInt(),
-                targets.get("open").asInt(),
-                bounds(result),
-                targets.get("infeasible").asInt() == 0 ? "-" : certified(out.resolve(function)),
-                seconds);
-        System.err.println(row);
-        text.append(row).append("\n");
-      }
-    }
-    text.append("\n%d of %d branches decided.\n".formatted(total - open, total));
+        """
+        By `benchmarks/proofs` on %s, strategy %s, at most %s of search each; seconds are those of the whole run.
+        *Paper* is what Baluda, Braione, Denaro and Pezzè (2011) print: covered, infeasible, open. The programs here
+        are our own, so their numbers of branches differ.
+        """
+            .formatted(LocalDate.now(), strategy, budget));
+    scans();
+    refinements();
+    units("Searches, advisory and week of the year", AS_IN_THE_PAPER);
+    units("Dead code", DEAD_CODE);
     System.out.println(text);
     if (write) {
-      Results.writeSection(root, "proofs", "## Every branch decided\n\n" + text);
+      Results.writeSection(root, "proofs", "## Proofs\n\n" + text);
     }
   }
 
-  private double generate(Path file, String function, Path out)
+  private boolean wanted(String name) {
+    return only.isEmpty() || only.contains(name);
+  }
+
+  private void scans() throws IOException, InterruptedException {
+    text.append("\n### k loops with a dead check each\n\n");
+    Results.header(
+        text, "program | " + VERDICTS + " | paper | bounds assumed | certify | seconds | MiB");
+    for (int k : wanted("scan") ? copies : List.<Integer>of()) {
+      Generated run =
+          Families.run(
+              root, scratch, "scan", k, List.of("--budget", budget, "--strategy", strategy));
+      Results.row(
+          text,
+          "scan" + k,
+          run.verdicts(),
+          paper("scan", k),
+          run.certified(),
+          run.seconds(),
+          run.peakMebibytes());
+    }
+  }
+
+  private static String paper(String family, int k) {
+    return Families.COPIES.contains(k)
+        ? "%d, %d, 0".formatted(6 * k, family.equals("scan") ? 2 * k : 0)
+        : "-";
+  }
+
+  private void refinements() throws IOException, InterruptedException {
+    text.append("\n### `refine` alone, with and without coarsening\n\n");
+    Results.header(
+        text,
+        "program | "
+            + VERDICTS
+            + " | paper | seconds | largest model | per copy | without coarsening: open | seconds |"
+            + " largest model | per copy");
+    for (String family : Families.NAMES.stream().filter(this::wanted).toList()) {
+      for (int k : copies.stream().filter(each -> each <= MOST_COPIES_REFINED).toList()) {
+        Generated with = refined(family, k, "on");
+        Generated without = refined(family, k, "off");
+        Results.row(
+            text,
+            family + k,
+            with.verdicts(),
+            paper(family, k),
+            with.seconds(),
+            with.largestModel(),
+            with.largestModel() / k,
+            without.targets("open"),
+            without.seconds(),
+            without.largestModel(),
+            without.largestModel() / k);
+      }
+    }
+  }
+
+  private Generated refined(String family, int k, String coarsening)
       throws IOException, InterruptedException {
-    long start = System.nanoTime();
-    List<String> command = new ArrayList<>();
-    command.addAll(List.of(root.resolve("farkas").toString(), "generate", file.toString()));
-    command.addAll(List.of("--function", function, "--criterion", "branch"));
-    command.addAll(List.of("--budget", budget, "--strategy", strategy));
-    command.addAll(List.of("--force", "--out", out.toString()));
-    int code = run(command);
-    if (code > 1) {
-      throw new IOException(
-          "%s: exit code %d: %s"
-              .formatted(function, code, Files.readString(scratch.resolve("log"))));
+    return Families.run(
+        root,
+        scratch,
+        family,
+        k,
+        List.of("--budget", budget, "--strategy", "refine", "--coarsening", coarsening));
+  }
+
+  private void units(String title, List<Unit> units) throws IOException, InterruptedException {
+    text.append("\n### %s\n\n".formatted(title));
+    Results.header(
+        text, "function | " + VERDICTS + " | paper | bounds assumed | certify | seconds");
+    int total = 0;
+    int open = 0;
+    for (Unit unit : units.stream().filter(each -> wanted(each.function())).toList()) {
+      Generated run =
+          Generated.of(
+              root,
+              scratch,
+              root.resolve("benchmarks").resolve(unit.file()),
+              unit.function(),
+              List.of("--criterion", "branch", "--budget", budget, "--strategy", strategy));
+      total += run.targets("total");
+      open += run.targets("open");
+      Results.row(
+          text, unit.function(), run.verdicts(), unit.paper(), run.certified(), run.seconds());
     }
-    return (System.nanoTime() - start) / 1e9;
-  }
-
-  private int run(List<String> command) throws IOException, InterruptedException {
-    return new ProcessBuilder(command)
-        .redirectErrorStream(true)
-        .redirectOutput(scratch.resolve("log").toFile())
-        .start()
-        .waitFor();
-  }
-
-  private static String bounds(JsonNode result) {
-    Set<String> kinds = new TreeSet<>();
-    result
-        .findValues("assumptions")
-        .forEach(
-            assumptions ->
-                assumptions.forEach(
-                    assumption -> {
-                      String kind = assumption.path("kind").asText().toUpperCase(Locale.ROOT);
-                      if (BOUNDS.contains(kind.replace(' ', '_'))) {
-                        kinds.add(kind);
-                      }
-                    }));
-    return kinds.isEmpty() ? "none" : String.join(", ", kinds);
-  }
-
-  private String certified(Path folder) throws IOException, InterruptedException {
-    int code = run(List.of(root.resolve("farkas").toString(), "certify", folder.toString()));
-    return switch (code) {
-      case 0 -> "confirmed";
-      case 1 -> "not confirmed";
-      default -> "exit code " + code;
-    };
+    text.append("\n%d of %d branches decided.\n".formatted(total - open, total));
   }
 }

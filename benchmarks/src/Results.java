@@ -1,6 +1,9 @@
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The file of results: what {@code benchmarks/run} writes, then named sections of others. */
 final class Results {
@@ -41,5 +44,25 @@ final class Results {
     int sections = before.indexOf(COMMENT);
     Files.writeString(
         file(root), text.strip() + "\n" + (sections < 0 ? "" : "\n" + before.substring(sections)));
+  }
+
+  /** Adds a row to a table, and shows it at once: tables take minutes. */
+  static void row(StringBuilder table, Object... cells) {
+    String row =
+        Stream.of(cells)
+            .map(
+                cell ->
+                    cell instanceof Double number
+                        ? String.format(Locale.ROOT, "%.1f", number)
+                        : cell.toString())
+            .collect(Collectors.joining(" | ", "| ", " |\n"));
+    System.err.print(row);
+    table.append(row);
+  }
+
+  /** Begins a table; its columns are named as in a row. */
+  static void header(StringBuilder table, String columns) {
+    row(table, columns);
+    table.append("|---".repeat(columns.split("\\|").length)).append("|\n");
   }
 }

@@ -107,7 +107,7 @@ public final class Strategies {
     int decided = 0;
     List<Unit> units = units();
     for (Unit unit : units) {
-      List<Cell> cells = cells(unit);
+      List<Cell> cells = cells(unit, settings);
       StringBuilder row = new StringBuilder("| " + unit.name());
       for (int i = 0; i < cells.size(); i++) {
         Cell cell = cells.get(i);
@@ -129,9 +129,37 @@ public final class Strategies {
     String compared = settings.get(comparison.parts).name();
     text.append(
         " %s decides %d of %d units completely.\n".formatted(compared, decided, units.size()));
+    if (comparison == Comparison.STRATEGIES && (only.isEmpty() || only.contains("loops"))) {
+      loops(text);
+    }
     System.out.println(text);
     if (write) {
       Results.writeSection(root, comparison.section, "## " + comparison.title + "\n\n" + text);
+    }
+  }
+
+  /** What loops over data cost the portfolio beyond the run on a 15-line function. */
+  private void loops(StringBuilder text) throws IOException, InterruptedException {
+    Path folder = root.resolve("benchmarks/workloads");
+    List<Setting> portfolios =
+        comparison.settings.subList(comparison.parts, comparison.settings.size());
+    text.append(
+        "\n"
+            + "Loops whose rounds depend on data (`workloads/loops.c`), each beside a 15-line"
+            + " function:\n\n");
+    Results.header(
+        text, "function | 15 lines | beyond that, one worker | open | two workers | open");
+    for (String function : List.of("frames_of_12", "fields_of_8", "machine_of_8", "bits_of_32")) {
+      double small =
+          cells(
+                  new Unit("small", folder.resolve("small.c"), "step", List.of()),
+                  portfolios.subList(0, 1))
+              .getFirst()
+              .seconds();
+      List<Object> row = new ArrayList<>(List.of(function, small));
+      cells(new Unit(function, folder.resolve("loops.c"), function, List.of()), portfolios)
+          .forEach(cell -> row.addAll(List.of(cell.seconds() - small, cell.undecided())));
+      Results.row(text, row.toArray());
     }
   }
 
@@ -155,9 +183,9 @@ public final class Strategies {
     return String.format(Locale.ROOT, format, value);
   }
 
-  private List<Cell> cells(Unit unit) throws IOException, InterruptedException {
+  private List<Cell> cells(Unit unit, List<Setting> settings)
+      throws IOException, InterruptedException {
     List<List<Cell>> measured = new ArrayList<>();
-    List<Setting> settings = comparison.settings;
     settings.forEach(_ -> measured.add(new ArrayList<>()));
     for (int run = 0; run < runs; run++) {
       for (int i = 0; i < settings.size(); i++) {
@@ -176,33 +204,19 @@ public final class Strategies {
   }
 
   private Cell measure(Unit unit, Setting setting) throws IOException, InterruptedException {
-    Path out = scratch.resolve("out");
-    List<String> command = new ArrayList<>();
-    command.addAll(List.of(root.resolve("farkas").toString(), "generate", unit.file().toString()));
-    command.addAll(List.of("--function", unit.function(), "--strategy", setting.strategy()));
-    command.addAll(List.of("--workers", String.valueOf(setting.workers())));
-    command.addAll(List.of("--budget", budget, "--force", "--out", out.toString()));
-    command.addAll(unit.arguments());
-    long start = System.nanoTime();
-    ProcessBuilder builder =
-        new ProcessBuilder(command)
-            .redirectErrorStream(true)
-            .redirectOutput(scratch.resolve("log").toFile());
-    if (!setting.javaOptions().isEmpty()) {
-      builder.environment().put("FARKAS_JAVA_OPTS", setting.javaOptions());
-    }
-    Process process = builder.start();
-    int code = process.waitFor();
-    double seconds = (System.nanoTime() - start) / 1e9;
-    if (code > 1) {
-      throw new IOException(
-          "exit code %d: %s".formatted(code, Files.readString(scratch.resolve("log"))));
-    }
-    JsonNode result = JSON.readTree(out.resolve(unit.function() + "/result.json").toFile());
-    return new Cell(
-        seconds,
-        result.get("targets").get("open").asInt(),
-        result.get("effort").get("peakMemoryBytes").asLong() >> 20);
+    List<String> options =
+        new ArrayList<>(
+            List.of(
+                "--strategy",
+                setting.strategy(),
+                "--budget",
+                budget,
+                "--workers",
+                String.valueOf(setting.workers())));
+    options.addAll(unit.arguments());
+    Generated run =
+        Generated.of(root, scratch, unit.file(), unit.function(), options, setting.javaOptions());
+    return new Cell(run.seconds(), run.targets("open"), run.peakMebibytes());
   }
 
   private List<Unit> units() throws IOException {
