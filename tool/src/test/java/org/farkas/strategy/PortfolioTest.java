@@ -17,6 +17,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.farkas.base.Budget;
+import org.farkas.base.WorkClock;
 import org.farkas.criteria.BranchCriterion;
 import org.farkas.criteria.Certificate;
 import org.farkas.criteria.Verdict;
@@ -67,8 +68,9 @@ class PortfolioTest {
       turn++;
       long millis = budget.remainingMillis();
       log.add(name + " " + (millis > 5_000 ? "all" : (millis + 25) / 50 * 50));
-      if (name.equals("stalling") && millis <= 5_000) {
-        budget.spend(1_000_000 * millis);
+      WorkClock work = budget.workClock();
+      while (name.equals("stalling") && turn == 1 && work.spentMillis() < 1_000) {
+        Thread.onSpinWait();
       }
       if (name.equals("greedy")) {
         throw new OutOfMemoryError("on purpose");
@@ -187,8 +189,8 @@ class PortfolioTest {
 
   @Test
   void oneSearchAloneHasAllTheTimeOnceRandomInputsHadTheirTurn() {
-    run(scripted("stalling", 5));
-    assertThat(log).startsWith("stalling 300").containsSequence("stalling all", "stalling all");
+    run(scripted("stalling", 3));
+    assertThat(log).startsWith("stalling 300", "stalling all", "stalling all");
   }
 
   @Test
