@@ -16,7 +16,7 @@ import java.util.function.ToLongFunction;
  * decide much: it begins when they stall. Safe for use by several threads.
  */
 final class Turns<T> {
-  private static final long FIRST_MILLIS = 300;
+  private static final long FIRST_MILLIS = 150;
   private static final long LAST_MILLIS = 4_000;
 
   /** The part of what is open that a turn decides if that is much. */
@@ -24,6 +24,9 @@ final class Turns<T> {
 
   /** Deciding a target in so much time is no stalling either, however many are open. */
   private static final long STEADY_MILLIS = 150;
+
+  /** So few targets that are left may well be infeasible: provers need not wait any longer. */
+  private static final int FEW = 6;
 
   /** What of its time the search that decides most is not charged for. */
   private static final double GREATEST_DISCOUNT = 0.75;
@@ -106,11 +109,13 @@ final class Turns<T> {
     double greatest = contenders.stream().mapToDouble(each -> each.rate).max().orElseThrow();
     double discount = greatest == 0 ? 0 : GREATEST_DISCOUNT * contender.rate / greatest;
     contender.chargedMillis += used * Math.min(contender.chargedInVain, 1 - discount);
-    contender.nextMillis = Math.min(LAST_MILLIS, contender.nextMillis * 3 / 2);
+    contender.nextMillis = Math.min(LAST_MILLIS, contender.nextMillis * 4 / 3);
     if (!left) {
       contenders.remove(contender);
     }
-    if (decided > 0 && (decided >= MUCH * open || used <= STEADY_MILLIS * decided)) {
+    if (decided > 0
+        && open - decided > FEW
+        && (decided >= MUCH * open || used <= STEADY_MILLIS * decided)) {
       keepHeadStart();
     }
   }

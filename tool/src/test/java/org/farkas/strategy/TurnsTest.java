@@ -75,9 +75,9 @@ class TurnsTest {
   @Test
   void firstTurnsAreShort() {
     Turns<String> turns = new Turns<>(List.of("first", "second"), _ -> 0, _ -> 1);
-    assertThat(turns.next().orElseThrow()).isEqualTo(new Turns.Turn<>("first", 300));
+    assertThat(turns.next().orElseThrow()).isEqualTo(new Turns.Turn<>("first", 150));
     turns.taken("first", 300, 1_000, 0, true);
-    assertThat(turns.next().orElseThrow()).isEqualTo(new Turns.Turn<>("second", 300));
+    assertThat(turns.next().orElseThrow()).isEqualTo(new Turns.Turn<>("second", 150));
   }
 
   @Test
@@ -118,6 +118,11 @@ class TurnsTest {
   @Test
   void whoJoinsLateWaitsWhileTheOthersDecideMuch() {
     assertThat(millisBeforeLate(200, 20_000)).isBetween(20_000L, 30_000L);
+  }
+
+  @Test
+  void whoJoinsLateDoesNotWaitForTheLastFewTargets() {
+    assertThat(millisBeforeLate(997, 20_000)).isLessThan(10_000);
   }
 
   @Test
