@@ -366,10 +366,9 @@ public final class CertifyJob {
             .write(stored.unit(), stored.certificate().id(), outcome.refuted());
     if (proved < questions) {
       user.note(
-          "%s, %s: %d of %d exported questions are without a DRAT proof: floats, or too hard for"
-              + " plain SAT"
-                  .formatted(
-                      stored.unit(), stored.certificate().id(), questions - proved, questions));
+          ("%s, %s: %d of %d exported questions are without a DRAT proof:"
+                  + " floats, or too hard for plain SAT")
+              .formatted(stored.unit(), stored.certificate().id(), questions - proved, questions));
     }
   }
 }

@@ -1,9 +1,6 @@
 package org.farkas.app;
 
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.farkas.base.Budget;
 import org.farkas.criteria.Certificate;
 import org.farkas.criteria.CertificateBasis;
@@ -23,9 +20,8 @@ final class ClaimsCheck {
   private final ProofCheck.Unit unit;
   private final Certificate certificate;
   private final TextSolver solver;
-  private final List<Target> open;
-  private final Map<String, String> whyNot = new LinkedHashMap<>();
-  private final List<ProofCheck.Query> refuted = new ArrayList<>();
+  private final List<Target> claimed;
+  private ProofCheck.Outcome outcome;
   private int tries;
 
   private ClaimsCheck(
@@ -33,7 +29,8 @@ final class ClaimsCheck {
     this.unit = unit;
     this.certificate = certificate;
     this.solver = solver;
-    this.open = new ArrayList<>(claimed);
+    this.claimed = claimed;
+    this.outcome = ProofCheck.Outcome.untried(claimed);
   }
 
   /**
@@ -60,28 +57,27 @@ final class ClaimsCheck {
       Budget leastShare = budget.slice(millis / SHORT / 16);
       check.by(certificate.argument(), millis / SHORT);
       again = leastShare.exhausted();
-      if (!check.open.isEmpty()) {
+      if (!check.open().isEmpty()) {
         engine
-            .invariant(certificate.function(), basis, check.open, budget.slice(millis / SHORT))
+            .invariant(certificate.function(), basis, check.open(), budget.slice(millis / SHORT))
             .ifPresent(invariant -> check.by(invariant, millis / SHORT));
       }
     }
-    if (again && !check.open.isEmpty()) {
+    if (again && !check.open().isEmpty()) {
       check.by(certificate.argument(), millis);
     }
-    return new ProofCheck.Outcome(check.whyNot, check.refuted);
+    return check.outcome;
+  }
+
+  private List<Target> open() {
+    return outcome.open(claimed);
   }
 
   private void by(Certificate.Argument argument, long millis) {
-    ProofCheck.Outcome outcome =
-        new ProofCheck(unit, solver, millis)
-            .check(List.copyOf(open), argument, certificate.assumptions());
-    if (argument == certificate.argument()) {
-      whyNot.putAll(outcome.whyNot());
-    }
-    whyNot.keySet().retainAll(outcome.whyNot().keySet());
-    open.removeIf(target -> !outcome.whyNot().containsKey(target.id()));
-    String prefix = ++tries == 1 ? "" : "try-%d-".formatted(tries);
-    outcome.refuted().forEach(query -> refuted.add(query.named(prefix)));
+    outcome =
+        outcome.then(
+            new ProofCheck(unit, solver, millis).check(open(), argument, certificate.assumptions()),
+            ++tries == 1 ? "" : "try-%d-".formatted(tries),
+            argument == certificate.argument());
   }
 }

@@ -88,11 +88,9 @@ final class Attempt {
   }
 
   private ProofCheck.Outcome walk(List<Target> targets, long millis) {
-    Map<String, String> whyNot = new LinkedHashMap<>();
     Optional<String> obstacle = obstacle();
     if (obstacle.isPresent()) {
-      targets.forEach(target -> whyNot.put(target.id(), obstacle.get()));
-      return new ProofCheck.Outcome(whyNot, List.of());
+      return ProofCheck.Outcome.failed(targets, obstacle.get());
     }
     TermContext terms = Simplifications.newContext();
     Data data = new Data(terms);
@@ -127,8 +125,7 @@ final class Attempt {
       Walk before = walks.apply(hints.withoutWindow(), _ -> true);
       PathState start = start(before, formula, inputs, terms);
       if (fixesInputs() && refutations.refuted(start.guard, "some-input-is-meant", QUICK_MILLIS)) {
-        targets.forEach(target -> whyNot.put(target.id(), NO_INPUT));
-        return new ProofCheck.Outcome(whyNot, List.of());
+        return ProofCheck.Outcome.failed(targets, NO_INPUT);
       }
       if (hints.window() > 0) {
         marks.endWaysWhereTargetsAreSatisfied();
@@ -140,8 +137,7 @@ final class Attempt {
         refutations.allow((end - System.nanoTime()) / 1_000_000);
       }
     } catch (Walk.TooLarge | Unrepresented e) {
-      targets.forEach(target -> whyNot.put(target.id(), e.getMessage()));
-      return new ProofCheck.Outcome(whyNot, List.of());
+      return ProofCheck.Outcome.failed(targets, e.getMessage());
     }
     Set<Assumption.Kind> unnamed = EnumSet.copyOf(assumed(formula));
     unnamed.removeAll(named);
@@ -149,9 +145,9 @@ final class Attempt {
       String why =
           "the checker rests on an assumption that the certificate does not name: "
               + unnamed.iterator().next().text();
-      targets.forEach(target -> whyNot.put(target.id(), why));
-      return new ProofCheck.Outcome(whyNot, List.of());
+      return ProofCheck.Outcome.failed(targets, why);
     }
+    Map<String, String> whyNot = new LinkedHashMap<>();
     for (int i = 0; i < targets.size(); i++) {
       // No target takes the time of all others.
       long share = refutations.leftMillis() / (targets.size() - i);

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.farkas.criteria.Certificate;
 import org.farkas.criteria.Target;
 import org.farkas.expr.Term;
@@ -91,7 +90,40 @@ public final class ProofCheck {
    * @param whyNot for each target that was not shown to be infeasible, the reason
    * @param refuted the questions on whose answers the proofs rest
    */
-  public record Outcome(Map<String, String> whyNot, List<Query> refuted) {}
+  public record Outcome(Map<String, String> whyNot, List<Query> refuted) {
+    /** None of the targets is shown, for one reason. */
+    static Outcome failed(List<Target> targets, String why) {
+      Map<String, String> whyNot = new LinkedHashMap<>();
+      targets.forEach(target -> whyNot.put(target.id(), why));
+      return new Outcome(whyNot, List.of());
+    }
+
+    /** What every series of tries begins with, so that one without any try shows nothing. */
+    public static Outcome untried(List<Target> targets) {
+      return failed(targets, "no time was left to ask about it");
+    }
+
+    /** Those of the targets that are not shown. */
+    public List<Target> open(List<Target> targets) {
+      return targets.stream().filter(each -> whyNot.containsKey(each.id())).toList();
+    }
+
+    /**
+     * With what a further try at all the open targets has shown.
+     *
+     * @param prefix for the names of its questions
+     * @param explains whether its reasons say more than those so far
+     */
+    public Outcome then(Outcome next, String prefix, boolean explains) {
+      Map<String, String> left = new LinkedHashMap<>(explains ? next.whyNot : whyNot);
+      left.keySet().retainAll(next.whyNot.keySet());
+      List<Query> all = new ArrayList<>(refuted);
+      if (left.size() < whyNot.size()) {
+        next.refuted.forEach(query -> all.add(query.named(prefix)));
+      }
+      return new Outcome(left, all);
+    }
+  }
 
   /**
    * A question that was refuted.
@@ -102,7 +134,7 @@ public final class ProofCheck {
    */
   public record Query(String name, List<Term> terms, String smtLib) {
     /** The same with something before its name. */
-    public Query named(String prefix) {
+    Query named(String prefix) {
       return new Query(prefix + name, terms, smtLib);
     }
   }
@@ -128,8 +160,7 @@ public final class ProofCheck {
           case Certificate.Exhaustion _, Certificate.Unrolling _, Certificate.KInduction _ ->
               check(targets, hints(argument), named);
         };
-    List<Target> open =
-        targets.stream().filter(each -> first.whyNot().containsKey(each.id())).toList();
+    List<Target> open = first.open(targets);
     if (open.isEmpty()) {
       return first;
     }
@@ -140,11 +171,7 @@ public final class ProofCheck {
           case Certificate.Exhaustion _, Certificate.Unrolling _, Certificate.KInduction _ ->
               check(open, NO_FACTS, named);
         };
-    Map<String, String> whyNot =
-        new LinkedHashMap<>((argument instanceof Certificate.Intervals ? second : first).whyNot());
-    whyNot.keySet().retainAll(second.whyNot().keySet());
-    return new Outcome(
-        whyNot, Stream.concat(first.refuted().stream(), second.refuted().stream()).toList());
+    return first.then(second, "", argument instanceof Certificate.Intervals);
   }
 
   /**
@@ -213,10 +240,8 @@ public final class ProofCheck {
    */
   public Outcome check(List<Target> targets, List<Hints> hints, Set<Assumption.Kind> named) {
     long end = System.nanoTime() + 1_000_000L * timeoutMillis;
-    Map<String, String> whyNot = new LinkedHashMap<>();
-    List<Query> queries = new ArrayList<>();
-    List<Target> open = new ArrayList<>(targets);
-    for (int i = 0; i < hints.size() && !open.isEmpty(); i++) {
+    Outcome outcome = Outcome.untried(targets);
+    for (int i = 0; i < hints.size() && !outcome.whyNot().isEmpty(); i++) {
       long left = (end - System.nanoTime()) / 1_000_000;
       if (left <= 0) {
         break;
@@ -224,29 +249,16 @@ public final class ProofCheck {
       // The last one may take what is left, others half of it.
       long most = i == hints.size() - 1 ? left : left / 2;
       Attempt attempt = new Attempt(unit, solver, hints.get(i), named);
-      Outcome outcome = attempt.run(open, most, left);
-      boolean helped = false;
-      for (Target target : List.copyOf(open)) {
-        String why = outcome.whyNot().get(target.id());
-        if (why == null) {
-          open.remove(target);
-          whyNot.remove(target.id());
-          helped = true;
-        } else if (i > 0 && hints.get(i - 1).guesses()) {
-          whyNot.put(target.id(), why); // what guesses leave open says little
-        } else {
-          whyNot.putIfAbsent(target.id(), why);
-        }
-      }
-      if (helped) {
-        String prefix = "attempt-%d-".formatted(i + 1);
-        outcome.refuted().forEach(q -> queries.add(q.named(prefix)));
-      }
+      boolean explains = i == 0 || hints.get(i - 1).guesses(); // what guesses leave says little
+      outcome =
+          outcome.then(
+              attempt.run(outcome.open(targets), most, left),
+              "attempt-%d-".formatted(i + 1),
+              explains);
       if (!attempt.loopsCut()) {
         break; // another one would ask the same
       }
     }
-    open.forEach(target -> whyNot.putIfAbsent(target.id(), "no time was left to ask about it"));
-    return new Outcome(whyNot, queries);
+    return outcome;
   }
 }

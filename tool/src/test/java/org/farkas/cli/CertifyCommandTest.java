@@ -426,4 +426,12 @@ class CertifyCommandTest extends CertifyFixture {
       assertThat(said()).contains("not confirmed").doesNotContain("confirmed by");
     }
   }
+
+  @Test
+  void questionsWithoutADratProofAreCounted() throws IOException {
+    generated("int f(float x) { if (x * x < 0) return 1; return 0; }", "f");
+    assertThat(certify("--solver", "bitwuzla", "--export", folder.resolve("q").toString()))
+        .isZero();
+    assertThat(said()).contains("1 of 1 exported questions are without a DRAT proof");
+  }
 }
