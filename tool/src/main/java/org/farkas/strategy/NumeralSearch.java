@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.farkas.base.Budget;
-import org.farkas.criteria.Certificate;
 import org.farkas.exec.library.LibraryNames;
 import org.farkas.exec.machine.Alternative;
 import org.farkas.exec.machine.InputModels;
@@ -177,16 +176,6 @@ public final class NumeralSearch implements Search {
       return side.kind() == Alternative.Kind.BRANCH
           && side.stack().stream().noneMatch(frame -> conversions.contains(frame.function()));
     }
-  }
-
-  @Override
-  public void explainOpenTargets() {
-    // What it tries at random leaves no reason.
-  }
-
-  @Override
-  public List<Certificate> certificates() {
-    return List.of();
   }
 
   @Override

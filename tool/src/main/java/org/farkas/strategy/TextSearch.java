@@ -2,7 +2,6 @@ package org.farkas.strategy;
 
 import java.util.List;
 import org.farkas.base.Budget;
-import org.farkas.criteria.Certificate;
 import org.farkas.solve.chain.SolverStatistics;
 import org.farkas.testcase.ShapeGuess;
 
@@ -65,30 +64,5 @@ public final class TextSearch implements Search {
       fruitless = 0;
       endless = 0;
     }
-  }
-
-  @Override
-  public void explainOpenTargets() {
-    // What it tries at random leaves no reason.
-  }
-
-  @Override
-  public List<Certificate> certificates() {
-    return List.of();
-  }
-
-  @Override
-  public long states() {
-    return 0;
-  }
-
-  @Override
-  public long instructions() {
-    return 0; // those of its runs are the confirmer's
-  }
-
-  @Override
-  public void close() {
-    // It holds nothing.
   }
 }

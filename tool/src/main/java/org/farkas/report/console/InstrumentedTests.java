@@ -22,16 +22,14 @@ final class InstrumentedTests {
             .count();
     String what =
         targets == 0
-            ? "%s by 'farkas replay' only".formatted(count(tests.size(), "test runs", "tests run"))
+            ? "%s by 'farkas replay' only"
+                .formatted(Phrases.count(tests.size(), "test runs", "tests run"))
             : "of these, %s by %s that only 'farkas replay' runs"
                 .formatted(
-                    count(targets, "target", "targets"), count(tests.size(), "test", "tests"));
+                    Phrases.count(targets, "target", "targets"),
+                    Phrases.count(tests.size(), "test", "tests"));
     return tests.isEmpty()
         ? Optional.empty()
         : Optional.of(what + ": volatile objects change between reads");
-  }
-
-  private static String count(long number, String one, String several) {
-    return number + " " + (number == 1 ? one : several);
   }
 }

@@ -4,21 +4,16 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.farkas.base.SourceSpan;
 import org.farkas.criteria.Verdict;
 import org.farkas.report.Reasons;
 import org.farkas.report.Remark;
 import org.farkas.report.Report;
-import org.farkas.testcase.Assumption;
-import org.farkas.testcase.OracleVerdict;
 
 /** The readable summary of one unit. */
 public final class Summary {
   /** Lists on the console are for reading; the whole of them is in the result file. */
   private static final int MAX_LISTED = 100;
-
-  private static final int MAX_PREFIXES = 10;
 
   private final Report report;
   private final Style style;
@@ -87,7 +82,7 @@ public final class Summary {
               .formatted(
                   criterion(name),
                   of.covered(),
-                  count(of.all(), "target"),
+                  Phrases.count(of.all(), "target"),
                   of.infeasible(),
                   of.open(),
                   percentages(of)));
@@ -111,17 +106,17 @@ public final class Summary {
                 line(
                     "  refined: %s, the model had %d nodes at most (%d at first), %s, %s"
                         .formatted(
-                            count(counts.refinements(), "split"),
+                            Phrases.count(counts.refinements(), "split"),
                             counts.largestModel(),
                             counts.places(),
-                            count(counts.predicates(), "predicate"),
-                            count(counts.coarsenings(), "coarsening"))));
+                            Phrases.count(counts.predicates(), "predicate"),
+                            Phrases.count(counts.coarsenings(), "coarsening"))));
   }
 
   private void totals() {
     Optional<Report.Enumeration> enumeration = report.paths().flatMap(Report.Paths::enumeration);
     if (enumeration.isPresent()) {
-      paths(report.paths().get(), enumeration.get());
+      out.append(PathsSummary.of(report.header(), report.paths().get(), enumeration.get(), style));
       return;
     }
     if (report.items().isEmpty()) {
@@ -135,8 +130,8 @@ public final class Summary {
         "  %s of %s covered by %s, %s infeasible, %s open"
             .formatted(
                 style.good(String.valueOf(totals.covered())),
-                count(totals.all(), "target"),
-                count(regular, "test")
+                Phrases.count(totals.all(), "target"),
+                Phrases.count(regular, "test")
                     + (faulty == 0 ? "" : " and %d whose run goes wrong".formatted(faulty)),
                 totals.infeasible(),
                 totals.open() == 0 ? "0" : style.attention(String.valueOf(totals.open()))));
@@ -154,103 +149,6 @@ public final class Summary {
                             paths.complete() ? ", all found" : ", not all found")));
   }
 
-  private void paths(Report.Paths paths, Report.Enumeration found) {
-    String confirmed =
-        paths.feasible() == 0
-            ? ""
-            : found.confirmed() == paths.feasible()
-                ? ", all confirmed by the real program"
-                : ", " + style.attention(found.confirmed() + " confirmed by the real program");
-    line(
-        "  %s, %s%s"
-            .formatted(
-                style.good(count(paths.feasible(), "feasible path")),
-                count(found.tests(), "test"),
-                confirmed));
-    line(
-        "  "
-            + count(paths.infeasible(), "infeasible prefix", "infeasible prefixes")
-            + (found.cut() == 0
-                ? ""
-                : ", "
-                    + count(found.cut(), "prefix", "prefixes")
-                    + " cut at the limit of iterations")
-            + (found.faulty() == 0
-                ? ""
-                : ", " + count(found.faulty(), "path") + " on which something goes wrong"));
-    Optional<String> precondition = report.header().precondition();
-    if (paths.complete() && paths.feasible() + found.faulty() == 0 && precondition.isPresent()) {
-      line("  " + style.attention("no input satisfies '%s'".formatted(precondition.get())));
-    } else if (paths.complete()) {
-      String claim =
-          found.cut() == 0
-              ? "there are no other paths"
-              : "there are no other paths within the limit of iterations";
-      out.append(style.wrap(joined(claim, found.assumptions()), "  ", "      "));
-    } else {
-      line("  " + style.attention("there may be other paths:"));
-      found.incompleteBecause().forEach(why -> out.append(style.wrap(why, "      ", "      ")));
-    }
-    line(
-        "  engine %s, native runs %s, aliases %s"
-            .formatted(
-                Style.duration(found.engineMillis()),
-                Style.duration(found.confirmationMillis()),
-                found.aliases()));
-    if (!found.verdicts().isEmpty()) {
-      long failed = found.verdicts().getOrDefault(OracleVerdict.FAIL, 0L);
-      String text =
-          "oracle: %s, %s, %d inconclusive"
-              .formatted(
-                  count(
-                      found.verdicts().getOrDefault(OracleVerdict.PASS, 0L),
-                      "test passes",
-                      "tests pass"),
-                  count(failed, "fails", "fail"),
-                  found.verdicts().getOrDefault(OracleVerdict.INCONCLUSIVE, 0L));
-      line("  " + (failed > 0 ? style.attention(text) : text));
-      found.failing().stream()
-          .limit(MAX_PREFIXES)
-          .forEach(
-              path ->
-                  out.append(
-                      style.wrap(
-                          "path %d fails: %s".formatted(path.number(), path.path()),
-                          "    ",
-                          "      ")));
-    }
-    for (Report.WorstPath worst : found.worst()) {
-      out.append(
-          style.wrap(
-              "most %s%s: %d, on path %d%s: %s"
-                  .formatted(
-                      worst.measure().replace('-', ' '),
-                      paths.complete() ? "" : " so far",
-                      worst.count(),
-                      worst.number(),
-                      worst.test().map(" (%s)"::formatted).orElse(""),
-                      worst.path()),
-              "  ",
-              "      "));
-    }
-    if (!found.infeasiblePrefixes().isEmpty()) {
-      line("");
-      line(
-          style.bold("Infeasible prefixes") + " (no input gives the last outcome behind the rest)");
-      int listed = Math.min(MAX_PREFIXES, found.infeasiblePrefixes().size());
-      for (String prefix : found.infeasiblePrefixes().subList(0, listed)) {
-        out.append(style.wrap(prefix, "  ", "      "));
-      }
-      if (paths.infeasible() > listed) {
-        line("  ... and %d more, in paths.jsonl".formatted(paths.infeasible() - listed));
-      }
-      if (!paths.complete() && !found.assumptions().isEmpty()) {
-        // Otherwise they stand with the claim that there are no other paths.
-        out.append(style.wrap(assuming(found.assumptions()), "  ", "      "));
-      }
-    }
-  }
-
   private void independence() {
     if (!report.criteria().contains("mcdc") || report.conditions().isEmpty()) {
       return;
@@ -258,7 +156,7 @@ public final class Summary {
     long both = report.conditions().stream().filter(c -> c.uniqueCause().isPresent()).count();
     line(
         "  unique-cause pairs: %d of %s"
-            .formatted(both, count(report.conditions().size(), "condition")));
+            .formatted(both, Phrases.count(report.conditions().size(), "condition")));
   }
 
   private void notCovered(String title, Class<? extends Verdict> kind) {
@@ -275,7 +173,7 @@ public final class Summary {
     line(
         style.bold(title)
             + " ("
-            + count(items.size(), "target")
+            + Phrases.count(items.size(), "target")
             + ")"
             + (deciding ? ": for MC/DC a condition counts where it decides the outcome" : ""));
     List<PlaceLines.Line> lines =
@@ -309,7 +207,7 @@ public final class Summary {
     return switch (verdict) {
       case Verdict.Covered _ -> "covered";
       case Verdict.Infeasible infeasible ->
-          joined(
+          Phrases.joined(
               "no input reaches it%s: certificate %s"
                   .formatted(
                       Optional.ofNullable(report.arguments().get(infeasible.certificate()))
@@ -319,16 +217,6 @@ public final class Summary {
               infeasible.assumptions());
       case Verdict.Open open -> Reasons.text(open);
     };
-  }
-
-  private static String joined(String claim, List<Assumption> assumptions) {
-    return assumptions.isEmpty() ? claim : claim + "; " + assuming(assumptions);
-  }
-
-  private static String assuming(List<Assumption> assumptions) {
-    return assumptions.stream()
-        .map(Assumption::toString)
-        .collect(Collectors.joining(", ", "assuming ", ""));
   }
 
   private void findings() {
@@ -428,14 +316,6 @@ public final class Summary {
   private static String sentence(String text) {
     String trimmed = text.strip();
     return trimmed.isEmpty() || trimmed.endsWith(".") ? trimmed : trimmed + ".";
-  }
-
-  private static String count(long number, String one, String several) {
-    return number + " " + (number == 1 ? one : several);
-  }
-
-  private static String count(long number, String noun) {
-    return number + " " + noun + (number == 1 ? "" : "s");
   }
 
   private void line(String text) {
