@@ -16,6 +16,9 @@ import java.util.function.ToLongFunction;
  * decide much: it begins when they stall. Safe for use by several threads.
  */
 final class Turns<T> {
+  /** The first turn of all: small units end in it, and it pays for classes that are loaded. */
+  private static final long OPENING_MILLIS = 300;
+
   private static final long FIRST_MILLIS = 150;
   private static final long LAST_MILLIS = 4_000;
 
@@ -32,6 +35,7 @@ final class Turns<T> {
   private static final double GREATEST_DISCOUNT = 0.75;
 
   private final List<Contender<T>> contenders = new ArrayList<>();
+  private boolean opened;
 
   /** Someone who takes turns. */
   private static final class Contender<T> {
@@ -81,6 +85,8 @@ final class Turns<T> {
 
   /** Who is next; empty if all who have something to do are at it. The turn must be taken. */
   synchronized Optional<Turn<T>> next() {
+    boolean opening = !opened;
+    opened = true;
     Optional<Contender<T>> next =
         contenders.stream()
             .filter(each -> !each.working)
@@ -90,7 +96,7 @@ final class Turns<T> {
           each.begun = true;
           each.working = true;
         });
-    return next.map(each -> new Turn<>(each.who, each.nextMillis));
+    return next.map(each -> new Turn<>(each.who, opening ? OPENING_MILLIS : each.nextMillis));
   }
 
   /**

@@ -148,7 +148,7 @@ class PortfolioTest {
   void searchesTakeTurnsThatGrowAndThoseWithNothingLeftAreDropped() {
     SearchedUnit unit = run(scripted("a", 5), scripted("b", 3));
     assertThat(turns())
-        .containsExactly("a 150", "b 150", "a 200", "b 200", "a 250", "b 250", "a 350", "a 450");
+        .containsExactly("a 300", "b 150", "a 200", "b 200", "a 250", "b 250", "a 350", "a 450");
     assertThat(unit.result().complete()).isTrue();
     assertThat(unit.result().effort().states()).isEqualTo(20);
   }
@@ -156,7 +156,7 @@ class PortfolioTest {
   @Test
   void whenEverythingIsDecidedNobodyGoesOn() {
     SearchedUnit unit = run(scripted("a", 9, 1), scripted("b", 9, 1, 2));
-    assertThat(turns()).containsExactly("a 150", "b 150", "a 200", "b 200");
+    assertThat(turns()).containsExactly("a 300", "b 150", "a 200", "b 200");
     assertThat(unit.ledger().undecided()).isEmpty();
     assertThat(unit.result().complete()).isFalse();
   }
@@ -177,7 +177,7 @@ class PortfolioTest {
     run(scripted("a", 1), scripted("b", 1));
     assertThat(log)
         .containsExactly(
-            "a 150",
+            "a 300",
             "b 150",
             "a side questions",
             "b side questions",
@@ -190,13 +190,13 @@ class PortfolioTest {
   @Test
   void oneSearchAloneHasAllTheTimeOnceRandomInputsHadTheirTurn() {
     run(scripted("stalling", 3));
-    assertThat(log).startsWith("stalling 150", "stalling all", "stalling all");
+    assertThat(log).startsWith("stalling 300", "stalling all", "stalling all");
   }
 
   @Test
   void aSearchThatRunsOutOfMemoryIsGivenUpAndTheOthersGoOn() {
     SearchedUnit unit = run(scripted("greedy", 5), scripted("b", 2, 1));
-    assertThat(log).startsWith("greedy 150", "greedy closed", "b 150");
+    assertThat(log).startsWith("greedy 300", "greedy closed", "b 150");
     assertThat(unit.result().complete()).isFalse();
     assertThat(unit.notCovered()).containsValue("infeasible").containsValue("budget");
   }
@@ -214,7 +214,7 @@ class PortfolioTest {
           }
         };
     SearchedUnit unit = run(2, scripted("first", 2), scripted("second", 1));
-    assertThat(log).startsWith("first 150").contains("first met", "second met");
+    assertThat(log).startsWith("first 300").contains("first met", "second met");
     assertThat(unit.result().complete()).isTrue();
   }
 

@@ -75,7 +75,7 @@ class TurnsTest {
   @Test
   void firstTurnsAreShort() {
     Turns<String> turns = new Turns<>(List.of("first", "second"), _ -> 0, _ -> 1);
-    assertThat(turns.next().orElseThrow()).isEqualTo(new Turns.Turn<>("first", 150));
+    assertThat(turns.next().orElseThrow()).isEqualTo(new Turns.Turn<>("first", 300));
     turns.taken("first", 300, 1_000, 0, true);
     assertThat(turns.next().orElseThrow()).isEqualTo(new Turns.Turn<>("second", 150));
   }
