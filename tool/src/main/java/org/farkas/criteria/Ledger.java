@@ -274,6 +274,16 @@ public final class Ledger {
     }
   }
 
+  /** Makes all infeasible targets open again, for a reason. */
+  public synchronized void withdrawProofs(OpenReason reason, String text) {
+    verdicts.replaceAll(
+        (_, verdict) ->
+            verdict instanceof Verdict.Infeasible
+                ? new Verdict.Open(reason, text, SourceSpan.UNKNOWN)
+                : verdict);
+    undecided = Optional.empty();
+  }
+
   /** Says why a target is open; the last reason given stands. Decided targets stay as they are. */
   public synchronized void markOpen(
       Target target, OpenReason reason, String text, SourceSpan where) {

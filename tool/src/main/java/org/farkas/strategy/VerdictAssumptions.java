@@ -63,7 +63,8 @@ public final class VerdictAssumptions {
                   + " headers; but nothing behind pointers found in what it gets, unless it"
                   + " is such a function; it returns no pointers but NULL and to new objects; it"
                   + " calls none of the program's functions and changes none of its variables"
-                  + " otherwise",
+                  + " otherwise, nor what the C library keeps (streams that it is not given, the"
+                  + " environment, strtok's text, static results)",
               false));
     }
     declaredArrays(unit, result);

@@ -21,6 +21,11 @@ import org.farkas.base.WorkClock;
 import org.farkas.criteria.BranchCriterion;
 import org.farkas.criteria.Certificate;
 import org.farkas.criteria.Verdict;
+import org.farkas.strategy.explore.ExploreSearch;
+import org.farkas.testcase.InputVector;
+import org.farkas.testcase.NativeRun;
+import org.farkas.testcase.NativeRunner;
+import org.farkas.testcase.ShapeGuess;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -288,5 +293,55 @@ class PortfolioTest {
         .containsExactly("a released", "b released");
     assertThat(log).contains("a side questions", "b explains", "c side questions");
     assertThat(unit.result().complete()).isFalse();
+  }
+
+  @Test
+  void nothingIsProvedOfAProgramThatDoesNotRunAsPredicted() {
+    SearchedUnit unit =
+        SearchedUnit.of(
+            scratch,
+            "int unit(unsigned char x) { if (x > 255) return 1; return x ? 2 : 3; }",
+            new BranchCriterion(),
+            BUDGET_MILLIS,
+            false,
+            task -> new Portfolio(withOtherTraces(task), List.of(ExploreSearch::new), 1).run());
+    assertThat(unit.result().mismatches()).isNotEmpty();
+    assertThat(unit.result().certificates()).isEmpty();
+    assertThat(unit.ledger().infeasibleCount()).isZero();
+  }
+
+  /** Every run is that of the input 1. */
+  private static UnitTask withOtherTraces(UnitTask task) {
+    SeedVectors regular = SeedVectors.of(task, ShapeGuess.FIRST, 1);
+    regular.next();
+    InputVector one = regular.next();
+    NativeRunner stuck =
+        new NativeRunner() {
+          @Override
+          public NativeRun run(InputVector inputs, long timeoutMillis) {
+            return task.runner().run(one, BUDGET_MILLIS);
+          }
+
+          @Override
+          public void close() {}
+        };
+    return new UnitTask(
+        task.module(),
+        task.source(),
+        task.function(),
+        task.functions(),
+        task.variables(),
+        task.options(),
+        task.ledger(),
+        stuck,
+        task.solvers(),
+        task.budget(),
+        task.seed(),
+        task.testTimeoutMillis(),
+        task.countPaths(),
+        task.wrap(),
+        task.progress(),
+        task.precondition(),
+        task.seeds());
   }
 }

@@ -9,7 +9,6 @@ import java.util.regex.Pattern;
 import org.farkas.exec.memory.MemoryObject;
 import org.farkas.exec.semantics.BitFunction;
 import org.farkas.exec.semantics.UndefinedKind;
-import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
 import org.farkas.ir.Type;
 
@@ -127,15 +126,6 @@ final class Intrinsics {
       case "stacksave" -> x.set(op.result(), x.memory().stackMark(), MemoryObject.ABSOLUTE);
       case "stackrestore" -> x.memory().releaseStack((int) x.bits(arguments[0]));
       case "lifetime", "dbg", "assume_aligned", "prefetch", "invariant" -> {}
-      case "objectsize" -> {
-        // Whether the size or 0 is wanted where it isn't known: __builtin_object_size's mode 2, 3.
-        boolean minimum = x.bits(arguments[1]) != 0;
-        int width = x.program.width(op.resultType());
-        x.set(op.result(), x.terms.constant(width, 0));
-        if (!minimum) {
-          x.set(op.result(), x.terms.make(Operator.NOT, x.terms.constant(width, 0)));
-        }
-      }
       default -> {
         return false;
       }
@@ -147,12 +137,6 @@ final class Intrinsics {
     switch (base) {
       case "expect", "annotation", "ptr", "launder", "strip", "ssa" ->
           x.set(op.result(), x.bits(op.arguments()[0]), x.reference(op.arguments()[0]));
-      case "is" -> {
-        if (name.startsWith("is.fpclass")) {
-          return false;
-        }
-        x.setBool(op.result(), false); // is.constant: never known at run time, as clang does at -O0
-      }
       case "assume" -> {
         if (op.argumentTypes()[0] instanceof Type.Int) {
           x.decisions.require(

@@ -2,6 +2,7 @@ package org.farkas.exec.machine;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -97,10 +98,15 @@ final class Stubs {
     if (text.filter(PlainOutput::writes).isPresent()) {
       throw x.unsupported("the conversion %n in a format of " + LibraryNames.spelled(name) + "()");
     }
+    int first = format.getAsInt() + 1;
+    if (text.isEmpty()
+        && Arrays.stream(op.argumentTypes()).skip(first).anyMatch(Type.Pointer.class::isInstance)) {
+      x.decisions.presume(
+          "the format of " + LibraryNames.spelled(name) + "() has no conversion %n");
+    }
     if (LibraryModels.takesList(name)) {
       return;
     }
-    int first = format.getAsInt() + 1;
     List<PlainOutput.Text> asked = text.map(PlainOutput::texts).orElse(List.of());
     for (PlainOutput.Text each : asked) {
       int argument = first + each.behind();

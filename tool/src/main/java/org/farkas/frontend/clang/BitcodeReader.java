@@ -111,7 +111,7 @@ public final class BitcodeReader {
     try (PointerScope _ = new PointerScope();
         BitcodeFile file = BitcodeFile.load(path)) {
       TypeReader types = new TypeReader(LLVM.LLVMGetModuleDataLayout(file.module()));
-      ObjectSizes.resolve(file.module(), types);
+      CompilerKnowledge.resolve(file.module(), types);
       Promises.check(file);
       Lowering.apply(file);
       LocalNames names = LocalNames.of(file.module());

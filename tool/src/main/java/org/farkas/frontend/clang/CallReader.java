@@ -1,6 +1,5 @@
 package org.farkas.frontend.clang;
 
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -40,8 +39,8 @@ final class CallReader {
     if (Intrinsics.withoutMeaning(intrinsic)) {
       return;
     }
-    if (intrinsic.startsWith("llvm.is.constant")) {
-      out.add(isConstant(call, where));
+    if (intrinsic.startsWith(CompilerKnowledge.OBJECT_SIZE)) {
+      out.add(function.unsupported(call, "a size of an object that the compiler computes"));
       return;
     }
     Value target = function.operand(callee, where, out);
@@ -65,14 +64,6 @@ final class CallReader {
     return function.types().typeOf(call) instanceof Type.Void
         ? Optional.empty()
         : Optional.of(function.register(call));
-  }
-
-  /** Whether the compiler knows the operand; without optimisation it knows constants only. */
-  private Instruction isConstant(LLVMValueRef call, SourceSpan where) {
-    Value.IntConstant known =
-        new Value.IntConstant(
-            new Type.Int(1), BigInteger.valueOf(LLVM.LLVMIsConstant(LLVM.LLVMGetOperand(call, 0))));
-    return new Instruction.Select(function.register(call), known, known, known, where);
   }
 
   /** An empty assembler text without operands only holds back the optimiser. */

@@ -1,0 +1,56 @@
+package org.farkas.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+
+/** What the compiler and the C library do beside the source's own instructions. */
+class HiddenEffectsTest extends CommandLineFixture {
+  @Test
+  void theCompilerKnowsNoValuesOfVariablesButMayComputeSizes() throws IOException {
+    String text =
+        """
+        int known(void) { int k = 3; int c = __builtin_constant_p(k); if (c) return 1; return 0; }
+        int room(int v) {
+          char b[8];
+          unsigned long n = v ? __builtin_dynamic_object_size(b + (v & 3), 0) : 0;
+          if (n == 6) return 1;
+          return 0;
+        }
+        """;
+    generate(text, "--all", "--budget", "5s");
+    assertThat(notCovered(result("known"))).containsExactly("c true infeasible");
+    assertThat(notCovered(result("room"))).contains("n == 6 true open");
+    assertThat(said()).doesNotContain("mismatch");
+  }
+
+  @Test
+  void aFormatThatIsNotKnownMayWrite() throws IOException {
+    String text =
+        """
+        #include <stdio.h>
+        int given(const char *f) { int n = 0; printf(f, &n); if (n == 3) return 1; return 0; }
+        int chosen(int v) { int n = 0; printf(v ? "abc%n" : "a%n", &n); if (n == 3) return 1; return 0; }
+        """;
+    generate(text, "--all", "--budget", "3s");
+    assertThat(notCovered(result("given"))).contains("n == 3 true open");
+    assertThat(notCovered(result("chosen"))).contains("n == 3 true open");
+  }
+
+  @Test
+  void verdictsNameThatTheLibrarysStateIsLeftAlone() throws IOException {
+    String text =
+        """
+        #include <stdio.h>
+        #include <stdlib.h>
+        extern char **environ;
+        void skip_line(void);
+        int ended(void) { if (getchar() == '#') { skip_line(); if (feof(stdin)) return 1; } return 0; }
+        int gone(void) { char *a = getenv("A"); environ = 0; return a && !getenv("A") ? 1 : 0; }
+        """;
+    generate(text, "--all", "--budget", "10s");
+    assertThat(result("ended").toString()).contains("streams that it is not given");
+    assertThat(result("gone").toString()).contains("what the program does with environ");
+  }
+}
