@@ -125,6 +125,7 @@ public final class VerdictAssumptions {
                   + " takes one of their width",
               false));
     }
+    result.addAll(ProcessorAssumptions.of(unit));
     Set<String> weak = weakDefinitions(unit);
     if (!weak.isEmpty()) {
       result.add(

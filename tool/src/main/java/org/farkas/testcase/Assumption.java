@@ -92,7 +92,10 @@ public record Assumption(
     ENVIRONMENT,
     /** That a function of the user's does not return 0 for the inputs. */
     PRECONDITION,
-    /** That the C library does as glibc does where C leaves open what a function does. */
+    /**
+     * That the C library does as glibc does where C leaves open what a function does, or what else
+     * is taken of compiler and processor.
+     */
     IMPLEMENTATION,
     /** That the program runs in the locale in which it starts. */
     LOCALE,

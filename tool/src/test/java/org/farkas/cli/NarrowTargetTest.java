@@ -101,4 +101,18 @@ class NarrowTargetTest extends CommandLineFixture {
     assertThat(generate(text, "--all", "--", "-m32", "--sysroot=" + folder)).isEqualTo(2);
     assertThat(said()).contains("32-bit x86 can't be built", "[foreign-target]");
   }
+
+  @Test
+  void verdictsSayThatNoSignallingNanIsReturned() throws IOException {
+    notCoveredWith32Bits(
+        """
+        static float same(float x) { return x; }
+        int changed(unsigned n) {
+          union { unsigned n; float f; } u = {n};
+          u.f = same(u.f);
+          return u.n != n && n > 0;
+        }
+        """);
+    assertThat(result("changed").toString()).contains("no function returns a signalling NaN");
+  }
 }
