@@ -1,8 +1,11 @@
 package org.farkas.emit;
 
+import java.math.BigInteger;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.stream.LongStream;
+import org.farkas.base.ExtendedFloat;
 import org.farkas.source.CType;
 import org.farkas.source.TypeBytes;
 import org.farkas.testcase.ObjectValue;
@@ -23,7 +26,42 @@ final class UnionMembers {
     return union.fields().stream()
         .filter(field -> !field.bitField() && field.type().sizeBytes() == union.sizeBytes())
         .filter(field -> holds(field, union, value, offsetBytes))
+        .filter(field -> hasLiterals(field.type(), value, offsetBytes))
         .min(Comparator.comparingInt(field -> rank(field.type(), value, offsetBytes)));
+  }
+
+  /**
+   * Whether the contents are values of a type: not all bits are a {@code long double} or a {@code
+   * _Bool}. A union within makes its own choice.
+   */
+  private static boolean hasLiterals(CType type, ObjectValue value, long offsetBytes) {
+    return switch (type) {
+      case CType.Floating floating when floating.valueBits() == ExtendedFloat.BITS -> {
+        BigInteger bits = value.number(offsetBytes * Byte.SIZE, ExtendedFloat.BITS);
+        yield ExtendedFloat.ofBits(bits).bits().equals(bits);
+      }
+      case CType.Int integer ->
+          integer.kind() != CType.IntKind.BOOL
+              || value.bits(offsetBytes * Byte.SIZE, Byte.SIZE) <= 1;
+      case CType.Array(CType element, long count) ->
+          LongStream.range(0, count)
+              .allMatch(i -> hasLiterals(element, value, offsetBytes + i * element.sizeBytes()));
+      case CType.Record record ->
+          record.union()
+              || record.fields().stream()
+                  .filter(field -> !field.bitField())
+                  .allMatch(
+                      field ->
+                          hasLiterals(
+                              field.type(), value, offsetBytes + field.offsetBits() / Byte.SIZE));
+      case CType.Void _,
+          CType.Enumeration _,
+          CType.Floating _,
+          CType.Pointer _,
+          CType.Function _,
+          CType.Opaque _ ->
+          true;
+    };
   }
 
   private static int rank(CType type, ObjectValue value, long offsetBytes) {

@@ -3,6 +3,7 @@ package org.farkas.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -203,5 +204,20 @@ class UnionInputsTest extends CommandLineFixture {
         .containsExactly(
             "ends: e.number == 6 && e.text == 0 true infeasible",
             "ends: e.text == 0 && e.number > 0 true infeasible");
+  }
+
+  @Test
+  void bitsAreNotWrittenThroughMembersOfWhichTheyAreNoValues() throws IOException {
+    assertThat(
+            notCoveredIn(
+                """
+                union wide { long double d; unsigned long long w[2]; };
+                union deep { struct { long double d[1]; } s; unsigned long long w[2]; };
+                union flag { _Bool b; unsigned char c; };
+                int wide(union wide *u) { return u->w[0] == 1 && u->w[1] == 5; }
+                int deep(union deep *u) { return u->w[0] == 1 && u->w[1] == 5; }
+                int flag(union flag *u) { return u && u->c == 6; }
+                """))
+        .isEmpty();
   }
 }
