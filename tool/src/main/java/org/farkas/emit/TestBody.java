@@ -249,7 +249,11 @@ public final class TestBody {
     Optional<OracleCall> oracle =
         returns ? test.oracle().map(check -> oracle(check, calls)) : Optional.empty();
     oracle.ifPresent(call -> out.lines(call.copies()));
-    calls.write(out);
+    if (mayReturnImplicitZero()) {
+      calls.writeWithImplicitZero(out);
+    } else {
+      calls.write(out);
+    }
     if (returns) {
       out.blank();
       compare(calls.results());
@@ -266,6 +270,15 @@ public final class TestBody {
         request.source(), check, test.inputs(), objects, names, calls.lastArguments());
   }
 
+  /** Whether the run may have left {@code main} at its closing brace (C11 5.1.2.2.3). */
+  private boolean mayReturnImplicitZero() {
+    return function.name().equals("main")
+        && request.source().compilerChoices().openEnds().contains(function.name())
+        && function.type().result() instanceof CType.Int result
+        && result.widthBits() == Integer.SIZE
+        && test.run().returned().filter(value -> value.bits(0, Integer.SIZE) == 0).isPresent();
+  }
+
   /**
    * Compares what the run has left.
    *
@@ -279,6 +292,7 @@ public final class TestBody {
       long offset = i * type.sizeBytes();
       CodeText checks = new CodeText(out);
       run.returned()
+          .filter(_ -> !mayReturnImplicitZero())
           .ifPresent(
               value ->
                   comparisons(checks, value, test.skipped().ofReturned())

@@ -54,6 +54,14 @@ final class UnitCalls {
     }
   }
 
+  /** Writes the call of a {@code main} whose result must not be read, and 0 in place of that. */
+  void writeWithImplicitZero(CodeText out) {
+    String callee = SourceInclude.nameOf(function.name());
+    out.call("(void)" + callee, lastArguments(), ";");
+    out.line("/* Not compared: under another name, main returns nothing at its closing brace. */");
+    out.line(declared(calls.getLast(), callee) + "0;");
+  }
+
   /** The variables that hold the results, in the order of the calls. */
   List<String> results() {
     return calls.stream().map(Call::result).filter(name -> !name.isEmpty()).toList();

@@ -14,21 +14,25 @@ import java.util.Set;
  *     evaluated first (C11 6.5p3, 6.5.2.2p10)
  * @param padding those that initialise objects of their own with padding at which the file may look
  *     (C11 6.2.6.1p6)
+ * @param openEnds those that may reach their closing brace, where only a function with the name
+ *     {@code main} has a result (C11 6.9.1p12, 5.1.2.2.3)
  */
 public record CompilerChoices(
     Set<String> wideBitFields,
     Set<String> wideEnumerators,
     Set<String> evaluationOrder,
-    Set<String> padding) {
+    Set<String> padding,
+    Set<String> openEnds) {
   /** Nothing of that kind. */
   public static final CompilerChoices NONE =
-      new CompilerChoices(Set.of(), Set.of(), Set.of(), Set.of());
+      new CompilerChoices(Set.of(), Set.of(), Set.of(), Set.of(), Set.of());
 
   public CompilerChoices {
     wideBitFields = Set.copyOf(wideBitFields);
     wideEnumerators = Set.copyOf(wideEnumerators);
     evaluationOrder = Set.copyOf(evaluationOrder);
     padding = Set.copyOf(padding);
+    openEnds = Set.copyOf(openEnds);
   }
 
   /** These and those of another file. */
@@ -37,7 +41,8 @@ public record CompilerChoices(
         both(wideBitFields, other.wideBitFields),
         both(wideEnumerators, other.wideEnumerators),
         both(evaluationOrder, other.evaluationOrder),
-        both(padding, other.padding));
+        both(padding, other.padding),
+        both(openEnds, other.openEnds));
   }
 
   /** Whether numbers in a function's expressions may have other types than clang gives them. */

@@ -260,4 +260,15 @@ class OddUnitsTest extends CommandLineFixture {
     result("f").get("items").forEach(item -> texts.add(item.get("text").asText()));
     assertThat(texts).as(said()).contains("level > 3").doesNotContain("level > 40", "text");
   }
+
+  @Test
+  void whatMainReturnsAtItsClosingBraceIsNotRead() throws IOException {
+    String open = "int main(int c, char **v) { if (c > 1) return 7; }";
+    assertThat(generate(open, "--function", "main")).as(said()).isZero();
+    assertThat(suite("main"))
+        .containsOnlyOnce("(void)farkas_user_main(")
+        .containsOnlyOnce("= farkas_user_main(");
+    assertThat(generate(open.replace("}", "else return 0; }"), "--function", "main")).isZero();
+    assertThat(suite("main")).doesNotContain("(void)farkas_user_main(");
+  }
 }

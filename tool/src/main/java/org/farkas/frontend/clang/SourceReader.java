@@ -238,6 +238,7 @@ final class SourceReader {
     Set<String> wideBitFields = new LinkedHashSet<>();
     Set<String> wideEnumerators = new LinkedHashSet<>();
     Set<String> evaluationOrder = new LinkedHashSet<>();
+    Set<String> openEnds = new LinkedHashSet<>();
     UnorderedEffects effects = new UnorderedEffects();
     PaddedInitialisers padded = new PaddedInitialisers(types);
     for (AstNode node : unit.topLevel()) {
@@ -256,6 +257,9 @@ final class SourceReader {
             }
             if (WideEnumerators.usedIn(node)) {
               wideEnumerators.add(DeclarationDescriber.irName(node));
+            }
+            if (OpenEnds.in(node)) {
+              openEnds.add(DeclarationDescriber.irName(node));
             }
             padded.add(node, DeclarationDescriber.irName(node));
             if (effects.in(node)) {
@@ -279,7 +283,7 @@ final class SourceReader {
             unit.pointerBytes(),
             flags.effectiveTypes() && !ALIASING.matcher(text).find(),
             new CompilerChoices(
-                wideBitFields, wideEnumerators, evaluationOrder, padded.functions()),
+                wideBitFields, wideEnumerators, evaluationOrder, padded.functions(), openEnds),
             WeakDefinitions.NONE,
             pointees.types(containers, written),
             addresses.all(),
