@@ -26,6 +26,7 @@ import org.farkas.report.json.CertificateDigest;
 import org.farkas.report.json.CertificateReader;
 import org.farkas.source.CallCounts;
 import org.farkas.source.CallSequence;
+import org.farkas.source.Decision;
 import org.farkas.source.SourceModel;
 import org.farkas.testcase.Assumption;
 
@@ -192,13 +193,15 @@ public final class CertifyJob {
       }
       files.add(file.get());
     }
+    Set<Decision.Kind> marked = new HashSet<>(basis.marked());
+    marked.addAll(criterion.get().onRequest());
     return Optional.of(
         new Request(
             new SourceRequest(
                 files.getFirst(),
                 files.subList(1, files.size()),
                 there.flags(basis.flags(), Path.of(basis.file())),
-                criterion.get().onRequest(),
+                marked,
                 calls(stored.certificate().function(), basis),
                 basis.wrap(),
                 false)));

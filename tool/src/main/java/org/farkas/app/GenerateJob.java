@@ -313,6 +313,7 @@ public final class GenerateJob {
         source.clangFlags(),
         source.wrap(),
         own.criterion().name(),
+        source.onRequest(),
         own.scope().name().toLowerCase(Locale.ROOT),
         own.shapes(),
         own.precondition(),

@@ -2,6 +2,8 @@ package org.farkas.criteria;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import org.farkas.source.Decision;
 import org.farkas.source.FurtherArguments;
 import org.farkas.testcase.ShapeOptions;
 
@@ -16,6 +18,7 @@ import org.farkas.testcase.ShapeOptions;
  * @param flags for clang
  * @param wrap whether signed overflow is defined to wrap around
  * @param criterion whose targets the claims are
+ * @param marked what the text marks besides decisions, for the criteria of all units of the run
  * @param scope whose decisions are targets, in lower case
  * @param shapes what the user fixed about the inputs
  * @param precondition the function that says which inputs are meant
@@ -33,6 +36,7 @@ public record CertificateBasis(
     List<String> flags,
     boolean wrap,
     String criterion,
+    Set<Decision.Kind> marked,
     String scope,
     ShapeOptions shapes,
     Optional<String> precondition,
@@ -42,5 +46,6 @@ public record CertificateBasis(
   public CertificateBasis {
     others = List.copyOf(others);
     flags = List.copyOf(flags);
+    marked = Set.copyOf(marked);
   }
 }

@@ -170,4 +170,19 @@ class ConfigurationTest extends CommandLineFixture {
     assertThat(generate(text, "--function=h")).as(errors.toString()).isZero();
     assertThat(infeasible(result("h"))).containsExactly("helper(x) == 3 true");
   }
+
+  @Test
+  void certificatesHoldWhereAnotherFunctionsCriterionMarksMore() throws IOException {
+    Files.writeString(
+        folder.resolve("farkas.yaml"), "files: {unit.c: {functions: {g: {criterion: values}}}}");
+    assertThat(
+            notCoveredIn(
+                """
+                int f(unsigned char x) { if (x > 300) return 1; return 0; }
+                int g(int a, int b) { return a == b; }
+                """))
+        .containsExactly("f: x > 300 true infeasible");
+    assertThat(result("g").get("criterion").asText()).isEqualTo("values");
+    assertThat(farkas("certify", results().toString())).as(said()).isZero();
+  }
 }

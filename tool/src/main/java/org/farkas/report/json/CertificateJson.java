@@ -3,6 +3,7 @@ package org.farkas.report.json;
 import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.IOException;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.farkas.base.SourceSpan;
 import org.farkas.criteria.Certificate;
@@ -84,6 +85,15 @@ public final class CertificateJson {
     strings(json, "flags", basis.flags());
     json.writeBooleanField("wrap", basis.wrap());
     json.writeStringField("criterion", basis.criterion());
+    if (!basis.marked().isEmpty()) {
+      strings(
+          json,
+          "marked",
+          basis.marked().stream()
+              .sorted()
+              .map(kind -> kind.name().toLowerCase(Locale.ROOT))
+              .toList());
+    }
     json.writeStringField("scope", basis.scope());
     json.writeStringField("precondition", basis.precondition().orElse(null));
     ShapeOptions shapes = basis.shapes();

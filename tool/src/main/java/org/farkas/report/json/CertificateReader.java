@@ -6,10 +6,12 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.SourceSpan;
 import org.farkas.criteria.Certificate;
@@ -17,6 +19,7 @@ import org.farkas.criteria.CertificateBasis;
 import org.farkas.criteria.ExplorationTree;
 import org.farkas.criteria.OpenReason;
 import org.farkas.source.CallSequence;
+import org.farkas.source.Decision;
 import org.farkas.source.FurtherArguments;
 import org.farkas.source.VolatileReads;
 import org.farkas.testcase.Aliases;
@@ -102,6 +105,9 @@ public final class CertificateReader {
         JsonMembers.list(node, "flags", JsonNode::textValue),
         JsonMembers.flag(node, "wrap"),
         JsonMembers.string(node, "criterion"),
+        node.has("marked")
+            ? Set.copyOf(JsonMembers.list(node, "marked", CertificateReader::mark))
+            : Set.of(),
         JsonMembers.string(node, "scope"),
         new ShapeOptions(
             ranges,
@@ -117,6 +123,13 @@ public final class CertificateReader {
         further(node),
         volatileReads(node),
         JsonMembers.flag(node, "foundWithZ3"));
+  }
+
+  private static Decision.Kind mark(JsonNode name) {
+    return Stream.of(Decision.Kind.values())
+        .filter(kind -> kind.onRequest() && kind.name().equalsIgnoreCase(name.asText()))
+        .findFirst()
+        .orElseThrow(() -> new JsonMembers.Damaged("no criterion marks " + name));
   }
 
   private static FurtherArguments further(JsonNode node) {

@@ -16,6 +16,7 @@ import org.farkas.criteria.ExplorationTree;
 import org.farkas.criteria.ExplorationTreeBuilder;
 import org.farkas.criteria.StateVariable;
 import org.farkas.ir.CodePoint;
+import org.farkas.source.Decision;
 import org.farkas.source.FurtherArguments;
 import org.farkas.testcase.Assumption;
 import org.farkas.testcase.RunEnd;
@@ -37,6 +38,7 @@ class CertificateJsonTest {
           List.of("-DN=3", "-I", "include"),
           true,
           "mcdc",
+          Set.of(Decision.Kind.VALUE),
           "static",
           new ShapeOptions(
               Map.of("x", new ShapeOptions.Range("0", "9.5")),
