@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.farkas.base.Executables;
+import org.farkas.exec.library.AtomicLibrary;
 
 /**
  * Links with what the machine has: gcc's start files and the system's linker where clang finds
@@ -16,6 +17,28 @@ import org.farkas.base.Executables;
 record LinkCommand(Path clang, List<String> targetFlags) {
   /** Addresses are fixed, and symbols are bound at the start, before children are forked. */
   private static final List<String> FLAGS = List.of("-no-pie", "-Wl,-z,now", "-Wl,-z,noexecstack");
+
+  /**
+   * Links with libatomic, too, if the objects need it. On a machine without it its functions get
+   * the address 0: a run that calls one confirms nothing behind the call, and other runs work.
+   */
+  ToolProcess runWithAtomics(List<String> objects, Path executable, Path log) {
+    ToolProcess plain = run(objects, executable, log);
+    List<String> missing =
+        NativeBuild.undefined(plain.output()).stream().filter(AtomicLibrary::contains).toList();
+    if (missing.isEmpty()) {
+      return plain;
+    }
+    List<String> more = new ArrayList<>(objects);
+    more.add("-latomic");
+    ToolProcess linked = run(more, executable, log);
+    if (linked.succeeded()) {
+      return linked;
+    }
+    more.removeLast();
+    missing.forEach(name -> more.add("-Wl,--defsym=" + name + "=0"));
+    return run(more, executable, log);
+  }
 
   ToolProcess run(List<String> objects, Path executable, Path log) {
     // gcc calls the same linker, and clang takes as long to start as that takes to link.

@@ -205,7 +205,7 @@ public final class NativeBuild {
       objects.add("-Wl,-z,muldefs"); // inline functions; the unit's come first
     }
     return new LinkCommand(replaySource.clang(), targetFlags(replaySource.flags()))
-        .run(objects, folder.resolve(EXECUTABLE), folder.resolve("linker.txt"));
+        .runWithAtomics(objects, folder.resolve(EXECUTABLE), folder.resolve("linker.txt"));
   }
 
   /** The flags that choose the processor, its conventions or where the system's files are. */

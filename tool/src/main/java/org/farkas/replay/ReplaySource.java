@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.farkas.exec.library.AtomicLibrary;
 import org.farkas.exec.library.LibraryModels;
 import org.farkas.frontend.clang.Program;
 import org.farkas.ir.Function;
@@ -50,7 +51,7 @@ public record ReplaySource(
 
   private static boolean isStub(SourceModel source, Function function) {
     return switch (LibraryModels.treatment(function.name())) {
-      case STUB -> function.declaration();
+      case STUB -> function.declaration() && !AtomicLibrary.contains(function.name());
       // its model may be linked
       case MODELLED_FOR_INPUT ->
           source.function(function.name()).map(each -> !each.defined()).orElse(false);

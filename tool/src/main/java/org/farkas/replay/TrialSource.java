@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.farkas.base.Executables;
 import org.farkas.emit.OtherFile;
 import org.farkas.emit.SuiteCompilers;
+import org.farkas.exec.library.AtomicLibrary;
 import org.farkas.frontend.clang.ClangFrontEnd;
 
 /**
@@ -170,7 +171,7 @@ public record TrialSource(
 
   /** Whether a linker misses functions of libatomic. */
   static boolean missesAtomic(String said) {
-    return NativeBuild.undefined(said).stream().anyMatch(name -> name.startsWith("__atomic_"));
+    return NativeBuild.undefined(said).stream().anyMatch(AtomicLibrary::contains);
   }
 
   private List<String> files() {

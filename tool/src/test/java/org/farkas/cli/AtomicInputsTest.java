@@ -76,4 +76,18 @@ class AtomicInputsTest extends CommandLineFixture {
         .as(said())
         .isEmpty();
   }
+
+  @Test
+  void functionsOfLibatomicAreNeverStubs() throws IOException {
+    assertThat(
+            notCoveredIn(
+                """
+                int wide(int x) { __int128 a = x; __atomic_fetch_add(&a, 2, __ATOMIC_SEQ_CST); if (a == 77) return 1; return 0; }
+                int asks(void) { if (__atomic_is_lock_free(16, 0)) return 1; return 0; }
+                """))
+        .hasSize(2)
+        .allMatch(target -> target.startsWith("asks") && target.endsWith("open"));
+    assertThat(said()).contains("unsupported").doesNotContain("mismatch");
+    assertThat(suite("wide")).contains("-latomic").doesNotContain("__atomic_");
+  }
 }

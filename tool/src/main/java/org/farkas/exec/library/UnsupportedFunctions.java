@@ -4,7 +4,7 @@ import java.util.Set;
 
 /**
  * Functions whose effect no stub can stand for: they change where the program goes on, or how it
- * rounds.
+ * rounds, or they are atomic operations.
  */
 public final class UnsupportedFunctions {
   private static final Set<String> NAMES =
@@ -35,6 +35,6 @@ public final class UnsupportedFunctions {
   private UnsupportedFunctions() {}
 
   public static boolean contains(String name) {
-    return NAMES.contains(name);
+    return NAMES.contains(name) || AtomicLibrary.contains(name);
   }
 }
