@@ -110,7 +110,7 @@ final class NamedInputs {
         .filter(
             variable ->
                 globalsAreInputs
-                    && !variable.fromSystemHeader()
+                    && !variable.leftToLibrary()
                     && !variable.constant()
                     && variable.enclosingFunction().isEmpty());
   }
@@ -118,7 +118,7 @@ final class NamedInputs {
   /** Says so if there is such a variable, but none that varies. */
   private void isNoInput(String text, String name) {
     for (VariableInfo variable : source.variables()) {
-      if (variable.name().equals(name) && !variable.fromSystemHeader()) {
+      if (variable.name().equals(name) && !variable.leftToLibrary()) {
         String why =
             variable.enclosingFunction().isPresent()
                 ? "it is a static variable within '" + variable.enclosingFunction().get() + "'"

@@ -77,7 +77,7 @@ final class ProgramAddresses {
       }
       long size = variable.type().sizeBytes();
       if (!variable.constant()
-          && !variable.fromSystemHeader()
+          && !variable.leftToLibrary()
           && size > 0
           && size <= MAX_SNAPSHOT_BYTES
           && snapshotBytes + size <= MAX_ALL_SNAPSHOTS_BYTES) {

@@ -68,6 +68,14 @@ public record VariableInfo(
         where);
   }
 
+  /**
+   * Whether tests leave it to the library: all that system headers declare but integers, which
+   * programs set and read like their own ({@code optind}).
+   */
+  public boolean leftToLibrary() {
+    return fromSystemHeader && !(type instanceof CType.Int);
+  }
+
   /** The same as what keeps its initial value. */
   public VariableInfo asConstant() {
     return new VariableInfo(

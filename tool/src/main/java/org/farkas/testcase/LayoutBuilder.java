@@ -102,7 +102,7 @@ public final class LayoutBuilder {
           (options.globalsAreInputs() || VolatileReads.isArray(variable))
               && variable.writable()
               && variable.enclosingFunction().isEmpty()
-              && !variable.fromSystemHeader()
+              && !variable.leftToLibrary()
               && !variable.threadLocal()
               && fits(variable);
       if (!input && variable.type().sizeBytes() > MAX_WATCHED_BYTES) {

@@ -359,4 +359,18 @@ class EnvironmentTest extends CommandLineFixture {
                 """))
         .containsExactly("next: c > 255 true infeasible", "next: c < EOF true infeasible");
   }
+
+  @Test
+  void integersOfTheLibraryAreInputs() throws IOException {
+    assertThat(
+            notCoveredIn(
+                """
+                #include <time.h>
+                #include <unistd.h>
+                int rest(int count) { return optind++ < count && opterr == 7; }
+                int west(void) { return timezone == 3600 && daylight; }
+                """))
+        .as(said())
+        .isEmpty();
+  }
 }
