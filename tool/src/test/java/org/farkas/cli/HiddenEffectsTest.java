@@ -3,6 +3,8 @@ package org.farkas.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 /** What the compiler and the C library do beside the source's own instructions. */
@@ -52,5 +54,27 @@ class HiddenEffectsTest extends CommandLineFixture {
     generate(text, "--all", "--budget", "10s");
     assertThat(result("ended").toString()).contains("streams that it is not given");
     assertThat(result("gone").toString()).contains("what the program does with environ");
+  }
+
+  @Test
+  void functionsOfTheLibrarySetItsVariables() throws IOException {
+    String text =
+        """
+        #include <math.h>
+        #include <unistd.h>
+        int moved(int c, char **v) { optind = 1; getopt(c, v, "a"); return optind > 1 ? 1 : 0; }
+        int sign(double x) { signgam = 0; lgamma(x); return signgam ? 1 : 0; }
+        """;
+    generate(text, "--all", "--budget", "3s");
+    assertThat(notCovered(result("moved"))).contains("optind > 1 true open");
+    assertThat(notCovered(result("sign"))).contains("signgam true open");
+  }
+
+  @Test
+  void variablesOfAVendorsSystemHeadersAreInputs() throws IOException {
+    Path vendor = Files.createDirectory(folder.resolve("vendor"));
+    Files.writeString(vendor.resolve("chip.h"), "extern unsigned core_clock;\n");
+    String text = "#include <chip.h>\nint fast(void) { return core_clock == 5 ? 1 : 0; }\n";
+    assertThat(notCoveredIn(text, "--", "-isystem", vendor.toString())).isEmpty();
   }
 }

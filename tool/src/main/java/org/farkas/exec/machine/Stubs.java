@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import org.farkas.exec.library.LibraryModels;
 import org.farkas.exec.library.LibraryNames;
 import org.farkas.exec.library.LibraryResults;
+import org.farkas.exec.library.LibraryVariables;
 import org.farkas.exec.library.PlainOutput;
 import org.farkas.exec.library.StreamFunctions;
 import org.farkas.exec.memory.MemoryObject;
@@ -139,6 +140,9 @@ final class Stubs {
     }
     if (effects.ofLibrary(name)) {
       requireArguments(name, op);
+      for (String variable : LibraryVariables.setBy(name, x.program.module())) {
+        x.decisions.presume("%s() leaves %s alone".formatted(LibraryNames.spelled(name), variable));
+      }
     }
     boolean hidden = type.result() instanceof CType.Record && op.result() < 0;
     List<Optional<StubBuffers.Extent>> targets = resolveOutputs(name, type, op, hidden ? 1 : 0);

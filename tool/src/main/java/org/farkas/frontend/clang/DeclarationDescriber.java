@@ -3,6 +3,7 @@ package org.farkas.frontend.clang;
 import static org.bytedeco.llvm.global.clang.*;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_isFunctionInlined;
 
+import java.lang.foreign.Linker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -97,7 +98,9 @@ final class DeclarationDescriber {
     boolean defined = function.isPresent() || defines(node);
     boolean threadLocal = clang_getCursorTLSKind(node.cursor()) != CXTLS_None;
     boolean declaredConst = CTypeReader.constant(node.type());
-    boolean foreign = declaredConst && !defined && !threadLocal && node.usersText();
+    // What a vendor's header declares (-isystem) nobody links: it is any other file's variable.
+    boolean system = !node.usersText() && (defined || inCLibrary(irName(node)));
+    boolean foreign = declaredConst && !defined && !threadLocal && !system;
     boolean constant = declaredConst && !foreign && !CTypeReader.volatileQualified(node.type());
     return new VariableInfo(
         name,
@@ -109,8 +112,12 @@ final class DeclarationDescriber {
         clang_getCursorLinkage(node.cursor()) <= CXLinkage_Internal,
         defined,
         threadLocal,
-        !node.usersText(),
+        system,
         function,
         original.whereNamed(node));
+  }
+
+  private static boolean inCLibrary(String symbol) {
+    return Linker.nativeLinker().defaultLookup().find(symbol).isPresent();
   }
 }
