@@ -228,7 +228,8 @@ public final class GenerateJob {
                         simplificationBudget(own)),
                     user.progress(function, budget))
                 .with(seeds.inputs()));
-    StrategyResult result = outcome.result();
+    // A mismatch counts against the proofs of all searches of the unit, whichever run showed it.
+    StrategyResult result = outcome.result().withoutDoubtfulProofs(ledger);
     boolean interrupted = whole.cancelled();
     long searchedNanos = System.nanoTime();
     if (Runtime.getRuntime().availableProcessors() > 1) {

@@ -1,5 +1,9 @@
 package org.farkas.expr;
 
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.Set;
+
 /**
  * The operators of terms. Operands and results are bit-vectors unless said otherwise; "bool" is
  * width 1. Floating operators read and give bit patterns of width 32 (single) or 64 (double); every
@@ -69,6 +73,10 @@ public enum Operator {
   ARRAY_STORE,
   /** array, index (64); gives 8 bits. */
   ARRAY_SELECT;
+
+  /** Those that compare two numbers, integer or floating. */
+  public static final Set<Operator> COMPARISONS =
+      Collections.unmodifiableSet(EnumSet.of(EQ, ULT, ULE, SLT, SLE, FLOAT_EQ, FLOAT_LT, FLOAT_LE));
 
   /** Rounding directions of {@link #FLOAT_ROUND}. */
   public enum Rounding {

@@ -96,7 +96,7 @@ public final class Portfolio {
       searches.forEach(Search::explainOpenTargets);
       explainAbandoned();
       OpenTexts.clarify(task.ledger(), !complete);
-      return result(complete);
+      return result(complete).withoutDoubtfulProofs(task.ledger());
     } finally {
       searches.forEach(Search::close);
     }
@@ -246,14 +246,7 @@ public final class Portfolio {
 
   private StrategyResult result(boolean complete) {
     searches.forEach(search -> certificates.addAll(search.certificates()));
-    if (!confirmer.mismatches().isEmpty()) {
-      // Proofs are about the IR, which is then not the program that the user runs.
-      certificates.clear();
-      task.ledger()
-          .withdrawProofs(
-              OpenReason.REPLAY_MISMATCH,
-              "its proof does not count: the real program did what the machine did not predict");
-    }
+
     Optional<StrategyResult.PathCounts> paths =
         searches.stream().flatMap(search -> search.pathCounts().stream()).findFirst();
     return new StrategyResult(

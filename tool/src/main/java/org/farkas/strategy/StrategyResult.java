@@ -3,6 +3,8 @@ package org.farkas.strategy;
 import java.util.List;
 import java.util.Optional;
 import org.farkas.criteria.Certificate;
+import org.farkas.criteria.Ledger;
+import org.farkas.criteria.OpenReason;
 
 /**
  * What a strategy hands back beside the ledger.
@@ -63,6 +65,31 @@ public record StrategyResult(
         requiredPreconditions,
         newMismatches,
         certificates,
+        paths,
+        refinement,
+        complete,
+        effort);
+  }
+
+  /**
+   * The same, but without proofs if any native run went otherwise than predicted: proofs are about
+   * the IR, which is then not the program that the user runs.
+   *
+   * @param ledger in which the proved targets are open again then
+   */
+  public StrategyResult withoutDoubtfulProofs(Ledger ledger) {
+    if (mismatches.isEmpty()) {
+      return this;
+    }
+    ledger.withdrawProofs(
+        OpenReason.REPLAY_MISMATCH,
+        "its proof does not count: the real program did what the machine did not predict");
+    return new StrategyResult(
+        candidates,
+        findings,
+        requiredPreconditions,
+        mismatches,
+        List.of(),
         paths,
         refinement,
         complete,

@@ -49,6 +49,15 @@ public record UnitTask(
 
   /** The same within another budget. */
   public UnitTask with(Budget other) {
+    return with(other, runner, testTimeoutMillis);
+  }
+
+  /** The same, with tests that are run otherwise. */
+  UnitTask with(NativeRunner other, long timeoutMillis) {
+    return with(budget, other, timeoutMillis);
+  }
+
+  private UnitTask with(Budget newBudget, NativeRunner newRunner, long timeoutMillis) {
     return new UnitTask(
         module,
         source,
@@ -57,11 +66,11 @@ public record UnitTask(
         variables,
         options,
         ledger,
-        runner,
+        newRunner,
         solvers,
-        other,
+        newBudget,
         seed,
-        testTimeoutMillis,
+        timeoutMillis,
         countPaths,
         wrap,
         progress,

@@ -231,4 +231,27 @@ class OtherFilesTest extends CommandLineFixture {
     assertThat(generateStep("mod.c", "mod.c")).isEqualTo(2);
     assertThat(errors.toString()).contains("defined in mod.c and in mod.c");
   }
+
+  @Test
+  void ceedlingIsToldWhichFilesToLink() throws IOException {
+    farkas(
+        List.of(
+            "generate",
+            path("app.c"),
+            "--with",
+            path("mod.c"),
+            "--with",
+            path("main.c"),
+            "--function",
+            "step",
+            "--framework",
+            "unity",
+            "--budget",
+            "3s",
+            "--out",
+            path("out")));
+    assertThat(Files.readString(folder.resolve("out/step/tests/test_step.c")))
+        .contains("TEST_SOURCE_FILE(\"mod.c\")")
+        .doesNotContain("TEST_SOURCE_FILE(\"main.c\")");
+  }
 }

@@ -121,24 +121,7 @@ class ConfirmerTest {
   }
 
   private static UnitTask with(NativeRunner runner, UnitTask task) {
-    return new UnitTask(
-        task.module(),
-        task.source(),
-        task.function(),
-        task.functions(),
-        task.variables(),
-        task.options(),
-        task.ledger(),
-        runner,
-        task.solvers(),
-        task.budget(),
-        task.seed(),
-        WHOLE_MILLIS,
-        task.countPaths(),
-        task.wrap(),
-        task.progress(),
-        task.precondition(),
-        task.seeds());
+    return task.with(runner, WHOLE_MILLIS);
   }
 
   /** Without an end for half of the inputs; what is in the loop is reached by them only. */

@@ -325,23 +325,6 @@ class PortfolioTest {
           @Override
           public void close() {}
         };
-    return new UnitTask(
-        task.module(),
-        task.source(),
-        task.function(),
-        task.functions(),
-        task.variables(),
-        task.options(),
-        task.ledger(),
-        stuck,
-        task.solvers(),
-        task.budget(),
-        task.seed(),
-        task.testTimeoutMillis(),
-        task.countPaths(),
-        task.wrap(),
-        task.progress(),
-        task.precondition(),
-        task.seeds());
+    return task.with(stuck, task.testTimeoutMillis());
   }
 }

@@ -1,11 +1,13 @@
 package org.farkas.emit.frameworks;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.farkas.emit.CharacterText;
 import org.farkas.emit.CodeText;
 import org.farkas.emit.EmittedFile;
+import org.farkas.emit.OtherFile;
 import org.farkas.emit.SuiteHeader;
 import org.farkas.emit.SuiteTests;
 
@@ -78,6 +80,7 @@ final class Unity extends TestFramework {
   @Override
   public String afterTests(SuiteTests suite) {
     CodeText out = new CodeText();
+    nameOtherFiles(suite, out);
     out.raw(shared("guard.c")).blank().raw(own("fixture.c", suite));
     if (!suite.alone().isEmpty()) {
       out.blank().raw(shared("ending_type.c")).blank();
@@ -91,6 +94,25 @@ final class Unity extends TestFramework {
       out.close("}");
     }
     return out.toString();
+  }
+
+  /** Ceedling links what a test names so, and finds it by name among the project's sources. */
+  private static void nameOtherFiles(SuiteTests suite, CodeText out) {
+    List<OtherFile> others = suite.request().others();
+    if (others.isEmpty()) {
+      return;
+    }
+    out.line("/* The program's other files, for Ceedling. */");
+    out.line("#ifdef TEST_SOURCE_FILE");
+    for (OtherFile each : others) {
+      String name = Path.of(each.path()).getFileName().toString();
+      out.line(
+          each.definesMain()
+              ? "/* Not %s, which has a main of its own. */"
+                  .formatted(CharacterText.inComment(name))
+              : "TEST_SOURCE_FILE(%s)".formatted(CharacterText.string(name)));
+    }
+    out.line("#endif").blank();
   }
 
   @Override

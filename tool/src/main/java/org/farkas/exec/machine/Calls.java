@@ -26,6 +26,7 @@ final class Calls {
   private final VariableArguments variableArguments;
   private final LibraryFunctions library;
   private final Stubs stubs;
+  private final UnmodelledCalls unmodelled;
   private final StreamStates streams;
   private final FunctionsOfInputs functions;
 
@@ -47,6 +48,7 @@ final class Calls {
     this.library = new LibraryFunctions(x, pointers, blocks);
     this.functions = new FunctionsOfInputs(x);
     this.streams = new StreamStates(x, pointers);
+    this.unmodelled = new UnmodelledCalls(x, pointers, checks);
     this.stubs = new Stubs(x, pointers, checks, inputMemory);
   }
 
@@ -81,7 +83,7 @@ final class Calls {
         streams.requireOpen(function.name(), op);
         presumeInputUntouched(function.name(), op);
         variableArguments.given(function.name(), op);
-        stubs.output(function.name(), op);
+        unmodelled.output(function.name(), op);
       }
       case Callee.Unsupported function ->
           throw x.unsupported("function '" + LibraryNames.spelled(function.name()) + "'");

@@ -1,18 +1,13 @@
 package org.farkas.exec.machine;
 
 import java.math.BigInteger;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.TreeMap;
-import org.farkas.exec.library.LibraryModels;
 import org.farkas.exec.library.LibraryNames;
 import org.farkas.exec.library.LibraryResults;
 import org.farkas.exec.library.LibraryVariables;
-import org.farkas.exec.library.PlainOutput;
 import org.farkas.exec.library.StreamFunctions;
 import org.farkas.exec.memory.MemoryObject;
 import org.farkas.expr.Term;
@@ -46,10 +41,10 @@ final class Stubs {
   private final InputMemory inputMemory;
   private final StubObjects objects;
   private final UnknownEffects effects;
-  private final StubBuffers buffers;
+  private final StubOutputs written;
   private final EqualResults equalResults;
   private final FunctionsOfInputs functions;
-  private final TextArguments texts;
+  private final UnmodelledCalls unmodelled;
 
   Stubs(Execution x, Pointers pointers, AccessChecks checks, InputMemory inputMemory) {
     this.x = x;
@@ -58,65 +53,10 @@ final class Stubs {
     this.inputMemory = inputMemory;
     this.objects = new StubObjects(x.program);
     this.effects = new UnknownEffects(x, pointers);
-    this.buffers = new StubBuffers(x);
+    this.written = new StubOutputs(x, pointers, objects, effects);
     this.equalResults = new EqualResults(x);
     this.functions = new FunctionsOfInputs(x);
-    this.texts = new TextArguments(x, pointers, checks);
-  }
-
-  /** A function that only writes to the outside. */
-  void output(String name, Op.Call op) {
-    requireArguments(name, op);
-    requireOnlyOutput(name, op);
-    if (op.result() >= 0) {
-      int width = x.program.width(op.resultType());
-      int number = x.state.inputState().takeUnknownResult();
-      Term result =
-          x.terms.variable(name + "#" + number + "." + width, width, Term.VariableKind.APPROXIMATE);
-      x.set(op.result(), 0, result);
-    }
-  }
-
-  private void requireArguments(String name, Op.Call op) {
-    for (int argument : LibraryModels.notNullArguments(name)) {
-      if (argument < op.arguments().length) {
-        pointers.requireNotNull(op.arguments()[argument]);
-      }
-    }
-    texts.require(name, op);
-  }
-
-  /**
-   * The conversion n is the one by which printf and its like write into memory; s is the one that
-   * reads it.
-   */
-  private void requireOnlyOutput(String name, Op.Call op) {
-    OptionalInt format = LibraryModels.outputFormat(name);
-    if (format.isEmpty() || format.getAsInt() >= op.arguments().length) {
-      return;
-    }
-    Optional<String> text = ConstantText.of(x, op.arguments()[format.getAsInt()]);
-    if (text.filter(PlainOutput::writes).isPresent()) {
-      throw x.unsupported("the conversion %n in a format of " + LibraryNames.spelled(name) + "()");
-    }
-    int first = format.getAsInt() + 1;
-    if (text.isEmpty()
-        && Arrays.stream(op.argumentTypes()).skip(first).anyMatch(Type.Pointer.class::isInstance)) {
-      x.decisions.presume(
-          "the format of " + LibraryNames.spelled(name) + "() has no conversion %n");
-    }
-    if (LibraryModels.takesList(name)) {
-      return;
-    }
-    List<PlainOutput.Text> asked = text.map(PlainOutput::texts).orElse(List.of());
-    for (PlainOutput.Text each : asked) {
-      int argument = first + each.behind();
-      if (argument < op.arguments().length
-          && op.argumentTypes()[argument] instanceof Type.Pointer) {
-        pointers.requireNotNull(op.arguments()[argument]);
-      }
-    }
-    texts.require(name, op, first, asked);
+    this.unmodelled = new UnmodelledCalls(x, pointers, checks);
   }
 
   void call(String name, Op.Call op) {
@@ -139,13 +79,13 @@ final class Stubs {
       return;
     }
     if (effects.ofLibrary(name)) {
-      requireArguments(name, op);
+      unmodelled.requireArguments(name, op);
       for (String variable : LibraryVariables.setBy(name, x.program.module())) {
         x.decisions.presume("%s() leaves %s alone".formatted(LibraryNames.spelled(name), variable));
       }
     }
     boolean hidden = type.result() instanceof CType.Record && op.result() < 0;
-    List<Optional<StubBuffers.Extent>> targets = resolveOutputs(name, type, op, hidden ? 1 : 0);
+    List<Optional<StubBuffers.Extent>> targets = written.resolve(name, type, op, hidden ? 1 : 0);
     List<UnknownEffects.Place> unknown = effects.of(name, type, op, hidden ? 1 : 0, targets);
     if (hidden) {
       int operand = pointers.resolve(op.arguments()[0], true);
@@ -186,84 +126,6 @@ final class Stubs {
       }
     }
     return false;
-  }
-
-  /**
-   * Decides what each pointer argument points to.
-   *
-   * @return for each C parameter what is written through it
-   */
-  private List<Optional<StubBuffers.Extent>> resolveOutputs(
-      String name, CType.Function type, Op.Call op, int first) {
-    List<Optional<StubBuffers.Extent>> targets = new ArrayList<>();
-    boolean library = effects.ofLibrary(name);
-    boolean simple = op.arguments().length - first >= type.parameters().size();
-    for (int i = 0; i < type.parameters().size(); i++) {
-      Optional<StubBuffers.Extent> target = Optional.empty();
-      int parameter = i;
-      boolean untyped = !library && buffers.untyped(name, type, i);
-      Optional<CType.Pointer> written =
-          library || untyped
-              ? Optional.empty()
-              : objects.written(name, type, i, x.state.inputState().layout().function());
-      if (simple
-          && op.argumentTypes()[first + i] instanceof Type.Pointer
-          && (StubObjects.isOutput(type.parameters().get(i), library)
-              || untyped
-              || written.isPresent())) {
-        pointers.followNumber(op.arguments()[first + i]);
-        target =
-            extent(
-                name,
-                written.map(to -> with(type, parameter, to)).orElse(type),
-                op,
-                first,
-                i,
-                library);
-        if (written.isPresent()) {
-          target = target.map(StubBuffers.Extent::andMore); // no declaration says how much it is
-        }
-      }
-      targets.add(target);
-    }
-    return targets;
-  }
-
-  private static CType.Function with(CType.Function type, int parameter, CType given) {
-    List<CType> parameters = new ArrayList<>(type.parameters());
-    parameters.set(parameter, given);
-    return new CType.Function(type.result(), parameters, type.variadic(), type.prototyped());
-  }
-
-  private Optional<StubBuffers.Extent> extent(
-      String name, CType.Function type, Op.Call op, int first, int parameter, boolean library) {
-    CType pointee = ((CType.Pointer) type.parameters().get(parameter)).pointee();
-    int operand = pointers.resolve(op.arguments()[first + parameter], false);
-    if (!(x.reference(operand) instanceof MemoryObject object)) {
-      return Optional.empty(); // somewhere in an object of which nothing is known from now on
-    }
-    if (object.kind() == MemoryObject.Kind.BEYOND) {
-      throw x.bound(Pointers.notFollowed(object));
-    }
-    boolean room =
-        object.hasContents()
-            && !object.constant()
-            && x.memory().find(object) != null
-            && x.bits(operand) >= 0
-            && x.bits(operand) <= object.sizeBytes() - Math.max(1, pointee.sizeBytes());
-    if (!room && object.input().isPresent()) {
-      x.state.setBeyondVersion(x.nextBeyondVersion()); // it may write behind what is guessed of it
-    }
-    if (!room) {
-      return Optional.empty();
-    }
-    StubBuffers.Extent one = new StubBuffers.Extent(operand, pointee, 1, false, false);
-    if (library) {
-      return Optional.of(one);
-    }
-    Optional<StubBuffers.Extent> extent = buffers.extent(name, type, op, first, parameter, operand);
-    // A test's stub writes what is planned for it, whatever the number says in its run.
-    return x.state.inputState().concrete().isPresent() ? extent.or(() -> Optional.of(one)) : extent;
   }
 
   private void symbolic(

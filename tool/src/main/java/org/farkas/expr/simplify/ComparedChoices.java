@@ -1,6 +1,5 @@
 package org.farkas.expr.simplify;
 
-import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 import org.farkas.expr.Application;
@@ -16,15 +15,7 @@ import org.farkas.expr.TermContext;
 final class ComparedChoices implements Rule {
   @Override
   public Set<Operator> operators() {
-    return EnumSet.of(
-        Operator.EQ,
-        Operator.ULT,
-        Operator.ULE,
-        Operator.SLT,
-        Operator.SLE,
-        Operator.FLOAT_EQ,
-        Operator.FLOAT_LT,
-        Operator.FLOAT_LE);
+    return Operator.COMPARISONS;
   }
 
   @Override

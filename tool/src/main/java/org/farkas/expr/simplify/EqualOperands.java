@@ -12,21 +12,11 @@ import org.farkas.expr.TermContext;
 final class EqualOperands implements Rule {
   @Override
   public Set<Operator> operators() {
-    return EnumSet.of(
-        Operator.AND,
-        Operator.OR,
-        Operator.XOR,
-        Operator.SUB,
-        Operator.UREM,
-        Operator.SREM,
-        Operator.EQ,
-        Operator.ULT,
-        Operator.ULE,
-        Operator.SLT,
-        Operator.SLE,
-        Operator.FLOAT_EQ,
-        Operator.FLOAT_LT,
-        Operator.FLOAT_LE);
+    Set<Operator> all =
+        EnumSet.of(
+            Operator.AND, Operator.OR, Operator.XOR, Operator.SUB, Operator.UREM, Operator.SREM);
+    all.addAll(Operator.COMPARISONS);
+    return all;
   }
 
   @Override

@@ -31,17 +31,6 @@ final class Predicates {
   /** Larger terms are whole computations rather than something to be said of a state. */
   private static final int MOST_PARTS = 12;
 
-  private static final Set<Operator> COMPARISONS =
-      EnumSet.of(
-          Operator.EQ,
-          Operator.ULT,
-          Operator.ULE,
-          Operator.SLT,
-          Operator.SLE,
-          Operator.FLOAT_EQ,
-          Operator.FLOAT_LT,
-          Operator.FLOAT_LE);
-
   private static final Set<Operator> FLAGS =
       EnumSet.of(Operator.VARIABLE, Operator.EXTRACT, Operator.FLOAT_IS_NAN);
 
@@ -108,7 +97,8 @@ final class Predicates {
   }
 
   private void compared(Term term) {
-    boolean comparison = COMPARISONS.contains(term.operator()) && term.operand(0).widthBits() > 1;
+    boolean comparison =
+        Operator.COMPARISONS.contains(term.operator()) && term.operand(0).widthBits() > 1;
     if (comparison) {
       packs.relate(
           term.operand(0),

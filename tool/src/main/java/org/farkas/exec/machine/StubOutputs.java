@@ -1,0 +1,105 @@
+package org.farkas.exec.machine;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.farkas.exec.memory.MemoryObject;
+import org.farkas.ir.Type;
+import org.farkas.source.CType;
+
+/**
+ * Where a function without source writes: what its pointer arguments lead to, and how much of it.
+ */
+final class StubOutputs {
+  private final Execution x;
+  private final Pointers pointers;
+  private final StubObjects objects;
+  private final UnknownEffects effects;
+  private final StubBuffers buffers;
+
+  StubOutputs(Execution x, Pointers pointers, StubObjects objects, UnknownEffects effects) {
+    this.x = x;
+    this.pointers = pointers;
+    this.objects = objects;
+    this.effects = effects;
+    this.buffers = new StubBuffers(x);
+  }
+
+  /**
+   * Decides what each pointer argument points to.
+   *
+   * @return for each C parameter what is written through it
+   */
+  List<Optional<StubBuffers.Extent>> resolve(
+      String name, CType.Function type, Op.Call op, int first) {
+    List<Optional<StubBuffers.Extent>> targets = new ArrayList<>();
+    boolean library = effects.ofLibrary(name);
+    boolean simple = op.arguments().length - first >= type.parameters().size();
+    for (int i = 0; i < type.parameters().size(); i++) {
+      Optional<StubBuffers.Extent> target = Optional.empty();
+      int parameter = i;
+      boolean untyped = !library && buffers.untyped(name, type, i);
+      Optional<CType.Pointer> written =
+          library || untyped
+              ? Optional.empty()
+              : objects.written(name, type, i, x.state.inputState().layout().function());
+      if (simple
+          && op.argumentTypes()[first + i] instanceof Type.Pointer
+          && (StubObjects.isOutput(type.parameters().get(i), library)
+              || untyped
+              || written.isPresent())) {
+        pointers.followNumber(op.arguments()[first + i]);
+        target =
+            extent(
+                name,
+                written.map(to -> with(type, parameter, to)).orElse(type),
+                op,
+                first,
+                i,
+                library);
+        if (written.isPresent()) {
+          target = target.map(StubBuffers.Extent::andMore); // no declaration says how much it is
+        }
+      }
+      targets.add(target);
+    }
+    return targets;
+  }
+
+  private static CType.Function with(CType.Function type, int parameter, CType given) {
+    List<CType> parameters = new ArrayList<>(type.parameters());
+    parameters.set(parameter, given);
+    return new CType.Function(type.result(), parameters, type.variadic(), type.prototyped());
+  }
+
+  private Optional<StubBuffers.Extent> extent(
+      String name, CType.Function type, Op.Call op, int first, int parameter, boolean library) {
+    CType pointee = ((CType.Pointer) type.parameters().get(parameter)).pointee();
+    int operand = pointers.resolve(op.arguments()[first + parameter], false);
+    if (!(x.reference(operand) instanceof MemoryObject object)) {
+      return Optional.empty(); // somewhere in an object of which nothing is known from now on
+    }
+    if (object.kind() == MemoryObject.Kind.BEYOND) {
+      throw x.bound(Pointers.notFollowed(object));
+    }
+    boolean room =
+        object.hasContents()
+            && !object.constant()
+            && x.memory().find(object) != null
+            && x.bits(operand) >= 0
+            && x.bits(operand) <= object.sizeBytes() - Math.max(1, pointee.sizeBytes());
+    if (!room && object.input().isPresent()) {
+      x.state.setBeyondVersion(x.nextBeyondVersion()); // it may write behind what is guessed of it
+    }
+    if (!room) {
+      return Optional.empty();
+    }
+    StubBuffers.Extent one = new StubBuffers.Extent(operand, pointee, 1, false, false);
+    if (library) {
+      return Optional.of(one);
+    }
+    Optional<StubBuffers.Extent> extent = buffers.extent(name, type, op, first, parameter, operand);
+    // A test's stub writes what is planned for it, whatever the number says in its run.
+    return x.state.inputState().concrete().isPresent() ? extent.or(() -> Optional.of(one)) : extent;
+  }
+}

@@ -1,0 +1,80 @@
+package org.farkas.exec.machine;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.farkas.exec.library.LibraryModels;
+import org.farkas.exec.library.LibraryNames;
+import org.farkas.exec.library.PlainOutput;
+import org.farkas.expr.Term;
+import org.farkas.ir.Type;
+
+/** Calls of functions of the C library that have no model: what they require of their arguments. */
+final class UnmodelledCalls {
+  private final Execution x;
+  private final Pointers pointers;
+  private final TextArguments texts;
+
+  UnmodelledCalls(Execution x, Pointers pointers, AccessChecks checks) {
+    this.x = x;
+    this.pointers = pointers;
+    this.texts = new TextArguments(x, pointers, checks);
+  }
+
+  /** Calls a function that only writes to the outside; its result is not known. */
+  void output(String name, Op.Call op) {
+    requireArguments(name, op);
+    requireOnlyOutput(name, op);
+    if (op.result() >= 0) {
+      int width = x.program.width(op.resultType());
+      int number = x.state.inputState().takeUnknownResult();
+      Term result =
+          x.terms.variable(name + "#" + number + "." + width, width, Term.VariableKind.APPROXIMATE);
+      x.set(op.result(), 0, result);
+    }
+  }
+
+  /** Requires what C does of the pointers and texts that the function is given. */
+  void requireArguments(String name, Op.Call op) {
+    for (int argument : LibraryModels.notNullArguments(name)) {
+      if (argument < op.arguments().length) {
+        pointers.requireNotNull(op.arguments()[argument]);
+      }
+    }
+    texts.require(name, op);
+  }
+
+  /**
+   * The conversion n is the one by which printf and its like write into memory; s is the one that
+   * reads it.
+   */
+  private void requireOnlyOutput(String name, Op.Call op) {
+    OptionalInt format = LibraryModels.outputFormat(name);
+    if (format.isEmpty() || format.getAsInt() >= op.arguments().length) {
+      return;
+    }
+    Optional<String> text = ConstantText.of(x, op.arguments()[format.getAsInt()]);
+    if (text.filter(PlainOutput::writes).isPresent()) {
+      throw x.unsupported("the conversion %n in a format of " + LibraryNames.spelled(name) + "()");
+    }
+    int first = format.getAsInt() + 1;
+    if (text.isEmpty()
+        && Arrays.stream(op.argumentTypes()).skip(first).anyMatch(Type.Pointer.class::isInstance)) {
+      x.decisions.presume(
+          "the format of " + LibraryNames.spelled(name) + "() has no conversion %n");
+    }
+    if (LibraryModels.takesList(name)) {
+      return;
+    }
+    List<PlainOutput.Text> asked = text.map(PlainOutput::texts).orElse(List.of());
+    for (PlainOutput.Text each : asked) {
+      int argument = first + each.behind();
+      if (argument < op.arguments().length
+          && op.argumentTypes()[argument] instanceof Type.Pointer) {
+        pointers.requireNotNull(op.arguments()[argument]);
+      }
+    }
+    texts.require(name, op, first, asked);
+  }
+}
