@@ -31,13 +31,10 @@ final class LibraryAssumptions {
   private static final Pattern LOCAL_CONVERSION =
       Pattern.compile("(?s).*%(?:[^%a-zA-Z]*[lLh]*[aefgAEFG]|[^%a-zA-Z]*').*");
 
-  private static final Set<String> ENVIRON = Set.of("environ", "__environ");
-
   private final UnitCode unit;
   private final Map<LeftOpen.Result, Set<String>> results = new EnumMap<>(LeftOpen.Result.class);
   private final Set<String> orders = new TreeSet<>();
   private final Set<String> locale = new TreeSet<>();
-  private final Set<String> environment = new TreeSet<>();
 
   private LibraryAssumptions(UnitCode unit) {
     this.unit = unit;
@@ -57,7 +54,7 @@ final class LibraryAssumptions {
             + " where it leaves them",
         result);
     found.results.forEach((what, names) -> found.name(names, what.text(), result));
-    found.name(found.environment, "does not depend on what the program does with environ", result);
+
     if (!found.locale.isEmpty()) {
       String subject = String.join(", ", found.locale);
       result.add(new Assumption(Assumption.Kind.LOCALE, subject, "the locale is C's", false));
@@ -122,9 +119,7 @@ final class LibraryAssumptions {
     if (userDefines(name)) {
       return;
     }
-    if (name.equals("getenv") && ENVIRON.stream().anyMatch(unit.module().globals()::containsKey)) {
-      environment.add(name);
-    }
+
     if (LeftOpen.orders(name)) {
       orders.add(name);
     }

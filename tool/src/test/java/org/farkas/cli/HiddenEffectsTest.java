@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the compiler and the C library do beside the source's own instructions. */
 class HiddenEffectsTest extends CommandLineFixture {
@@ -53,7 +55,7 @@ class HiddenEffectsTest extends CommandLineFixture {
         """;
     generate(text, "--all", "--budget", "10s");
     assertThat(result("ended").toString()).contains("streams that it is not given");
-    assertThat(result("gone").toString()).contains("what the program does with environ");
+    assertThat(notCovered(result("gone"))).isNotEmpty().allMatch(each -> each.endsWith(" open"));
   }
 
   @Test
@@ -76,5 +78,24 @@ class HiddenEffectsTest extends CommandLineFixture {
     Files.writeString(vendor.resolve("chip.h"), "extern unsigned core_clock;\n");
     String text = "#include <chip.h>\nint fast(void) { return core_clock == 5 ? 1 : 0; }\n";
     assertThat(notCoveredIn(text, "--", "-isystem", vendor.toString())).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"portfolio", "explore", "bounded", "refine"})
+  void labelsOfAssemblerStatementsAreNotDead(String strategy) throws IOException {
+    String text =
+        """
+        int f(int x) {
+          int y = 0;
+          __asm__ goto("movl $3, %0; jmp %l1" : "=r"(y) ::: there);
+          return 0;
+        there:
+          if (x == y) return 1;
+          return 2;
+        }
+        """;
+    generate(text, "--all", "--budget", "3s", "--strategy", strategy);
+    assertThat(notCovered(result("f")))
+        .containsExactlyInAnyOrder("x == y true open", "x == y false open");
   }
 }

@@ -30,4 +30,9 @@ public final class LibraryVariables {
         .filter(module.globals()::containsKey)
         .toList();
   }
+
+  /** Whether a program can change its environment by itself, through {@code environ}. */
+  public static boolean namesEnvironment(Module module) {
+    return !setBy("setenv", module).isEmpty();
+  }
 }

@@ -118,7 +118,8 @@ final class Stubs {
     InputState inputs = x.state.inputState();
     for (int id = 0; variable.isPresent() && id < inputs.objects().size(); id++) {
       if (inputs.input(id).origin().equals(new InputObject.EnvironmentVariable(variable.get()))) {
-        if (inputs.callCounts().keySet().stream().anyMatch(LibraryResults::changesEnvironment)) {
+        if (inputs.callCounts().keySet().stream().anyMatch(LibraryResults::changesEnvironment)
+            || LibraryVariables.namesEnvironment(x.program.module())) {
           x.decisions.presume("the program does not change its environment");
         }
         deliver(inputs.objects().get(id), inputs.input(id).elementType(), op, false);

@@ -152,9 +152,9 @@ final class FunctionReader {
       LLVMBasicBlockRef source = LLVM.LLVMGetIncomingBlock(phi, i);
       int listed = context.block(source);
       int from = gotoSources.getOrDefault(new Edge(listed, to), listed);
-      // Two edges from one block carry the same value; an unsupported end has no edges.
+      // Two edges from one block carry the same value.
       if (!incoming.containsKey(from)
-          && !(blocks.get(from).terminator instanceof Terminator.Unsupported)) {
+          ) {
         SourceSpan where = module.where(LLVM.LLVMGetBasicBlockTerminator(source));
         incoming.put(
             from, context.operand(LLVM.LLVMGetIncomingValue(phi, i), where, blocks.get(from).tail));

@@ -1,5 +1,7 @@
 package org.farkas.frontend.clang;
 
+import java.math.BigInteger;
+import java.util.stream.IntStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -44,14 +46,25 @@ final class TerminatorReader {
                   where);
       case LLVM.LLVMSwitch -> choice(instruction, where, out);
       case LLVM.LLVMUnreachable -> new Terminator.Unreachable(where);
-      default -> new Terminator.Unsupported(Obstacles.name(opcode), where);
+      default -> unsupported(instruction, Obstacles.name(opcode), out);
     };
   }
 
-  private Terminator choice(LLVMValueRef instruction, SourceSpan where, List<Instruction> out) {
+  /** An unsupported instruction that chooses among the successors: the edges stay in the graph, so that no analysis takes what lies behind them for dead. */
+private Terminator unsupported(LLVMValueRef instruction, String reason, List<Instruction> out) {
+SourceSpan where = function.where(instruction);
+int successors = LLVM.LLVMGetNumSuccessors(instruction);
+if (successors == 0) { return new Terminator.Unsupported(reason, where); }
+Value.Register chosen = function.fresh(new Type.Int(Integer.SIZE));
+out.add(function.unsupported(instruction, reason));
+out.add(new Instruction.Unsupported(Optional.of(chosen), reason, where));
+List<Terminator.SwitchCase> cases = IntStream.range(1, successors).mapToObj(i -> new Terminator.SwitchCase(BigInteger.valueOf(i), successor(instruction, i))).toList();
+return new Terminator.Switch(chosen, cases, successor(instruction, 0), where); }
+
+private Terminator choice(LLVMValueRef instruction, SourceSpan where, List<Instruction> out) {
     Value operand = function.operand(instruction, 0, out);
     if (!(operand.type() instanceof Type.Int type)) {
-      return new Terminator.Unsupported("a switch on " + operand.type(), where);
+      return unsupported(instruction, "a switch on " + operand.type(), out);
     }
     List<Terminator.SwitchCase> cases = new ArrayList<>();
     for (int i = 1; i < LLVM.LLVMGetNumSuccessors(instruction); i++) {
