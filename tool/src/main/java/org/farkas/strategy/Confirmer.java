@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
-import org.farkas.base.SourceSpan;
 import org.farkas.cfg.DepthFirstOrder;
 import org.farkas.cfg.FunctionGraph;
 import org.farkas.criteria.Ledger;
@@ -48,6 +47,9 @@ public final class Confirmer {
   /** Of so many runs in reserve it is found out whether they end in all the time of a test. */
   private static final int RESUMED_RUNS = 5;
 
+  /** After so many runs that smaller numbers do not make short, no more are tried. */
+  private static final int MOST_LONG_AGAIN = 6;
+
   /**
    * A run in reserve.
    *
@@ -69,6 +71,7 @@ public final class Confirmer {
   private long nativeRuns;
   private long endlessRuns;
   private int idleHangs;
+  private int longAgain;
   private long instructions;
 
   public Confirmer(UnitTask task, Machine machine) {
@@ -204,12 +207,16 @@ public final class Confirmer {
     }
     UnknownBytes unknown = UnknownBytes.of(concrete);
     if (!clean) {
-      Optional<String> fault = Optional.of(fault(concrete.end(), run.end()));
+      Optional<String> fault = Optional.of(RunComparison.fault(concrete.end(), run.end()));
       boolean stopped = run.end().kind() == RunEnd.Kind.TIMEOUT && !shownToHang(run, concrete);
       Held held =
           new Held(new Candidate(-1, inputs, run, unknown, usable, fault), concrete.end(), stopped);
+      boolean first = !reserve.keySet().containsAll(credit.newlyCovered());
       credit.newlyCovered().forEach(target -> reserve.putIfAbsent(target, held));
-      return false;
+      return first
+          && concrete.end() instanceof PathEnd.Cut cut
+          && !cut.reason().equals(Machine.ENDLESS)
+          && confirmShorter(inputs, credit.newlyCovered());
     }
     InputVector needed = inputs.withoutUnmadeCalls(run.stubCalls());
     if (needed != inputs) {
@@ -220,6 +227,24 @@ public final class Confirmer {
     }
     credit(new Candidate(candidates.size(), inputs, run, unknown, usable, Optional.empty()));
     return !credit.newlyCovered().isEmpty();
+  }
+
+  /** Tries smaller numbers for what a run covers that is too long; whether that covers anything. */
+  private boolean confirmShorter(InputVector inputs, List<Target> targets) {
+    boolean covered = false;
+    for (InputVector smaller : SmallerNumbers.of(inputs)) {
+      if (longAgain >= MOST_LONG_AGAIN
+          || task.budget().exhausted()
+          || targets.stream().allMatch(task.ledger()::covered)) {
+        break;
+      }
+      if (ContractWalk.keeps(smaller, task.options()) && meant(smaller)) {
+        boolean ends = runNatively(smaller, FIRST_MILLIS).end().kind() != RunEnd.Kind.TIMEOUT;
+        longAgain += ends ? 0 : 1;
+        covered |= ends && confirm(smaller);
+      }
+    }
+    return covered;
   }
 
   /** Whether the inputs keep to all that the user says of them. */
@@ -311,34 +336,7 @@ public final class Confirmer {
             run,
             before.unknown(),
             before.usable(),
-            Optional.of(fault(held.predicted(), run.end())));
-  }
-
-  /** How a run that is not clean goes wrong, for a reader. */
-  private static String fault(PathEnd end, RunEnd run) {
-    return switch (end) {
-      case PathEnd.Undefined undefined -> undefined.message() + at(undefined.where());
-      case PathEnd.Aborted aborted when aborted.failedAssertion() ->
-          Faults.FAILING_ASSERTION + ": " + aborted.message() + at(aborted.where());
-      case PathEnd.Bound bound ->
-          "an access beyond what is assumed of the inputs: " + bound.assumption();
-      case PathEnd.Unsupported unsupported ->
-          "what is not supported: " + unsupported.reason() + at(unsupported.where());
-      case PathEnd.Approximate approximate -> approximate.reason() + at(approximate.where());
-      case PathEnd.Cut cut when cut.tooDeep() && run.kind() == RunEnd.Kind.CRASHED ->
-          Faults.EXHAUSTED_STACK.formatted(run.code());
-      case PathEnd.Cut _ when run.kind() == RunEnd.Kind.TIMEOUT -> "its run does not end in time";
-      case PathEnd.Cut cut when run.kind() == RunEnd.Kind.CRASHED ->
-          "the real program is killed by signal %d, behind what can be followed: %s"
-              .formatted(run.code(), cut.reason());
-      case PathEnd.Cut cut -> "its run is too long to be followed: " + cut.reason();
-      case PathEnd.Returned _, PathEnd.Exited _, PathEnd.Aborted _ ->
-          "the real program behaves otherwise than its source says";
-    };
-  }
-
-  private static String at(SourceSpan where) {
-    return where.equals(SourceSpan.UNKNOWN) ? "" : " (" + where + ")";
+            Optional.of(RunComparison.fault(held.predicted(), run.end())));
   }
 
   private void credit(Candidate candidate) {

@@ -1,6 +1,7 @@
 package org.farkas.strategy;
 
 import java.util.Set;
+import org.farkas.base.SourceSpan;
 import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.PathEnd;
 import org.farkas.testcase.RunEnd;
@@ -46,5 +47,32 @@ public final class RunComparison {
 
   private static boolean isTrap(PathEnd.Aborted aborted) {
     return aborted.message().equals(Machine.TRAP);
+  }
+
+  /** How a run that is not clean goes wrong, for a reader. */
+  static String fault(PathEnd end, RunEnd run) {
+    return switch (end) {
+      case PathEnd.Undefined undefined -> undefined.message() + at(undefined.where());
+      case PathEnd.Aborted aborted when aborted.failedAssertion() ->
+          Faults.FAILING_ASSERTION + ": " + aborted.message() + at(aborted.where());
+      case PathEnd.Bound bound ->
+          "an access beyond what is assumed of the inputs: " + bound.assumption();
+      case PathEnd.Unsupported unsupported ->
+          "what is not supported: " + unsupported.reason() + at(unsupported.where());
+      case PathEnd.Approximate approximate -> approximate.reason() + at(approximate.where());
+      case PathEnd.Cut cut when cut.tooDeep() && run.kind() == RunEnd.Kind.CRASHED ->
+          Faults.EXHAUSTED_STACK.formatted(run.code());
+      case PathEnd.Cut _ when run.kind() == RunEnd.Kind.TIMEOUT -> "its run does not end in time";
+      case PathEnd.Cut cut when run.kind() == RunEnd.Kind.CRASHED ->
+          "the real program is killed by signal %d, behind what can be followed: %s"
+              .formatted(run.code(), cut.reason());
+      case PathEnd.Cut cut -> "its run is too long to be followed: " + cut.reason();
+      case PathEnd.Returned _, PathEnd.Exited _, PathEnd.Aborted _ ->
+          "the real program behaves otherwise than its source says";
+    };
+  }
+
+  private static String at(SourceSpan where) {
+    return where.equals(SourceSpan.UNKNOWN) ? "" : " (" + where + ")";
   }
 }

@@ -226,4 +226,19 @@ class ConfirmerTest {
         task -> new Portfolio(task, List.of(), 1).run());
     assertThat(watched.brief).hasSizeLessThan(12);
   }
+
+  @Test
+  void whatOnlyLongRunsReachIsCoveredWithSmallerNumbers() {
+    String text =
+        """
+        int unit(unsigned long n) {
+          int seen = 0;
+          for (unsigned long i = 0; i < n; i++) if (i * i == 25000000) seen = 1;
+          return seen;
+        }
+        """;
+    SearchedUnit unit = confirm(text, false, 10);
+    assertThat(unit.notCovered()).isEmpty();
+    assertThat(unit.result().candidates()).allSatisfy(each -> assertThat(each.fault()).isEmpty());
+  }
 }
