@@ -11,9 +11,9 @@ import java.util.function.ToLongFunction;
  * Shares time out among searches by how much each decides in it: of those that are not at work
  * already, whoever has been charged least is next, and who decides most in a second is charged a
  * quarter of the time it uses, who decides nothing in a turn, all of it, or the part that is said
- * of it. So what goes well goes on, and nobody has less than a quarter of anybody's time. Turns
- * grow longer, since what is left is harder. Who gives others a head start waits on while they
- * decide much: it begins when they stall. Safe for use by several threads.
+ * of it. So what goes well goes on, and nobody starves. Turns grow longer, since what is left is
+ * harder. Who gives others a head start waits on while they decide much: it begins when they stall.
+ * Safe for use by several threads.
  */
 final class Turns<T> {
   /** The first turn of all: small units end in it, and it pays for classes that are loaded. */
@@ -35,12 +35,13 @@ final class Turns<T> {
   private static final double GREATEST_DISCOUNT = 0.75;
 
   private final List<Contender<T>> contenders = new ArrayList<>();
+  private final ToDoubleFunction<T> chargedInVain;
   private boolean opened;
 
   /** Someone who takes turns. */
   private static final class Contender<T> {
     private final T who;
-    private final double chargedInVain;
+
     private final long headStartMillis;
     private boolean begun;
     private boolean working;
@@ -52,9 +53,9 @@ final class Turns<T> {
      */
     private double rate;
 
-    Contender(T who, long headStartMillis, double chargedInVain) {
+    Contender(T who, long headStartMillis) {
       this.who = who;
-      this.chargedInVain = chargedInVain;
+
       this.headStartMillis = headStartMillis;
       this.chargedMillis = headStartMillis;
     }
@@ -70,12 +71,14 @@ final class Turns<T> {
   /**
    * @param contenders in the order of their first turns
    * @param headStart the time, in milliseconds, that others have before one gets its first turn
-   * @param chargedInVain the part of the time that one is charged for who decides nothing
+   * @param chargedInVain the part of the time that one is charged for who decides nothing; asked
+   *     after each of its turns
    */
   Turns(List<T> contenders, ToLongFunction<T> headStart, ToDoubleFunction<T> chargedInVain) {
+    this.chargedInVain = chargedInVain;
     for (T who : contenders) {
       long start = headStart.applyAsLong(who);
-      this.contenders.add(new Contender<>(who, start, chargedInVain.applyAsDouble(who)));
+      this.contenders.add(new Contender<>(who, start));
     }
   }
 
@@ -114,7 +117,7 @@ final class Turns<T> {
     contender.rate = decided == 0 ? 0 : (contender.rate + (double) decided / used) / 2;
     double greatest = contenders.stream().mapToDouble(each -> each.rate).max().orElseThrow();
     double discount = greatest == 0 ? 0 : GREATEST_DISCOUNT * contender.rate / greatest;
-    contender.chargedMillis += used * Math.min(contender.chargedInVain, 1 - discount);
+    contender.chargedMillis += used * Math.min(chargedInVain.applyAsDouble(who), 1 - discount);
     contender.nextMillis = Math.min(LAST_MILLIS, contender.nextMillis * 4 / 3);
     if (!left) {
       contenders.remove(contender);

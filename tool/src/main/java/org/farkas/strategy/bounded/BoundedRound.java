@@ -25,7 +25,6 @@ import org.farkas.exec.guarded.GuardedExecution;
 import org.farkas.exec.guarded.Question;
 import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.MachineOptions;
-import org.farkas.exec.machine.State;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
 import org.farkas.expr.eval.Assignment;
@@ -56,7 +55,7 @@ final class BoundedRound implements AutoCloseable {
   private static final int MAX_STRANDS_BY_INDUCTION = 20_000;
 
   private final UnitTask task;
-  private final Confirmer confirmer;
+  private final ModelTests tests;
   private final RoundPlan plan;
   private final InputLayout layout;
   private final TermContext terms;
@@ -95,12 +94,6 @@ final class BoundedRound implements AutoCloseable {
   /** Whether nothing was asked, since no path returns before the guessed shapes are left. */
   private boolean tooSmall;
 
-  /** Whether the last run that merely came to its target went wrong, where another one did not. */
-  private boolean returnsFirst;
-
-  /** The last inputs that were found to cover what they were to cover, and to return. */
-  private Optional<Assignment> lastGood = Optional.empty();
-
   private Phase phase = Phase.FOLLOW;
 
   /** What a round does, in this order. */
@@ -120,7 +113,7 @@ final class BoundedRound implements AutoCloseable {
       RangeMemo ranges,
       RoundPlan plan) {
     this.task = task;
-    this.confirmer = confirmer;
+
     this.plan = plan;
     this.layout =
         LayoutBuilder.build(
@@ -152,6 +145,7 @@ final class BoundedRound implements AutoCloseable {
             plan.rejected(),
             ranges,
             questions::holding);
+    this.tests = new ModelTests(task.ledger(), confirmer, terms, machine, execution, questions);
     execution.keepReturns();
     execution.start(entrance.at(Assignment.EMPTY));
   }
@@ -269,66 +263,17 @@ final class BoundedRound implements AutoCloseable {
   private void ask(Target target) {
     List<Question.Bundle> paths = pathsTo(target, false);
     Question question = Question.any(terms, paths);
-    returnsFirst = returnsFirst && confirmOneThatReturns(question, paths, target);
-    if (returnsFirst) {
+    if (tests.coversAsBefore(question, paths, target, slice)) {
       return;
     }
     switch (phase == Phase.GLANCE ? questions.glance(question) : questions.check(question)) {
-      case Answer.Sat(Assignment found) -> {
-        // Inputs that the question is not about stay as they were: the test covers what the last
-        // one did, too.
-        Assignment model =
-            lastGood.map(last -> questions.completed(question, found, last)).orElse(found);
-        State state = questions.along(paths, model);
-        confirmer.confirm(state.inputs(model));
-        if (task.ledger().covered(target)) {
-          lastGood = Optional.of(model);
-        } else if (confirmer.holdsInReserve(target) || lastGood.isPresent()) {
-          returnsFirst = confirmOneThatReturns(question, paths, target);
-        }
-        if (!task.ledger().covered(target)) {
-          confirmExactly(question, paths);
-        }
-        if (!task.ledger().covered(target)) {
-          unconfirmed.put(target, Blocker.notConfirmed(state.guesses()));
-        }
-      }
+      case Answer.Sat(Assignment found) ->
+          tests
+              .cover(question, paths, target, found, slice)
+              .ifPresent(why -> unconfirmed.put(target, why));
       case Answer.Unsat(List<Term> core) -> refuted(target, question.guessIn(core));
       case Answer.Unknown _ -> unknown.add(target);
     }
-  }
-
-  /** Looks for inputs that come to a target whatever approximate values really are. */
-  private void confirmExactly(Question question, List<Question.Bundle> paths) {
-    Optional<Question> exactly = question.exactly(machine::exact);
-    if (exactly.isPresent() && questions.check(exactly.get()) instanceof Answer.Sat(var model)) {
-      confirmer.confirm(questions.along(paths, model).inputs(model));
-    }
-  }
-
-  /**
-   * Looks for inputs with which the unit comes to a target and also returns; false if that gives no
-   * test.
-   */
-  private boolean confirmOneThatReturns(
-      Question question, List<Question.Bundle> paths, Target target) {
-    if (paths.isEmpty() || slice.exhausted()) {
-      return false;
-    }
-    List<Question.Bundle> returns =
-        execution.returns().stream()
-            .filter(state -> !state.abstracted())
-            .map(state -> new Question.Bundle(state, Optional.empty()))
-            .toList();
-    Question both = question.and(Question.any(terms, returns));
-    if (questions.check(both, lastGood) instanceof Answer.Sat(Assignment model)) {
-      // What comes from outside behind the target is known where the unit returns.
-      confirmer.confirm(questions.along(returns, model).inputs(model));
-      if (task.ledger().covered(target)) {
-        lastGood = Optional.of(model);
-      }
-    }
-    return task.ledger().covered(target);
   }
 
   /**
@@ -366,9 +311,14 @@ final class BoundedRound implements AutoCloseable {
         .toList();
   }
 
+  /** Whether so far no guessed size was in the way, and no question needed a second look. */
+  boolean goesSmoothly() {
+    return phase != Phase.ASK && !limitedByQueries() && sizesLeft().isEmpty();
+  }
+
   /** Whether its questions have covered anything. */
   boolean foundTests() {
-    return lastGood.isPresent();
+    return tests.any();
   }
 
   /** Whether everything was asked that this round can ask. */

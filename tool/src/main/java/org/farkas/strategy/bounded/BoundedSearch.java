@@ -95,10 +95,21 @@ public final class BoundedSearch implements Search {
     this.guess = firstGuess;
   }
 
-  /** One formula of the whole unit comes first; then it decides target after target. */
+  /**
+   * One formula of the whole unit comes first; then it decides target after target. Where the
+   * inputs have their sizes and only short loops are still being unrolled, that end is near, and
+   * what others do meanwhile is likely to be lost.
+   */
   @Override
   public double chargedInVain() {
-    return 0.5;
+    boolean near =
+        !proving
+            && !abstraction
+            && guess.equals(firstGuess)
+            && queryMillis == FIRST_QUERY_MILLIS
+            && states() <= 2 * FEW_STATES
+            && current.map(BoundedRound::goesSmoothly).orElse(true);
+    return near ? 0.1 : 0.5;
   }
 
   @Override
