@@ -1,5 +1,7 @@
 package org.farkas.app;
 
+import org.farkas.emit.ReplacedFunctions;
+import org.farkas.source.SourceWords;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -93,7 +95,11 @@ final class TestDelivery {
       boolean seesAddresses) {
     Path tests = delivery.folder().path().toAbsolutePath().normalize().resolve("tests");
     Path source = program.originalFile().toAbsolutePath().normalize();
-    List<OtherFile> others = program.companions().stream().map(each -> other(each, tests)).toList();
+    List<EmissionTest> suite = tests(delivery).stream().map(this::observing).toList();
+Set<String> replaced = StreamStubs.needed(stubs, suite);
+// Other files are compiled alike for tests and findings, so both replace what either needs.
+boolean allocations = releasesMemory || !program.companions().isEmpty() && suite.stream().anyMatch(test -> !test.inputs().failingAllocations().isEmpty());
+List<OtherFile> others = otherFiles(tests, replaced, allocations);
     TrialSource tried =
         new TrialSource(
             program.clangExecutable(),
@@ -104,8 +110,7 @@ final class TestDelivery {
             inline(),
             flags(tests),
             scratch);
-    List<EmissionTest> suite = tests(delivery).stream().map(this::observing).toList();
-    Set<String> replaced = StreamStubs.needed(stubs, suite);
+    
     Map<String, Remark> remarks = new HashMap<>(); // by the tests' ids
     QuietWarnings quiet = warnings.get();
     while (true) {
@@ -120,9 +125,7 @@ final class TestDelivery {
               tried.suited(),
               flags(tests),
               replaced,
-              endingStubs,
-              releasesMemory,
-              seesAddresses,
+              endingStubs, allocations, seesAddresses,
               program.words(),
               quiet);
       List<EmittedFile> emitted = new StyledEmitter(new PlainStyle()).emit(request);
@@ -172,10 +175,17 @@ final class TestDelivery {
         .collect(Collectors.toSet());
   }
 
-  private static OtherFile other(Program.Companion companion, Path tests) {
-    Path file = companion.originalFile().toAbsolutePath().normalize();
-    return new OtherFile(tests.relativize(file).toString(), companion.definesMain());
-  }
+private List<OtherFile> otherFiles(Path tests, Set<String> stubs, boolean allocations) {
+List<OtherFile> others = new ArrayList<>();
+SourceWords words = program.words();
+ReplacedFunctions replaced = ReplacedFunctions.of(program.source(), words, stubs, allocations);
+for (Program.Companion each : program.companions()) {
+List<String> renamings = new ArrayList<>(replaced.flags(each.undefined(), words));
+if (each.definesMain()) { renamings.add(OtherFile.RENAMES_MAIN); }
+Path file = each.originalFile().toAbsolutePath().normalize();
+others.add(OtherFile.behind(others, tests.relativize(file).toString(), renamings)); }
+return others; }
+
 
   /** The files that passed; of a framework, if the suite is for one. */
   private SuiteOutput.Suite outcome(

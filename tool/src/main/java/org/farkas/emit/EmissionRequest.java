@@ -55,13 +55,22 @@ public record EmissionRequest(
 
   /** The same request for some of its tests. */
   public EmissionRequest only(Predicate<EmissionTest> kept) {
+    return with(tests.stream().filter(kept).toList(), others);
+  }
+
+  /** The same request for a file that links nothing else. */
+  EmissionRequest withoutOthers() {
+    return with(tests, List.of());
+  }
+
+  private EmissionRequest with(List<EmissionTest> someTests, List<OtherFile> someOthers) {
     return new EmissionRequest(
         source,
         function,
         unit,
-        tests.stream().filter(kept).toList(),
+        someTests,
         includePath,
-        others,
+        someOthers,
         compilers,
         compilerFlags,
         stubs,

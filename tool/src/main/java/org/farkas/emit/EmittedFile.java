@@ -8,8 +8,11 @@ import java.util.List;
  * @param kind what it is for
  * @param name without a folder
  * @param leftOut the tests that the file only mentions, since they can't be written or did not end
+ * @param standsAlone whether all its tests are left out, so that it needs none of the program's
+ *     files
  */
-public record EmittedFile(Kind kind, String name, String content, List<LeftOut> leftOut) {
+public record EmittedFile(
+    Kind kind, String name, String content, List<LeftOut> leftOut, boolean standsAlone) {
   /** What a file is for. */
   public enum Kind {
     /** The C file of a suite: it holds the tests. */
@@ -22,6 +25,11 @@ public record EmittedFile(Kind kind, String name, String content, List<LeftOut> 
 
   public EmittedFile {
     leftOut = List.copyOf(leftOut);
+  }
+
+  /** A file that needs the program. */
+  public EmittedFile(Kind kind, String name, String content, List<LeftOut> leftOut) {
+    this(kind, name, content, leftOut, false);
   }
 
   /** A file that belongs to a suite's C file. */

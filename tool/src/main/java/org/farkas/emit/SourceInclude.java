@@ -60,9 +60,9 @@ public final class SourceInclude {
     if (program) {
       out.line("#define main " + nameOf("main"));
     }
-    out.raw(ReplacedFunctions.of(request).definitions());
+    ReplacedFunctions replaced = ReplacedFunctions.of(request).without(request.source().imports()); out.raw(replaced.definitions());
     out.line("#include \"" + path + "\"");
-    out.raw(ReplacedFunctions.of(request).undefinitions());
+    out.raw(replaced.undefinitions());
     if (program) {
       out.line("#undef main");
     }

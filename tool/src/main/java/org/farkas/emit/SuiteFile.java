@@ -1,8 +1,10 @@
 package org.farkas.emit;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.farkas.base.Category;
 import org.farkas.base.DiagnosticException;
 import org.farkas.testcase.RunEnd;
@@ -56,19 +58,20 @@ public final class SuiteFile {
     SuiteTests suite = new SuiteTests(request, name, entries, keepsState);
     if (entries.isEmpty()) {
       SuiteStyle plain = findings ? style : new PlainStyle();
-      return List.of(file(plain.fileName(suite), SuiteHeader.alone(this, suite, plain)));
+      SuiteTests none = new SuiteTests(request.withoutOthers(), name, entries, keepsState);
+      return List.of(file(plain.fileName(none), SuiteHeader.alone(this, none, plain), true));
     }
     List<EmittedFile> files = new ArrayList<>();
-    files.add(file(style.fileName(suite), assemble(suite, body.toString())));
+    files.add(file(style.fileName(suite), assemble(suite, body.toString()), false));
     for (EmittedFile each : style.beside(suite)) {
       files.add(new EmittedFile(each.kind(), each.name(), resolved(each.content()), List.of()));
     }
     return files;
   }
 
-  private EmittedFile file(String fileName, String text) {
+  private EmittedFile file(String fileName, String text, boolean standsAlone) {
     EmittedFile.Kind kind = findings ? EmittedFile.Kind.FINDINGS : EmittedFile.Kind.TESTS;
-    return new EmittedFile(kind, fileName, resolved(text), leftOut);
+    return new EmittedFile(kind, fileName, resolved(text), leftOut, standsAlone);
   }
 
   private String resolved(String text) {
@@ -128,6 +131,7 @@ public final class SuiteFile {
     String body = body(suite, tests);
     ReplacedFunctions replaced = ReplacedFunctions.of(request);
     CodeText out = new CodeText();
+    out.raw(RecordDefinitions.of(request.source().imports()));
     if (Helper.LIMITS.usedBy(body)) {
       out.raw(Helper.LIMITS.text()).blank();
     }
@@ -153,12 +157,18 @@ public final class SuiteFile {
     out.raw(body);
     out.raw(replaced.undefinitions()).blank();
     out.raw(style.afterTests(suite));
-    String behind = out.toString();
+    String behind = (needsStreams(out.toString()) ? "#include <stdio.h>\n\n" : "") + out;
     CodeText whole = new CodeText();
     SuiteHeader.write(this, suite, style, whole);
     whole.blank();
     whole.raw(SourceInclude.of(request, behind)).blank();
     return whole.raw(behind).toString();
+  }
+
+  /** Whether tests make streams for another file of the program: the source may know of none. */
+  private boolean needsStreams(String text) {
+    return !request.others().isEmpty()
+        && !Collections.disjoint(WordsOfText.of(text), Set.of("FILE", "stdin"));
   }
 
   private static String identifier(String id) {

@@ -58,7 +58,7 @@ public final class SuiteHeader {
   public static String others(EmissionRequest request) {
     StringBuilder files = new StringBuilder();
     for (OtherFile each : request.others()) {
-      files.append(' ').append(quoted(each.definesMain() ? each.object() : each.path()));
+      files.append(' ').append(quoted(each.ownFlags().isEmpty() ? each.path() : each.object()));
     }
     return files.toString();
   }
@@ -67,7 +67,7 @@ public final class SuiteHeader {
   public static String otherSources(EmissionRequest request) {
     StringBuilder files = new StringBuilder();
     request.others().stream()
-        .filter(each -> !each.definesMain())
+        .filter(each -> each.ownFlags().isEmpty())
         .forEach(each -> files.append(' ').append(quoted(each.path())));
     return files.toString();
   }
@@ -79,14 +79,14 @@ public final class SuiteHeader {
     return files.toString();
   }
 
-  /** Commands that must go before: they make objects of files with a {@code main} of their own. */
+  /** Commands that must go before: they make objects of files with flags of their own. */
   public static List<String> preparations(EmissionRequest request) {
     return request.others().stream()
-        .filter(OtherFile::definesMain)
+        .filter(each -> !each.ownFlags().isEmpty())
         .map(
             each ->
                 "%s %s -c %s"
-                    .formatted(compiler(request), OtherFile.RENAMES_MAIN, quoted(each.path())))
+                    .formatted(compiler(request), String.join(" ", each.ownFlags()), quoted(each.path())))
         .toList();
   }
 

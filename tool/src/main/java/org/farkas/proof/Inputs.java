@@ -152,11 +152,12 @@ final class Inputs {
     for (Global global : module.globals().values()) {
       InputObject input = inputs.get(global.name());
       VariableInfo info = known.get(global.name());
-      boolean staticLocal = info != null && info.enclosingFunction().isPresent();
+      // Tests set neither static locals nor the statics of the program's other files.
+      boolean unset = info == null || info.enclosingFunction().isPresent();
       boolean kept = global.constant() || info != null && info.constant();
       boolean fixed =
           global.initialiser().isPresent()
-              && (kept || staticLocal && global.internal() && !written.contains(global.name()));
+              && (kept || unset && global.internal() && !written.contains(global.name()));
       boolean starts =
           SequenceState.startsAsInitialised(
               layout.function(), known.values(), global.name(), options);

@@ -1,5 +1,6 @@
 package org.farkas.replay;
 
+import org.farkas.emit.RecordDefinitions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -73,7 +74,7 @@ final class HarnessWriter {
         extern int __farkas_environment(const char *, void **);
         extern void *__farkas_stream(const void *);
         """);
-    for (FunctionInfo function : source.functions()) {
+    text.append(RecordDefinitions.of(source.imports())); for (FunctionInfo function : source.functions()) {
       if (function.defined() && !function.fromSystemHeader()) {
         writeCall(function);
       }
@@ -218,7 +219,9 @@ final class HarnessWriter {
       text.append(" void *farkas_input = %s == 0 ? &farkas_input : 0;".formatted(stream));
     } else {
       boolean named = source.variables().stream().anyMatch(v -> v.name().equals("stdin"));
-      boolean standard = named && !StreamFunctions.moves(name);
+      boolean linked = !source.otherFunctions().isEmpty();
+if (linked && !named) { text.append(" extern struct _IO_FILE *stdin;"); }
+boolean standard = (named || linked) && !StreamFunctions.moves(name);
       text.append(" void *farkas_input = __farkas_stream(%s);".formatted(stream))
           .append(
               standard

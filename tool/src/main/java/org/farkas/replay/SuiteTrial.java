@@ -120,7 +120,8 @@ public record SuiteTrial(TrialSource source) {
       }
       boolean silent = built.succeeded() && !warnsOfEmitted(built.output());
       if (silent) {
-        List<String> objects = source.otherObjects(compiler, work, log);
+        List<String> objects =
+            file.standsAlone() ? new ArrayList<>() : source.otherObjects(compiler, work, log);
         objects.addAll(List.of(object.toString(), container.toString()));
         built = link(objects, source.suited().libraries(), program, log);
         boolean atomic = TrialSource.missesAtomic(built.output());

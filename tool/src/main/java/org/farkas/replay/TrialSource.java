@@ -115,9 +115,7 @@ public record TrialSource(
       Path object = work.resolve("other" + objects.size() + ".o");
       List<String> command = new ArrayList<>(List.of(compiler, "-w"));
       command.addAll(flags);
-      if (each.definesMain()) {
-        command.add(OtherFile.RENAMES_MAIN);
-      }
+      command.addAll(each.renamings());
       command.addAll(List.of("-fno-pie", "-c", each.path(), "-o", object.toString()));
       ToolProcess.run(command, folder, Path.of("/dev/null"), log, NativeBuild.TIMEOUT_MILLIS);
       objects.add(object.toString());

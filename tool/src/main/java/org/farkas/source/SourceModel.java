@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  *     does not declare: tests can't set them
  * @param sequences what {@linkplain CallSequence sequences} of calls, and {@linkplain VolatileReads
  *     entries} with values for volatile objects, are as functions
+ * @param imports which functions and types are known from the other files alone
  */
 public record SourceModel(
     Path file,
@@ -44,7 +45,7 @@ public record SourceModel(
     List<FixedMemory> fixedMemory,
     Set<String> otherFunctions,
     Set<String> hiddenVariables,
-    List<FunctionInfo> sequences) {
+    List<FunctionInfo> sequences, Imports imports) {
 
   public SourceModel {
     functions = List.copyOf(functions);
@@ -81,8 +82,7 @@ public record SourceModel(
         PointeeTypes.NONE,
         List.of(),
         Set.of(),
-        Set.of(),
-        List.of());
+        Set.of(), List.of(), Imports.NONE);
   }
 
   /** The same with other variables. */
@@ -102,7 +102,10 @@ public record SourceModel(
     return with(variables, theirFunctions, theirHiddenVariables, sequences);
   }
 
-  /** The same with definitions that other files might replace. */
+  /** The same with what the program's other files say of the outside. */
+public SourceModel withImports(Imports theirs, List<FixedMemory> allMemory) { return new SourceModel(file, functions, variables, decisions, conditions, switches, pointerBytes, effectiveTypes, compilerChoices, weakDefinitions, pointees, allMemory, otherFunctions, hiddenVariables, sequences, theirs); }
+
+/** The same with definitions that other files might replace. */
   public SourceModel withWeakDefinitions(WeakDefinitions weak) {
     return with(functions, compilerChoices, weak);
   }
@@ -131,10 +134,7 @@ public record SourceModel(
         choices,
         weak,
         pointees,
-        fixedMemory,
-        otherFunctions,
-        hiddenVariables,
-        sequences);
+        fixedMemory, otherFunctions, hiddenVariables, sequences, imports);
   }
 
   /** The same with sequences of calls of its functions. */
@@ -162,8 +162,7 @@ public record SourceModel(
         pointees,
         fixedMemory,
         theirFunctions,
-        theirHiddenVariables,
-        itsSequences);
+        theirHiddenVariables, itsSequences, imports);
   }
 
   /** The function, or sequence of calls, of this name. */

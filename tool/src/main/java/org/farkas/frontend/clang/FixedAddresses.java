@@ -126,20 +126,6 @@ final class FixedAddresses {
   List<FixedMemory> all() {
     found.values().forEach(memory -> memory.users().addAll(throughVariables(memory.users())));
     List<FixedMemory> result = new ArrayList<>();
-    found.forEach(
-        (address, memory) -> {
-          if (!result.isEmpty()) {
-            FixedMemory before = result.getLast();
-            if (address < before.address() + before.type().sizeBytes()) {
-              Set<String> users = new LinkedHashSet<>(before.users());
-              users.addAll(memory.users());
-              result.set(
-                  result.size() - 1, new FixedMemory(before.address(), before.type(), users));
-              return;
-            }
-          }
-          result.add(new FixedMemory(address, memory.type(), memory.users()));
-        });
-    return result;
+    found.forEach((address, memory) -> result.add(new FixedMemory(address, memory.type(), memory.users()))); return FixedMemory.joined(result);
   }
 }

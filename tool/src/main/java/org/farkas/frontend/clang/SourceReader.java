@@ -1,5 +1,6 @@
 package org.farkas.frontend.clang;
 
+import org.farkas.source.Imports;
 import static org.bytedeco.llvm.global.clang.*;
 
 import java.io.IOException;
@@ -287,9 +288,7 @@ final class SourceReader {
             WeakDefinitions.NONE,
             pointees.types(containers, written),
             addresses.all(),
-            Set.of(),
-            Set.of(),
-            List.of());
+            Set.of(), Set.of(), List.of(), Imports.NONE);
     List<Site> sites =
         marks
             ? finder.sites()

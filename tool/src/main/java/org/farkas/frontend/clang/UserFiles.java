@@ -38,7 +38,8 @@ final class UserFiles {
     for (Program.Companion companion : program.companions()) {
       others.addAll(files(companion.originalFile(), companion.instrumentedFile()));
     }
-    others.forEach(file -> hash.add(text(file)));
+    // Line markers also name what is no file, and which of that they do depends on the options.
+    others.stream().filter(Files::isRegularFile).forEach(file -> hash.add(text(file)));
     return hash.toString();
   }
 
