@@ -27,6 +27,7 @@ import org.farkas.testcase.InputVector;
 public final class SideQuestions {
   private static final int PER_PLACE = 4;
   private static final long TIMEOUT_MILLIS = 300;
+  private static final long LEAST_TIMEOUT_MILLIS = 50;
 
   /** A place and what may go wrong there. */
   private record Key(SourceSpan where, String what) {}
@@ -35,6 +36,9 @@ public final class SideQuestions {
   private final Confirmer confirmer;
   private final SequencedMap<Key, List<Alternative>> waiting = new LinkedHashMap<>();
   private final Map<Key, Integer> asked = new HashMap<>();
+
+  /** Halved by each question without an answer: those of one unit are alike. */
+  private long timeoutMillis = TIMEOUT_MILLIS;
 
   public SideQuestions(Solver solver, Confirmer confirmer) {
     this.solver = solver;
@@ -107,9 +111,12 @@ public final class SideQuestions {
     List<Term> constraints =
         new ArrayList<>(alternative.pathCondition().stream().map(PathConstraint::term).toList());
     constraints.add(alternative.constraint());
-    WorkLimit limit = budget.work(TIMEOUT_MILLIS);
-    if (solver.check(new Query(constraints, Optional.of(alternative.model()), limit))
-        instanceof Answer.Sat sat) {
+    WorkLimit limit = budget.work(timeoutMillis);
+    Answer answer = solver.check(new Query(constraints, Optional.of(alternative.model()), limit));
+    if (answer instanceof Answer.Unknown) {
+      timeoutMillis = Math.max(LEAST_TIMEOUT_MILLIS, timeoutMillis / 2);
+    }
+    if (answer instanceof Answer.Sat sat) {
       InputVector inputs =
           alternative
               .resume(alternative.model().overriddenBy(sat.model()))

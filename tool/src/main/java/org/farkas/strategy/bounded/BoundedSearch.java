@@ -74,6 +74,9 @@ public final class BoundedSearch implements Search {
    */
   private boolean proving;
 
+  /** A few more where one is not enough: short loops then end, and need no induction. */
+  private int provingIterations = PROVING_ITERATIONS;
+
   /** What loops are known not to keep up. */
   private final Set<LoopFact> rejected = new HashSet<>();
 
@@ -140,7 +143,7 @@ public final class BoundedSearch implements Search {
     }
     return new RoundPlan(
         proving ? firstGuess : guess,
-        proving ? PROVING_ITERATIONS : iterations,
+        proving ? provingIterations : iterations,
         queryMillis,
         proving || abstraction,
         rejected);
@@ -204,6 +207,14 @@ public final class BoundedSearch implements Search {
     rejected.clear(); // with other limits they may hold, or be easier to see
     if (proving && round.limitedByQueries() && queryMillis < PROVING_QUERY_MILLIS) {
       queryMillis *= 4; // the formula is small as yet: what is hard is worth the time here
+      return true;
+    }
+    if (proving
+        && provingIterations == PROVING_ITERATIONS
+        && round.states() <= FEW_STATES / 3
+        && !round.inductionMayHelp().isEmpty()) {
+      provingIterations = FIRST_ITERATIONS + 1;
+      rejected.addAll(failed);
       return true;
     }
     if (proving) {

@@ -1,7 +1,9 @@
 package org.farkas.strategy.explore;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -58,6 +60,7 @@ final class Exploration {
   private static final long QUANTUM_INSTRUCTIONS = 200_000;
   private static final long MAX_PATH_INSTRUCTIONS = 4_000_000;
   private static final int FORKS_BEFORE_SUSPENSION = 200;
+  private static final long OPENING_TIMEOUT_MILLIS = 100;
   private static final long FIRST_TIMEOUT_MILLIS = 500;
   private static final long HARD_TIMEOUT_MILLIS = 10_000;
 
@@ -87,6 +90,12 @@ final class Exploration {
 
   /** Sides that nobody follows, each with what it means if it is possible at all. */
   private final SequencedMap<Pending, Blocker> unsettled = new LinkedHashMap<>();
+
+  /** Whether it is in its first slice, which one hard question must not use up. */
+  private boolean opening;
+
+  /** What had no answer in the little time that questions get then. */
+  private final Deque<Pending> postponed = new ArrayDeque<>();
 
   private boolean started;
   private boolean closed;
@@ -134,6 +143,7 @@ final class Exploration {
   void forgetPending() {
     searcher = searcher(task);
     hard.clear();
+    postponed.clear();
     unsettled.clear();
   }
 
@@ -142,14 +152,20 @@ final class Exploration {
     if (guide.refresh()) {
       searcher.reorder();
     }
+    opening = !started;
     if (!started) {
       started = true;
       begin();
     }
     while (!closed && !slice.exhausted() && (exhaustive || !guide.open().isEmpty())) {
+      if (!opening && !postponed.isEmpty()) {
+        solve(postponed.remove(), FIRST_TIMEOUT_MILLIS, false);
+        continue;
+      }
       Optional<Pending> next = searcher.next();
       if (next.isEmpty()) {
-        if (!retryHard(slice)) {
+        opening = false;
+        if (postponed.isEmpty() && !retryHard(slice)) {
           closed = !slice.exhausted();
         }
         continue;
@@ -264,7 +280,7 @@ final class Exploration {
     if (pending.suspended().isPresent()) {
       follow(pending.suspended().get(), pending.node());
     } else {
-      solve(pending, FIRST_TIMEOUT_MILLIS, false);
+      solve(pending, opening ? OPENING_TIMEOUT_MILLIS : FIRST_TIMEOUT_MILLIS, false);
     }
     if (guide.refresh() || ++takenSinceSweep >= TAKEN_UNTIL_SWEEP) {
       searcher.reorder(); // and drops what was taken
@@ -292,7 +308,7 @@ final class Exploration {
               "the solver gave no answer: " + unknown.detail(),
               alternative.where());
         } else {
-          hard.add(pending);
+          (opening ? postponed : hard).add(pending);
         }
       }
     }
