@@ -1,7 +1,5 @@
 package org.farkas.app;
 
-import org.farkas.emit.ReplacedFunctions;
-import org.farkas.source.SourceWords;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -31,6 +29,7 @@ import org.farkas.emit.EmittedFile;
 import org.farkas.emit.OtherFile;
 import org.farkas.emit.PlainStyle;
 import org.farkas.emit.QuietWarnings;
+import org.farkas.emit.ReplacedFunctions;
 import org.farkas.emit.StyledEmitter;
 import org.farkas.emit.SuiteCompilers;
 import org.farkas.frontend.clang.Program;
@@ -38,6 +37,7 @@ import org.farkas.replay.SuiteTrial;
 import org.farkas.replay.TrialSource;
 import org.farkas.report.Remark;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.SourceWords;
 import org.farkas.strategy.Candidate;
 import org.farkas.strategy.Finding;
 import org.farkas.testcase.InputVector;
@@ -96,10 +96,13 @@ final class TestDelivery {
     Path tests = delivery.folder().path().toAbsolutePath().normalize().resolve("tests");
     Path source = program.originalFile().toAbsolutePath().normalize();
     List<EmissionTest> suite = tests(delivery).stream().map(this::observing).toList();
-Set<String> replaced = StreamStubs.needed(stubs, suite);
-// Other files are compiled alike for tests and findings, so both replace what either needs.
-boolean allocations = releasesMemory || !program.companions().isEmpty() && suite.stream().anyMatch(test -> !test.inputs().failingAllocations().isEmpty());
-List<OtherFile> others = otherFiles(tests, replaced, allocations);
+    Set<String> replaced = StreamStubs.needed(stubs, suite);
+    // Other files are compiled alike for tests and findings, so both replace what either needs.
+    boolean allocations =
+        releasesMemory
+            || !program.companions().isEmpty()
+                && suite.stream().anyMatch(test -> !test.inputs().failingAllocations().isEmpty());
+    List<OtherFile> others = otherFiles(tests, replaced, allocations);
     TrialSource tried =
         new TrialSource(
             program.clangExecutable(),
@@ -110,7 +113,7 @@ List<OtherFile> others = otherFiles(tests, replaced, allocations);
             inline(),
             flags(tests),
             scratch);
-    
+
     Map<String, Remark> remarks = new HashMap<>(); // by the tests' ids
     QuietWarnings quiet = warnings.get();
     while (true) {
@@ -125,7 +128,9 @@ List<OtherFile> others = otherFiles(tests, replaced, allocations);
               tried.suited(),
               flags(tests),
               replaced,
-              endingStubs, allocations, seesAddresses,
+              endingStubs,
+              allocations,
+              seesAddresses,
               program.words(),
               quiet);
       List<EmittedFile> emitted = new StyledEmitter(new PlainStyle()).emit(request);
@@ -175,17 +180,20 @@ List<OtherFile> others = otherFiles(tests, replaced, allocations);
         .collect(Collectors.toSet());
   }
 
-private List<OtherFile> otherFiles(Path tests, Set<String> stubs, boolean allocations) {
-List<OtherFile> others = new ArrayList<>();
-SourceWords words = program.words();
-ReplacedFunctions replaced = ReplacedFunctions.of(program.source(), words, stubs, allocations);
-for (Program.Companion each : program.companions()) {
-List<String> renamings = new ArrayList<>(replaced.flags(each.undefined(), words));
-if (each.definesMain()) { renamings.add(OtherFile.RENAMES_MAIN); }
-Path file = each.originalFile().toAbsolutePath().normalize();
-others.add(OtherFile.behind(others, tests.relativize(file).toString(), renamings)); }
-return others; }
-
+  private List<OtherFile> otherFiles(Path tests, Set<String> stubs, boolean allocations) {
+    List<OtherFile> others = new ArrayList<>();
+    SourceWords words = program.words();
+    ReplacedFunctions replaced = ReplacedFunctions.of(program.source(), words, stubs, allocations);
+    for (Program.Companion each : program.companions()) {
+      List<String> renamings = new ArrayList<>(replaced.flags(each.undefined(), words));
+      if (each.definesMain()) {
+        renamings.add(OtherFile.RENAMES_MAIN);
+      }
+      Path file = each.originalFile().toAbsolutePath().normalize();
+      others.add(OtherFile.behind(others, tests.relativize(file).toString(), renamings));
+    }
+    return others;
+  }
 
   /** The files that passed; of a framework, if the suite is for one. */
   private SuiteOutput.Suite outcome(

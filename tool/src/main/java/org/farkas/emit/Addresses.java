@@ -43,7 +43,13 @@ public final class Addresses {
       case PointerTarget.Into into ->
           Optional.ofNullable(places.get(into.object()))
               .map(place -> within(place, into.offsetBytes(), wanted));
-      case PointerTarget.Function function -> Optional.of(function(function.name(), wanted));
+      case PointerTarget.Function
+              function -> // The suite has no name for a function that only another file declares.
+          Optional.of(function.name())
+              .filter(
+                  name ->
+                      source.function(name).isPresent() || !source.otherFunctions().contains(name))
+              .map(name -> function(name, wanted));
       case PointerTarget.Variable variable ->
           variablePlace(variable.irName())
               .map(place -> within(place, variable.offsetBytes(), wanted));

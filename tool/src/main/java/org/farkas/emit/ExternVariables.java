@@ -68,8 +68,8 @@ public final class ExternVariables {
    */
   private static boolean renamed(VariableInfo variable) {
     return variable.hidden()
-        && variable.type().containsPointer()
-        && !(variable.type() instanceof CType.Record)
+        && (variable.type().containsPointer() && !(variable.type() instanceof CType.Record)
+            || !variable.name().equals(variable.irName()))
         && Declarators.spell(variable.type()).isPresent();
   }
 

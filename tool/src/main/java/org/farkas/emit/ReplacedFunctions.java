@@ -1,8 +1,5 @@
 package org.farkas.emit;
 
-import org.farkas.source.Imports;
-import org.farkas.source.SourceModel;
-import org.farkas.source.SourceWords;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,6 +10,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.Imports;
+import org.farkas.source.SourceModel;
+import org.farkas.source.SourceWords;
 
 /**
  * Library functions that the emitted file replaces for the source under test only: macros rename
@@ -53,18 +53,23 @@ public final class ReplacedFunctions {
     this.spellings = spellings;
   }
 
-  public static ReplacedFunctions of(EmissionRequest request) { return of(request.source(), request.words(), request.stubs(), request.replacesAllocations()); }
+  public static ReplacedFunctions of(EmissionRequest request) {
+    return of(request.source(), request.words(), request.stubs(), request.replacesAllocations());
+  }
 
-/**
- * What a suite with these stubs replaces.
- *
- * @param allocations whether it replaces the allocation functions
- */
-public static ReplacedFunctions of(SourceModel source, SourceWords words, Set<String> stubs, boolean allocations) {
+  /**
+   * What a suite with these stubs replaces.
+   *
+   * @param allocations whether it replaces the allocation functions
+   */
+  public static ReplacedFunctions of(
+      SourceModel source, SourceWords words, Set<String> stubs, boolean allocations) {
     List<String> allocators = new ArrayList<>();
     if (allocations) {
       for (String name : ALLOCATORS) {
-        boolean own = source.otherFunctions().contains(name) || source.function(name).map(ReplacedFunctions::own).orElse(false);
+        boolean own =
+            source.otherFunctions().contains(name)
+                || source.function(name).map(ReplacedFunctions::own).orElse(false);
         boolean undefined = words.undefined().contains(name);
         if (!own && !undefined && !stubs.contains(name)) {
           allocators.add(name);
@@ -120,19 +125,31 @@ public static ReplacedFunctions of(SourceModel source, SourceWords words, Set<St
     return out.toString();
   }
 
-  /** Those that the file under test has: of others, its headers may know other types than the stubs. */
-ReplacedFunctions without(Imports imports) { Map<String, List<String>> own = new LinkedHashMap<>(spellings);
-own.keySet().removeIf(name -> imports.functions().contains(name) && !allocators.contains(name)); return new ReplacedFunctions(allocators, own); }
+  /**
+   * Those that the file under test has: of others, its headers may know other types than the stubs.
+   */
+  ReplacedFunctions without(Imports imports) {
+    Map<String, List<String>> own = new LinkedHashMap<>(spellings);
+    own.keySet().removeIf(name -> imports.functions().contains(name) && !allocators.contains(name));
+    return new ReplacedFunctions(allocators, own);
+  }
 
-/**
- * Flags that switch the new names on for another file of the program.
- *
- * @param used the functions that it takes from elsewhere
- */
-public List<String> flags(Set<String> used, SourceWords words) {
-return spellings.keySet().stream().filter(used::contains).flatMap(name -> spellings.get(name).stream().map(each -> OwnNames.resolve("-D" + each + "=" + nameOf(name), words.all()))).toList(); }
+  /**
+   * Flags that switch the new names on for another file of the program.
+   *
+   * @param used the functions that it takes from elsewhere
+   */
+  public List<String> flags(Set<String> used, SourceWords words) {
+    return spellings.keySet().stream()
+        .filter(used::contains)
+        .flatMap(
+            name ->
+                spellings.get(name).stream()
+                    .map(each -> OwnNames.resolve("-D" + each + "=" + nameOf(name), words.all())))
+        .toList();
+  }
 
-/** Stubs have a prefix of their own: {@code farkas_write} is a helper, not the stub. */
+  /** Stubs have a prefix of their own: {@code farkas_write} is a helper, not the stub. */
   private String nameOf(String name) {
     return OwnNames.mark((allocators.contains(name) ? "farkas_" : "farkas_stub_") + name);
   }

@@ -60,7 +60,8 @@ public final class SourceInclude {
     if (program) {
       out.line("#define main " + nameOf("main"));
     }
-    ReplacedFunctions replaced = ReplacedFunctions.of(request).without(request.source().imports()); out.raw(replaced.definitions());
+    ReplacedFunctions replaced = ReplacedFunctions.of(request).without(request.source().imports());
+    out.raw(replaced.definitions());
     out.line("#include \"" + path + "\"");
     out.raw(replaced.undefinitions());
     if (program) {

@@ -43,8 +43,14 @@ public final class Stubs {
     for (String name : request.stubs()) {
       FunctionInfo function = declared(request.source(), name);
       boolean sayable = IDENTIFIER.matcher(name).matches();
+      // The source may have another use for a name that other files bring, or another type.
+      boolean imported =
+          request.source().imports().functions().contains(name) && !function.fromSystemHeader();
       String own =
-          function.takesVariableRows() || RunTimeLengths.in(function.type().result()) || !sayable
+          imported
+                  || function.takesVariableRows()
+                  || RunTimeLengths.in(function.type().result())
+                  || !sayable
               ? fileNames.fresh(name.replaceAll(UNSAYABLE, "_") + "_stub")
               : ReplacedFunctions.respelled(function) ? function.spelling() : name;
       stubs.add(request, name, function, false, own, fileNames);

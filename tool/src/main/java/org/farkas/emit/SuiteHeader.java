@@ -86,7 +86,8 @@ public final class SuiteHeader {
         .map(
             each ->
                 "%s %s -c %s"
-                    .formatted(compiler(request), String.join(" ", each.ownFlags()), quoted(each.path())))
+                    .formatted(
+                        compiler(request), String.join(" ", each.ownFlags()), quoted(each.path())))
         .toList();
   }
 

@@ -1,6 +1,5 @@
 package org.farkas.replay;
 
-import org.farkas.emit.RecordDefinitions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -11,6 +10,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.farkas.emit.RecordDefinitions;
 import org.farkas.exec.library.LibraryResults;
 import org.farkas.exec.library.StreamFunctions;
 import org.farkas.frontend.clang.Program;
@@ -74,7 +74,8 @@ final class HarnessWriter {
         extern int __farkas_environment(const char *, void **);
         extern void *__farkas_stream(const void *);
         """);
-    text.append(RecordDefinitions.of(source.imports())); for (FunctionInfo function : source.functions()) {
+    text.append(RecordDefinitions.of(source.imports()));
+    for (FunctionInfo function : source.functions()) {
       if (function.defined() && !function.fromSystemHeader()) {
         writeCall(function);
       }
@@ -220,8 +221,10 @@ final class HarnessWriter {
     } else {
       boolean named = source.variables().stream().anyMatch(v -> v.name().equals("stdin"));
       boolean linked = !source.otherFunctions().isEmpty();
-if (linked && !named) { text.append(" extern struct _IO_FILE *stdin;"); }
-boolean standard = (named || linked) && !StreamFunctions.moves(name);
+      if (linked && !named) {
+        text.append(" extern struct _IO_FILE *stdin;");
+      }
+      boolean standard = (named || linked) && !StreamFunctions.moves(name);
       text.append(" void *farkas_input = __farkas_stream(%s);".formatted(stream))
           .append(
               standard

@@ -2,6 +2,7 @@ package org.farkas.source;
 
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * Functions whose meaning C leaves to the compiler in part, by their IR names.
@@ -43,6 +44,16 @@ public record CompilerChoices(
         both(evaluationOrder, other.evaluationOrder),
         both(padding, other.padding),
         both(openEnds, other.openEnds));
+  }
+
+  /** The same of functions that have other names. */
+  public CompilerChoices renamed(UnaryOperator<Set<String>> names) {
+    return new CompilerChoices(
+        names.apply(wideBitFields),
+        names.apply(wideEnumerators),
+        names.apply(evaluationOrder),
+        names.apply(padding),
+        names.apply(openEnds));
   }
 
   /** Whether numbers in a function's expressions may have other types than clang gives them. */

@@ -22,18 +22,30 @@ public record FixedMemory(long address, CType type, Set<String> users) {
     users = Set.copyOf(users);
   }
 
-  /** The same memory by address; what begins within something else is left out but for its users. */
-public static List<FixedMemory> joined(List<FixedMemory> all) {
-List<FixedMemory> sorted = new ArrayList<>(all);
-sorted.sort(Comparator.comparingLong(FixedMemory::address).thenComparingLong(each -> -each.type.sizeBytes()));
-List<FixedMemory> result = new ArrayList<>();
-for (FixedMemory memory : sorted) {
-if (result.isEmpty() || memory.address >= result.getLast().address + result.getLast().type.sizeBytes()) { result.add(memory); } else {
-FixedMemory before = result.removeLast(); Set<String> users = new HashSet<>(before.users); users.addAll(memory.users);
-result.add(new FixedMemory(before.address, before.type, users)); } }
-return result; }
+  /**
+   * The same memory by address; what begins within something else is left out but for its users.
+   */
+  public static List<FixedMemory> joined(List<FixedMemory> all) {
+    List<FixedMemory> sorted = new ArrayList<>(all);
+    sorted.sort(
+        Comparator.comparingLong(FixedMemory::address)
+            .thenComparingLong(each -> -each.type.sizeBytes()));
+    List<FixedMemory> result = new ArrayList<>();
+    for (FixedMemory memory : sorted) {
+      if (result.isEmpty()
+          || memory.address >= result.getLast().address + result.getLast().type.sizeBytes()) {
+        result.add(memory);
+      } else {
+        FixedMemory before = result.removeLast();
+        Set<String> users = new HashSet<>(before.users);
+        users.addAll(memory.users);
+        result.add(new FixedMemory(before.address, before.type, users));
+      }
+    }
+    return result;
+  }
 
-/** What stands for it among the names of variables. */
+  /** What stands for it among the names of variables. */
   public String name() {
     return "*0x" + Long.toHexString(address);
   }

@@ -43,7 +43,11 @@ public record FurtherArguments(List<String> general, SortedMap<String, List<Stri
     for (String each : list.split(",", -1)) {
       String type = each.strip();
       if (!TYPE.matcher(type).matches()) {
-        throw noType(type, type.contains("(") || type.contains("[") ? "name pointers to functions and to arrays by a typedef of the file" : "types are parted by commas: --variadic 'int,double,char *'");
+        throw noType(
+            type,
+            type.contains("(") || type.contains("[")
+                ? "name pointers to functions and to arrays by a typedef of the file"
+                : "types are parted by commas: --variadic 'int,double,char *'");
       }
       types.add(type);
     }

@@ -45,7 +45,8 @@ public record SourceModel(
     List<FixedMemory> fixedMemory,
     Set<String> otherFunctions,
     Set<String> hiddenVariables,
-    List<FunctionInfo> sequences, Imports imports) {
+    List<FunctionInfo> sequences,
+    Imports imports) {
 
   public SourceModel {
     functions = List.copyOf(functions);
@@ -82,7 +83,9 @@ public record SourceModel(
         PointeeTypes.NONE,
         List.of(),
         Set.of(),
-        Set.of(), List.of(), Imports.NONE);
+        Set.of(),
+        List.of(),
+        Imports.NONE);
   }
 
   /** The same with other variables. */
@@ -103,9 +106,27 @@ public record SourceModel(
   }
 
   /** The same with what the program's other files say of the outside. */
-public SourceModel withImports(Imports theirs, List<FixedMemory> allMemory) { return new SourceModel(file, functions, variables, decisions, conditions, switches, pointerBytes, effectiveTypes, compilerChoices, weakDefinitions, pointees, allMemory, otherFunctions, hiddenVariables, sequences, theirs); }
+  public SourceModel withImports(Imports theirs, List<FixedMemory> allMemory) {
+    return new SourceModel(
+        file,
+        functions,
+        variables,
+        decisions,
+        conditions,
+        switches,
+        pointerBytes,
+        effectiveTypes,
+        compilerChoices,
+        weakDefinitions,
+        pointees,
+        allMemory,
+        otherFunctions,
+        hiddenVariables,
+        sequences,
+        theirs);
+  }
 
-/** The same with definitions that other files might replace. */
+  /** The same with definitions that other files might replace. */
   public SourceModel withWeakDefinitions(WeakDefinitions weak) {
     return with(functions, compilerChoices, weak);
   }
@@ -134,7 +155,11 @@ public SourceModel withImports(Imports theirs, List<FixedMemory> allMemory) { re
         choices,
         weak,
         pointees,
-        fixedMemory, otherFunctions, hiddenVariables, sequences, imports);
+        fixedMemory,
+        otherFunctions,
+        hiddenVariables,
+        sequences,
+        imports);
   }
 
   /** The same with sequences of calls of its functions. */
@@ -162,7 +187,9 @@ public SourceModel withImports(Imports theirs, List<FixedMemory> allMemory) { re
         pointees,
         fixedMemory,
         theirFunctions,
-        theirHiddenVariables, itsSequences, imports);
+        theirHiddenVariables,
+        itsSequences,
+        imports);
   }
 
   /** The function, or sequence of calls, of this name. */

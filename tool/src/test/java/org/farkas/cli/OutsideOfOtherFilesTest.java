@@ -6,8 +6,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.farkas.testcase.Assumption;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What only a linked file knows of the world is stubs and inputs, like that of the tested one. */
@@ -43,7 +45,8 @@ class OutsideOfOtherFilesTest extends CommandLineFixture {
         return o.b == 300 && o.s == 5 ? o.two[1].id : 0;
       }
       int variables(void) { return ticks > 100 ? main_bus.id : 0; }
-      int device(void) { return ((volatile bus *)0x40002000)->id; }
+      static int peek(void) { return ((volatile bus *)0x40002000)->id; }
+      int device(void) { return peek(); }
       int chance(void) { return time(0) == 5 ? rand() : 0; }
       int environment(void) { char *e = getenv("X"); return e ? e[0] : 0; }
       int line(void) { char b[4]; return fgets(b, 4, stdin) ? b[0] : 0; }
@@ -127,5 +130,72 @@ class OutsideOfOtherFilesTest extends CommandLineFixture {
         .isZero();
     assertThat(Files.readString(results().resolve("f/tests/findings_f.c")))
         .doesNotContain("wait.c");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          struct s; int hw(struct s *); | struct s { int a; }; int hw(struct s *); int g(void *p) { struct s x = {0}; hw(&x); return x.a; }
+          int hw(int *);                | int hw(int a[4]); int g(void *p) { int x[4] = {0}; hw(x); return x[3]; }
+          typedef int hw; enum { v };   | int hw(void); extern int v; int g(void *p) { return hw() & v; }
+          ;                             | extern int v __asm__("w"); int g(void *p) { return v; }
+          ;                             | static void back(void) {} int add(void (*)(void)); int g(void *p) { return add(back); }
+          ;                             | struct u { float a; _Alignas(8) float b; } h(void); int g(void *p) { return h().b == 4 ? 3 : 0; }
+          ;                             | typedef struct { int a; } U; extern U u; int g(void *p) { u.a = 0; ((U *)p)->a = 3; return u.a; }
+          """)
+  void filesMaySeeItDifferently(String before, String other) throws IOException {
+    String text =
+        before
+            + "typedef struct { int a; } T; int g(void *); int f(T *p) { return g(p) == 3 ? 1 : 2;"
+            + " }";
+    assertThat(generate(text, "--all", "--with", other("b.c", other)))
+        .as(errors.toString())
+        .isZero();
+    assertThat(notCovered(result("f"))).isEmpty();
+    assertThat(result("f").get("tests").findValuesAsText("program")).containsOnly("compared");
+  }
+
+  @Test
+  void aStaticIsNotTakenForWhatTheyMean() throws IOException {
+    String other = other("b.c", "extern int v; int g(void) { return v; }");
+    assertThat(
+            generate(
+                "static int v; int g(void); int f(void) { v = 0; return g() ? 1 : v; }",
+                "--all",
+                "--with",
+                other))
+        .isEqualTo(3);
+    assertThat(errors.toString()).contains("static-hides-external");
+  }
+
+  @Test
+  void verdictsNameWhatTheirStaticsLeaveToTheCompiler() throws IOException {
+    String other =
+        """
+        static int next(int *n) { return ++*n; }
+        static int both(void) { int n = 0; return next(&n) - next(&n); }
+        int g(void) { return both(); }
+        """;
+    generate(
+        "int g(void); int f(void) { return g() > 0 ? 1 : 2; }",
+        "--all",
+        "--with",
+        other("b.c", other));
+    assertThat(result("f").toString()).contains(Assumption.Kind.EVALUATION_ORDER.text());
+  }
+
+  @Test
+  void anInputMayLeadToOneOfTheirFunctions() throws IOException {
+    String other = other("b.c", "void own(void) {} int is(void (*p)(void)) { return p == own; }");
+    generate(
+        "int is(void (*)(void)); int f(void (*p)(void)) { return is(p) ? 1 : 2; }",
+        "--all",
+        "--budget",
+        "3s",
+        "--with",
+        other);
+    assertThat(notCovered(result("f"))).containsExactly("is(p) true open");
   }
 }

@@ -106,8 +106,14 @@ final class Unity extends TestFramework {
     out.line("#ifdef TEST_SOURCE_FILE");
     for (OtherFile each : others) {
       String name = Path.of(each.path()).getFileName().toString();
-      if (!each.renamings().isEmpty()) { out.line("/* %s must be compiled with %s */".formatted(CharacterText.inComment(name), String.join(" ", each.renamings()))); }
-if (!each.renamings().contains(OtherFile.RENAMES_MAIN)) { out.line("TEST_SOURCE_FILE(%s)".formatted(CharacterText.string(name))); }
+      if (!each.renamings().isEmpty()) {
+        out.line(
+            "/* %s must be compiled with %s */"
+                .formatted(CharacterText.inComment(name), String.join(" ", each.renamings())));
+      }
+      if (!each.renamings().contains(OtherFile.RENAMES_MAIN)) {
+        out.line("TEST_SOURCE_FILE(%s)".formatted(CharacterText.string(name)));
+      }
     }
     out.line("#endif").blank();
   }

@@ -171,6 +171,7 @@ final class AddressArithmetic {
   void compare(Op.Compare op) {
     pointers.comparable(op.left());
     pointers.comparable(op.right());
+    FunctionsOfInputs.compared(x, x.reference(op.left()), x.reference(op.right()));
     x.sharing.compared(x.reference(op.left()), x.reference(op.right()));
     boolean equality = op.predicate() == Predicate.EQ || op.predicate() == Predicate.NE;
     if (equality) {

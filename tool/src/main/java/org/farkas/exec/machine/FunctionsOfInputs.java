@@ -1,8 +1,12 @@
 package org.farkas.exec.machine;
 
 import java.util.List;
+import java.util.stream.Stream;
+import org.farkas.exec.memory.MemoryObject;
 import org.farkas.ir.Type;
 import org.farkas.source.CType;
+import org.farkas.source.FunctionInfo;
+import org.farkas.source.SourceModel;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.PointerTarget;
 import org.farkas.testcase.StubNames;
@@ -95,5 +99,30 @@ final class FunctionsOfInputs {
       case CType.Pointer _ -> passed instanceof Type.Pointer;
       case CType.Void _, CType.Array _, CType.Record _, CType.Function _, CType.Opaque _ -> true;
     };
+  }
+
+  /**
+   * Inputs lead only to functions whose addresses the tested file takes. So that one is none of
+   * those that other files of the program give away is not known.
+   */
+  static void compared(Execution x, Object one, Object other) {
+    SourceModel source = x.program.source();
+    if (source.otherFunctions().isEmpty()) {
+      return;
+    }
+    List<String> functions =
+        Stream.of(one, other)
+            .flatMap(reference -> Pointers.objects(reference).stream())
+            .filter(object -> object.kind() == MemoryObject.Kind.FUNCTION)
+            .map(MemoryObject::name)
+            .toList();
+    if (functions.stream().anyMatch(StubNames::isPointerStub)
+        && functions.stream()
+            .anyMatch(
+                name ->
+                    !StubNames.isPointerStub(name)
+                        && source.function(name).filter(FunctionInfo::addressTaken).isEmpty())) {
+      x.decisions.presume("pointers of the inputs lead to no function that only other files name");
+    }
   }
 }

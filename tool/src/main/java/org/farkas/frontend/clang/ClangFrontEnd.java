@@ -81,7 +81,8 @@ public final class ClangFrontEnd {
       List<Program.Companion> companions = new ArrayList<>();
       List<Path> bitcodeFiles = new ArrayList<>(List.of(bitcode));
       List<Columns> columns = new ArrayList<>(List.of(source.columns()));
-      List<SourceModel> models = new ArrayList<>(); Set<String> yielding = new LinkedHashSet<>();
+      List<SourceModel> models = new ArrayList<>();
+      Set<String> yielding = new LinkedHashSet<>();
       for (Path other : others) {
         Path folder = Files.createDirectories(scratchDir.resolve("other" + companions.size()));
         Path copy = folder.resolve(stem(other) + ".instrumented.c");
@@ -93,7 +94,9 @@ public final class ClangFrontEnd {
         Files.writeString(copy, read.instrumented(), StandardCharsets.ISO_8859_1);
         compile(driver, copy, flags, read.model(), compiled);
         model = model.withCompilerChoices(read.model().compilerChoices());
-        companions.add(new Program.Companion(other, copy, definesMain(read.model()), undefined(read.model()))); models.add(read.model());
+        companions.add(
+            new Program.Companion(other, copy, definesMain(read.model()), undefined(read.model())));
+        models.add(read.model());
         bitcodeFiles.add(compiled);
         columns.add(read.columns());
         yielding.addAll(inline(read.model()));
@@ -107,7 +110,11 @@ public final class ClangFrontEnd {
       Module module = linked.module();
       SourceModel named =
           Companions.withAliases(withNamedStaticLocals(model, source, bitcode), linked.aliases());
-      SourceModel all = companions.isEmpty() ? named : OutsideImport.into(Companions.linked(named, module), models, module);
+      SourceModel all =
+          companions.isEmpty()
+              ? named
+              : OutsideImport.into(
+                  Companions.linked(named, module), source.instrumented(), models, module);
       return new Program(
           SettableVariables.settled(
               DroppedCode.settled(all, module).withWeakDefinitions(linked.replaceable()), module),
@@ -140,9 +147,14 @@ public final class ClangFrontEnd {
         .collect(Collectors.toSet());
   }
 
-  private static Set<String> undefined(SourceModel model) { return model.functions().stream().filter(each -> !each.defined()).map(FunctionInfo::name).collect(Collectors.toSet()); }
+  private static Set<String> undefined(SourceModel model) {
+    return model.functions().stream()
+        .filter(each -> !each.defined())
+        .map(FunctionInfo::name)
+        .collect(Collectors.toSet());
+  }
 
-private static boolean definesMain(SourceModel model) {
+  private static boolean definesMain(SourceModel model) {
     return model.function("main").filter(FunctionInfo::defined).isPresent();
   }
 

@@ -1,10 +1,13 @@
 package org.farkas.frontend.clang;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.farkas.exec.library.LibraryModels;
 import org.farkas.ir.Function;
 import org.farkas.ir.Global;
@@ -16,6 +19,8 @@ import org.farkas.source.VariableInfo;
 
 /** What a file's model gains when other files of its program are linked with it. */
 final class Companions {
+  private static final Pattern OF_A_FILE = Pattern.compile("^file\\d+\\.");
+
   private Companions() {}
 
   /**
@@ -50,7 +55,19 @@ final class Companions {
             .filter(name -> !model.function(name).map(FunctionInfo::defined).orElse(false))
             .collect(Collectors.toSet());
     functions.removeAll(LibraryModels.names());
-    return model.withVariables(variables).linkedWith(functions, hidden);
+    return model
+        .withVariables(variables)
+        .linkedWith(functions, hidden)
+        .withCompilerChoices(model.compilerChoices().renamed(names -> asLinked(names, module)));
+  }
+
+  /** Names of the source with those that statics of other files have: behind the file's number. */
+  static Set<String> asLinked(Set<String> names, Module module) {
+    Set<String> all = new HashSet<>(names);
+    Stream.concat(module.functions().keySet().stream(), module.globals().keySet().stream())
+        .filter(name -> names.contains(OF_A_FILE.matcher(name).replaceFirst("")))
+        .forEach(all::add);
+    return all;
   }
 
   /** The model with those of its variables defined that are aliases of others in the same file. */

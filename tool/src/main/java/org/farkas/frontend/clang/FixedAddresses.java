@@ -126,6 +126,8 @@ final class FixedAddresses {
   List<FixedMemory> all() {
     found.values().forEach(memory -> memory.users().addAll(throughVariables(memory.users())));
     List<FixedMemory> result = new ArrayList<>();
-    found.forEach((address, memory) -> result.add(new FixedMemory(address, memory.type(), memory.users()))); return FixedMemory.joined(result);
+    found.forEach(
+        (address, memory) -> result.add(new FixedMemory(address, memory.type(), memory.users())));
+    return FixedMemory.joined(result);
   }
 }

@@ -153,8 +153,7 @@ final class FunctionReader {
       int listed = context.block(source);
       int from = gotoSources.getOrDefault(new Edge(listed, to), listed);
       // Two edges from one block carry the same value.
-      if (!incoming.containsKey(from)
-          ) {
+      if (!incoming.containsKey(from)) {
         SourceSpan where = module.where(LLVM.LLVMGetBasicBlockTerminator(source));
         incoming.put(
             from, context.operand(LLVM.LLVMGetIncomingValue(phi, i), where, blocks.get(from).tail));

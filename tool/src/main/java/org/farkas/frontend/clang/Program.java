@@ -1,9 +1,9 @@
 package org.farkas.frontend.clang;
 
-import java.util.Set;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.farkas.exec.library.LibraryModels;
 import org.farkas.ir.Module;
 import org.farkas.source.SourceModel;
@@ -70,9 +70,10 @@ public record Program(
    * @param instrumentedFile its text, in which only operands of undefined operations on constants
    *     are hidden from the compiler
    * @param definesMain whether a program that links it must call its {@code main} something else
- * @param undefined IR names of the functions that it declares and does not define
+   * @param undefined IR names of the functions that it declares and does not define
    */
-  public record Companion(Path originalFile, Path instrumentedFile, boolean definesMain, Set<String> undefined) {}
+  public record Companion(
+      Path originalFile, Path instrumentedFile, boolean definesMain, Set<String> undefined) {}
 
   /** The words of the user's files, as far as they can still be read. */
   public SourceWords words() {

@@ -1,6 +1,5 @@
 package org.farkas.frontend.clang;
 
-import org.farkas.source.Imports;
 import static org.bytedeco.llvm.global.clang.*;
 
 import java.io.IOException;
@@ -23,6 +22,7 @@ import org.farkas.source.CallCounts;
 import org.farkas.source.CompilerChoices;
 import org.farkas.source.Decision;
 import org.farkas.source.FurtherArguments;
+import org.farkas.source.Imports;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
 import org.farkas.source.VolatileReads;
@@ -288,7 +288,10 @@ final class SourceReader {
             WeakDefinitions.NONE,
             pointees.types(containers, written),
             addresses.all(),
-            Set.of(), Set.of(), List.of(), Imports.NONE);
+            Set.of(),
+            Set.of(),
+            List.of(),
+            Imports.NONE);
     List<Site> sites =
         marks
             ? finder.sites()

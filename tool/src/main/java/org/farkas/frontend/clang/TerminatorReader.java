@@ -1,10 +1,10 @@
 package org.farkas.frontend.clang;
 
 import java.math.BigInteger;
-import java.util.stream.IntStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.bytedeco.llvm.LLVM.LLVMValueRef;
 import org.bytedeco.llvm.global.LLVM;
 import org.farkas.base.SourceSpan;
@@ -50,18 +50,28 @@ final class TerminatorReader {
     };
   }
 
-  /** An unsupported instruction that chooses among the successors: the edges stay in the graph, so that no analysis takes what lies behind them for dead. */
-private Terminator unsupported(LLVMValueRef instruction, String reason, List<Instruction> out) {
-SourceSpan where = function.where(instruction);
-int successors = LLVM.LLVMGetNumSuccessors(instruction);
-if (successors == 0) { return new Terminator.Unsupported(reason, where); }
-Value.Register chosen = function.fresh(new Type.Int(Integer.SIZE));
-out.add(function.unsupported(instruction, reason));
-out.add(new Instruction.Unsupported(Optional.of(chosen), reason, where));
-List<Terminator.SwitchCase> cases = IntStream.range(1, successors).mapToObj(i -> new Terminator.SwitchCase(BigInteger.valueOf(i), successor(instruction, i))).toList();
-return new Terminator.Switch(chosen, cases, successor(instruction, 0), where); }
+  /**
+   * An unsupported instruction that chooses among the successors: the edges stay in the graph, so
+   * that no analysis takes what lies behind them for dead.
+   */
+  private Terminator unsupported(LLVMValueRef instruction, String reason, List<Instruction> out) {
+    SourceSpan where = function.where(instruction);
+    int successors = LLVM.LLVMGetNumSuccessors(instruction);
+    if (successors == 0) {
+      return new Terminator.Unsupported(reason, where);
+    }
+    Value.Register chosen = function.fresh(new Type.Int(Integer.SIZE));
+    out.add(function.unsupported(instruction, reason));
+    out.add(new Instruction.Unsupported(Optional.of(chosen), reason, where));
+    List<Terminator.SwitchCase> cases =
+        IntStream.range(1, successors)
+            .mapToObj(
+                i -> new Terminator.SwitchCase(BigInteger.valueOf(i), successor(instruction, i)))
+            .toList();
+    return new Terminator.Switch(chosen, cases, successor(instruction, 0), where);
+  }
 
-private Terminator choice(LLVMValueRef instruction, SourceSpan where, List<Instruction> out) {
+  private Terminator choice(LLVMValueRef instruction, SourceSpan where, List<Instruction> out) {
     Value operand = function.operand(instruction, 0, out);
     if (!(operand.type() instanceof Type.Int type)) {
       return unsupported(instruction, "a switch on " + operand.type(), out);
