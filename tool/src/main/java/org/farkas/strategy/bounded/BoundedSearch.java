@@ -35,6 +35,8 @@ import org.farkas.testcase.ShapeGuess;
 public final class BoundedSearch implements Search {
   private static final int FIRST_ITERATIONS = 4;
   private static final int PROVING_ITERATIONS = 1;
+  private static final int BRIEF_ITERATIONS = 5;
+  private static final long BRIEF_QUERY_MILLIS = 150;
   private static final int SHORT_LOOP_ITERATIONS = 64;
   private static final int MOST_DEEPENED = 3;
 
@@ -74,8 +76,13 @@ public final class BoundedSearch implements Search {
    */
   private boolean proving;
 
-  /** A few more where one is not enough: short loops then end, and need no induction. */
-  private int provingIterations = PROVING_ITERATIONS;
+  /** What is left to induction after one brief round in which short loops come to their ends. */
+  private Optional<Deferred> deferred = Optional.empty();
+
+  /**
+   * @param failed facts that one iteration does not keep up
+   */
+  private record Deferred(List<Target> targets, Set<LoopFact> failed) {}
 
   /** What loops are known not to keep up. */
   private final Set<LoopFact> rejected = new HashSet<>();
@@ -129,8 +136,12 @@ public final class BoundedSearch implements Search {
       round.advance(budget);
       if (round.finished()) {
         conclude(round, "unrolling");
-        exhausted = !grow(round);
-        note(round);
+        if (deferred.isPresent()) {
+          beginInduction();
+        } else {
+          exhausted = !grow(round);
+          note(round);
+        }
         close(round);
       }
     }
@@ -141,9 +152,17 @@ public final class BoundedSearch implements Search {
     if (induction.pending()) {
       return induction.next();
     }
+    if (deferred.isPresent()) {
+      return new RoundPlan(
+          firstGuess,
+          BRIEF_ITERATIONS,
+          BRIEF_QUERY_MILLIS,
+          true,
+          new HashSet<>(deferred.get().failed()));
+    }
     return new RoundPlan(
         proving ? firstGuess : guess,
-        proving ? provingIterations : iterations,
+        proving ? PROVING_ITERATIONS : iterations,
         queryMillis,
         proving || abstraction,
         rejected);
@@ -154,6 +173,14 @@ public final class BoundedSearch implements Search {
 
     round.close();
     current = Optional.empty(); // a round holds much memory
+  }
+
+  private void beginInduction() {
+    Deferred next = deferred.orElseThrow();
+    deferred = Optional.empty();
+    List<Target> open =
+        next.targets().stream().filter(task.ledger().undecided()::contains).toList();
+    induction.begin(open, firstGuess, next.failed(), task.budget());
   }
 
   /** The limits of other rounds stay as they are. */
@@ -209,18 +236,14 @@ public final class BoundedSearch implements Search {
       queryMillis *= 4; // the formula is small as yet: what is hard is worth the time here
       return true;
     }
-    if (proving
-        && provingIterations == PROVING_ITERATIONS
-        && round.states() <= FEW_STATES / 3
-        && !round.inductionMayHelp().isEmpty()) {
-      provingIterations = FIRST_ITERATIONS + 1;
-      rejected.addAll(failed);
-      return true;
-    }
+
     if (proving) {
       proving = false;
       abstraction = true;
-      induction.begin(round.inductionMayHelp(), firstGuess, failed, task.budget());
+      deferred = Optional.of(new Deferred(round.inductionMayHelp(), failed));
+      if (deferred.get().targets().isEmpty() || round.states() > FEW_STATES / 3) {
+        beginInduction();
+      }
       return true;
     }
     boolean deeper = !abstraction && deepensFirst(round);
