@@ -29,7 +29,7 @@ class LookupTablesTest extends CommandLineFixture {
 
   private int lookup(String number, String difference, String strategy) throws IOException {
     String program = INTERPOLATION.replace("NUMBER", number).replace("DIFFERENCE", difference);
-    return generate(program, "--function", "lookup", "--strategy", strategy, "--budget", "30s");
+    return generate(program, "--function", "lookup", "--strategy", strategy, "--budget", "60s");
   }
 
   @ParameterizedTest

@@ -24,7 +24,8 @@ final class InductionRounds {
   /** The part of the unit's time that is left. */
   private static final int PART = 4;
 
-  private static final long QUERY_MILLIS = 1_000;
+  /** No question is asked again, and one about doubles takes over a second on a busy machine. */
+  private static final long QUERY_MILLIS = 4_000;
 
   private final Deque<Integer> windows = new ArrayDeque<>();
   private final Set<LoopFact> rejected = new HashSet<>();

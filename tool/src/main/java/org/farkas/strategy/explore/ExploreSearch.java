@@ -123,8 +123,8 @@ public final class ExploreSearch implements Search {
         close(round); // its solvers take memory, and it has no more to ask
       }
     }
-    if (closed && task.countPaths()) {
-      exhausted = true;
+    if (task.countPaths()) {
+      exhausted = closed; // the first round counts, and goes on though no target is open
     } else if (!done()
         && !task.budget().exhausted()
         && (closed || task.ledger().coveredCount() == before)) {
@@ -140,9 +140,7 @@ public final class ExploreSearch implements Search {
    */
   private Optional<Round> next(Round current) {
     boolean room =
-        rounds.size() < MAX_ROUNDS
-            && !task.countPaths()
-            && task.ledger().targets().size() <= MAX_TARGETS_FOR_ROUNDS;
+        rounds.size() < MAX_ROUNDS && task.ledger().targets().size() <= MAX_TARGETS_FOR_ROUNDS;
     if (room && !grownFrom.contains(current)) {
       SequencedSet<Assumption> blocking = current.obstacles(task).blockingGuesses(current.open());
       Optional<ShapeGuess> grown = GuessGrowth.grown(current.guess(), current.layout(), blocking);
