@@ -33,6 +33,7 @@
     <z3.version>4.14.0</z3.version>
     <picocli.version>4.7.7</picocli.version>
     <jackson.version>2.23.0</jackson.version>
+    <jspecify.version>1.0.1</jspecify.version>
 
     <junit.version>6.1.3</junit.version>
     <archunit.version>1.5.0</archunit.version>

@@ -68,7 +68,8 @@ final class LayerRules {
   /** The only package that writes to the console and ends the process. */
   static final String CONSOLE_OWNER = "cli";
 
-  private static final Set<String> JDK = Set.of("java", "javax", "jdk");
+  /** The JDK and the nullness annotations: every package may use them. */
+  private static final Set<String> JDK = Set.of("java", "javax", "jdk", "org.jspecify");
 
   private final String root;
 
