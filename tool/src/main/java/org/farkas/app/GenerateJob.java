@@ -361,10 +361,9 @@ public final class GenerateJob {
 
   private static void explainInterruption(Ledger ledger) {
     for (Target target : ledger.undecided()) {
-      if (ledger.verdict(target) instanceof Verdict.Open open
-          && (open.reason() == OpenReason.BUDGET || open.reason() == OpenReason.NOT_TRIED)) {
+      if (ledger.verdict(target) instanceof Verdict.Open open && open.lacksCause()) {
         ledger.markOpen(
-            target, OpenReason.BUDGET, "the search was interrupted", SourceSpan.UNKNOWN);
+            target, new OpenReason.OutOfBudget("the search was interrupted"), SourceSpan.UNKNOWN);
       }
     }
   }

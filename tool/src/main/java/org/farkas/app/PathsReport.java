@@ -35,7 +35,7 @@ final class PathsReport {
                     test,
                     new UnitEngine.PathTest(
                         path.path().number(),
-                        List.of(path.path().text().split(", ")),
+                        path.path().outcomes(),
                         path.statements(),
                         path.path()
                             .oracle()
@@ -81,8 +81,8 @@ final class PathsReport {
                   : (found.feasible() - found.confirmed()) + " paths",
               "taken",
               new Verdict.Open(
-                  OpenReason.REPLAY_MISMATCH,
-                  "the real program does not take them on the inputs that the machine finds",
+                  new OpenReason.NativeMismatch(
+                      "the real program does not take them on the inputs that the machine finds"),
                   function.where()),
               List.of()));
     }

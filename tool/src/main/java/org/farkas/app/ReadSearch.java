@@ -101,11 +101,11 @@ final class ReadSearch {
         case Verdict.Infeasible _ ->
             ledger.markOpen(
                 target,
-                OpenReason.BUDGET,
-                "not reached as long as volatile objects keep what they hold; time ran out before"
-                    + " reads with values of their own were tried",
+                new OpenReason.OutOfBudget(
+                    "not reached as long as volatile objects keep what they hold; time ran out"
+                        + " before reads with values of their own were tried"),
                 SourceSpan.UNKNOWN);
-        case Verdict.Open open -> ledger.markOpen(target, open.reason(), open.text(), open.where());
+        case Verdict.Open open -> ledger.markOpen(target, open.reason(), open.where());
       }
     }
   }
@@ -119,8 +119,10 @@ final class ReadSearch {
         case Verdict.Open open ->
             ledger.markOpen(
                 target,
-                open.reason(),
-                open.text() + " (with values for %s of volatile objects)".formatted(howMany()),
+                open.reason()
+                    .withText(
+                        open.text()
+                            + " (with values for %s of volatile objects)".formatted(howMany())),
                 open.where());
       }
     }

@@ -174,21 +174,22 @@ final class SequenceSearch {
             used.add(infeasible.certificate());
             ledger.markOpen(
                 target,
-                OpenReason.BOUND,
-                "%s (certificate %s); more calls may, or what is done between them"
-                    .formatted(notReachedBy(calls), id),
+                new OpenReason.OtherBound(
+                    "%s (certificate %s); more calls may, or what is done between them"
+                        .formatted(notReachedBy(calls), id)),
                 SourceSpan.UNKNOWN);
           } else {
             ledger.markOpen(
                 target,
-                OpenReason.BUDGET,
-                "%s; time ran out before %d were tried".formatted(notReachedBy(calls), most),
+                new OpenReason.OutOfBudget(
+                    "%s; time ran out before %d were tried".formatted(notReachedBy(calls), most)),
                 SourceSpan.UNKNOWN);
           }
         }
         case Verdict.Open open -> {
-          String text = calls == 1 ? open.text() : open.text() + within(calls);
-          ledger.markOpen(target, open.reason(), text, open.where());
+          OpenReason reason =
+              calls == 1 ? open.reason() : open.reason().withText(open.text() + within(calls));
+          ledger.markOpen(target, reason, open.where());
         }
       }
     }

@@ -70,7 +70,8 @@ public record ExplorationTree<C>(List<Node<C>> nodes) {
   }
 
   /** Left unexplored: such a tree is not closed. */
-  public record Unexplored(OpenReason reason, String text, SourceSpan where) implements State {}
+  public record Unexplored(OpenReason.Kind reason, String text, SourceSpan where)
+      implements State {}
 
   /** Whether nothing is left to explore and every fork has children. */
   public boolean closed() {

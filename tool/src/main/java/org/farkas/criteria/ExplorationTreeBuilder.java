@@ -7,7 +7,7 @@ import org.farkas.base.SourceSpan;
 /** Grows an {@link ExplorationTree}: a node starts unexplored and gets its state later. */
 public final class ExplorationTreeBuilder<C> {
   private static final ExplorationTree.State NEW =
-      new ExplorationTree.Unexplored(OpenReason.NOT_TRIED, "", SourceSpan.UNKNOWN);
+      new ExplorationTree.Unexplored(OpenReason.Kind.NOT_TRIED, "", SourceSpan.UNKNOWN);
 
   private final List<ExplorationTree.Node<C>> nodes = new ArrayList<>();
 

@@ -33,7 +33,7 @@ import org.farkas.trace.TraceReader;
  */
 public final class Ledger {
   private static final Verdict NOT_TRIED =
-      new Verdict.Open(OpenReason.NOT_TRIED, "", SourceSpan.UNKNOWN);
+      new Verdict.Open(new OpenReason.NotTried(""), SourceSpan.UNKNOWN);
 
   private final SourceModel source;
   private final List<Target> targets;
@@ -275,20 +275,19 @@ public final class Ledger {
   }
 
   /** Makes all infeasible targets open again, for a reason. */
-  public synchronized void withdrawProofs(OpenReason reason, String text) {
+  public synchronized void withdrawProofs(OpenReason reason) {
     verdicts.replaceAll(
         (_, verdict) ->
             verdict instanceof Verdict.Infeasible
-                ? new Verdict.Open(reason, text, SourceSpan.UNKNOWN)
+                ? new Verdict.Open(reason, SourceSpan.UNKNOWN)
                 : verdict);
     undecided = Optional.empty();
   }
 
   /** Says why a target is open; the last reason given stands. Decided targets stay as they are. */
-  public synchronized void markOpen(
-      Target target, OpenReason reason, String text, SourceSpan where) {
+  public synchronized void markOpen(Target target, OpenReason reason, SourceSpan where) {
     if (open(target)) {
-      verdicts.put(target, new Verdict.Open(reason, text, where));
+      verdicts.put(target, new Verdict.Open(reason, where));
     }
   }
 

@@ -76,7 +76,7 @@ public final class PairVerdicts {
     Verdict.Open open = (Verdict.Open) (first ? one : other);
     String row = (first ? pair.whenTrue() : pair.whenFalse()).pattern();
     String text = "row " + row + (open.text().isEmpty() ? "" : ": " + open.text());
-    return new Verdict.Open(open.reason(), text, open.where());
+    return new Verdict.Open(open.reason().withText(text), open.where());
   }
 
   private static Verdict.Open notListed(Ledger ledger, PairTarget target) {
@@ -87,9 +87,9 @@ public final class PairVerdicts {
       }
     }
     return new Verdict.Open(
-        OpenReason.BOUND,
-        "the decision has more than %d rows: no pair was found, and that there is none is not proved row by row"
-            .formatted(UniqueCauseMcdcCriterion.MAX_ROWS),
+        new OpenReason.OtherBound(
+            "the decision has more than %d rows: no pair was found, and that there is none is not proved row by row"
+                .formatted(UniqueCauseMcdcCriterion.MAX_ROWS)),
         SourceSpan.UNKNOWN);
   }
 }

@@ -17,7 +17,7 @@ public sealed interface Verdict {
   /**
    * No input within the assumptions satisfies it.
    *
-   * @param certificate the {@link Certificate#id} of the certificate that shows it
+   * @param certificate the id of the certificate that shows it
    */
   record Infeasible(String certificate, List<Assumption> assumptions) implements Verdict {
     public Infeasible {
@@ -28,8 +28,20 @@ public sealed interface Verdict {
   /**
    * Not decided.
    *
-   * @param text for a reader, one sentence; may be empty
    * @param where the place that is to blame, or {@link SourceSpan#UNKNOWN}
    */
-  record Open(OpenReason reason, String text, SourceSpan where) implements Verdict {}
+  record Open(OpenReason reason, SourceSpan where) implements Verdict {
+    public OpenReason.Kind kind() {
+      return reason.kind();
+    }
+
+    public String text() {
+      return reason.text();
+    }
+
+    /** Whether no search has found a more specific reason than a lack of time. */
+    public boolean lacksCause() {
+      return kind() == OpenReason.Kind.BUDGET || kind() == OpenReason.Kind.NOT_TRIED;
+    }
+  }
 }

@@ -43,7 +43,7 @@ public final class VerdictExplanation implements MissingRowExplanation {
         case Verdict.Open reason ->
             open =
                 "open: needs `%s` %s (%s)"
-                    .formatted(target.text(), target.outcome(), reason.reason().label());
+                    .formatted(target.text(), target.outcome(), reason.kind().label());
         case Verdict.Covered _ -> {}
       }
     }

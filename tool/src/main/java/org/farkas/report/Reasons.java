@@ -9,7 +9,7 @@ public final class Reasons {
 
   /** {@code bound: p points to at most 8 elements (pump.c:12:5)}. */
   public static String text(Verdict.Open open) {
-    StringBuilder text = new StringBuilder(open.reason().label());
+    StringBuilder text = new StringBuilder(open.kind().label());
     if (!open.text().isEmpty()) {
       text.append(": ").append(open.text());
     }

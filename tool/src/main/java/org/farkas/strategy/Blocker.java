@@ -24,14 +24,14 @@ public record Blocker(
     List<CodePoint> stack,
     Optional<Set<ConditionOutcome>> evaluated,
     OpenReason reason,
-    String text,
     SourceSpan where,
     Optional<Assumption> assumption) {
   private static final Blocker UNCONFIRMED =
       new Blocker(
           List.of(),
-          OpenReason.UNDEFINED_BEHAVIOUR,
-          "reached only by runs with undefined behaviour, or that the native run did not confirm",
+          new OpenReason.UndefinedBehaviour(
+              "reached only by runs with undefined behaviour, or that the native run did not"
+                  + " confirm"),
           SourceSpan.UNKNOWN,
           Optional.empty());
 
@@ -42,12 +42,8 @@ public record Blocker(
 
   /** A blocker about whose decisions under way nothing is known. */
   public Blocker(
-      List<CodePoint> stack,
-      OpenReason reason,
-      String text,
-      SourceSpan where,
-      Optional<Assumption> assumption) {
-    this(stack, Optional.empty(), reason, text, where, assumption);
+      List<CodePoint> stack, OpenReason reason, SourceSpan where, Optional<Assumption> assumption) {
+    this(stack, Optional.empty(), reason, where, assumption);
   }
 
   /** Why a target that a path should reach has no native run that does. */
@@ -60,15 +56,18 @@ public record Blocker(
             assumption ->
                 new Blocker(
                     List.of(),
-                    OpenReason.APPROXIMATION,
-                    assumption.detail(),
+                    new OpenReason.Approximation(assumption.detail()),
                     SourceSpan.UNKNOWN,
                     Optional.empty()))
         .orElse(UNCONFIRMED);
   }
 
+  public String text() {
+    return reason.text();
+  }
+
   /** One that has no place in the code. */
-  public static Blocker everywhere(OpenReason reason, String text) {
-    return new Blocker(List.of(), reason, text, SourceSpan.UNKNOWN, Optional.empty());
+  public static Blocker everywhere(OpenReason reason) {
+    return new Blocker(List.of(), reason, SourceSpan.UNKNOWN, Optional.empty());
   }
 }

@@ -171,7 +171,7 @@ public final class Confirmer {
    */
   private static boolean shownToHang(NativeRun stopped, ConcreteRun concrete) {
     return concrete.end() instanceof PathEnd.Cut cut
-        && cut.reason().equals(Machine.ENDLESS)
+        && cut.limit() == PathEnd.Limit.REPEATED_STATE
         && concrete.trace().commonPrefix(stopped.trace()) == concrete.trace().size();
   }
 
@@ -215,7 +215,7 @@ public final class Confirmer {
       credit.newlyCovered().forEach(target -> reserve.putIfAbsent(target, held));
       return first
           && concrete.end() instanceof PathEnd.Cut cut
-          && !cut.reason().equals(Machine.ENDLESS)
+          && cut.limit() != PathEnd.Limit.REPEATED_STATE
           && confirmShorter(inputs, credit.newlyCovered());
     }
     InputVector needed = inputs.withoutUnmadeCalls(run.stubCalls());

@@ -64,7 +64,7 @@ public final class Faults {
       case PathEnd.Bound bound -> requireShape(bound.assumption(), bound.where());
       case PathEnd.Cut cut -> {
         // Behind another limit, what went wrong may as well be undefined, or beyond a guess.
-        if (cut.tooDeep() && run.end().kind() == RunEnd.Kind.CRASHED) {
+        if (cut.limit() == PathEnd.Limit.CALL_DEPTH && run.end().kind() == RunEnd.Kind.CRASHED) {
           find(CRASH, cut.where(), EXHAUSTED_STACK.formatted(run.end().code()), inputs, run);
         }
       }
@@ -123,7 +123,7 @@ public final class Faults {
     if (assumption.kind() == Assumption.Kind.CAPACITY) {
       message =
           "must point to all that is accessed, which is more than "
-              + assumption.detail().replace("at most ", "");
+              + assumption.size().map(Assumption.Size::amount).orElse(assumption.detail());
     } else if (assumption.kind() == Assumption.Kind.OBJECT_START) {
       message = "must point into an array, behind an element that is accessed before it";
     } else {

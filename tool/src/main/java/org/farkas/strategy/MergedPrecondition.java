@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import org.farkas.cfg.ranges.RangeMemo;
+import org.farkas.criteria.OpenReason;
 import org.farkas.exec.guarded.GuardedEnd;
 import org.farkas.exec.guarded.GuardedExecution;
 import org.farkas.exec.guarded.Question;
@@ -41,15 +42,12 @@ record MergedPrecondition(
     Term meant,
     SequencedMap<Assumption, Term> within,
     List<Blocker> sharing,
-    Optional<String> obstacle) {
+    Optional<OpenReason> obstacle) {
   private static final int ITERATIONS = 300;
   private static final int ACTIVATIONS = 32;
   private static final int STRANDS = 50_000;
   private static final long POSSIBLE_MILLIS = 50;
   private static final long SETTLE_MILLIS = 1_000;
-
-  /** Why it was not merged when there was no time. */
-  static final String NO_TIME = "the time was too short";
 
   /**
    * The precondition over the inputs of a layout.
@@ -112,7 +110,7 @@ record MergedPrecondition(
       execution.keepReturns();
       execution.start(precondition.on(layout), task.options());
       if (!execution.advance(() -> task.budget().exhausted())) {
-        return obstacle(NO_TIME);
+        return obstacle(new OpenReason.OutOfBudget("the time was too short"));
       }
       if (execution.incompleteBecause().isPresent()) {
         return obstacle(execution.incompleteBecause().get());
@@ -125,7 +123,7 @@ record MergedPrecondition(
             continue;
           }
           if (end.kind() != GuardedEnd.Kind.GUESS) {
-            return obstacle(end.text() + " (" + end.where() + ")");
+            return obstacle(end.reason().text() + " (" + end.where() + ")");
           }
           Optional<String> foreign = foreign(paths.state(), paths.state().condition());
           if (foreign.isPresent()) {
@@ -151,6 +149,10 @@ record MergedPrecondition(
     }
 
     private MergedPrecondition obstacle(String why) {
+      return obstacle(new OpenReason.Unsupported(why));
+    }
+
+    private MergedPrecondition obstacle(OpenReason why) {
       return new MergedPrecondition(
           terms.bool(false), new LinkedHashMap<>(), List.of(), Optional.of(why));
     }
@@ -200,10 +202,7 @@ record MergedPrecondition(
     /** Where its value could be another one if inputs shared memory: anything may follow. */
     private List<Blocker> sharing(boolean shared) {
       return ProofObstacles.sharing(machine, shared).stream()
-          .map(
-              each ->
-                  new Blocker(
-                      List.of(), each.reason(), each.text(), each.where(), each.assumption()))
+          .map(each -> new Blocker(List.of(), each.reason(), each.where(), each.assumption()))
           .distinct()
           .toList();
     }

@@ -1,13 +1,10 @@
 package org.farkas.strategy;
 
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.OpenReason;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
-import org.farkas.exec.machine.Machine;
 import org.farkas.testcase.Assumption;
 import org.farkas.testcase.InputLayout;
 
@@ -17,9 +14,6 @@ import org.farkas.testcase.InputLayout;
  * last: a smaller one than was tried, if a later round was cut, or if a round takes few on purpose.
  */
 final class OpenTexts {
-  /** How {@code exec.guarded} names its limits. */
-  private static final Pattern LIMIT =
-      Pattern.compile("(a loop|recursion) was followed for \\d+ (iterations|calls)");
 
   private OpenTexts() {}
 
@@ -31,26 +25,24 @@ final class OpenTexts {
   static void clarify(Ledger ledger, boolean cut) {
     for (Target target : ledger.undecided()) {
       if (ledger.verdict(target) instanceof Verdict.Open open
-          && open.reason() == OpenReason.BOUND) {
-        ledger.markOpen(target, open.reason(), text(open.text(), cut), open.where());
+          && open.kind() == OpenReason.Kind.BOUND) {
+        ledger.markOpen(target, open.reason().withText(text(open.reason(), cut)), open.where());
       }
     }
   }
 
   /** The text for a reader; as it is if it is no bound's that is known here. */
-  static String text(String text, boolean cut) {
-    Matcher limit = LIMIT.matcher(text);
-    if (limit.matches()) {
-      String what =
-          limit.group(1).equals("recursion")
-              ? "deeper recursion than was tried may reach it"
-              : "more iterations of a loop than were tried may reach it";
-      return what + (cut ? "; --budget gives more time for them" : "");
-    }
-    if (text.equals(Machine.ENDLESS)) {
-      return "a run on the way there has no end: it comes back to a state in which it was before";
-    }
-    return Assumption.parse(text).flatMap(guess -> sentence(guess, cut)).orElse(text);
+  static String text(OpenReason reason, boolean cut) {
+    String time = cut ? "; --budget gives more time for them" : "";
+    return switch (reason) {
+      case OpenReason.LoopBound _ ->
+          "more iterations of a loop than were tried may reach it" + time;
+      case OpenReason.RecursionBound _ -> "deeper recursion than was tried may reach it" + time;
+      case OpenReason.EndlessRun _ ->
+          "a run on the way there has no end: it comes back to a state in which it was before";
+      case OpenReason.InputBound bound -> sentence(bound.assumption(), cut).orElse(bound.text());
+      default -> reason.text();
+    };
   }
 
   private static Optional<String> sentence(Assumption guess, boolean cut) {
@@ -72,7 +64,7 @@ final class OpenTexts {
                   time));
       case STRING_CAPACITY -> {
         boolean opened = guess.subject().equals(InputLayout.OPENED);
-        boolean input = guess.detail().endsWith(" characters");
+        boolean input = guess.size().filter(Assumption.Size::stream).isPresent();
         String subject = opened ? guess.subject() : "'" + pointer(guess) + "'";
         yield Optional.of(
             advised(

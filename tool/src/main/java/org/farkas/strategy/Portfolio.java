@@ -237,9 +237,10 @@ public final class Portfolio {
   private void explainAbandoned() {
     for (Target target : task.ledger().undecided()) {
       if (task.ledger().verdict(target) instanceof Verdict.Open open
-          && (open.reason() == OpenReason.NOT_TRIED || open.reason() == OpenReason.BUDGET)
+          && open.lacksCause()
           && !abandoned.isEmpty()) {
-        task.ledger().markOpen(target, OpenReason.BUDGET, abandoned.getFirst(), SourceSpan.UNKNOWN);
+        task.ledger()
+            .markOpen(target, new OpenReason.OutOfBudget(abandoned.getFirst()), SourceSpan.UNKNOWN);
       }
     }
   }

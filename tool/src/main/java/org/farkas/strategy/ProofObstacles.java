@@ -122,7 +122,7 @@ public final class ProofObstacles {
                 false);
         result.add(
             new Blocker(
-                List.of(), OpenReason.BOUND, one.toString(), SourceSpan.UNKNOWN, Optional.empty()));
+                List.of(), new OpenReason.InputBound(one), SourceSpan.UNKNOWN, Optional.empty()));
       }
     }
     for (VariableInfo variable : task.source().variables()) {
@@ -144,7 +144,7 @@ public final class ProofObstacles {
 
   private static Blocker initialState(String variable, String why, SourceSpan where) {
     Assumption assumption = new Assumption(Assumption.Kind.INITIAL_STATE, variable, why, false);
-    return new Blocker(List.of(), OpenReason.BOUND, assumption.toString(), where, Optional.empty());
+    return new Blocker(List.of(), new OpenReason.InputBound(assumption), where, Optional.empty());
   }
 
   /** A layout with shared objects that could not list all ways of sharing them. */
@@ -157,8 +157,7 @@ public final class ProofObstacles {
     return Optional.of(
         new Blocker(
             List.of(),
-            OpenReason.BOUND,
-            Assumption.NO_SHARING.toString(),
+            new OpenReason.InputBound(Assumption.NO_SHARING),
             SourceSpan.UNKNOWN,
             Optional.empty()));
   }
@@ -189,8 +188,7 @@ public final class ProofObstacles {
     return new Blocker(
         place.stack(),
         place.evaluated(),
-        OpenReason.BOUND,
-        text(place.lack()),
+        cause(place.lack()),
         place.where(),
         growing(place.lack()));
   }
@@ -207,14 +205,14 @@ public final class ProofObstacles {
     };
   }
 
-  private static String text(SharingPlace.Lack lack) {
+  private static OpenReason cause(SharingPlace.Lack lack) {
     return switch (lack) {
-      case SharingPlace.Sharing _ -> Assumption.NO_SHARING.toString();
-      case SharingPlace.Distance distance -> distance.capacity().toString();
-      case SharingPlace.Unlisted _ -> NO_CONSTANT.toString();
-      case SharingPlace.Unrelated _ -> UNRELATED.toString();
-      case SharingPlace.Returned _ -> RETURNED.toString();
-      case SharingPlace.Untyped _ -> UNTYPED;
+      case SharingPlace.Sharing _ -> new OpenReason.InputBound(Assumption.NO_SHARING);
+      case SharingPlace.Distance distance -> new OpenReason.InputBound(distance.capacity());
+      case SharingPlace.Unlisted _ -> new OpenReason.InputBound(NO_CONSTANT);
+      case SharingPlace.Unrelated _ -> new OpenReason.InputBound(UNRELATED);
+      case SharingPlace.Returned _ -> new OpenReason.InputBound(RETURNED);
+      case SharingPlace.Untyped _ -> new OpenReason.OtherBound(UNTYPED);
     };
   }
 
@@ -282,13 +280,11 @@ public final class ProofObstacles {
   /** Gives a target that stays open its reason. */
   public void markOpen(Target target) {
     reason(target)
-        .ifPresent(
-            blocker ->
-                task.ledger().markOpen(target, blocker.reason(), blocker.text(), blocker.where()));
+        .ifPresent(blocker -> task.ledger().markOpen(target, blocker.reason(), blocker.where()));
   }
 
   private static int rank(OpenReason reason) {
-    return switch (reason) {
+    return switch (reason.kind()) {
       case UNSUPPORTED -> 0;
       case APPROXIMATION -> 1;
       case SOLVER_UNKNOWN -> 2;

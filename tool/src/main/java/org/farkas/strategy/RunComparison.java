@@ -2,7 +2,6 @@ package org.farkas.strategy;
 
 import java.util.Set;
 import org.farkas.base.SourceSpan;
-import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.PathEnd;
 import org.farkas.testcase.RunEnd;
 
@@ -46,7 +45,7 @@ public final class RunComparison {
   }
 
   private static boolean isTrap(PathEnd.Aborted aborted) {
-    return aborted.message().equals(Machine.TRAP);
+    return aborted.cause() == PathEnd.AbortCause.TRAP_INSTRUCTION;
   }
 
   /** How a run that is not clean goes wrong, for a reader. */
@@ -60,7 +59,8 @@ public final class RunComparison {
       case PathEnd.Unsupported unsupported ->
           "what is not supported: " + unsupported.reason() + at(unsupported.where());
       case PathEnd.Approximate approximate -> approximate.reason() + at(approximate.where());
-      case PathEnd.Cut cut when cut.tooDeep() && run.kind() == RunEnd.Kind.CRASHED ->
+      case PathEnd.Cut cut
+          when cut.limit() == PathEnd.Limit.CALL_DEPTH && run.kind() == RunEnd.Kind.CRASHED ->
           Faults.EXHAUSTED_STACK.formatted(run.code());
       case PathEnd.Cut _ when run.kind() == RunEnd.Kind.TIMEOUT -> "its run does not end in time";
       case PathEnd.Cut cut when run.kind() == RunEnd.Kind.CRASHED ->

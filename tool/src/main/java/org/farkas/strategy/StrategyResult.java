@@ -82,8 +82,8 @@ public record StrategyResult(
       return this;
     }
     ledger.withdrawProofs(
-        OpenReason.REPLAY_MISMATCH,
-        "its proof does not count: the real program did what the machine did not predict");
+        new OpenReason.NativeMismatch(
+            "its proof does not count: the real program did what the machine did not predict"));
     return new StrategyResult(
         candidates,
         findings,

@@ -85,7 +85,7 @@ public final class UnitEntrance {
    * @throws DiagnosticException if it can't be turned into a formula, for another reason than time
    */
   public void check() {
-    Optional<String> obstacle =
+    Optional<OpenReason> obstacle =
         precondition.flatMap(MergedPrecondition::obstacle).filter(this::isNotTime);
     if (obstacle.isPresent()) {
       throw DiagnosticException.user(
@@ -95,13 +95,13 @@ public final class UnitEntrance {
     }
   }
 
-  private boolean isNotTime(String obstacle) {
-    return !obstacle.equals(MergedPrecondition.NO_TIME);
+  private boolean isNotTime(OpenReason obstacle) {
+    return !(obstacle instanceof OpenReason.OutOfBudget);
   }
 
-  private String notMerged(String why) {
+  private String notMerged(OpenReason why) {
     return "'%s' could not be turned into one formula: %s"
-        .formatted(task.precondition().orElseThrow().givenName(), why);
+        .formatted(task.precondition().orElseThrow().givenName(), why.text());
   }
 
   /** Why the precondition could not be turned into a formula, if that is so. */
@@ -121,8 +121,7 @@ public final class UnitEntrance {
                       result.add(
                           new Blocker(
                               List.of(),
-                              isNotTime(why) ? OpenReason.UNSUPPORTED : OpenReason.BUDGET,
-                              notMerged(why),
+                              why.withText(notMerged(why)),
                               SourceSpan.UNKNOWN,
                               Optional.empty())));
         });

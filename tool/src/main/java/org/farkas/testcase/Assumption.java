@@ -17,9 +17,15 @@ import java.util.OptionalLong;
  * @param detail for a reader: {@code at most 8 elements}
  * @param bytesBefore of {@link Kind#OBJECT_START}: how far before the object's start something
  *     would have to lie, if that is known
+ * @param size the upper limit that the detail states, if it states one
  */
 public record Assumption(
-    Kind kind, String subject, String detail, boolean fixedByUser, OptionalLong bytesBefore) {
+    Kind kind,
+    String subject,
+    String detail,
+    boolean fixedByUser,
+    OptionalLong bytesBefore,
+    Optional<Size> size) {
   private static final String FIXED = " (fixed by the user)";
 
   /** The guess that inputs lie apart. */
@@ -28,7 +34,26 @@ public record Assumption(
           Kind.NO_SHARING, "", "pointers of the inputs do not lead into the same objects", false);
 
   public Assumption(Kind kind, String subject, String detail, boolean fixedByUser) {
-    this(kind, subject, detail, fixedByUser, OptionalLong.empty());
+    this(kind, subject, detail, fixedByUser, OptionalLong.empty(), Optional.empty());
+  }
+
+  /**
+   * An upper limit on the size of an object.
+   *
+   * @param amount a number with its unit: {@code 8 elements}
+   * @param stream whether the object holds what the program reads, such as standard input
+   */
+  public record Size(String amount, boolean stream) {}
+
+  /** The assumption that an object has at most this size. */
+  public static Assumption atMost(Kind kind, String object, Size size, boolean fixedByUser) {
+    return new Assumption(
+        kind,
+        object,
+        "at most " + size.amount(),
+        fixedByUser,
+        OptionalLong.empty(),
+        Optional.of(size));
   }
 
   /** The guess that nothing lies before an object to which a pointer leads. */
@@ -39,7 +64,8 @@ public record Assumption(
   /** The same where it is known how far before the start something would have to lie. */
   public static Assumption objectStart(String object, long bytesBefore) {
     String detail = "nothing lies %d bytes before it".formatted(bytesBefore);
-    return new Assumption(Kind.OBJECT_START, object, detail, false, OptionalLong.of(bytesBefore));
+    return new Assumption(
+        Kind.OBJECT_START, object, detail, false, OptionalLong.of(bytesBefore), Optional.empty());
   }
 
   /** Kinds of assumptions. */
@@ -115,27 +141,6 @@ public record Assumption(
   /** Whether it is about a value that Farkas does not know exactly. */
   public boolean isApproximation() {
     return kind == Kind.APPROXIMATION || kind == Kind.ADDRESS;
-  }
-
-  /**
-   * What {@link #toString} wrote, for a reader, read again; empty if it is no assumption's text.
-   */
-  public static Optional<Assumption> parse(String text) {
-    boolean fixed = text.endsWith(FIXED);
-    String said = fixed ? text.substring(0, text.length() - FIXED.length()) : text;
-    int colon = said.indexOf(": ");
-    String head = colon < 0 ? said : said.substring(0, colon);
-    String detail = colon < 0 ? "" : said.substring(colon + 2);
-    for (Kind kind : Kind.values()) {
-      String about = kind.text() + " of ";
-      if (head.equals(kind.text())) {
-        return Optional.of(new Assumption(kind, "", detail, fixed));
-      }
-      if (head.startsWith(about)) {
-        return Optional.of(new Assumption(kind, head.substring(about.length()), detail, fixed));
-      }
-    }
-    return Optional.empty();
   }
 
   @Override

@@ -66,15 +66,15 @@ class LedgerTest {
   @Test
   void aTargetNobodyTriedIsOpenForThatReason() {
     assertThat(mcdc.verdict(target(mcdc, "c0.true")))
-        .isEqualTo(new Verdict.Open(OpenReason.NOT_TRIED, "", SourceSpan.UNKNOWN));
+        .isEqualTo(new Verdict.Open(new OpenReason.NotTried(""), SourceSpan.UNKNOWN));
   }
 
   @Test
   void coverageWinsOverAnOpenReason() {
     Target target = target(mcdc, "c0.false");
-    mcdc.markOpen(target, OpenReason.BUDGET, "30 s are over", SourceSpan.UNKNOWN);
+    mcdc.markOpen(target, new OpenReason.OutOfBudget("30 s are over"), SourceSpan.UNKNOWN);
     mcdc.credit(1, trace("b0 c0- e0-"));
-    mcdc.markOpen(target, OpenReason.BOUND, "too long", SourceSpan.UNKNOWN);
+    mcdc.markOpen(target, new OpenReason.OtherBound("too long"), SourceSpan.UNKNOWN);
     assertThat(mcdc.verdict(target)).isInstanceOf(Verdict.Covered.class);
   }
 
@@ -82,7 +82,7 @@ class LedgerTest {
   void anOpenReasonDoesNotTakeAProofBack() {
     Target target = target(mcdc, "c0.false");
     mcdc.markInfeasible(target, "exhaustion-1", List.of());
-    mcdc.markOpen(target, OpenReason.BUDGET, "", SourceSpan.UNKNOWN);
+    mcdc.markOpen(target, new OpenReason.OutOfBudget(""), SourceSpan.UNKNOWN);
     assertThat(mcdc.verdict(target)).isEqualTo(new Verdict.Infeasible("exhaustion-1", List.of()));
     assertThat(mcdc.infeasibleCount()).isEqualTo(1);
   }

@@ -45,9 +45,11 @@ class PairVerdictsTest {
   @Test
   void anOpenPairHasTheReasonOfARowThatNobodyShowed() {
     ledger.credit(1, trace("b0 c0+ c1+ e0+"));
-    ledger.markOpen(row("TF"), OpenReason.SOLVER_UNKNOWN, "slow", SourceSpan.UNKNOWN);
+    ledger.markOpen(row("TF"), new OpenReason.SolverUnknown("slow"), SourceSpan.UNKNOWN);
     assertThat(verdict(1))
-        .isEqualTo(new Verdict.Open(OpenReason.SOLVER_UNKNOWN, "row TF: slow", SourceSpan.UNKNOWN));
+        .isEqualTo(
+            new Verdict.Open(
+                new OpenReason.SolverUnknown("slow").withText("row TF: slow"), SourceSpan.UNKNOWN));
   }
 
   @Test

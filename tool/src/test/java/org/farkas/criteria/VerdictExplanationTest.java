@@ -38,7 +38,7 @@ class VerdictExplanationTest {
   @Test
   void aRowThatNeedsAnOpenLabelIsOpen() {
     ledger.credit(1, trace("b0 c0+ c1+ e0+"));
-    ledger.markOpen(target("c0.false"), OpenReason.BUDGET, "", SourceSpan.UNKNOWN);
+    ledger.markOpen(target("c0.false"), new OpenReason.OutOfBudget(""), SourceSpan.UNKNOWN);
     assertThat(explain("F-")).isEqualTo("open: needs `a` false (budget)");
   }
 

@@ -360,7 +360,7 @@ final class ExhaustionOracle {
           wrong.add("infeasible, but an input reaches it: " + what);
         }
       }
-      case Verdict.Open each when !reachable && each.reason() == OpenReason.BOUND -> {
+      case Verdict.Open each when !reachable && each.kind() == OpenReason.Kind.BOUND -> {
         // The enumeration has no shared pointers and no larger arrays: beyond it, open is right.
       }
       case Verdict.Open each ->

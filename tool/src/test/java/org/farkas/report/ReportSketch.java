@@ -82,8 +82,8 @@ public final class ReportSketch {
     return this;
   }
 
-  public ReportSketch open(String target, OpenReason reason, String text, SourceSpan where) {
-    ledger.markOpen(target(target), reason, text, where);
+  public ReportSketch open(String target, OpenReason reason, SourceSpan where) {
+    ledger.markOpen(target(target), reason, where);
     return this;
   }
 

@@ -8,7 +8,6 @@ import org.farkas.criteria.BranchCriterion;
 import org.farkas.criteria.OpenReason;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
-import org.farkas.exec.machine.Machine;
 import org.farkas.strategy.bounded.BoundedSearch;
 import org.farkas.strategy.explore.ExploreSearch;
 import org.farkas.testcase.Assumption;
@@ -22,7 +21,16 @@ class OpenTextsTest {
   @TempDir Path scratch;
 
   private static String guess(Assumption.Kind kind, String subject, String detail, boolean cut) {
-    return OpenTexts.text(new Assumption(kind, subject, detail, false).toString(), cut);
+    return OpenTexts.text(
+        new OpenReason.InputBound(new Assumption(kind, subject, detail, false)), cut);
+  }
+
+  private static String stream(String subject) {
+    Assumption.Size size = new Assumption.Size("16 characters", true);
+    return OpenTexts.text(
+        new OpenReason.InputBound(
+            Assumption.atMost(Assumption.Kind.STRING_CAPACITY, subject, size, false)),
+        false);
   }
 
   @Test
@@ -36,20 +44,18 @@ class OpenTextsTest {
         .isEqualTo(
             "more characters in 's' than were tried may reach it; --string 's=N' says how many"
                 + " there are");
-    assertThat(guess(Assumption.Kind.STRING_CAPACITY, "*in", "at most 16 characters", false))
-        .contains("--length 'in=N'");
-    assertThat(
-            guess(Assumption.Kind.STRING_CAPACITY, "opened files", "at most 16 characters", false))
+    assertThat(stream("*in")).contains("--length 'in=N'");
+    assertThat(stream("opened files"))
         .isEqualTo("more characters in opened files than were tried may reach it");
   }
 
   @Test
   void loopsNameNoNumberOfARoundThatTakesFewOnPurpose() {
-    assertThat(OpenTexts.text("a loop was followed for 1 iterations", true))
+    assertThat(OpenTexts.text(new OpenReason.LoopBound(1), true))
         .isEqualTo(
             "more iterations of a loop than were tried may reach it; --budget gives more time for"
                 + " them");
-    assertThat(OpenTexts.text("recursion was followed for 3 calls", false))
+    assertThat(OpenTexts.text(new OpenReason.RecursionBound(3), false))
         .isEqualTo("deeper recursion than was tried may reach it");
   }
 
@@ -57,24 +63,21 @@ class OpenTextsTest {
   void otherBoundsAreSentences() {
     assertThat(guess(Assumption.Kind.OBJECT_START, "*p", "nothing lies before it", false))
         .isEqualTo("a pointer 'p' further into an array than was tried may reach it");
-    assertThat(OpenTexts.text(Machine.ENDLESS, false)).startsWith("a run on the way there has no");
-    assertThat(OpenTexts.text(Assumption.NO_SHARING.toString(), false)).contains("--alias P,Q");
-    assertThat(OpenTexts.text("no sequence of at most 3 calls reaches it", true))
+    assertThat(OpenTexts.text(new OpenReason.EndlessRun(), false))
+        .startsWith("a run on the way there has no");
+    assertThat(OpenTexts.text(new OpenReason.InputBound(Assumption.NO_SHARING), false))
+        .contains("--alias P,Q");
+    assertThat(
+            OpenTexts.text(
+                new OpenReason.OtherBound("no sequence of at most 3 calls reaches it"), true))
         .isEqualTo("no sequence of at most 3 calls reaches it");
   }
 
   @ParameterizedTest
   @EnumSource(Assumption.Kind.class)
-  void assumptionsAreReadAsTheyAreWritten(Assumption.Kind kind) {
-    for (String subject : List.of("", "*p->next")) {
-      for (String detail : List.of("", "at most 8 elements")) {
-        for (boolean fixed : List.of(true, false)) {
-          Assumption written = new Assumption(kind, subject, detail, fixed);
-          assertThat(Assumption.parse(written.toString())).contains(written);
-        }
-      }
-    }
-    assertThat(Assumption.parse("time ran out")).isEmpty();
+  void theRecordDecidesTheAdviceAndNotItsText(Assumption.Kind kind) {
+    String text = new Assumption(kind, "*p->next", "at most 8 elements", false).toString();
+    assertThat(OpenTexts.text(new OpenReason.OtherBound(text), true)).isEqualTo(text);
   }
 
   @Test
@@ -90,7 +93,7 @@ class OpenTextsTest {
     assertThat(unit.ledger().undecided()).isNotEmpty();
     for (Target target : unit.ledger().undecided()) {
       Verdict.Open open = (Verdict.Open) unit.ledger().verdict(target);
-      assertThat(open.reason()).isEqualTo(OpenReason.BOUND);
+      assertThat(open.kind()).isEqualTo(OpenReason.Kind.BOUND);
       assertThat(open.text()).startsWith("a pointer 'p' further into an array than was tried");
       assertThat(open.where().line()).isEqualTo(1);
     }

@@ -126,7 +126,7 @@ public record SearchedUnit(Ledger ledger, StrategyResult result) {
       switch (ledger.verdict(target)) {
         case Verdict.Covered _ -> {}
         case Verdict.Infeasible _ -> verdicts.put(label, "infeasible");
-        case Verdict.Open open -> verdicts.put(label, open.reason().label());
+        case Verdict.Open open -> verdicts.put(label, open.kind().label());
       }
     }
     return verdicts;

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.farkas.base.SourceSpan;
+import org.farkas.criteria.OpenReason;
 import org.farkas.ir.CodePoint;
 import org.farkas.testcase.Assumption;
 import org.farkas.trace.ConditionOutcome;
@@ -21,7 +22,7 @@ public record GuardedEnd(
     Kind kind,
     List<CodePoint> stack,
     Set<ConditionOutcome> evaluated,
-    String text,
+    OpenReason reason,
     SourceSpan where,
     Optional<Assumption> assumption,
     List<Question.Bundle> paths) {

@@ -13,6 +13,7 @@ import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.farkas.cfg.ranges.RangeMemo;
+import org.farkas.criteria.OpenReason;
 import org.farkas.exec.machine.Alternative;
 import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.PathEnd;
@@ -80,7 +81,7 @@ public final class GuardedExecution {
       GuardedEnd.Kind kind,
       List<CodePoint> stack,
       Set<ConditionOutcome> evaluated,
-      String text,
+      OpenReason reason,
       Optional<Assumption> assumption) {}
 
   /**
@@ -241,7 +242,12 @@ public final class GuardedExecution {
         if (beyond(beyond, assumption)) {
           running.push(new Strand(beyond, standing));
         } else {
-          note(ends, GuardedEnd.Kind.GUESS, beyond, assumption.toString(), Optional.of(assumption));
+          note(
+              ends,
+              GuardedEnd.Kind.GUESS,
+              beyond,
+              new OpenReason.InputBound(assumption),
+              Optional.of(assumption));
         }
       }
     }
@@ -258,8 +264,8 @@ public final class GuardedExecution {
       return;
     }
     if (standing.activations() > limits.activations()) {
-      String text = "recursion was followed for " + limits.activations() + " calls";
-      note(ends, GuardedEnd.Kind.UNROLLING, state, text, Optional.empty());
+      OpenReason reason = new OpenReason.RecursionBound(limits.activations());
+      note(ends, GuardedEnd.Kind.UNROLLING, state, reason, Optional.empty());
       return;
     }
     standing
@@ -272,13 +278,13 @@ public final class GuardedExecution {
   /** Where loops end that were followed as far as the limits allow. */
   private final class Left implements LoopIterations.Listener {
     @Override
-    public void left(State state, String text) {
-      note(ends, GuardedEnd.Kind.UNROLLING, state, text, Optional.empty());
+    public void left(State state, OpenReason reason) {
+      note(ends, GuardedEnd.Kind.UNROLLING, state, reason, Optional.empty());
     }
 
     @Override
-    public void abstracted(State state, String text) {
-      note(abstractions, GuardedEnd.Kind.UNROLLING, state, text, Optional.empty());
+    public void abstracted(State state, OpenReason reason) {
+      note(abstractions, GuardedEnd.Kind.UNROLLING, state, reason, Optional.empty());
     }
   }
 
@@ -299,7 +305,7 @@ public final class GuardedExecution {
           abstractions,
           GuardedEnd.Kind.GUESS,
           before,
-          assumption.toString(),
+          new OpenReason.InputBound(assumption),
           Optional.of(assumption));
     }
     return true;
@@ -323,28 +329,39 @@ public final class GuardedExecution {
               ends,
               GuardedEnd.Kind.GUESS,
               state,
-              bound.assumption().toString(),
+              new OpenReason.InputBound(bound.assumption()),
               Optional.of(bound.assumption()));
       case PathEnd.Unsupported unsupported ->
-          note(ends, GuardedEnd.Kind.UNSUPPORTED, state, unsupported.reason(), Optional.empty());
+          note(
+              ends,
+              GuardedEnd.Kind.UNSUPPORTED,
+              state,
+              new OpenReason.Unsupported(unsupported.reason()),
+              Optional.empty());
       case PathEnd.Approximate approximate ->
-          note(ends, GuardedEnd.Kind.APPROXIMATE, state, approximate.reason(), Optional.empty());
+          note(
+              ends,
+              GuardedEnd.Kind.APPROXIMATE,
+              state,
+              new OpenReason.Approximation(approximate.reason()),
+              Optional.empty());
       case PathEnd.Cut cut ->
-          note(ends, GuardedEnd.Kind.LIMIT, state, cut.reason(), Optional.empty());
+          note(ends, GuardedEnd.Kind.LIMIT, state, cut.openReason(), Optional.empty());
     }
   }
 
   /** It need not be undefined: what is decided may not depend on the value, after all. */
   private void indeterminate(State state) {
-    String text = "an indeterminate value decides how the run goes on";
-    note(ends, GuardedEnd.Kind.INDETERMINATE, state, text, Optional.empty());
+    OpenReason reason =
+        new OpenReason.UndefinedBehaviour("an indeterminate value decides how the run goes on");
+    note(ends, GuardedEnd.Kind.INDETERMINATE, state, reason, Optional.empty());
   }
 
   private void note(
       Map<EndKey, GuardedEnd> where,
       GuardedEnd.Kind kind,
       State state,
-      String text,
+      OpenReason reason,
       Optional<Assumption> assumption) {
     if (loops.unseen(at)) {
       return; // what is first left there is left where it is seen, too
@@ -354,19 +371,19 @@ public final class GuardedExecution {
             kind,
             state.stack(),
             state.evaluatedSoFar(),
-            text,
+            reason,
             state.where(),
             assumption,
             List.of(new Question.Bundle(state, Optional.empty())));
     where.merge(
-        new EndKey(kind, end.stack(), end.evaluated(), text, assumption),
+        new EndKey(kind, end.stack(), end.evaluated(), reason, assumption),
         end,
         (known, more) ->
             new GuardedEnd(
                 kind,
                 known.stack(),
                 known.evaluated(),
-                text,
+                reason,
                 known.where(),
                 assumption,
                 both(known.paths(), more.paths())));

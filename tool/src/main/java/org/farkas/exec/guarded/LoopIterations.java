@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.farkas.criteria.OpenReason;
 import org.farkas.exec.machine.State;
 
 /**
@@ -35,10 +36,10 @@ final class LoopIterations {
   /** Is told where paths end. */
   interface Listener {
     /** Paths were left. */
-    void left(State state, String text);
+    void left(State state, OpenReason reason);
 
     /** Paths were left, and an abstraction is followed instead. */
-    void abstracted(State state, String text);
+    void abstracted(State state, OpenReason reason);
   }
 
   LoopIterations(
@@ -54,8 +55,8 @@ final class LoopIterations {
     this.listener = listener;
   }
 
-  private String limitReached() {
-    return "a loop was followed for " + limits.iterations() + " iterations";
+  private OpenReason limitReached() {
+    return new OpenReason.LoopBound(limits.iterations());
   }
 
   /** Where a state goes on that stands at a loop's header. */

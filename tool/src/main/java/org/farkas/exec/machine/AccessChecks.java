@@ -393,16 +393,14 @@ final class AccessChecks {
   }
 
   static Assumption capacity(InputObject input) {
-    return new Assumption(
-        Assumption.Kind.CAPACITY,
-        input.name(),
-        "at most "
-            + input.count()
+    String amount =
+        input.count()
             + (input.count() == 1 ? " element" : " elements")
             + flexibleArray(input.elementType())
                 .map(" (flexible array '%s' has the room behind the first)"::formatted)
-                .orElse(""),
-        false);
+                .orElse("");
+    return Assumption.atMost(
+        Assumption.Kind.CAPACITY, input.name(), new Assumption.Size(amount, false), false);
   }
 
   private static Optional<String> flexibleArray(CType type) {

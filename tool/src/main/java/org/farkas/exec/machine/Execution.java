@@ -154,12 +154,12 @@ final class Execution {
     return Interruption.end(new PathEnd.Bound(assumption, where()));
   }
 
-  Interruption cut(String reason) {
-    return Interruption.end(new PathEnd.Cut(reason, where()));
+  Interruption cut(PathEnd.Limit limit, String reason) {
+    return Interruption.end(new PathEnd.Cut(limit, reason, where()));
   }
 
   /** Ends the path: calls are nested deeper than the machine follows them. */
   Interruption tooDeep(int calls) {
-    return Interruption.end(new PathEnd.Cut("more than " + calls + " nested calls", where(), true));
+    return cut(PathEnd.Limit.CALL_DEPTH, "more than " + calls + " nested calls");
   }
 }

@@ -268,15 +268,21 @@ final class InputMemory {
     Term last = variable(object.id(), cells.getLast());
     boolean opened =
         object.isStream() && object.id() >= state.inputState().layout().objects().size();
+    String name = opened ? InputLayout.OPENED : object.name();
+    boolean fixed = !object.terminatorGuessed();
     state.assume(
         x.terms.eq(last, x.terms.constant(last.widthBits(), 0)),
-        new Assumption(
-            Assumption.Kind.STRING_CAPACITY,
-            opened ? InputLayout.OPENED : object.name(),
-            object.holdsInput()
-                ? "at most " + (object.count() - 1) + " characters"
-                : "a NUL within " + object.count() + " elements",
-            !object.terminatorGuessed()));
+        object.holdsInput()
+            ? Assumption.atMost(
+                Assumption.Kind.STRING_CAPACITY,
+                name,
+                new Assumption.Size((object.count() - 1) + " characters", true),
+                fixed)
+            : new Assumption(
+                Assumption.Kind.STRING_CAPACITY,
+                name,
+                "a NUL within " + object.count() + " elements",
+                fixed));
   }
 
   /** A variable that starts with its initialiser: each cell is fixed, by an assumption. */

@@ -147,7 +147,8 @@ final class Intrinsics {
         }
       }
       case "trap", "debugtrap", "ubsantrap" ->
-          throw Interruption.end(new PathEnd.Aborted(x.where(), Machine.TRAP, false));
+          throw Interruption.end(
+              new PathEnd.Aborted(x.where(), "trap", PathEnd.AbortCause.TRAP_INSTRUCTION));
       case "va_start" -> variableArguments.start(op);
       case "va_copy" -> variableArguments.copy(op);
       case "va_end" -> {}

@@ -28,9 +28,12 @@ final class LibraryFunctions {
   void call(String name, Op.Call op) {
     switch (name) {
       case "exit", "_exit", "_Exit", "quick_exit" -> throw exit(op);
-      case "abort" -> throw Interruption.end(new PathEnd.Aborted(x.where(), "", false));
+      case "abort" ->
+          throw Interruption.end(new PathEnd.Aborted(x.where(), "", PathEnd.AbortCause.CALL));
       case "__assert_fail" ->
-          throw Interruption.end(new PathEnd.Aborted(x.where(), text(op.arguments()[0]), true));
+          throw Interruption.end(
+              new PathEnd.Aborted(
+                  x.where(), text(op.arguments()[0]), PathEnd.AbortCause.ASSERTION));
       case "__farkas_undefined" ->
           throw x.undefined(
               UndefinedKind.LIBRARY_ARGUMENT, text(op.arguments()[0]), Optional.empty());

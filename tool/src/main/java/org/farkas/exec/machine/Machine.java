@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.farkas.cfg.LoopEffects;
+import org.farkas.criteria.OpenReason;
 import org.farkas.exec.memory.Addresses;
 import org.farkas.exec.memory.MemoryAccess;
 import org.farkas.exec.memory.MemoryObject;
@@ -37,15 +38,6 @@ import org.farkas.trace.TraceWord;
 public final class Machine {
   /** So many calls of functions without source are observed in a run. */
   public static final int MAX_OBSERVED_CALLS = 10_000;
-
-  /** Why a path is cut that goes round a loop more often than a mark of the program allows. */
-  public static final String LOOP_LIMIT = "a loop's limit of iterations";
-
-  /** What an end says that the compiler's trap instruction makes. */
-  public static final String TRAP = "trap";
-
-  /** Why a path is cut that is seen to have no end. */
-  public static final String ENDLESS = "it comes back to a state in which it was before";
 
   /** The most instructions of a round that is seen to repeat. */
   private static final int LONGEST_ROUND = 5_000;
@@ -243,8 +235,9 @@ public final class Machine {
   }
 
   /**
-   * Goes on for a little as {@link #run} does, and ends the path as cut for {@link #ENDLESS} if it
-   * comes back to the state that it is in now. To be asked now and then of paths that are long.
+   * Goes on for a little as {@link #run} does, and ends the path as cut for {@link
+   * PathEnd.Limit#REPEATED_STATE} if it comes back to the state that it is in now. To be asked now
+   * and then of paths that are long.
    */
   public StepResult lookForRepetition(State state) {
     State before = state.copy();
@@ -254,7 +247,9 @@ public final class Machine {
         return result;
       }
       if (state.repeats(before)) {
-        return new StepResult.Ended(new PathEnd.Cut(ENDLESS, state.where()));
+        return new StepResult.Ended(
+            new PathEnd.Cut(
+                PathEnd.Limit.REPEATED_STATE, new OpenReason.EndlessRun().text(), state.where()));
       }
     }
     return new StepResult.Paused();
@@ -325,7 +320,10 @@ public final class Machine {
         switch (result) {
           case StepResult.Ended ended -> ended.end();
           case StepResult.Paused _, StepResult.Forked _ ->
-              new PathEnd.Cut("more than " + maxInstructions + " instructions", state.where());
+              new PathEnd.Cut(
+                  PathEnd.Limit.INSTRUCTIONS,
+                  "more than " + maxInstructions + " instructions",
+                  state.where());
         };
     return new Ended(state, end, vouched, repeatable);
   }

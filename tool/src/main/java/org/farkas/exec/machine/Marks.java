@@ -64,7 +64,7 @@ final class Marks {
       case SWITCH -> switchOn(number, op.arguments()[1]);
       case ITERATION -> {
         if (number >= x.bits(op.arguments()[1])) {
-          throw x.cut(Machine.LOOP_LIMIT);
+          throw x.cut(PathEnd.Limit.LOOP_ITERATIONS, "a loop's limit of iterations");
         }
         x.state.countIteration(x.bits(op.arguments()[2]), x.bits(op.arguments()[3]));
       }

@@ -2,6 +2,7 @@ package org.farkas.exec.machine;
 
 import java.util.Optional;
 import org.farkas.base.SourceSpan;
+import org.farkas.criteria.OpenReason;
 import org.farkas.exec.semantics.UndefinedKind;
 import org.farkas.testcase.Assumption;
 
@@ -18,7 +19,18 @@ public sealed interface PathEnd {
    *
    * @param message the assertion's text, or empty
    */
-  record Aborted(SourceSpan where, String message, boolean failedAssertion) implements PathEnd {}
+  record Aborted(SourceSpan where, String message, AbortCause cause) implements PathEnd {
+    public boolean failedAssertion() {
+      return cause == AbortCause.ASSERTION;
+    }
+  }
+
+  /** What aborted the unit. */
+  enum AbortCause {
+    CALL,
+    ASSERTION,
+    TRAP_INSTRUCTION
+  }
 
   /**
    * Undefined behaviour.
@@ -40,14 +52,25 @@ public sealed interface PathEnd {
   /** The path depends on a value that Farkas does not compute exactly. */
   record Approximate(String reason, SourceSpan where) implements PathEnd {}
 
-  /**
-   * A limit of the machine's own was reached.
-   *
-   * @param tooDeep whether it is that of nested calls
-   */
-  record Cut(String reason, SourceSpan where, boolean tooDeep) implements PathEnd {
-    public Cut(String reason, SourceSpan where) {
-      this(reason, where, false);
+  /** A limit of the machine's own was reached. */
+  record Cut(Limit limit, String reason, SourceSpan where) implements PathEnd {
+    /** Why targets after this place stay open. */
+    public OpenReason openReason() {
+      return limit == Limit.REPEATED_STATE
+          ? new OpenReason.EndlessRun()
+          : new OpenReason.OtherBound(reason);
     }
+  }
+
+  /** The limits at which the machine cuts a path. */
+  enum Limit {
+    /** A loop runs more often than a mark of the program allows. */
+    LOOP_ITERATIONS,
+    /** The path returns to an earlier state, so it never ends. */
+    REPEATED_STATE,
+    /** Calls are nested too deeply. */
+    CALL_DEPTH,
+    /** The run executes too many instructions. */
+    INSTRUCTIONS
   }
 }

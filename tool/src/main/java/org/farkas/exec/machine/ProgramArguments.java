@@ -28,10 +28,10 @@ final class ProgramArguments {
     state.extend(terms.make(Operator.SLE, terms.constant(width, 0), number), Optional.empty());
     state.assume(
         terms.make(Operator.SLT, number, terms.constant(width, strings.count())),
-        new Assumption(
+        Assumption.atMost(
             Assumption.Kind.CAPACITY,
             strings.name(),
-            "at most " + (strings.count() - 1) + " arguments and NULL",
+            new Assumption.Size((strings.count() - 1) + " arguments and NULL", false),
             !strings.guessedCount()));
     constrain(terms, state, arguments.get().vector(), new PointerTarget.Into(strings.id(), 0));
     for (PointerSlot slot : strings.slots()) {

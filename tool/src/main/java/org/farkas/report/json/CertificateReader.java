@@ -266,7 +266,7 @@ public final class CertificateReader {
                   JsonMembers.list(node, "stack", JsonNode::textValue), place(node));
           case "unexplored" ->
               new ExplorationTree.Unexplored(
-                  OpenReason.valueOf(JsonMembers.string(node, "reason")),
+                  OpenReason.Kind.valueOf(JsonMembers.string(node, "reason")),
                   JsonMembers.string(node, "message"),
                   place(node));
           default -> throw new JsonMembers.Damaged("a node's 'state' is unknown");

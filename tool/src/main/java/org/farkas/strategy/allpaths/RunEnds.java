@@ -104,7 +104,7 @@ final class RunEnds {
         }
         fault(path, state, undefined.kind().label(), undefined.where());
       }
-      case PathEnd.Cut loop when loop.reason().equals(Machine.LOOP_LIMIT) -> account.cut(path);
+      case PathEnd.Cut loop when loop.limit() == PathEnd.Limit.LOOP_ITERATIONS -> account.cut(path);
       case PathEnd.Cut other -> account.incomplete(other.reason() + " at " + other.where());
       case PathEnd.Bound bound -> {
         confirmer.confirm(state.inputs(state.model()), true);

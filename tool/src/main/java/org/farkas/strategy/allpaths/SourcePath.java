@@ -17,6 +17,8 @@ import org.farkas.trace.TraceWord;
  * order in which they happen. Two runs are on the same path if and only if these are the same.
  */
 public final class SourcePath {
+  static final String SEPARATOR = ", ";
+
   private final int[] steps;
 
   private SourcePath(int[] steps) {
@@ -177,7 +179,7 @@ public final class SourcePath {
 
   /** The words in one line: {@code 4-, 6+, 8+}. */
   public String text(Names names) {
-    return steps.length == 0 ? "no condition" : String.join(", ", words(names));
+    return steps.length == 0 ? "no condition" : String.join(SEPARATOR, words(names));
   }
 
   @Override

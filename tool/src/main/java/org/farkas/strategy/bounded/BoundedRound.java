@@ -451,24 +451,24 @@ final class BoundedRound implements AutoCloseable {
   Optional<Blocker> reason(Target target) {
     if (tooSmall) {
       Assumption first = sizesLeft().getFirst();
-      return Optional.of(everywhere(OpenReason.BOUND, first.toString(), Optional.of(first)));
+      return Optional.of(everywhere(new OpenReason.InputBound(first), Optional.of(first)));
     }
     if (unknown.contains(target)) {
       return Optional.of(
           everywhere(
-              OpenReason.SOLVER_UNKNOWN,
-              "the solver gave no answer in " + plan.queryMillis() + " ms",
+              new OpenReason.SolverUnknown(
+                  "the solver gave no answer in " + plan.queryMillis() + " ms"),
               Optional.empty()));
     }
     if (refutedByGuess.containsKey(target)) {
       Assumption needed = refutedByGuess.get(target);
-      return Optional.of(everywhere(OpenReason.BOUND, needed.toString(), Optional.of(needed)));
+      return Optional.of(everywhere(new OpenReason.InputBound(needed), Optional.of(needed)));
     }
     return obstacles(reachedByAbstraction.contains(target)).reason(target);
   }
 
-  private static Blocker everywhere(OpenReason reason, String text, Optional<Assumption> guess) {
-    return new Blocker(List.of(), reason, text, SourceSpan.UNKNOWN, guess);
+  private static Blocker everywhere(OpenReason reason, Optional<Assumption> guess) {
+    return new Blocker(List.of(), reason, SourceSpan.UNKNOWN, guess);
   }
 
   /** The certificate for targets that this round proves infeasible. */

@@ -300,17 +300,17 @@ public final class BoundedSearch implements Search {
   @Override
   public void explainOpenTargets() {
     for (Target target : task.ledger().undecided()) {
-      OpenReason known =
-          task.ledger().verdict(target) instanceof Verdict.Open open ? open.reason() : null;
+      if (!(task.ledger().verdict(target) instanceof Verdict.Open known)) {
+        continue;
+      }
       Blocker reason = reasons.get(target);
-      if (reason != null && (known == OpenReason.BUDGET || known == OpenReason.NOT_TRIED)) {
-        task.ledger().markOpen(target, reason.reason(), reason.text(), reason.where());
-      } else if (known == OpenReason.NOT_TRIED) {
+      if (reason != null && known.lacksCause()) {
+        task.ledger().markOpen(target, reason.reason(), reason.where());
+      } else if (known.kind() == OpenReason.Kind.NOT_TRIED) {
         task.ledger()
             .markOpen(
                 target,
-                OpenReason.BUDGET,
-                "time ran out before its formula was solved",
+                new OpenReason.OutOfBudget("time ran out before its formula was solved"),
                 SourceSpan.UNKNOWN);
       }
     }

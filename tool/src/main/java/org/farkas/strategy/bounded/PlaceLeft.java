@@ -18,8 +18,7 @@ final class PlaceLeft {
                 new Blocker(
                     end.stack(),
                     Optional.of(end.evaluated()),
-                    reason(end.kind()),
-                    end.text(),
+                    end.reason(),
                     end.where(),
                     Optional.empty()));
   }
@@ -28,18 +27,8 @@ final class PlaceLeft {
     return new Blocker(
         end.stack(),
         Optional.of(end.evaluated()),
-        OpenReason.BOUND,
-        guess.toString(),
+        new OpenReason.InputBound(guess),
         end.where(),
         Optional.of(guess));
-  }
-
-  private static OpenReason reason(GuardedEnd.Kind kind) {
-    return switch (kind) {
-      case UNROLLING, GUESS, LIMIT -> OpenReason.BOUND;
-      case UNSUPPORTED -> OpenReason.UNSUPPORTED;
-      case APPROXIMATE -> OpenReason.APPROXIMATION;
-      case INDETERMINATE -> OpenReason.UNDEFINED_BEHAVIOUR;
-    };
   }
 }

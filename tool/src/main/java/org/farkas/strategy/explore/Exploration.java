@@ -251,7 +251,8 @@ final class Exploration {
         closed = true;
       }
       case Answer.Unknown unknown ->
-          block(root, List.of(), OpenReason.SOLVER_UNKNOWN, unknown.detail(), SourceSpan.UNKNOWN);
+          block(
+              root, List.of(), new OpenReason.SolverUnknown(unknown.detail()), SourceSpan.UNKNOWN);
     }
   }
 
@@ -304,8 +305,7 @@ final class Exploration {
           block(
               pending.node(),
               pending.stack(),
-              OpenReason.SOLVER_UNKNOWN,
-              "the solver gave no answer: " + unknown.detail(),
+              new OpenReason.SolverUnknown("the solver gave no answer: " + unknown.detail()),
               alternative.where());
         } else {
           (opening ? postponed : hard).add(pending);
@@ -390,7 +390,7 @@ final class Exploration {
       if (state.instructions() > MAX_PATH_INSTRUCTIONS) {
         confirm(state);
         String text = "a path of more than " + MAX_PATH_INSTRUCTIONS + " instructions was cut";
-        block(node, state.stack(), OpenReason.BOUND, text, state.where());
+        block(node, state.stack(), new OpenReason.OtherBound(text), state.where());
         return;
       }
       if (forks >= FORKS_BEFORE_SUSPENSION || task.budget().exhausted()) {
@@ -465,8 +465,7 @@ final class Exploration {
           block(
               node,
               state.stack(),
-              OpenReason.UNSUPPORTED,
-              unsupported.reason(),
+              new OpenReason.Unsupported(unsupported.reason()),
               unsupported.where());
       case PathEnd.Bound bound ->
           record.blocked(node, guessBlocker(state.stack(), bound.assumption(), state.where()));
@@ -474,11 +473,9 @@ final class Exploration {
           block(
               node,
               state.stack(),
-              OpenReason.APPROXIMATION,
-              approximate.reason(),
+              new OpenReason.Approximation(approximate.reason()),
               approximate.where());
-      case PathEnd.Cut cut ->
-          block(node, state.stack(), OpenReason.BOUND, cut.reason(), cut.where());
+      case PathEnd.Cut cut -> block(node, state.stack(), cut.openReason(), cut.where());
     }
   }
 
@@ -531,8 +528,7 @@ final class Exploration {
   private static Blocker indeterminate(List<CodePoint> stack, SourceSpan where) {
     return new Blocker(
         stack,
-        OpenReason.UNDEFINED_BEHAVIOUR,
-        "an indeterminate value decides how the run goes on",
+        new OpenReason.UndefinedBehaviour("an indeterminate value decides how the run goes on"),
         where,
         Optional.empty());
   }
@@ -540,12 +536,11 @@ final class Exploration {
   private static Blocker guessBlocker(
       List<CodePoint> stack, Assumption assumption, SourceSpan where) {
     return new Blocker(
-        stack, OpenReason.BOUND, assumption.toString(), where, Optional.of(assumption));
+        stack, new OpenReason.InputBound(assumption), where, Optional.of(assumption));
   }
 
-  private void block(
-      int node, List<CodePoint> stack, OpenReason reason, String text, SourceSpan where) {
-    record.blocked(node, new Blocker(stack, reason, text, where, Optional.empty()));
+  private void block(int node, List<CodePoint> stack, OpenReason reason, SourceSpan where) {
+    record.blocked(node, new Blocker(stack, reason, where, Optional.empty()));
   }
 
   private static List<Term> terms(List<PathConstraint> path) {

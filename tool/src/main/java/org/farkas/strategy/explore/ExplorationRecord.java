@@ -63,7 +63,8 @@ final class ExplorationRecord {
 
   void blocked(int node, Blocker blocker) {
     tree.set(
-        node, new ExplorationTree.Unexplored(blocker.reason(), blocker.text(), blocker.where()));
+        node,
+        new ExplorationTree.Unexplored(blocker.reason().kind(), blocker.text(), blocker.where()));
     places.put(node, blocker.stack());
     blockers.add(blocker);
   }

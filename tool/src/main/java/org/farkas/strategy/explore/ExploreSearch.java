@@ -275,12 +275,12 @@ public final class ExploreSearch implements Search {
               .toList();
       if (mismatched.containsKey(target)) {
         ledger.markOpen(
-            target, OpenReason.REPLAY_MISMATCH, mismatched.get(target), SourceSpan.UNKNOWN);
+            target, new OpenReason.NativeMismatch(mismatched.get(target)), SourceSpan.UNKNOWN);
       } else if (closed.isEmpty()) {
         ledger.markOpen(
             target,
-            OpenReason.BUDGET,
-            "time ran out before all ways to it were tried" + blockedText(target),
+            new OpenReason.OutOfBudget(
+                "time ran out before all ways to it were tried" + blockedText(target)),
             SourceSpan.UNKNOWN);
       } else {
         closed.getLast().obstacles(task).markOpen(target);
@@ -294,7 +294,7 @@ public final class ExploreSearch implements Search {
       return "";
     }
     for (Blocker blocker : rounds.getFirst().obstacles(task).blocking(target)) {
-      if (blocker.reason() != OpenReason.BOUND) {
+      if (blocker.reason().kind() != OpenReason.Kind.BOUND) {
         texts.add(blocker.text());
       }
     }

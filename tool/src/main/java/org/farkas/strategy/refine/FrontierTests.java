@@ -184,7 +184,7 @@ final class FrontierTests {
       switch (extended(visit.state().pathCondition(), visit.state().model(), taken, TEST_MILLIS)) {
         case Answer.Unsat _ -> {}
         case Answer.Unknown unknown ->
-            blocker = Optional.of(edge.blocker(OpenReason.SOLVER_UNKNOWN, unknown.detail()));
+            blocker = Optional.of(edge.blocker(new OpenReason.SolverUnknown(unknown.detail())));
         case Answer.Sat(Assignment inputs) -> {
           Runs.Course last = mend(edge, visit, test(visit.entrance(), inputs));
           if (reached(edge.to()) || takenByTheMachine(edge, visit)) {
@@ -194,11 +194,11 @@ final class FrontierTests {
               Optional.of(
                   last.clean()
                       ? edge.blocker(
-                          OpenReason.SOLVER_UNKNOWN,
-                          "the model does not say exactly which inputs lead there")
+                          new OpenReason.SolverUnknown(
+                              "the model does not say exactly which inputs lead there"))
                       : edge.blocker(
-                          OpenReason.UNDEFINED_BEHAVIOUR,
-                          "the tests that should lead there go wrong, or come to no end"));
+                          new OpenReason.UndefinedBehaviour(
+                              "the tests that should lead there go wrong, or come to no end")));
         }
       }
     }

@@ -100,9 +100,9 @@ final class Goals {
   static void explain(UnitTask task, Function<Target, Blocker> reasons) {
     for (Target target : task.ledger().undecided()) {
       if (task.ledger().verdict(target) instanceof Verdict.Open open
-          && open.reason() == OpenReason.NOT_TRIED) {
+          && open.kind() == OpenReason.Kind.NOT_TRIED) {
         Blocker reason = reasons.apply(target);
-        task.ledger().markOpen(target, reason.reason(), reason.text(), reason.where());
+        task.ledger().markOpen(target, reason.reason(), reason.where());
       }
     }
   }

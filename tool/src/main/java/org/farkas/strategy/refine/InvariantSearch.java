@@ -75,9 +75,9 @@ public final class InvariantSearch implements Search {
                 .map(Place.Left::blocker)
                 .orElse(
                     Blocker.everywhere(
-                        OpenReason.NOT_TRIED,
-                        "no invariant was found that excludes it, and this strategy does not search"
-                            + " for tests")));
+                        new OpenReason.NotTried(
+                            "no invariant was found that excludes it, and this strategy does not"
+                                + " search for tests"))));
   }
 
   @Override

@@ -44,12 +44,12 @@ final class Model {
   /** An edge from one node to another. */
   record Edge(Node from, Step step, Node to) {
     /** A reason to leave it alone. */
-    Blocker blocker(OpenReason reason, String text) {
+    Blocker blocker(OpenReason reason) {
       SourceSpan where =
           from.place() instanceof Place.Code code
               ? code.activation().function().where()
               : SourceSpan.UNKNOWN;
-      return new Blocker(List.of(), reason, text, where, Optional.empty());
+      return new Blocker(List.of(), reason, where, Optional.empty());
     }
   }
 

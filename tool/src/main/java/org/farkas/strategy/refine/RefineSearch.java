@@ -194,7 +194,7 @@ public final class RefineSearch implements Search {
     Progress at = progress.orElseThrow();
     int nodes = at.model().at(edge.from().place()).size();
     if (nodes >= MOST_NODES) {
-      alone.put(edge, edge.blocker(OpenReason.BUDGET, "predicates repeat without end"));
+      alone.put(edge, edge.blocker(new OpenReason.OutOfBudget("predicates repeat without end")));
       return;
     }
 
@@ -215,7 +215,7 @@ public final class RefineSearch implements Search {
         parting(visit, nodes < MANY_NODES ? List.of(goal, exact) : List.of(exact, goal));
     if (keeps.isEmpty()) {
       String why = "a value that is not known";
-      alone.put(edge, edge.blocker(OpenReason.APPROXIMATION, why));
+      alone.put(edge, edge.blocker(new OpenReason.Approximation(why)));
       return;
     }
     List<Visit> visits = List.copyOf(edge.from().visits);
@@ -278,7 +278,7 @@ public final class RefineSearch implements Search {
   private Blocker reason(Target target) {
     if (progress.isEmpty()) {
       return Blocker.everywhere(
-          OpenReason.UNSUPPORTED, "a unit of this size, or for this machine, is not refined");
+          new OpenReason.Unsupported("a unit of this size, or for this machine, is not refined"));
     }
     Progress at = progress.get();
     Optional<Place.Left> left =
@@ -287,11 +287,12 @@ public final class RefineSearch implements Search {
       return left.get().blocker();
     }
     if (!exhausted) {
-      return Blocker.everywhere(OpenReason.BUDGET, "time ran out before its ways were refined");
+      return Blocker.everywhere(
+          new OpenReason.OutOfBudget("time ran out before its ways were refined"));
     }
     if (confirmer.holdsInReserve(target)) {
       return Blocker.everywhere(
-          OpenReason.UNDEFINED_BEHAVIOUR, "only runs that go wrong are known to reach it");
+          new OpenReason.UndefinedBehaviour("only runs that go wrong are known to reach it"));
     }
     return at.model()
         .frontier(List.of(new Place.Label(target)), _ -> true)
@@ -299,8 +300,8 @@ public final class RefineSearch implements Search {
         .orElseGet(
             () ->
                 Blocker.everywhere(
-                    OpenReason.SOLVER_UNKNOWN,
-                    "no step leads to it in the model, but that could not be shown"));
+                    new OpenReason.SolverUnknown(
+                        "no step leads to it in the model, but that could not be shown")));
   }
 
   @Override

@@ -20,7 +20,8 @@ class EndlessRunTest {
     ConcreteRun run = run(text);
     assertThat(run.end())
         .isInstanceOfSatisfying(
-            PathEnd.Cut.class, cut -> assertThat(cut.reason()).isEqualTo(Machine.ENDLESS));
+            PathEnd.Cut.class,
+            cut -> assertThat(cut.limit()).isEqualTo(PathEnd.Limit.REPEATED_STATE));
     assertThat(run.instructions()).isLessThan(SOON);
   }
 

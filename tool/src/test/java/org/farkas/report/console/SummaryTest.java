@@ -16,9 +16,9 @@ class SummaryTest {
   private static ReportSketch full() {
     return ReportSketch.mcdc(new SourceSketch().decision("a && b").decision("c"))
         .run(5, "b0 c0+ c1+ e0+")
-        .open("c0.false", OpenReason.BOUND, "p points to at most 8 elements", WHERE)
-        .open("c1.false", OpenReason.BOUND, "p points to at most 8 elements", WHERE)
-        .open("c2.false", OpenReason.BUDGET, "the time was over", SourceSpan.UNKNOWN)
+        .open("c0.false", new OpenReason.OtherBound("p points to at most 8 elements"), WHERE)
+        .open("c1.false", new OpenReason.OtherBound("p points to at most 8 elements"), WHERE)
+        .open("c2.false", new OpenReason.OutOfBudget("the time was over"), SourceSpan.UNKNOWN)
         .infeasible(
             "c2.true", "exhaustion-1", new Assumption(Assumption.Kind.RANGE, "x", "0..100", true))
         .finding("signed overflow", WHERE, "x + 1 overflows int", Integer.MAX_VALUE)
@@ -63,7 +63,8 @@ class SummaryTest {
                     "branch,condition,mcdc,multiple-condition",
                     new SourceSketch().decision("a && b").decision("c"))
                 .run(1, "b0 c0+ c1+ e0+")
-                .open("c1.false", OpenReason.BUDGET, "the time was over", SourceSpan.UNKNOWN)
+                .open(
+                    "c1.false", new OpenReason.OutOfBudget("the time was over"), SourceSpan.UNKNOWN)
                 .build(),
             Style.PLAIN);
     assertThat(text)
@@ -113,8 +114,8 @@ class SummaryTest {
     }
     ReportSketch unit = ReportSketch.branch(sketch);
     for (int i = 0; i < 160; i++) {
-      unit.open("d" + i + ".true", OpenReason.BUDGET, "late", SourceSpan.UNKNOWN);
-      unit.open("d" + i + ".false", OpenReason.BUDGET, "late", SourceSpan.UNKNOWN);
+      unit.open("d" + i + ".true", new OpenReason.OutOfBudget("late"), SourceSpan.UNKNOWN);
+      unit.open("d" + i + ".false", new OpenReason.OutOfBudget("late"), SourceSpan.UNKNOWN);
     }
     for (int i = 1; i <= 120; i++) {
       unit.finding("division by zero", new SourceSpan("sketch.c", i, 1), "", i);

@@ -23,7 +23,7 @@ class ResultJsonTest {
     return ReportSketch.mcdc(new SourceSketch().decision("a && b").decision("c"))
         .run(-7, "b0 c0+ c1- e0-")
         .run(5, "b0 c0+ c1+ e0+")
-        .open("c0.false", OpenReason.BOUND, "p points to at most 8 elements", WHERE)
+        .open("c0.false", new OpenReason.OtherBound("p points to at most 8 elements"), WHERE)
         .infeasible(
             "c2.true", "exhaustion-1", new Assumption(Assumption.Kind.RANGE, "x", "0..100", true))
         .finding("signed overflow", WHERE, "x + 1 overflows", Integer.MAX_VALUE)

@@ -47,8 +47,7 @@ public sealed interface Place {
     public Blocker blocker() {
       return new Blocker(
           stack,
-          OpenReason.UNSUPPORTED,
-          "refinement does not follow " + why,
+          new OpenReason.Unsupported("refinement does not follow " + why),
           where,
           Optional.empty());
     }
