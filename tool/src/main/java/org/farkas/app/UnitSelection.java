@@ -5,8 +5,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import org.farkas.base.DiagnosticException;
-import org.farkas.source.FunctionInfo;
-import org.farkas.source.SourceModel;
+import org.farkas.source.DecisionModel;
+import org.farkas.source.SourceFunction;
 
 /** Finds the functions that the user means. */
 public final class UnitSelection {
@@ -17,7 +17,7 @@ public final class UnitSelection {
    *
    * @param all whether every function of the file is meant, whatever the names
    */
-  public static List<String> select(SourceModel source, List<String> names, boolean all) {
+  public static List<String> select(DecisionModel source, List<String> names, boolean all) {
     List<String> own = ownFunctions(source);
     if (all) {
       return own;
@@ -29,7 +29,7 @@ public final class UnitSelection {
           "choose with --function NAME, or take --all");
     }
     for (String name : names) {
-      Optional<FunctionInfo> function = source.function(name);
+      Optional<? extends SourceFunction> function = source.function(name);
       if (function.isEmpty() || function.get().fromSystemHeader()) {
         throw DiagnosticException.user(
             "unknown-function",
@@ -47,15 +47,15 @@ public final class UnitSelection {
   }
 
   /** Functions with a body in the file itself, or anywhere but system headers if it has none. */
-  static List<String> ownFunctions(SourceModel source) {
-    List<FunctionInfo> defined =
+  static List<String> ownFunctions(DecisionModel source) {
+    List<? extends SourceFunction> defined =
         source.functions().stream().filter(f -> f.defined() && !f.fromSystemHeader()).toList();
     Path file = source.file().normalize();
     List<String> own =
         defined.stream()
             .filter(f -> Path.of(f.where().file()).normalize().equals(file))
-            .map(FunctionInfo::name)
+            .map(SourceFunction::name)
             .toList();
-    return own.isEmpty() ? defined.stream().map(FunctionInfo::name).toList() : own;
+    return own.isEmpty() ? defined.stream().map(SourceFunction::name).toList() : own;
   }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import org.farkas.source.Condition;
 import org.farkas.source.Decision;
-import org.farkas.source.SourceModel;
+import org.farkas.source.DecisionModel;
 
 /**
  * Condition coverage: each condition of each decision that is not constant evaluates to true and to
@@ -19,7 +19,7 @@ public final class ConditionCriterion implements Criterion {
   }
 
   @Override
-  public List<Target> targets(SourceModel source, Set<String> functions) {
+  public List<Target> targets(DecisionModel source, Set<String> functions) {
     List<Target> targets = new ArrayList<>();
     for (Decision decision : Decisions.in(source, functions)) {
       for (int id : decision.conditions()) {

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.farkas.source.Decision;
-import org.farkas.source.SourceModel;
+import org.farkas.source.DecisionModel;
 
 /**
  * Several criteria in one run: one search over the union of what they ask for. A target that two of
@@ -41,19 +41,19 @@ record CriteriaUnion(List<Criterion> parts) implements Criterion {
   }
 
   @Override
-  public List<Target> targets(SourceModel source, Set<String> functions) {
+  public List<Target> targets(DecisionModel source, Set<String> functions) {
     return union(part -> part.targets(source, functions));
   }
 
   @Override
-  public List<Target> auxiliary(SourceModel source, Set<String> functions) {
+  public List<Target> auxiliary(DecisionModel source, Set<String> functions) {
     List<Target> result = new ArrayList<>(union(part -> part.auxiliary(source, functions)));
     result.removeAll(targets(source, functions));
     return List.copyOf(result);
   }
 
   @Override
-  public List<PairTarget> pairs(SourceModel source, Set<String> functions) {
+  public List<PairTarget> pairs(DecisionModel source, Set<String> functions) {
     return parts.stream().flatMap(part -> part.pairs(source, functions).stream()).toList();
   }
 

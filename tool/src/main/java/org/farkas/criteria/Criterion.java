@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.farkas.source.Decision;
-import org.farkas.source.SourceModel;
+import org.farkas.source.DecisionModel;
 
 /** Turns a unit into targets. */
 public interface Criterion {
@@ -28,15 +28,15 @@ public interface Criterion {
    *
    * @param functions names of functions, see {@link Scope}
    */
-  List<Target> targets(SourceModel source, Set<String> functions);
+  List<Target> targets(DecisionModel source, Set<String> functions);
 
   /** What is searched for only to decide {@link #pairs}, and is no item of a result. */
-  default List<Target> auxiliary(SourceModel source, Set<String> functions) {
+  default List<Target> auxiliary(DecisionModel source, Set<String> functions) {
     return List.of();
   }
 
   /** What takes two rows to cover, by place in the source. */
-  default List<PairTarget> pairs(SourceModel source, Set<String> functions) {
+  default List<PairTarget> pairs(DecisionModel source, Set<String> functions) {
     return List.of();
   }
 
@@ -51,7 +51,7 @@ public interface Criterion {
   }
 
   /** How many items a result has for these functions. */
-  default int count(SourceModel source, Set<String> functions) {
+  default int count(DecisionModel source, Set<String> functions) {
     return targets(source, functions).size() + pairs(source, functions).size();
   }
 

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.farkas.source.Condition;
 import org.farkas.source.Decision;
-import org.farkas.source.SourceModel;
+import org.farkas.source.DecisionModel;
 import org.farkas.trace.DecisionRow;
 import org.farkas.trace.EvaluationTree;
 
@@ -14,14 +14,14 @@ final class Decisions {
   private Decisions() {}
 
   /** The decisions in the bodies of these functions that are not constant. */
-  static List<Decision> in(SourceModel source, Set<String> functions) {
+  static List<Decision> in(DecisionModel source, Set<String> functions) {
     return source.decisions().stream()
         .filter(decision -> decision.counts() && functions.contains(decision.function()))
         .toList();
   }
 
   /** What was marked on request in the bodies of these functions. */
-  static List<Decision> of(Decision.Kind kind, SourceModel source, Set<String> functions) {
+  static List<Decision> of(Decision.Kind kind, DecisionModel source, Set<String> functions) {
     return source.decisions().stream()
         .filter(decision -> decision.kind() == kind && !decision.constant())
         .filter(decision -> functions.contains(decision.function()))

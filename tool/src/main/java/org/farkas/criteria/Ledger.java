@@ -16,7 +16,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.SourceSpan;
-import org.farkas.source.SourceModel;
+import org.farkas.source.DecisionModel;
 import org.farkas.testcase.Assumption;
 import org.farkas.trace.DecisionRow;
 import org.farkas.trace.Observations;
@@ -35,7 +35,7 @@ public final class Ledger {
   private static final Verdict NOT_TRIED =
       new Verdict.Open(new OpenReason.NotTried(""), SourceSpan.UNKNOWN);
 
-  private final SourceModel source;
+  private final DecisionModel source;
   private final List<Target> targets;
   private final Set<Target> auxiliary;
   private final List<PairTarget> pairs;
@@ -54,12 +54,12 @@ public final class Ledger {
   private Trace lastTrace = Trace.EMPTY;
   private Observations lastObservations;
 
-  public Ledger(SourceModel source, List<Target> targets) {
+  public Ledger(DecisionModel source, List<Target> targets) {
     this(source, targets, List.of(), List.of(), Map.of());
   }
 
   private Ledger(
-      SourceModel source,
+      DecisionModel source,
       List<Target> targets,
       List<Target> auxiliary,
       List<PairTarget> pairs,
@@ -75,7 +75,7 @@ public final class Ledger {
   }
 
   /** The account of what a criterion asks for in the bodies of these functions. */
-  public static Ledger of(SourceModel source, Criterion criterion, Set<String> functions) {
+  public static Ledger of(DecisionModel source, Criterion criterion, Set<String> functions) {
     Map<String, List<String>> criteria = new HashMap<>();
     for (Criterion part : criterion.parts()) {
       Stream.concat(
@@ -119,7 +119,7 @@ public final class Ledger {
     }
   }
 
-  public SourceModel source() {
+  public DecisionModel source() {
     return source;
   }
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import org.farkas.source.Condition;
 import org.farkas.source.Decision;
-import org.farkas.source.SourceModel;
+import org.farkas.source.DecisionModel;
 
 /**
  * Masking MC/DC: each condition of each decision that is not constant evaluates to true and to
@@ -23,7 +23,7 @@ public final class MaskingMcdcCriterion implements Criterion {
   }
 
   @Override
-  public List<Target> targets(SourceModel source, Set<String> functions) {
+  public List<Target> targets(DecisionModel source, Set<String> functions) {
     List<Target> targets = new ArrayList<>();
     for (Decision decision : Decisions.in(source, functions)) {
       targets.addAll(targets(source, decision));
@@ -33,7 +33,7 @@ public final class MaskingMcdcCriterion implements Criterion {
   }
 
   /** The targets of one decision. */
-  static List<Target> targets(SourceModel source, Decision decision) {
+  static List<Target> targets(DecisionModel source, Decision decision) {
     List<Target> targets = new ArrayList<>();
     for (int id : decision.conditions()) {
       Condition condition = source.conditions().get(id);

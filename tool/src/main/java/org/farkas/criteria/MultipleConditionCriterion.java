@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import org.farkas.base.DiagnosticException;
 import org.farkas.source.Decision;
-import org.farkas.source.SourceModel;
+import org.farkas.source.DecisionModel;
 
 /**
  * Multiple-condition coverage: every row of each decision's truth table that short circuit allows.
@@ -21,7 +21,7 @@ public final class MultipleConditionCriterion implements Criterion {
   }
 
   @Override
-  public List<Target> targets(SourceModel source, Set<String> functions) {
+  public List<Target> targets(DecisionModel source, Set<String> functions) {
     List<Target> targets = new ArrayList<>();
     for (Decision decision : Decisions.in(source, functions)) {
       targets.addAll(Decisions.rows(decision, MAX_ROWS).orElseThrow(() -> tooMany(decision)));

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Set;
 import org.farkas.ir.MarkCall;
 import org.farkas.source.Decision;
+import org.farkas.source.DecisionModel;
 import org.farkas.source.DecisionTree;
 import org.farkas.source.FlatDecision;
-import org.farkas.source.SourceModel;
 
 /**
  * The marks without which a label is not satisfied: a run that satisfies it passes at least one of
@@ -18,7 +18,7 @@ public final class NecessaryMarks {
   private NecessaryMarks() {}
 
   /** The sets of a label. */
-  public static List<Set<MarkCall>> of(SourceModel source, Label label) {
+  public static List<Set<MarkCall>> of(DecisionModel source, Label label) {
     return switch (label) {
       case Label.SwitchCase l -> List.of(Set.of(new MarkCall(MarkCall.Kind.SWITCH, l.switchId())));
       case Label.DecisionOutcome l -> List.of(outcome(source, l.decision(), l.outcome()));
@@ -50,7 +50,7 @@ public final class NecessaryMarks {
   }
 
   /** All marks that tell of what a label is about, whatever their values. */
-  public static Set<MarkCall> related(SourceModel source, Label label) {
+  public static Set<MarkCall> related(DecisionModel source, Label label) {
     int decision =
         switch (label) {
           case Label.SwitchCase _ -> -1;
@@ -67,7 +67,7 @@ public final class NecessaryMarks {
   }
 
   /** The outcome of a decision that a condition's value decides: every "not" around it turns it. */
-  private static boolean decided(SourceModel source, Label.ConditionOutcome label) {
+  private static boolean decided(DecisionModel source, Label.ConditionOutcome label) {
     Decision decision =
         source.decisions().get(source.conditions().get(label.condition()).decision());
     return label.outcome() ^ turned(FlatDecision.of(decision.tree()), label.condition());
@@ -96,7 +96,7 @@ public final class NecessaryMarks {
     return new MarkCall(MarkCall.Kind.CONDITION, condition << 1 | (value ? 1 : 0));
   }
 
-  private static Set<MarkCall> outcome(SourceModel source, int id, boolean outcome) {
+  private static Set<MarkCall> outcome(DecisionModel source, int id, boolean outcome) {
     Decision decision = source.decisions().get(id);
     if (decision.conditions().size() > 1) {
       return Set.of(new MarkCall(MarkCall.Kind.END, id << 1 | (outcome ? 1 : 0)));

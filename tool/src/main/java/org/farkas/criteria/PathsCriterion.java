@@ -3,7 +3,7 @@ package org.farkas.criteria;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.farkas.source.SourceModel;
+import org.farkas.source.DecisionModel;
 
 /**
  * Every feasible path, or every one with at most k iterations of each loop. Which paths there are
@@ -35,7 +35,7 @@ public record PathsCriterion(Optional<Integer> iterations) implements Criterion 
   }
 
   @Override
-  public List<Target> targets(SourceModel source, Set<String> functions) {
+  public List<Target> targets(DecisionModel source, Set<String> functions) {
     return List.of();
   }
 }

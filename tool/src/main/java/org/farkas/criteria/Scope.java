@@ -6,8 +6,8 @@ import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 import java.util.function.Function;
-import org.farkas.source.FunctionInfo;
-import org.farkas.source.SourceModel;
+import org.farkas.source.DecisionModel;
+import org.farkas.source.SourceFunction;
 
 /** Whose decisions are targets. */
 public enum Scope {
@@ -25,7 +25,7 @@ public enum Scope {
    * @param callees from a function's name to the names of those it may call (through pointers too)
    */
   public SequencedSet<String> functions(
-      SourceModel source, String root, Function<String, ? extends Collection<String>> callees) {
+      DecisionModel source, String root, Function<String, ? extends Collection<String>> callees) {
     SequencedSet<String> reached = new LinkedHashSet<>();
     Deque<String> pending = new ArrayDeque<>();
     pending.add(root);
@@ -45,7 +45,7 @@ public enum Scope {
     return result;
   }
 
-  private boolean includes(FunctionInfo function, String file) {
+  private boolean includes(SourceFunction function, String file) {
     return switch (this) {
       case FUNCTION -> false;
       case STATIC -> function.fileLocal() && function.where().file().equals(file);

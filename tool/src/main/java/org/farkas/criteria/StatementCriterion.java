@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import org.farkas.source.Decision;
-import org.farkas.source.SourceModel;
+import org.farkas.source.DecisionModel;
 
 /**
  * Statement coverage: every statement that does something begins to be executed. Blocks, empty
@@ -23,7 +23,7 @@ public final class StatementCriterion implements Criterion {
   }
 
   @Override
-  public List<Target> targets(SourceModel source, Set<String> functions) {
+  public List<Target> targets(DecisionModel source, Set<String> functions) {
     List<Target> targets = new ArrayList<>();
     for (Decision statement : Decisions.of(Decision.Kind.STATEMENT, source, functions)) {
       int condition = statement.conditions().getFirst();

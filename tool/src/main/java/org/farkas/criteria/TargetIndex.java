@@ -8,19 +8,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
 import org.farkas.source.Decision;
-import org.farkas.source.SourceModel;
+import org.farkas.source.DecisionModel;
 import org.farkas.trace.DecisionRow;
 import org.farkas.trace.Observations;
 
 /** Finds the targets that an observation satisfies. */
 final class TargetIndex {
-  private final SourceModel source;
+  private final DecisionModel source;
   private final Map<Label, Target> byLabel = new HashMap<>();
   private final Map<Target, Integer> order = new HashMap<>();
   private final Map<Integer, Masking> maskings = new HashMap<>();
   private final Map<DecisionRow, List<Target>> byRow = new HashMap<>();
 
-  TargetIndex(SourceModel source, List<Target> targets) {
+  TargetIndex(DecisionModel source, List<Target> targets) {
     this.source = source;
     for (Target target : targets) {
       byLabel.put(target.label(), target);

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.farkas.source.Condition;
 import org.farkas.source.Decision;
-import org.farkas.source.SourceModel;
+import org.farkas.source.DecisionModel;
 import org.farkas.trace.DecisionRow;
 
 /**
@@ -25,12 +25,12 @@ public final class UniqueCauseMcdcCriterion implements Criterion {
   }
 
   @Override
-  public List<Target> targets(SourceModel source, Set<String> functions) {
+  public List<Target> targets(DecisionModel source, Set<String> functions) {
     return List.of();
   }
 
   @Override
-  public List<Target> auxiliary(SourceModel source, Set<String> functions) {
+  public List<Target> auxiliary(DecisionModel source, Set<String> functions) {
     List<Target> targets = new ArrayList<>();
     for (Decision decision : Decisions.in(source, functions)) {
       targets.addAll(
@@ -42,7 +42,7 @@ public final class UniqueCauseMcdcCriterion implements Criterion {
   }
 
   @Override
-  public List<PairTarget> pairs(SourceModel source, Set<String> functions) {
+  public List<PairTarget> pairs(DecisionModel source, Set<String> functions) {
     List<PairTarget> result = new ArrayList<>();
     for (Decision decision : Decisions.in(source, functions)) {
       Optional<List<DecisionRow>> rows =

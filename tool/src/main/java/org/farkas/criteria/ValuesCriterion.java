@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.farkas.source.Decision;
-import org.farkas.source.SourceModel;
+import org.farkas.source.DecisionModel;
 
 /**
  * Coverage of Boolean values that steer nothing: each comparison or negation outside decisions, as
@@ -22,7 +22,7 @@ public final class ValuesCriterion implements Criterion {
   }
 
   @Override
-  public List<Target> targets(SourceModel source, Set<String> functions) {
+  public List<Target> targets(DecisionModel source, Set<String> functions) {
     List<Target> targets = new ArrayList<>();
     for (Decision value : Decisions.of(Decision.Kind.VALUE, source, functions)) {
       targets.add(Decisions.outcome(value, Target.Kind.VALUE, true));

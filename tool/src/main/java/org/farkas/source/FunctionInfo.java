@@ -29,7 +29,8 @@ public record FunctionInfo(
     boolean fromSystemHeader,
     boolean addressTaken,
     boolean inline,
-    SourceSpan where) {
+    SourceSpan where)
+    implements SourceFunction {
   /** A function that is not inline, and has one name. */
   public FunctionInfo(
       String name,

@@ -46,7 +46,8 @@ public record SourceModel(
     Set<String> otherFunctions,
     Set<String> hiddenVariables,
     List<FunctionInfo> sequences,
-    Imports imports) {
+    Imports imports)
+    implements DecisionModel {
 
   public SourceModel {
     functions = List.copyOf(functions);
@@ -193,6 +194,7 @@ public record SourceModel(
   }
 
   /** The function, or sequence of calls, of this name. */
+  @Override
   public Optional<FunctionInfo> function(String name) {
     return Stream.concat(functions.stream(), sequences.stream())
         .filter(f -> f.name().equals(name))

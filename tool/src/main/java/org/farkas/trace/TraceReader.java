@@ -9,7 +9,7 @@ import java.util.SequencedSet;
 import java.util.Set;
 import org.farkas.base.DiagnosticException;
 import org.farkas.source.Decision;
-import org.farkas.source.SourceModel;
+import org.farkas.source.DecisionModel;
 import org.farkas.trace.Observations.SwitchSelection;
 
 /**
@@ -29,10 +29,10 @@ import org.farkas.trace.Observations.SwitchSelection;
  * <p>Not for several threads: the rows are shared between the traces that a reader reads.
  */
 public final class TraceReader {
-  private final SourceModel source;
+  private final DecisionModel source;
   private final EvaluationTree[] trees;
 
-  public TraceReader(SourceModel source) {
+  public TraceReader(DecisionModel source) {
     this.source = source;
     this.trees = new EvaluationTree[source.decisions().size()];
   }

@@ -8,17 +8,17 @@ import org.farkas.base.DiagnosticException;
 import org.farkas.criteria.Criterion;
 import org.farkas.source.Condition;
 import org.farkas.source.Decision;
-import org.farkas.source.FunctionInfo;
-import org.farkas.source.SourceModel;
+import org.farkas.source.DecisionModel;
+import org.farkas.source.SourceFunction;
 import org.farkas.source.SwitchInfo;
 
 /** Lists a file's functions with their decisions, conditions and numbers of targets. */
 public final class SourceListing {
-  private final SourceModel source;
+  private final DecisionModel source;
   private final Style style;
   private final StringBuilder out = new StringBuilder();
 
-  private SourceListing(SourceModel source, Style style) {
+  private SourceListing(DecisionModel source, Style style) {
     this.source = source;
     this.style = style;
   }
@@ -28,7 +28,7 @@ public final class SourceListing {
    *
    * @param functions names of those to list, in order
    */
-  public static String of(SourceModel source, List<String> functions, Style style) {
+  public static String of(DecisionModel source, List<String> functions, Style style) {
     SourceListing listing = new SourceListing(source, style);
     listing.summary(functions);
     for (String name : functions) {
@@ -90,7 +90,7 @@ public final class SourceListing {
         .toList();
   }
 
-  private void function(FunctionInfo function) {
+  private void function(SourceFunction function) {
     List<Decision> decisions = decisions(function.name(), false);
     List<Decision> constant = decisions(function.name(), true);
     List<SwitchInfo> switches =
