@@ -19,6 +19,7 @@ import org.farkas.app.ClangEngine;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.SourceRequest;
 import org.farkas.app.UnitEngine;
+import org.farkas.app.Work;
 import org.farkas.base.Budget;
 import org.farkas.base.WorkLimit;
 import org.farkas.criteria.Criterion;
@@ -197,7 +198,7 @@ public final class Solvers {
             criterion,
             strategy,
             ShapeOptions.DEFAULT,
-            GenerateOptions.Work.ofMillis(RECORDED_MILLIS),
+            Work.ofMillis(RECORDED_MILLIS),
             false,
             Path.of(""),
             false,

@@ -3,7 +3,6 @@ package org.farkas.app;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.farkas.base.Budget;
 import org.farkas.criteria.Criterion;
 import org.farkas.criteria.Scope;
 import org.farkas.emit.frameworks.SuiteFormat;
@@ -37,7 +36,8 @@ public record GenerateOptions(
     boolean force,
     Optional<AllPathsOptions> paths,
     Optional<SuiteFormat> format,
-    Contract contract) {
+    Contract contract)
+    implements JobOptions {
   public GenerateOptions {
     functions = List.copyOf(functions);
   }
@@ -61,25 +61,9 @@ public record GenerateOptions(
     }
   }
 
-  /**
-   * How long and how is searched.
-   *
-   * @param budgetMillis per unit
-   * @param deterministic whether the budget is of counted work instead of time
-   * @param seed of what is chosen by chance
-   * @param jobs units that are worked on at the same time
-   * @param workers searches of one unit that work at the same time
-   */
-  public record Work(long budgetMillis, boolean deterministic, long seed, int jobs, int workers) {
-    /** In real time, one thing after the other. */
-    public static Work ofMillis(long budgetMillis) {
-      return new Work(budgetMillis, false, 1, 1, 1);
-    }
-
-    /** A unit's budget, as a part of the whole run's. */
-    Budget budget(Budget whole) {
-      return deterministic ? whole.ofWork(budgetMillis) : whole.slice(budgetMillis);
-    }
+  @Override
+  public Path file() {
+    return source.file();
   }
 
   /** The same for other functions. */

@@ -56,7 +56,7 @@ final class InputsFile {
   /**
    * The file for a planned suite.
    *
-   * @param remarks by the names of the tests, see {@link UnitEngine.Delivered}
+   * @param remarks by the names of the tests, see {@link Delivered}
    * @param timeoutMillis of each test
    */
   static OutputFile of(

@@ -138,10 +138,6 @@ final class PathsFile implements PathSink, AutoCloseable {
     return earlier;
   }
 
-  Path file() {
-    return file;
-  }
-
   @Override
   public void feasible(SourcePath path, FoundPath found, InputVector inputs, NativeRun run) {
     write(PathLines.path(path.fingerprint(), found, run.end().kind(), inputs));

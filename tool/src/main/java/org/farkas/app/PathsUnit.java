@@ -1,69 +1,69 @@
 package org.farkas.app;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.farkas.base.Budget;
-import org.farkas.base.DiagnosticException;
-import org.farkas.criteria.Ledger;
 import org.farkas.criteria.SuitePlan;
-import org.farkas.criteria.VerdictExplanation;
 import org.farkas.report.Report;
-import org.farkas.report.ReportBuilder;
-import org.farkas.report.json.ResultJson;
+import org.farkas.report.SearchResult;
 import org.farkas.source.SourceModel;
 import org.farkas.strategy.Candidate;
-import org.farkas.strategy.Finding;
 import org.farkas.strategy.Progress;
-import org.farkas.strategy.ReplayMismatch;
 import org.farkas.strategy.StrategyResult;
 import org.farkas.strategy.allpaths.AllPathsOptions;
 import org.farkas.strategy.allpaths.PathsFound;
 import org.farkas.testcase.OracleBinding;
 
-/** One unit under the criterion of all paths: enumerated, streamed, delivered, reported. */
-final class PathsUnit {
+/** One unit under the criterion of all paths: enumerated and streamed. */
+final class PathsUnit implements UnitOutcome {
   private final GenerateOptions options;
   private final UnitEngine engine;
-  private final UserInterface user;
-  private final Budget whole;
+  private final Subject.Unit unit;
+  private final StrategyResult result;
+  private final PathsFound paths;
+  private final SearchResult found;
 
-  PathsUnit(GenerateOptions options, UnitEngine engine, UserInterface user, Budget whole) {
+  private PathsUnit(
+      GenerateOptions options, UnitEngine engine, Subject.Unit unit, UnitEngine.Outcome outcome) {
     this.options = options;
     this.engine = engine;
-    this.user = user;
-    this.whole = whole;
+    this.unit = unit;
+    this.result = outcome.result();
+    this.paths = outcome.enumeration().orElseThrow();
+    this.found = SearchResults.of(result, Set.of(), Optional.empty());
   }
 
-  ExitStatus run(String function, OutputFolder folder) {
-    long startNanos = System.nanoTime();
-    SourceModel source = engine.source();
-    Ledger ledger = new Ledger(source, List.of());
-    user.status(function, function + ": building the native program");
-    engine.prepare(); // before anything of an earlier run is lost
-    try (PathsFile paths = PathsFile.open(folder.path(), key(function), resumed())) {
-      if (resumed() && paths.earlier().isEmpty()) {
+  static PathsUnit search(
+      GenerateOptions options, UnitEngine engine, UserInterface user, Subject.Unit unit) {
+    String function = unit.function();
+    boolean resumed = options.paths().orElseThrow().resume();
+    try (PathsFile paths =
+        PathsFile.open(unit.folder().path(), key(options, engine, function), resumed)) {
+      if (resumed && paths.earlier().isEmpty()) {
         user.note(function + ": there is nothing to go on with, so the enumeration begins");
       }
-      Budget budget = options.work().budget(whole);
+      Budget budget = options.work().budget(unit.whole());
       UnitEngine.Outcome outcome =
           engine.search(
               new UnitEngine.Task(
                   function,
-                  ledger,
+                  unit.ledger(),
                   options,
                   budget,
                   new UnitEngine.Simplification(_ -> Set.of(), budget),
-                  progress(function, budget),
+                  progress(user, function, budget),
                   paths,
                   paths.earlier()));
-      return report(function, folder, ledger, outcome, paths, startNanos);
+      for (Candidate candidate : outcome.result().candidates()) {
+        unit.ledger().credit(candidate.number(), candidate.usable());
+      }
+      return new PathsUnit(options, engine, unit, outcome);
     }
   }
 
-  private Progress progress(String function, Budget budget) {
+  private static Progress progress(UserInterface user, String function, Budget budget) {
     return (feasible, infeasible, open, tests) ->
         user.status(
             function,
@@ -77,10 +77,6 @@ final class PathsUnit {
                     Math.max(0, budget.remainingMillis()) / 1_000));
   }
 
-  private boolean resumed() {
-    return options.paths().orElseThrow().resume();
-  }
-
   private Optional<OracleBinding> oracle(String function) {
     SourceModel source = engine.source();
     return options
@@ -91,7 +87,7 @@ final class PathsUnit {
   }
 
   /** What an enumeration belongs to: with any other of these it would be another one. */
-  private String key(String function) {
+  private static String key(GenerateOptions options, UnitEngine engine, String function) {
     AllPathsOptions paths = options.paths().orElseThrow();
     return String.join(
         "; ",
@@ -107,87 +103,49 @@ final class PathsUnit {
         engine.textHash());
   }
 
-  private ExitStatus report(
-      String function,
-      OutputFolder folder,
-      Ledger ledger,
-      UnitEngine.Outcome outcome,
-      PathsFile paths,
-      long startNanos) {
-    StrategyResult result = outcome.result();
-    PathsFound found = outcome.enumeration().orElseThrow();
-    for (Candidate candidate : result.candidates()) {
-      ledger.credit(candidate.number(), candidate.usable());
-    }
-    result.mismatches().stream()
-        .limit(3)
-        .map(ReplayMismatch::message)
-        .forEach(message -> user.note(function + ": replay mismatch: " + message));
-    SuitePlan plan =
-        SuitePlan.ofPaths(
-            result.candidates().size(), result.findings().stream().map(Finding::kind).toList());
-    UnitEngine.Delivered delivered = deliver(function, folder, result, found, plan);
-    ExitStatus deliveredAs =
-        delivered
-            .problem()
-            .filter(e -> !Interruption.explains(e, whole))
-            .map(e -> user.failed(function, e))
-            .orElse(ExitStatus.DECIDED);
-    Report plain =
-        ReportBuilder.build(
-            new Report.Header(
-                Version.text(),
-                options.source().file().toString(),
-                function,
-                options.criterion().name(),
-                "allpaths",
-                options.work().seed(),
-                options.precondition(),
-                1,
-                0),
-            whole.cancelled(),
-            ledger,
-            result,
-            plan,
-            delivered.remarks(),
-            List.of(),
-            new VerdictExplanation(ledger),
-            Optional.empty(),
-            GenerateJob.effort(result, startNanos));
-    Report report =
-        PathsReport.withPaths(
-            plain,
-            found,
-            options.paths().orElseThrow(),
-            plan,
-            engine.source().function(function).orElseThrow());
-    List<OutputFile> files = new ArrayList<>(delivered.files());
-    files.add(OutputFile.text("result.json", ResultJson.write(report), true));
-    List<Path> written = new ArrayList<>();
-    List<Path> all = folder.write(files);
-    for (int i = 0; i < files.size(); i++) {
-      if (files.get(i).forUser()) {
-        written.add(all.get(i));
-      }
-    }
-    written.add(paths.file());
-    user.unitDone(report, written);
-    boolean open = !found.complete() || report.totals().open() > 0;
-    return deliveredAs.and(open ? ExitStatus.OPEN : ExitStatus.DECIDED);
+  @Override
+  public Report.Header header() {
+    return new Report.Header(
+        Version.text(),
+        options.file().toString(),
+        unit.function(),
+        options.criterion().name(),
+        "allpaths",
+        options.work().seed(),
+        options.precondition(),
+        1,
+        0);
   }
 
-  private UnitEngine.Delivered deliver(
-      String function,
-      OutputFolder folder,
-      StrategyResult result,
-      PathsFound found,
-      SuitePlan plan) {
-    try {
-      return engine.deliver(
-          new UnitEngine.Delivery(
-              function, options, result, plan, folder, PathsReport.tests(found, oracle(function))));
-    } catch (DiagnosticException e) {
-      return UnitEngine.Delivered.withoutPrograms(plan, List.of(), e);
-    }
+  @Override
+  public SearchResult found() {
+    return found;
+  }
+
+  @Override
+  public Delivered deliver(SuitePlan plan) {
+    return engine.deliver(
+        new UnitEngine.Delivery(
+            unit.function(),
+            options,
+            result,
+            plan,
+            unit.folder(),
+            PathsReport.tests(paths, oracle(unit.function()))));
+  }
+
+  @Override
+  public List<Path> streamedFiles() {
+    return List.of(unit.folder().path().resolve(PathsFile.NAME));
+  }
+
+  @Override
+  public Report complete(Report report, SuitePlan plan) {
+    return PathsReport.withPaths(
+        report,
+        paths,
+        options.paths().orElseThrow(),
+        plan,
+        engine.source().function(unit.function()).orElseThrow());
   }
 }

@@ -88,7 +88,7 @@ final class TestDelivery {
    * @param releasesMemory whether the unit may call {@code free} or {@code realloc}
    * @param seesAddresses whether it turns pointers into numbers
    */
-  UnitEngine.Delivered programs(
+  Delivered programs(
       UnitEngine.Delivery delivery,
       Set<String> stubs,
       boolean releasesMemory,
@@ -206,7 +206,7 @@ final class TestDelivery {
     return new SuiteOutput.Suite(passed, trial.problem());
   }
 
-  private static UnitEngine.Delivered delivered(
+  private static Delivered delivered(
       UnitEngine.Delivery delivery,
       List<EmissionTest> suite,
       SuiteOutput.Suite outcome,
@@ -222,7 +222,7 @@ final class TestDelivery {
       boolean shown = test.finding().isPresent();
       EmittedFile.Kind kind = shown ? EmittedFile.Kind.FINDINGS : EmittedFile.Kind.TESTS;
       if (outcome.problem().isPresent() && !kinds.contains(kind)) {
-        remarks.putIfAbsent(test.id(), UnitEngine.Delivered.notWritten(outcome.problem().get()));
+        remarks.putIfAbsent(test.id(), Delivered.notWritten(outcome.problem().get()));
       }
     }
     Map<String, Remark> named = new HashMap<>();
@@ -233,7 +233,7 @@ final class TestDelivery {
     for (String name : delivery.plan().findings()) {
       Optional.ofNullable(remarks.get(id(name))).ifPresent(remark -> named.put(name, remark));
     }
-    return new UnitEngine.Delivered(files, named, outcome.problem());
+    return new Delivered(files, named, outcome.problem());
   }
 
   /** What is done about tests that do not pass under both compilers. */

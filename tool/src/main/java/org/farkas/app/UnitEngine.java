@@ -2,14 +2,12 @@ package org.farkas.app;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.farkas.base.Budget;
-import org.farkas.base.DiagnosticException;
 import org.farkas.criteria.Certificate;
 import org.farkas.criteria.CertificateBasis;
 import org.farkas.criteria.Ledger;
@@ -17,7 +15,6 @@ import org.farkas.criteria.SuitePlan;
 import org.farkas.criteria.Target;
 import org.farkas.emit.OracleCheck;
 import org.farkas.proof.ProofCheck;
-import org.farkas.report.Remark;
 import org.farkas.report.Report;
 import org.farkas.source.SourceModel;
 import org.farkas.strategy.Progress;
@@ -237,34 +234,6 @@ public interface UnitEngine extends AutoCloseable {
         SuitePlan plan,
         OutputFolder folder) {
       this(function, options, result, plan, folder, Map.of());
-    }
-  }
-
-  /**
-   * What became of a suite.
-   *
-   * @param remarks by the names of the tests, what a reader of the result must know of them
-   * @param problem why a program is missing, if that is so
-   */
-  record Delivered(
-      List<OutputFile> files, Map<String, Remark> remarks, Optional<DiagnosticException> problem) {
-    public Delivered {
-      files = List.copyOf(files);
-      remarks = Map.copyOf(remarks);
-    }
-
-    /** No program at all. */
-    public static Delivered withoutPrograms(
-        SuitePlan plan, List<OutputFile> files, DiagnosticException problem) {
-      Map<String, Remark> remarks = new HashMap<>();
-      plan.tests().forEach(test -> remarks.put(test.name(), notWritten(problem)));
-      plan.findings().forEach(name -> remarks.put(name, notWritten(problem)));
-      return new Delivered(files, remarks, Optional.of(problem));
-    }
-
-    /** What is to be said of a test whose program is missing. */
-    static Remark.LeftOut notWritten(DiagnosticException problem) {
-      return new Remark.LeftOut("no test program was written: " + problem.diagnostic().message());
     }
   }
 

@@ -9,13 +9,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import org.farkas.app.CSubject;
 import org.farkas.app.ConfigurationFile;
 import org.farkas.app.ExitStatus;
 import org.farkas.app.FunctionSections;
 import org.farkas.app.GenerateJob;
 import org.farkas.app.GenerateOptions;
+import org.farkas.app.ResultWriter;
 import org.farkas.app.SourceRequest;
 import org.farkas.app.Strategies;
+import org.farkas.app.Work;
 import org.farkas.base.DiagnosticException;
 import org.farkas.criteria.Criterion;
 import org.farkas.criteria.Scope;
@@ -219,10 +222,16 @@ final class GenerateCommand implements Callable<ExitStatus> {
               session.ownArguments(),
               file.path());
     }
+    return generate(configured.options(), configured.sections());
+  }
+
+  private ExitStatus generate(GenerateOptions options, FunctionSections sections) {
     return new GenerateJob(
-            configured.options(),
-            configured.sections(),
-            session.engines(),
+            options,
+            () ->
+                new CSubject(
+                    session.engines().open(options.source()), options, sections, session.console()),
+            ResultWriter.STANDARD,
             session.console(),
             session.budget())
         .run();
@@ -254,8 +263,7 @@ final class GenerateCommand implements Callable<ExitStatus> {
         criterion(),
         Strategies.checked(strategy, coarsening),
         shapes(),
-        new GenerateOptions.Work(
-            budgetMillis, deterministic, seed, work.jobs, work.workers(deterministic)),
+        new Work(budgetMillis, deterministic, seed, work.jobs, work.workers(deterministic)),
         countPaths,
         folder,
         force,

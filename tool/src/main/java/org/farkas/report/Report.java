@@ -318,6 +318,12 @@ public record Report(
       long states,
       long peakMemoryBytes,
       Optional<RefinementCounts> refinement) {
+    /** The same with what was measured around the whole unit. */
+    public Effort measured(long millis, long peakBytes) {
+      return new Effort(
+          millis, solverQueries, solverMillis, instructions, states, peakBytes, refinement);
+    }
+
     /** Without a refinement. */
     public Effort(
         long wallMillis,
@@ -338,16 +344,16 @@ public record Report(
   }
 
   /**
-   * A finding; see {@link org.farkas.strategy.Finding}.
+   * A finding; see {@link SearchResult.Fault}.
    *
    * @param test the one that shows it
    */
   public record FindingEntry(String kind, SourceSpan where, String message, String test) {}
 
-  /** See {@link org.farkas.strategy.RequiredPrecondition}. */
+  /** What callers must ensure, where only a guess about the inputs allows a fault. */
   public record PreconditionEntry(String parameter, SourceSpan where, String message) {}
 
-  /** See {@link org.farkas.strategy.ReplayMismatch}. */
+  /** A run in which the real program did not do what the search predicted. */
   public record MismatchEntry(String message, SequencedMap<String, InputValue> inputs) {}
 
   /** The names of the criteria, in the order in which the user gave them. */

@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedSet;
-import org.farkas.criteria.Certificate;
 import org.farkas.criteria.ConditionPairs;
 import org.farkas.criteria.DecisionTable;
 import org.farkas.criteria.Ledger;
@@ -23,14 +22,8 @@ import org.farkas.criteria.RowPair;
 import org.farkas.criteria.SuitePlan;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
-import org.farkas.source.CallSequence;
 import org.farkas.source.Condition;
 import org.farkas.source.Decision;
-import org.farkas.source.VolatileReads;
-import org.farkas.strategy.Candidate;
-import org.farkas.strategy.Finding;
-import org.farkas.strategy.StrategyResult;
-import org.farkas.testcase.InputVector;
 import org.farkas.trace.DecisionRow;
 
 /**
@@ -41,16 +34,16 @@ public final class ReportBuilder {
       Collections.unmodifiableSequencedMap(new LinkedHashMap<>());
 
   private final Ledger ledger;
-  private final StrategyResult found;
+  private final SearchResult found;
   private final SuitePlan plan;
   private final Map<String, Remark> remarks;
   private final MissingRowExplanation missingRows;
   private final Map<Integer, String> names = new HashMap<>();
-  private final Map<Integer, Candidate> candidates = new HashMap<>();
+  private final Map<Integer, SearchResult.Test> candidates = new HashMap<>();
 
   private ReportBuilder(
       Ledger ledger,
-      StrategyResult found,
+      SearchResult found,
       SuitePlan plan,
       Map<String, Remark> remarks,
       MissingRowExplanation missingRows) {
@@ -60,7 +53,7 @@ public final class ReportBuilder {
     this.remarks = remarks;
     this.missingRows = missingRows;
     plan.tests().forEach(test -> names.put(test.test(), test.name()));
-    found.candidates().forEach(candidate -> candidates.put(candidate.number(), candidate));
+    found.tests().forEach(candidate -> candidates.put(candidate.number(), candidate));
   }
 
   /**
@@ -73,12 +66,11 @@ public final class ReportBuilder {
       Report.Header header,
       boolean interrupted,
       Ledger ledger,
-      StrategyResult found,
+      SearchResult found,
       SuitePlan plan,
       Map<String, Remark> remarks,
       Collection<Decision> decisions,
       MissingRowExplanation missingRows,
-      Optional<Report.Paths> paths,
       Report.Effort effort) {
     ReportBuilder builder = new ReportBuilder(ledger, found, plan, remarks, missingRows);
     Map<Integer, SequencedMap<DecisionRow, SortedSet<Integer>>> rows = new HashMap<>();
@@ -100,38 +92,12 @@ public final class ReportBuilder {
         builder.conditions(tables),
         tables.stream().map(builder::decision).toList(),
         builder.tests(),
-        paths,
+        found.paths(),
         builder.findings(),
-        builder.preconditions(),
-        builder.mismatches(),
-        builder.arguments(),
+        found.requiredPreconditions(),
+        found.mismatches(),
+        found.arguments(),
         effort);
-  }
-
-  private Map<String, String> arguments() {
-    Map<String, String> result = new HashMap<>();
-    for (Certificate certificate : found.certificates()) {
-      result.put(
-          certificate.id(),
-          switch (certificate.argument()) {
-            case Certificate.Intervals _ -> "by intervals of what numbers can be";
-            case Certificate.Exhaustion _ -> "by following every path";
-            case Certificate.Unrolling unrolling ->
-                unrolling.loopFacts().isEmpty()
-                    ? "by refuting one formula of all paths"
-                    : "by refuting one formula of all paths, with invariants of its loops";
-            case Certificate.KInduction induction ->
-                "by k-induction over loops with k = %d".formatted(induction.window());
-            case Certificate.Invariant invariant when invariant.facts().isEmpty() ->
-                "by the code on the way there, without any invariant";
-            case Certificate.Invariant invariant ->
-                switch (invariant.method()) {
-                  case REFINEMENT -> "by an inductive invariant that refinement found";
-                  case INVARIANTS -> "by invariants that every iteration of the loops keeps";
-                };
-          });
-    }
-    return result;
   }
 
   private List<Report.Item> items() {
@@ -242,65 +208,49 @@ public final class ReportBuilder {
   private List<Report.TestEntry> tests() {
     List<Report.TestEntry> result = new ArrayList<>();
     for (SuitePlan.PlannedTest planned : plan.tests()) {
-      Candidate candidate = candidates.get(planned.test());
+      SearchResult.Test candidate = candidates.get(planned.test());
       result.add(
           new Report.TestEntry(
               planned.name(),
-              calls(candidate.inputs()),
-              InputListing.of(candidate.inputs()),
-              candidate.run().end().kind(),
+              candidate.run().calls(),
+              candidate.run().inputs().get(),
+              candidate.run().end(),
               ledger.coveredBy(planned.test()).stream().map(Target::id).toList(),
               planned.clean(),
               candidate.fault(),
-              remark(planned.name(), candidate.inputs())));
+              remark(planned.name(), candidate.run())));
     }
     for (int i = 0; i < found.findings().size(); i++) {
-      Finding finding = found.findings().get(i);
+      SearchResult.Fault finding = found.findings().get(i);
       result.add(
           new Report.TestEntry(
               plan.findings().get(i),
-              calls(finding.inputs()),
-              InputListing.of(finding.inputs()),
-              finding.run().end().kind(),
+              finding.run().calls(),
+              finding.run().inputs().get(),
+              finding.run().end(),
               List.of(),
               false,
               Optional.empty(),
-              remark(plan.findings().get(i), finding.inputs())));
+              remark(plan.findings().get(i), finding.run())));
     }
     return result;
   }
 
-  private Optional<Remark> remark(String test, InputVector inputs) {
-    return VolatileReads.isEntry(inputs.layout().function())
+  private Optional<Remark> remark(String test, SearchResult.Run run) {
+    return run.instrumented()
         ? Optional.of(new Remark.Instrumented())
         : Optional.ofNullable(remarks.get(test));
-  }
-
-  private static int calls(InputVector inputs) {
-    return CallSequence.callsOf(inputs.layout().function());
   }
 
   private List<Report.FindingEntry> findings() {
     List<Report.FindingEntry> result = new ArrayList<>();
     for (int i = 0; i < found.findings().size(); i++) {
-      Finding finding = found.findings().get(i);
+      SearchResult.Fault finding = found.findings().get(i);
       result.add(
           new Report.FindingEntry(
               finding.kind(), finding.where(), finding.message(), plan.findings().get(i)));
     }
     return result;
-  }
-
-  private List<Report.PreconditionEntry> preconditions() {
-    return found.requiredPreconditions().stream()
-        .map(each -> new Report.PreconditionEntry(each.subject(), each.where(), each.message()))
-        .toList();
-  }
-
-  private List<Report.MismatchEntry> mismatches() {
-    return found.mismatches().stream()
-        .map(each -> new Report.MismatchEntry(each.message(), InputListing.of(each.inputs())))
-        .toList();
   }
 
   /** The decisions of these functions that are not constant, in order. */

@@ -47,7 +47,7 @@ class GenerateJobTest {
         new MaskingMcdcCriterion(),
         Strategies.DEFAULT,
         ShapeOptions.DEFAULT,
-        new GenerateOptions.Work(10_000, false, 1, jobs, 1),
+        new Work(10_000, false, 1, jobs, 1),
         false,
         folder.resolve("out"),
         force,
@@ -57,7 +57,17 @@ class GenerateJobTest {
   }
 
   private ExitStatus generate(String... functions) {
-    return new GenerateJob(options(false, 1, functions), _ -> engine, user, budget).run();
+    return generate(options(false, 1, functions), ResultWriter.STANDARD);
+  }
+
+  private ExitStatus generate(GenerateOptions options, List<ResultWriter> writers) {
+    return new GenerateJob(
+            options,
+            () -> new CSubject(engine, options, FunctionSections.NONE, user),
+            writers,
+            user,
+            budget)
+        .run();
   }
 
   private List<String> files() throws IOException {
@@ -123,7 +133,7 @@ class GenerateJobTest {
   @Test
   void unitsCanBeSearchedSideBySide() {
     engine.runs("f", "c0+", "c0-").runs("g", "c1+", "c1-").runs("h", "c2+", "c2-");
-    ExitStatus status = new GenerateJob(options(false, 3), _ -> engine, user, budget).run();
+    ExitStatus status = generate(options(false, 3), ResultWriter.STANDARD);
     assertThat(status).isEqualTo(ExitStatus.DECIDED);
     assertThat(user.reports).hasSize(3);
   }
@@ -176,7 +186,7 @@ class GenerateJobTest {
     generate("f");
     Path test = folder.resolve("out/f/tests/test_f.c");
     Files.writeString(test, "/* mine */\n");
-    new GenerateJob(options(true, 1, "f"), _ -> engine, user, budget).run();
+    generate(options(true, 1, "f"), ResultWriter.STANDARD);
     assertThat(test).hasContent("test_01_a_true\ntest_02_a_false");
   }
 }

@@ -15,6 +15,7 @@ import org.farkas.app.GenerateOptions;
 import org.farkas.app.SourceRequest;
 import org.farkas.app.Strategies;
 import org.farkas.app.UnitEngine;
+import org.farkas.app.Work;
 import org.farkas.base.Budget;
 import org.farkas.criteria.Criterion;
 import org.farkas.criteria.Label;
@@ -203,7 +204,7 @@ final class ExhaustionOracle {
                   criterion,
                   strategy,
                   unit.shapes(),
-                  GenerateOptions.Work.ofMillis(budgetMillis),
+                  Work.ofMillis(budgetMillis),
                   false,
                   folder,
                   true,

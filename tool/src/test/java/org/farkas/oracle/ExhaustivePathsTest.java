@@ -14,6 +14,7 @@ import org.farkas.app.ClangEngine;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.SourceRequest;
 import org.farkas.app.UnitEngine;
+import org.farkas.app.Work;
 import org.farkas.base.Budget;
 import org.farkas.criteria.Criterion;
 import org.farkas.criteria.Ledger;
@@ -88,7 +89,7 @@ class ExhaustivePathsTest {
               criterion,
               "",
               unit.shapes(),
-              GenerateOptions.Work.ofMillis(BUDGET_MILLIS),
+              Work.ofMillis(BUDGET_MILLIS),
               false,
               folder,
               true,

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.farkas.app.SearchResults;
 import org.farkas.base.SourceSpan;
 import org.farkas.criteria.BranchCriterion;
 import org.farkas.criteria.Criterion;
@@ -136,12 +137,11 @@ public final class ReportSketch {
         new Report.Header("0.1.0", "sketch.c", "f", criterion.name(), "explore", 1),
         interrupted,
         ledger,
-        result,
+        SearchResults.of(result, Set.of(), Optional.empty()),
         plan,
         remarks,
         ReportBuilder.decisionsIn(source.decisions(), Set.of("f")),
         MissingRowExplanation.NOT_REQUIRED,
-        Optional.empty(),
         new Report.Effort(1_850, 12, 340, 56_789, 10, 123_456_789));
   }
 

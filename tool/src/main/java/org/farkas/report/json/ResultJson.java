@@ -18,6 +18,8 @@ import org.farkas.testcase.OracleVerdict;
 
 /** Writes a report as {@code result.json}; see {@code docs/formats/result.md}. */
 public final class ResultJson {
+  public static final String FILE_NAME = "result.json";
+
   private final JsonGenerator json;
 
   private ResultJson(JsonGenerator json) {

@@ -1,0 +1,97 @@
+package org.farkas.report;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.farkas.base.SourceSpan;
+import org.farkas.criteria.Ledger;
+import org.farkas.criteria.SuitePlan;
+import org.farkas.source.Decision;
+import org.farkas.testcase.RunEnd;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * What the search of one unit found beside the verdicts in its ledger, in any language.
+ *
+ * @param tests all confirmed tests; the suite is chosen from them
+ * @param arguments by the name of a certificate, a phrase that says how it argues
+ * @param paths counts of paths, if the search counted them
+ * @param effort what the search cost
+ */
+@NullMarked
+public record SearchResult(
+    List<Test> tests,
+    List<Fault> findings,
+    List<Report.PreconditionEntry> requiredPreconditions,
+    List<Report.MismatchEntry> mismatches,
+    Map<String, String> arguments,
+    Optional<Report.Paths> paths,
+    Report.Effort effort) {
+
+  public SearchResult {
+    tests = List.copyOf(tests);
+    findings = List.copyOf(findings);
+    requiredPreconditions = List.copyOf(requiredPreconditions);
+    mismatches = List.copyOf(mismatches);
+    arguments = Map.copyOf(arguments);
+  }
+
+  /**
+   * One run of the real program.
+   *
+   * @param inputs lists the inputs by name; called only for runs that are reported
+   * @param calls how often the run calls the unit
+   * @param instrumented whether only the instrumented program can repeat it
+   */
+  public record Run(
+      Supplier<SequencedMap<String, InputValue>> inputs,
+      int calls,
+      boolean instrumented,
+      RunEnd.Kind end) {}
+
+  /**
+   * A test that the ledger has credited.
+   *
+   * @param number its number in the ledger
+   * @param fault what fails after the credited part of the run; empty for a clean test
+   * @param cost how much a reader must take in; of equivalent tests the cheapest is chosen
+   * @param stored whether it comes from an earlier suite, and so stays in the new one
+   */
+  public record Test(int number, Run run, Optional<String> fault, long cost, boolean stored) {}
+
+  /** A fault that valid inputs reach, with the run that shows it. */
+  public record Fault(String kind, SourceSpan where, String message, Run run) {}
+
+  /** Chooses a small suite that covers what all tests cover, and keeps the pairs of decisions. */
+  public SuitePlan plan(Ledger ledger, List<Decision> decisions) {
+    Map<Integer, Long> costs = tests.stream().collect(Collectors.toMap(Test::number, Test::cost));
+    return SuitePlan.of(
+        ledger,
+        new SuitePlan.Sets(
+            numbers(test -> test.fault().isPresent()),
+            numbers(test -> test.run().instrumented()),
+            numbers(Test::stored)),
+        decisions,
+        number -> Objects.requireNonNull(costs.get(number)),
+        findingKinds());
+  }
+
+  /** Plans a suite of all tests, each for a path of its own. */
+  public SuitePlan planPaths() {
+    return SuitePlan.ofPaths(tests.size(), findingKinds());
+  }
+
+  private List<String> findingKinds() {
+    return findings.stream().map(Fault::kind).toList();
+  }
+
+  private Set<Integer> numbers(Predicate<Test> wanted) {
+    return tests.stream().filter(wanted).map(Test::number).collect(Collectors.toSet());
+  }
+}
