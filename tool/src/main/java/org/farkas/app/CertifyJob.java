@@ -24,6 +24,9 @@ import org.farkas.frontend.clang.HarmlessFlags;
 import org.farkas.proof.ProofCheck;
 import org.farkas.report.json.CertificateDigest;
 import org.farkas.report.json.CertificateReader;
+import org.farkas.report.json.ResultJson;
+import org.farkas.report.json.ResultReader;
+import org.farkas.report.json.StoredResult;
 import org.farkas.source.CallCounts;
 import org.farkas.source.CallSequence;
 import org.farkas.source.Decision;
@@ -33,7 +36,7 @@ import org.farkas.testcase.Assumption;
 /** {@code farkas certify}: shows the claims of certificates again, from the source. */
 public final class CertifyJob {
   private static final String FOLDER = "certificates";
-  private static final String RESULT = "result.json";
+  private static final String RESULT = ResultJson.FILE_NAME;
 
   private final CertifyOptions options;
   private final UnitEngine.Factory engines;
@@ -61,9 +64,10 @@ public final class CertifyJob {
   public CertifyResult run() {
     Map<Request, List<Stored>> byProgram = new LinkedHashMap<>();
     for (Path unit : units()) {
+      Optional<StoredResult> result = ResultReader.read(unit);
       List<Certificate> beside = new ArrayList<>();
       for (Path file : jsonFiles(unit.resolve(FOLDER))) {
-        read(unit, file)
+        read(unit, file, result.flatMap(StoredResult::function))
             .ifPresent(
                 stored -> {
                   beside.add(stored.certificate());
@@ -77,7 +81,9 @@ public final class CertifyJob {
                                   .add(stored));
                 });
       }
-      StoredVerdicts.uncertified(unit.resolve(RESULT), beside)
+      result
+          .map(each -> StoredVerdicts.uncertified(each, beside))
+          .orElse(List.of())
           .forEach(id -> uncertified.add(unit.getFileName() + ": " + id));
     }
     try (ScratchFolder scratch = ScratchFolder.create()) {
@@ -122,12 +128,12 @@ public final class CertifyJob {
     }
   }
 
-  static DiagnosticException unreadable(Path file) {
+  private static DiagnosticException unreadable(Path file) {
     return DiagnosticException.user("file-unreadable", "can't read " + file, "");
   }
 
   /** Reads a certificate; one that can't be checked at all has its verdict then. */
-  private Optional<Stored> read(Path unit, Path file) {
+  private Optional<Stored> read(Path unit, Path file, Optional<String> expected) {
     String name = file.getFileName().toString().replace(".json", "");
     String folder = unit.getFileName().toString();
     try {
@@ -153,7 +159,7 @@ public final class CertifyJob {
         return Optional.empty();
       }
       String function = CallSequence.unitOf(certificate.function());
-      Optional<String> expected = StoredVerdicts.function(unit.resolve(RESULT));
+
       if (expected.isPresent() && !expected.get().equals(function)) {
         // What is true of one function's runs says nothing of another one's.
         refuse(

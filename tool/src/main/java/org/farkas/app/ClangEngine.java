@@ -75,6 +75,7 @@ public final class ClangEngine implements UnitEngine {
   private final SolverFactory solvers;
   private final ScratchFolder scratch;
   private final Program program;
+  private final String sourceHash;
   private final CallGraph calls;
   private final RunUnits units;
   private final ReplaySource replaySource;
@@ -89,6 +90,7 @@ public final class ClangEngine implements UnitEngine {
     this.solvers = solvers;
     this.scratch = scratch;
     this.program = load(request, scratch.path());
+    this.sourceHash = StoredSuite.hashOf(request.file());
     this.calls = CallGraph.of(program.module());
     this.units = new RunUnits(program, calls);
     this.replaySource = ReplaySource.of(program);
@@ -143,6 +145,11 @@ public final class ClangEngine implements UnitEngine {
   @Override
   public SourceModel source() {
     return program.source();
+  }
+
+  @Override
+  public String sourceHash() {
+    return sourceHash;
   }
 
   @Override

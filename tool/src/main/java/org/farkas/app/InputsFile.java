@@ -115,7 +115,7 @@ final class InputsFile {
         new StoredSuite(
             delivery.function(),
             options.source().file(),
-            StoredSuite.hashOf(options.source().file()),
+            engine.sourceHash(),
             options.source().clangFlags(),
             settings,
             tests);

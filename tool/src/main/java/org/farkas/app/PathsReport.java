@@ -6,11 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import org.farkas.base.ContentHash;
 import org.farkas.criteria.OpenReason;
 import org.farkas.criteria.SuitePlan;
 import org.farkas.criteria.Verdict;
 import org.farkas.emit.OracleCheck;
 import org.farkas.report.Report;
+import org.farkas.report.TargetKeys;
 import org.farkas.source.FunctionInfo;
 import org.farkas.strategy.allpaths.AllPathsOptions;
 import org.farkas.strategy.allpaths.FoundPath;
@@ -22,6 +24,8 @@ import org.farkas.testcase.OracleVerdict;
 
 /** What a report says under the criterion of all paths: paths are its items. */
 final class PathsReport {
+  private static final int KEY_DIGITS = 16;
+
   private PathsReport() {}
 
   /** The planned tests of paths, by the tests' numbers. */
@@ -48,7 +52,8 @@ final class PathsReport {
       PathsFound found,
       AllPathsOptions options,
       SuitePlan plan,
-      FunctionInfo function) {
+      FunctionInfo function,
+      TargetKeys keys) {
     Map<String, String> idsByTest = new HashMap<>();
     Map<Long, String> testsOfPaths = new HashMap<>();
     Map<String, OracleVerdict> verdictsByTest = new HashMap<>();
@@ -63,6 +68,8 @@ final class PathsReport {
       items.add(
           new Report.Item(
               id,
+              keys.of(function.name(), ordinal(path)),
+              function.name(),
               Report.Kind.PATH,
               function.where(),
               kept.statements(),
@@ -74,6 +81,8 @@ final class PathsReport {
       items.add(
           new Report.Item(
               "unconfirmed",
+              keys.of(function.name(), "unconfirmed"),
+              function.name(),
               Report.Kind.PATH,
               function.where(),
               found.feasible() - found.confirmed() == 1
@@ -101,6 +110,11 @@ final class PathsReport {
               Optional.ofNullable(verdictsByTest.get(test.id()))));
     }
     return report.withPaths(items, tests, paths(found, options, testsOfPaths));
+  }
+
+  /** The number of a path depends on the order of the search, so its outcomes name it. */
+  private static String ordinal(FoundPath path) {
+    return "path." + new ContentHash().add(path.text()).toString().substring(0, KEY_DIGITS);
   }
 
   /**

@@ -8,6 +8,7 @@ import org.farkas.base.Budget;
 import org.farkas.criteria.SuitePlan;
 import org.farkas.report.Report;
 import org.farkas.report.SearchResult;
+import org.farkas.report.TargetKeys;
 import org.farkas.source.SourceModel;
 import org.farkas.strategy.Candidate;
 import org.farkas.strategy.Progress;
@@ -107,7 +108,9 @@ final class PathsUnit implements UnitOutcome {
   public Report.Header header() {
     return new Report.Header(
         Version.text(),
+        UnitEngine.LANGUAGE,
         options.file().toString(),
+        engine.sourceHash(),
         unit.function(),
         options.criterion().name(),
         "allpaths",
@@ -146,6 +149,7 @@ final class PathsUnit implements UnitOutcome {
         paths,
         options.paths().orElseThrow(),
         plan,
-        engine.source().function(unit.function()).orElseThrow());
+        engine.source().function(unit.function()).orElseThrow(),
+        new TargetKeys(engine.source()));
   }
 }

@@ -1,9 +1,5 @@
 package org.farkas.app;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,11 +17,12 @@ import org.farkas.criteria.PairVerdicts;
 import org.farkas.criteria.Scope;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
-import org.farkas.replay.StoredJson;
 import org.farkas.replay.StoredResults;
 import org.farkas.replay.StoredSuite;
 import org.farkas.replay.StoredTest;
 import org.farkas.replay.SuiteStore;
+import org.farkas.report.json.ResultReader;
+import org.farkas.report.json.StoredResult;
 import org.farkas.source.CallCounts;
 import org.farkas.source.CallSequence;
 import org.farkas.source.FurtherArguments;
@@ -227,31 +224,15 @@ public final class ReplayJob {
   /** Ids now of what the stored result says clean tests cover, among those not covered now. */
   private List<String> lost(
       List<ReplayResult.Item> items, List<ReplayResult.Item> notCovered, Set<String> unclean) {
-    Path file = folder.resolve("result.json");
-    if (!Files.exists(file)) {
-      return List.of();
-    }
-    try {
-      List<SameTargets.Stored> stored = new ArrayList<>();
-      for (JsonNode item : StoredJson.mapper().readTree(file.toFile()).path("items")) {
-        boolean covered = false;
-        for (JsonNode test : item.path("tests")) {
-          covered |= !unclean.contains(test.asText());
-        }
-        stored.add(
-            new SameTargets.Stored(
-                item.path("id").asText(),
-                item.path("text").asText(),
-                item.path("outcome").asText(),
-                covered));
-      }
-      Set<String> expected = SameTargets.covered(stored, items);
-      return notCovered.stream().map(ReplayResult.Item::id).filter(expected::contains).toList();
-    } catch (JsonProcessingException e) {
-      throw damaged();
-    } catch (IOException e) {
-      throw DiagnosticException.user("file-unreadable", "can't read " + file, "");
-    }
+    List<SameTargets.Stored> stored =
+        ResultReader.read(folder).map(StoredResult::items).orElse(List.of()).stream()
+            .map(
+                item ->
+                    new SameTargets.Stored(
+                        item.id(), item.text(), item.outcome(), !unclean.containsAll(item.tests())))
+            .toList();
+    Set<String> expected = SameTargets.covered(stored, items);
+    return notCovered.stream().map(ReplayResult.Item::id).filter(expected::contains).toList();
   }
 
   private Path source(StoredSuite suite) {

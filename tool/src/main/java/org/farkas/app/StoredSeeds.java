@@ -13,6 +13,7 @@ import org.farkas.base.DiagnosticException;
 import org.farkas.replay.StoredSuite;
 import org.farkas.replay.StoredTest;
 import org.farkas.replay.SuiteStore;
+import org.farkas.report.json.ResultJson;
 import org.farkas.source.CallSequence;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
@@ -109,7 +110,7 @@ record StoredSeeds(List<Seed> tests, List<String> messages) {
     files.removeIf(
         file ->
             !Files.isRegularFile(file)
-                || file.endsWith("result.json")
+                || file.endsWith(ResultJson.FILE_NAME)
                 || file.endsWith(Manifest.FILE_NAME));
     return files;
   }

@@ -92,7 +92,9 @@ final class TargetsUnit implements UnitOutcome {
   public Report.Header header() {
     return new Report.Header(
         Version.text(),
+        UnitEngine.LANGUAGE,
         options.file().toString(),
+        engine.sourceHash(),
         unit.function(),
         options.criterion().name(),
         options.strategy(),

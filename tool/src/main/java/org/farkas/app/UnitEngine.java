@@ -33,7 +33,13 @@ import org.farkas.testcase.ShapeOptions;
  * different threads at the same time.
  */
 public interface UnitEngine extends AutoCloseable {
+  /** The name of the language in results. */
+  String LANGUAGE = "c";
+
   SourceModel source();
+
+  /** The SHA-256 hash of the file as it was when it was opened. */
+  String sourceHash();
 
   /** Names of the functions that a function may call, through pointers too. */
   Collection<String> callees(String function);

@@ -48,41 +48,38 @@ public record Report(
   /**
    * What was run on what.
    *
+   * @param language of the source: {@code c}
    * @param file as the user gave it
+   * @param sourceHash SHA-256 of the file
    * @param precondition the function that says which inputs are meant, if there is one
    * @param calls how often a test may call the function
    * @param volatileReads how many reads of volatile objects have values of their own in a run
    */
   public record Header(
       String toolVersion,
+      String language,
       String file,
+      String sourceHash,
       String function,
       String criterion,
       String strategy,
       long seed,
       Optional<String> precondition,
       int calls,
-      int volatileReads) {
-    /** Of a run without a precondition, and of single calls. */
-    public Header(
-        String toolVersion,
-        String file,
-        String function,
-        String criterion,
-        String strategy,
-        long seed) {
-      this(toolVersion, file, function, criterion, strategy, seed, Optional.empty(), 1, 0);
-    }
-  }
+      int volatileReads) {}
 
   /**
    * A target with its verdict.
    *
+   * @param key see {@link TargetKeys}
+   * @param function whose body holds it
    * @param tests of the suite, that cover it; empty unless it is covered
    * @param criteria names of the criteria that ask for it
    */
   public record Item(
       String id,
+      String key,
+      String function,
       Kind kind,
       SourceSpan where,
       String text,
@@ -98,13 +95,15 @@ public record Report(
     /** Of the only criterion. */
     public Item(
         String id,
+        String key,
+        String function,
         Kind kind,
         SourceSpan where,
         String text,
         String outcome,
         Verdict verdict,
         List<String> tests) {
-      this(id, kind, where, text, outcome, verdict, tests, List.of());
+      this(id, key, function, kind, where, text, outcome, verdict, tests, List.of());
     }
   }
 

@@ -102,11 +102,14 @@ public final class ReportBuilder {
 
   private List<Report.Item> items() {
     List<Report.Item> items = new ArrayList<>();
+    TargetKeys keys = new TargetKeys(ledger.source());
     for (Target target : ledger.items()) {
       Verdict verdict = ledger.verdict(target);
       items.add(
           new Report.Item(
               target.id(),
+              keys.of(target),
+              target.function(),
               kind(target.kind()),
               target.where(),
               target.text(),
@@ -120,6 +123,8 @@ public final class ReportBuilder {
       items.add(
           new Report.Item(
               pair.id(),
+              keys.of(pair),
+              pair.function(),
               Report.Kind.PAIR,
               pair.where(),
               pair.text(),

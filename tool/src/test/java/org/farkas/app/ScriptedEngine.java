@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.farkas.base.ContentHash;
 import org.farkas.source.SourceModel;
 import org.farkas.strategy.Candidate;
 import org.farkas.strategy.Effort;
@@ -65,6 +66,11 @@ public final class ScriptedEngine implements UnitEngine {
   @Override
   public NativeRunner runner() {
     throw new UnsupportedOperationException("nothing runs natively here");
+  }
+
+  @Override
+  public String sourceHash() {
+    return new ContentHash().add(textHash()).toString();
   }
 
   @Override

@@ -134,7 +134,18 @@ public final class ReportSketch {
             _ -> 1,
             findings.stream().map(Finding::kind).toList());
     return ReportBuilder.build(
-        new Report.Header("0.1.0", "sketch.c", "f", criterion.name(), "explore", 1),
+        new Report.Header(
+            "0.1.0",
+            "c",
+            "sketch.c",
+            "0".repeat(64),
+            "f",
+            criterion.name(),
+            "explore",
+            1,
+            Optional.empty(),
+            1,
+            0),
         interrupted,
         ledger,
         SearchResults.of(result, Set.of(), Optional.empty()),

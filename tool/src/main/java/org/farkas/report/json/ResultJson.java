@@ -20,6 +20,9 @@ import org.farkas.testcase.OracleVerdict;
 public final class ResultJson {
   public static final String FILE_NAME = "result.json";
 
+  /** The version of the format. Adding a member does not change it. */
+  static final int FORMAT = 1;
+
   private final JsonGenerator json;
 
   private ResultJson(JsonGenerator json) {
@@ -48,6 +51,7 @@ public final class ResultJson {
 
   private void header(Report report) throws IOException {
     Report.Header header = report.header();
+    json.writeNumberField("format", FORMAT);
     json.writeObjectFieldStart("tool");
     json.writeStringField("name", "farkas");
     json.writeStringField("version", header.toolVersion());
@@ -56,6 +60,8 @@ public final class ResultJson {
     json.writeStringField("file", header.file());
     json.writeStringField("function", header.function());
     json.writeEndObject();
+    json.writeStringField("language", header.language());
+    json.writeStringField("sourceHash", header.sourceHash());
     json.writeStringField("criterion", header.criterion());
     json.writeStringField("strategy", header.strategy());
     if (header.precondition().isPresent()) {
@@ -95,6 +101,8 @@ public final class ResultJson {
 
   private void item(Report.Item item) throws IOException {
     json.writeStringField("id", item.id());
+    json.writeStringField("key", item.key());
+    json.writeStringField("function", item.function());
     json.writeStringField("kind", item.kind().label());
     place(item.where());
     json.writeStringField("text", item.text());
@@ -120,6 +128,7 @@ public final class ResultJson {
     }
     json.writeEndArray();
     json.writeStringField("reason", open == null ? null : Reasons.text(open));
+    json.writeStringField("reasonKind", open == null ? null : open.kind().label());
   }
 
   private void condition(Report.ConditionEntry condition) throws IOException {

@@ -1,0 +1,57 @@
+package org.farkas.base;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** Names source files independently of the working folder and of where their project is stored. */
+@NullMarked
+public final class ProjectFiles {
+  private static final List<String> REPOSITORY_MARKERS = List.of(".git", ".hg", ".svn");
+  private static final List<String> BUILD_FILES =
+      List.of(
+          "farkas.yaml",
+          "compile_commands.json",
+          "CMakeLists.txt",
+          "Makefile",
+          "meson.build",
+          "pom.xml");
+
+  private ProjectFiles() {}
+
+  /**
+   * The path of a file from the root of its project, with slashes. The root is the enclosing
+   * repository; without one, the outermost folder with a build file; without that, the file's own
+   * folder.
+   */
+  public static String name(Path file) {
+    Path real = real(file);
+    List<Path> folders =
+        Stream.iterate(real.getParent(), Objects::nonNull, Path::getParent).toList();
+    return containing(folders, REPOSITORY_MARKERS)
+        .or(() -> containing(folders.reversed(), BUILD_FILES))
+        .or(() -> folders.stream().findFirst())
+        .map(root -> root.relativize(real))
+        .orElse(real)
+        .toString();
+  }
+
+  private static Optional<Path> containing(List<Path> folders, List<String> names) {
+    return folders.stream()
+        .filter(folder -> names.stream().map(folder::resolve).anyMatch(Files::exists))
+        .findFirst();
+  }
+
+  private static Path real(Path file) {
+    try {
+      return file.toRealPath();
+    } catch (IOException _) {
+      return file.toAbsolutePath().normalize(); // a #line directive may name a missing file
+    }
+  }
+}
