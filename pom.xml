@@ -41,6 +41,8 @@
     <slf4j.version>2.0.17</slf4j.version>
 
     <google-java-format.version>1.37.0</google-java-format.version>
+    <error-prone.version>2.53.0</error-prone.version>
+    <nullaway.version>0.14.4</nullaway.version>
   </properties>
 
   <dependencyManagement>
