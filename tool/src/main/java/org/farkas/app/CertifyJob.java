@@ -21,7 +21,7 @@ import org.farkas.criteria.CertificateBasis;
 import org.farkas.criteria.Criterion;
 import org.farkas.criteria.Target;
 import org.farkas.frontend.clang.HarmlessFlags;
-import org.farkas.proof.ProofCheck;
+import org.farkas.proof.Outcome;
 import org.farkas.report.json.CertificateDigest;
 import org.farkas.report.json.CertificateReader;
 import org.farkas.report.json.ResultJson;
@@ -262,7 +262,7 @@ public final class CertifyJob {
     }
     Map<String, Target> targets = targets(engine.source(), basis.criterion());
     CheckingSolver solver = CheckingSolver.of(options.solver(), basis.foundWithZ3(), scratch);
-    ProofCheck.Outcome outcome =
+    Outcome outcome =
         ClaimsCheck.of(
             engine,
             certificate,
@@ -368,7 +368,7 @@ public final class CertifyJob {
     return Optional.empty();
   }
 
-  private void export(Path folder, Stored stored, ProofCheck.Outcome outcome) {
+  private void export(Path folder, Stored stored, Outcome outcome) {
     int questions = outcome.refuted().size();
     int proved =
         new QuestionExport(folder, budget)

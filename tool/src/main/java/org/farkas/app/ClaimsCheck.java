@@ -5,7 +5,9 @@ import org.farkas.base.Budget;
 import org.farkas.criteria.Certificate;
 import org.farkas.criteria.CertificateBasis;
 import org.farkas.criteria.Target;
+import org.farkas.proof.Outcome;
 import org.farkas.proof.ProofCheck;
+import org.farkas.proof.Unit;
 import org.farkas.solve.TextSolver;
 
 /**
@@ -17,26 +19,25 @@ final class ClaimsCheck {
   /** By what the time is divided for each of the first tries. */
   private static final int SHORT = 6;
 
-  private final ProofCheck.Unit unit;
+  private final Unit unit;
   private final Certificate certificate;
   private final TextSolver solver;
   private final List<Target> claimed;
-  private ProofCheck.Outcome outcome;
+  private Outcome outcome;
   private int tries;
 
-  private ClaimsCheck(
-      ProofCheck.Unit unit, Certificate certificate, TextSolver solver, List<Target> claimed) {
+  private ClaimsCheck(Unit unit, Certificate certificate, TextSolver solver, List<Target> claimed) {
     this.unit = unit;
     this.certificate = certificate;
     this.solver = solver;
     this.claimed = claimed;
-    this.outcome = ProofCheck.Outcome.untried(claimed);
+    this.outcome = Outcome.untried(claimed);
   }
 
   /**
    * @param budget tells whether the user has interrupted
    */
-  static ProofCheck.Outcome of(
+  static Outcome of(
       UnitEngine engine,
       Certificate certificate,
       CertificateBasis basis,

@@ -36,7 +36,7 @@ import org.farkas.expr.TermContext;
 import org.farkas.expr.simplify.Simplifications;
 import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.frontend.clang.Program;
-import org.farkas.proof.ProofCheck;
+import org.farkas.proof.Unit;
 import org.farkas.replay.FrameworkLibrary;
 import org.farkas.replay.NarrowTarget;
 import org.farkas.replay.NativeBuild;
@@ -209,10 +209,9 @@ public final class ClangEngine implements UnitEngine {
   }
 
   @Override
-  public ProofCheck.Unit checkable(
-      String function, ShapeOptions shapes, Optional<String> precondition) {
+  public Unit checkable(String function, ShapeOptions shapes, Optional<String> precondition) {
     RunUnits.RunUnit run = run(function, shapes, precondition);
-    return new ProofCheck.Unit(
+    return new Unit(
         program.module(),
         program.source(),
         run.entry(),

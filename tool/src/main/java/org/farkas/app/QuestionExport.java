@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.farkas.base.Budget;
 import org.farkas.base.DiagnosticException;
-import org.farkas.proof.ProofCheck;
+import org.farkas.proof.Query;
 import org.farkas.solve.sat.ClausalProof;
 
 /**
@@ -29,12 +29,12 @@ final class QuestionExport {
    *
    * @return how many of them have a DRAT proof
    */
-  int write(String unit, String certificate, List<ProofCheck.Query> questions) {
+  int write(String unit, String certificate, List<Query> questions) {
     Path target = folder.resolve(unit).resolve(certificate);
     int proved = 0;
     try {
       Files.createDirectories(target);
-      for (ProofCheck.Query question : questions) {
+      for (Query question : questions) {
         Files.writeString(target.resolve(question.name() + ".smt2"), question.smtLib());
         Path clauses = target.resolve(question.name() + ".cnf");
         Path proof = target.resolve(question.name() + ".drat");

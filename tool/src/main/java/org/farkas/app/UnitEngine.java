@@ -14,7 +14,7 @@ import org.farkas.criteria.Ledger;
 import org.farkas.criteria.SuitePlan;
 import org.farkas.criteria.Target;
 import org.farkas.emit.OracleCheck;
-import org.farkas.proof.ProofCheck;
+import org.farkas.proof.Unit;
 import org.farkas.report.Report;
 import org.farkas.source.SourceModel;
 import org.farkas.strategy.Progress;
@@ -86,7 +86,7 @@ public interface UnitEngine extends AutoCloseable {
   String programHash(List<String> clangFlags);
 
   /** A function as the certificate checker takes it. */
-  ProofCheck.Unit checkable(String function, ShapeOptions shapes, Optional<String> precondition);
+  Unit checkable(String function, ShapeOptions shapes, Optional<String> precondition);
 
   /** What every verdict about a function takes for granted: certificates say the same. */
   List<Assumption> assumptions(String function, ShapeOptions shapes, Optional<String> precondition);

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
  * C text that an emitted file carries along, in the order in which it stands there. Each is a file
  * beside this class, and only those that a suite uses are taken.
  */
-enum Helper {
+public enum Helper {
   LIMITS("limits.c", "INT_MIN", "INT_MAX", "LONG_MIN", "LONG_MAX"),
   BOOLEANS("booleans.c", "true", "false"),
   STREAM("farkas_stream.c", "farkas_stream("),
@@ -56,7 +56,7 @@ enum Helper {
   }
 
   /** A C file beside this class. */
-  static String read(String resource) {
+  public static String read(String resource) {
     return HelperText.read(Helper.class, resource);
   }
 }

@@ -35,7 +35,7 @@ public record OtherFile(String path, String object, List<String> renamings) {
   List<String> ownFlags() {
     List<String> flags = new ArrayList<>(renamings);
     if (!object.equals(usualObject(path))) {
-      flags.addAll(List.of("-o", SuiteHeader.quoted(object)));
+      flags.addAll(List.of("-o", CharacterText.shellWord(object)));
     }
     return flags;
   }

@@ -14,7 +14,7 @@ final class ProgramUsage {
   private ProgramUsage() {}
 
   static List<String> of(SuiteTests suite) {
-    String name = SuiteHeader.quoted(suite.name());
+    String name = CharacterText.shellWord(suite.name());
     List<String> lines =
         new ArrayList<>(
             suite.request().compilers().introduction("Build and run in this file's folder"));

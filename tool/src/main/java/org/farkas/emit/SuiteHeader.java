@@ -58,7 +58,9 @@ public final class SuiteHeader {
   public static String others(EmissionRequest request) {
     StringBuilder files = new StringBuilder();
     for (OtherFile each : request.others()) {
-      files.append(' ').append(quoted(each.ownFlags().isEmpty() ? each.path() : each.object()));
+      files
+          .append(' ')
+          .append(CharacterText.shellWord(each.ownFlags().isEmpty() ? each.path() : each.object()));
     }
     return files.toString();
   }
@@ -68,14 +70,16 @@ public final class SuiteHeader {
     StringBuilder files = new StringBuilder();
     request.others().stream()
         .filter(each -> each.ownFlags().isEmpty())
-        .forEach(each -> files.append(' ').append(quoted(each.path())));
+        .forEach(each -> files.append(' ').append(CharacterText.shellWord(each.path())));
     return files.toString();
   }
 
   /** The objects that a compiler with {@code -c} makes of them, likewise. */
   public static String otherObjects(EmissionRequest request) {
     StringBuilder files = new StringBuilder();
-    request.others().forEach(each -> files.append(' ').append(quoted(each.object())));
+    request
+        .others()
+        .forEach(each -> files.append(' ').append(CharacterText.shellWord(each.object())));
     return files.toString();
   }
 
@@ -87,25 +91,22 @@ public final class SuiteHeader {
             each ->
                 "%s %s -c %s"
                     .formatted(
-                        compiler(request), String.join(" ", each.ownFlags()), quoted(each.path())))
+                        compiler(request),
+                        String.join(" ", each.ownFlags()),
+                        CharacterText.shellWord(each.path())))
         .toList();
   }
 
   /** The C compiler with the flags that the source needs. */
   public static String compiler(EmissionRequest request) {
     List<String> words = new ArrayList<>(List.of(request.compilers().command()));
-    request.compilerFlags().forEach(flag -> words.add(quoted(flag)));
+    request.compilerFlags().forEach(flag -> words.add(CharacterText.shellWord(flag)));
     return String.join(" ", words);
   }
 
   /** What a program is linked with. */
   public static String libraries(EmissionRequest request) {
     return String.join(" ", request.compilers().libraries());
-  }
-
-  /** A word of a shell command. */
-  public static String quoted(String word) {
-    return word.matches("[A-Za-z0-9_./=+,:@%-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 
   private static void comment(CodeText out, String text) {

@@ -33,9 +33,9 @@ final class Attempt {
 
   private static final long QUICK_MILLIS = 1_000;
 
-  private final ProofCheck.Unit unit;
+  private final Unit unit;
   private final TextSolver solver;
-  private final ProofCheck.Hints hints;
+  private final Hints hints;
   private final Set<Assumption.Kind> named;
   private long end;
   private boolean loopsCut = true;
@@ -43,8 +43,7 @@ final class Attempt {
   /**
    * @param named kinds of assumptions that may be rested on
    */
-  Attempt(
-      ProofCheck.Unit unit, TextSolver solver, ProofCheck.Hints hints, Set<Assumption.Kind> named) {
+  Attempt(Unit unit, TextSolver solver, Hints hints, Set<Assumption.Kind> named) {
     this.unit = unit;
     this.solver = solver;
     this.hints = hints;
@@ -56,7 +55,7 @@ final class Attempt {
    *
    * @param most how much it may take if no other attempt could find more, since no loop goes on
    */
-  ProofCheck.Outcome run(List<Target> targets, long millis, long most) {
+  Outcome run(List<Target> targets, long millis, long most) {
     end = System.nanoTime() + 1_000_000L * most;
     return hints.window() == 0 ? walk(targets, millis) : together(targets, millis);
   }
@@ -71,26 +70,26 @@ final class Attempt {
    * That says something about all of them, or nothing; so those for which it fails are left out,
    * and it is tried anew with the others.
    */
-  private ProofCheck.Outcome together(List<Target> targets, long millis) {
+  private Outcome together(List<Target> targets, long millis) {
     long end = System.nanoTime() + 1_000_000L * millis;
     Map<String, String> whyNot = new LinkedHashMap<>();
     List<Target> open = new ArrayList<>(targets);
     while (!open.isEmpty()) {
       long left = Math.max(0, (end - System.nanoTime()) / 1_000_000);
-      ProofCheck.Outcome outcome = walk(open, left);
+      Outcome outcome = walk(open, left);
       if (outcome.whyNot().isEmpty()) {
-        return new ProofCheck.Outcome(whyNot, outcome.refuted());
+        return new Outcome(whyNot, outcome.refuted());
       }
       whyNot.putAll(outcome.whyNot());
       open.removeIf(target -> outcome.whyNot().containsKey(target.id()));
     }
-    return new ProofCheck.Outcome(whyNot, List.of());
+    return new Outcome(whyNot, List.of());
   }
 
-  private ProofCheck.Outcome walk(List<Target> targets, long millis) {
+  private Outcome walk(List<Target> targets, long millis) {
     Optional<String> obstacle = obstacle();
     if (obstacle.isPresent()) {
-      return ProofCheck.Outcome.failed(targets, obstacle.get());
+      return Outcome.failed(targets, obstacle.get());
     }
     TermContext terms = Simplifications.newContext();
     Data data = new Data(terms);
@@ -105,7 +104,7 @@ final class Attempt {
     Calls calls =
         new Calls(data, formula, inputs, accesses, marks, streams, unit.module(), unit.source());
     Refutations refutations = new Refutations(inputs.assumptions(), solver, millis);
-    BiFunction<ProofCheck.Hints, Predicate<List<CodePoint>>, Walk> walks =
+    BiFunction<Hints, Predicate<List<CodePoint>>, Walk> walks =
         (how, matters) ->
             new Walk(
                 data,
@@ -125,7 +124,7 @@ final class Attempt {
       Walk before = walks.apply(hints.withoutWindow(), _ -> true);
       PathState start = start(before, formula, inputs, terms);
       if (fixesInputs() && refutations.refuted(start.guard, "some-input-is-meant", QUICK_MILLIS)) {
-        return ProofCheck.Outcome.failed(targets, NO_INPUT);
+        return Outcome.failed(targets, NO_INPUT);
       }
       if (hints.window() > 0) {
         marks.endWaysWhereTargetsAreSatisfied();
@@ -137,7 +136,7 @@ final class Attempt {
         refutations.allow((end - System.nanoTime()) / 1_000_000);
       }
     } catch (Walk.TooLarge | Unrepresented e) {
-      return ProofCheck.Outcome.failed(targets, e.getMessage());
+      return Outcome.failed(targets, e.getMessage());
     }
     Set<Assumption.Kind> unnamed = EnumSet.copyOf(assumed(formula));
     unnamed.removeAll(named);
@@ -145,7 +144,7 @@ final class Attempt {
       String why =
           "the checker rests on an assumption that the certificate does not name: "
               + unnamed.iterator().next().text();
-      return ProofCheck.Outcome.failed(targets, why);
+      return Outcome.failed(targets, why);
     }
     Map<String, String> whyNot = new LinkedHashMap<>();
     for (int i = 0; i < targets.size(); i++) {
@@ -155,7 +154,7 @@ final class Attempt {
       whyNot(target, formula, terms, refutations, share)
           .ifPresent(text -> whyNot.put(target.id(), text));
     }
-    return new ProofCheck.Outcome(whyNot, refutations.all());
+    return new Outcome(whyNot, refutations.all());
   }
 
   private org.farkas.ir.Function function(String name) {

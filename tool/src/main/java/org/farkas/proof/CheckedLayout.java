@@ -13,7 +13,7 @@ final class CheckedLayout {
   private CheckedLayout() {}
 
   /** Pointers that are equal have objects of their own here; {@link FixedByUser} says the rest. */
-  static InputLayout of(ProofCheck.Unit unit) {
+  static InputLayout of(Unit unit) {
     List<Aliases.Alias> mayShare =
         unit.shapes().aliases().stream().filter(alias -> !alias.equal()).toList();
     return LayoutBuilder.build(
@@ -25,7 +25,7 @@ final class CheckedLayout {
   }
 
   /** A guess with memory where the user says that a parameter is an address. */
-  private static ShapeGuess withRegisters(ProofCheck.Unit unit, ShapeGuess guess) {
+  private static ShapeGuess withRegisters(Unit unit, ShapeGuess guess) {
     ShapeGuess result = guess;
     for (int i = 0; i < unit.function().parameters().size(); i++) {
       String name = CallSequence.nameOf(unit.function().parameters().get(i), i);

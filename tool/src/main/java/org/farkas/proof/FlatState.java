@@ -37,13 +37,13 @@ final class FlatState {
 
   private final Data data;
   private final TermContext terms;
-  private final ProofCheck.Unit unit;
+  private final Unit unit;
   private final MemoryRegions regions;
 
   /** By the variables for what they were at first. */
   private final Map<Term, Term> marks = new HashMap<>();
 
-  FlatState(Data data, ProofCheck.Unit unit, MemoryRegions regions) {
+  FlatState(Data data, Unit unit, MemoryRegions regions) {
     this.data = data;
     this.terms = data.terms();
     this.unit = unit;

@@ -40,7 +40,7 @@ import org.farkas.testcase.ParameterRange;
 final class InvariantCheck {
   private static final long QUICK_MILLIS = 1_000;
 
-  private final ProofCheck.Unit unit;
+  private final Unit unit;
   private final TermContext terms = Simplifications.newContext();
   private final Data data = new Data(terms);
   private final Remainders remainders =
@@ -63,7 +63,7 @@ final class InvariantCheck {
    *
    * @param typed whether inputs of different types are taken to lie apart
    */
-  InvariantCheck(ProofCheck.Unit unit, TextSolver solver, long timeoutMillis, boolean typed) {
+  InvariantCheck(Unit unit, TextSolver solver, long timeoutMillis, boolean typed) {
     this.unit = unit;
     this.regions =
         typed
@@ -72,7 +72,7 @@ final class InvariantCheck {
     this.refutations = new Refutations(List.of(), solver, timeoutMillis);
   }
 
-  ProofCheck.Outcome check(List<Target> targets, Certificate.Invariant invariant) {
+  Outcome check(List<Target> targets, Certificate.Invariant invariant) {
     Optional<String> failure;
     try {
       failure = inductive(targets, invariant);
@@ -85,8 +85,7 @@ final class InvariantCheck {
       long share = Math.max(QUICK_MILLIS, refutations.leftMillis() / (targets.size() - i));
       failure.or(() -> excluded(target, share)).ifPresent(why -> whyNot.put(target.id(), why));
     }
-    return new ProofCheck.Outcome(
-        whyNot, whyNot.size() < targets.size() ? refutations.all() : List.of());
+    return new Outcome(whyNot, whyNot.size() < targets.size() ? refutations.all() : List.of());
   }
 
   /** Initiation and consecution; why not, if they are not shown. */

@@ -5,18 +5,12 @@ import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.farkas.criteria.Certificate;
 import org.farkas.criteria.Target;
-import org.farkas.expr.Term;
 import org.farkas.expr.simplify.Simplifications;
-import org.farkas.ir.Module;
 import org.farkas.solve.TextSolver;
-import org.farkas.source.FunctionInfo;
-import org.farkas.source.SourceModel;
 import org.farkas.testcase.Assumption;
-import org.farkas.testcase.ShapeOptions;
 
 /**
  * Shows again, by other means than those that found it, that no input satisfies labels. See the
@@ -36,108 +30,6 @@ public final class ProofCheck {
   private static final int MANY_ITERATIONS = 40;
   private static final int MOST_ITERATIONS = 260;
   private static final int MOST_WINDOW = 8;
-  private static final int GUESSING_ITERATIONS = 2;
-
-  /**
-   * What is checked.
-   *
-   * @param variables IR names of the mutable variables with static storage duration that it uses
-   * @param precondition a function with the same parameters that does not return 0 for the inputs
-   */
-  public record Unit(
-      Module module,
-      SourceModel source,
-      FunctionInfo function,
-      Set<String> variables,
-      ShapeOptions shapes,
-      Optional<String> precondition) {}
-
-  /**
-   * Where to look for a proof. Nothing is believed of it.
-   *
-   * @param iterations of each loop before one more stands for all that follow
-   * @param invariants of loops, as a certificate lists them
-   * @param window how many iterations in a row without any of the targets go before the one that
-   *     stands for all that follow (k of k-induction); 0 if none does
-   * @param guesses whether the checker looks for invariants of its own, too
-   */
-  public record Hints(int iterations, List<String> invariants, int window, boolean guesses) {
-    public Hints {
-      invariants = List.copyOf(invariants);
-    }
-
-    public Hints(int iterations, List<String> invariants, int window) {
-      this(iterations, invariants, window, false);
-    }
-
-    public Hints(int iterations, List<String> invariants) {
-      this(iterations, invariants, 0);
-    }
-
-    /** Little is followed, and the checker looks for invariants of its own. */
-    static Hints guessing(List<String> invariants) {
-      return new Hints(GUESSING_ITERATIONS, invariants, 0, true);
-    }
-
-    Hints withoutWindow() {
-      return new Hints(iterations, invariants);
-    }
-  }
-
-  /**
-   * What came of it.
-   *
-   * @param whyNot for each target that was not shown to be infeasible, the reason
-   * @param refuted the questions on whose answers the proofs rest
-   */
-  public record Outcome(Map<String, String> whyNot, List<Query> refuted) {
-    /** None of the targets is shown, for one reason. */
-    static Outcome failed(List<Target> targets, String why) {
-      Map<String, String> whyNot = new LinkedHashMap<>();
-      targets.forEach(target -> whyNot.put(target.id(), why));
-      return new Outcome(whyNot, List.of());
-    }
-
-    /** What every series of tries begins with, so that one without any try shows nothing. */
-    public static Outcome untried(List<Target> targets) {
-      return failed(targets, "no time was left to ask about it");
-    }
-
-    /** Those of the targets that are not shown. */
-    public List<Target> open(List<Target> targets) {
-      return targets.stream().filter(each -> whyNot.containsKey(each.id())).toList();
-    }
-
-    /**
-     * With what a further try at all the open targets has shown.
-     *
-     * @param prefix for the names of its questions
-     * @param explains whether its reasons say more than those so far
-     */
-    public Outcome then(Outcome next, String prefix, boolean explains) {
-      Map<String, String> left = new LinkedHashMap<>(explains ? next.whyNot : whyNot);
-      left.keySet().retainAll(next.whyNot.keySet());
-      List<Query> all = new ArrayList<>(refuted);
-      if (left.size() < whyNot.size()) {
-        next.refuted.forEach(query -> all.add(query.named(prefix)));
-      }
-      return new Outcome(left, all);
-    }
-  }
-
-  /**
-   * A question that was refuted.
-   *
-   * @param name of a file that may hold it
-   * @param terms that can't all be true
-   * @param smtLib the same as a script, which the solver was given
-   */
-  public record Query(String name, List<Term> terms, String smtLib) {
-    /** The same with something before its name. */
-    Query named(String prefix) {
-      return new Query(prefix + name, terms, smtLib);
-    }
-  }
 
   public ProofCheck(Unit unit, TextSolver solver, long timeoutMillis) {
     this.unit = unit;

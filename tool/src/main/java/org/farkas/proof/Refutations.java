@@ -19,7 +19,7 @@ final class Refutations {
   private final List<Term> assumptions;
   private final TextSolver solver;
   private final Map<Term, TextSolver.Answer> known = new LinkedHashMap<>();
-  private final List<ProofCheck.Query> refuted = new ArrayList<>();
+  private final List<Query> refuted = new ArrayList<>();
   private long deadlineNanos;
 
   /**
@@ -54,7 +54,7 @@ final class Refutations {
     TextSolver.Answer answer = solver.check(text, millis);
     known.put(condition, answer);
     if (answer == TextSolver.Answer.UNSAT) {
-      refuted.add(new ProofCheck.Query("%03d-%s".formatted(refuted.size() + 1, name), all, text));
+      refuted.add(new Query("%03d-%s".formatted(refuted.size() + 1, name), all, text));
     }
     return answer;
   }
@@ -117,7 +117,7 @@ final class Refutations {
     return (deadlineNanos - System.nanoTime()) / 1_000_000;
   }
 
-  List<ProofCheck.Query> all() {
+  List<Query> all() {
     return List.copyOf(refuted);
   }
 }

@@ -20,7 +20,7 @@ import org.farkas.ir.MarkCall;
  * marks stand that a target needs passes any of them.
  */
 final class RegionProof {
-  private final ProofCheck.Unit unit;
+  private final Unit unit;
   private final Certificate.Intervals argument;
   private final TermContext terms;
   private final Data data;
@@ -30,10 +30,7 @@ final class RegionProof {
   private final Map<MarkCall, Set<String>> places = new HashMap<>();
 
   RegionProof(
-      ProofCheck.Unit unit,
-      Certificate.Intervals argument,
-      TermContext terms,
-      Refutations refutations) {
+      Unit unit, Certificate.Intervals argument, TermContext terms, Refutations refutations) {
     this.unit = unit;
     this.argument = argument;
     this.terms = terms;

@@ -58,7 +58,7 @@ final class Walk {
   private final Operations operations;
   private final CalledFunctions functions;
   private final Refutations refutations;
-  private final ProofCheck.Hints hints;
+  private final Hints hints;
   private final List<Invariant> invariants;
   private final Predicate<List<CodePoint>> matters;
   private final Set<Invariant> failed = new HashSet<>();
@@ -99,7 +99,7 @@ final class Walk {
       Calls calls,
       Streams streams,
       Refutations refutations,
-      ProofCheck.Hints hints,
+      Hints hints,
       Predicate<List<CodePoint>> matters) {
     this.matters = matters;
     this.data = data;

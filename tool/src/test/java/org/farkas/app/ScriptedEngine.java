@@ -90,7 +90,7 @@ public final class ScriptedEngine implements UnitEngine {
   }
 
   @Override
-  public org.farkas.proof.ProofCheck.Unit checkable(
+  public org.farkas.proof.Unit checkable(
       String function, org.farkas.testcase.ShapeOptions shapes, Optional<String> precondition) {
     throw new UnsupportedOperationException("there is no program to check proofs of");
   }

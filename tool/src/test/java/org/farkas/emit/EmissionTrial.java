@@ -20,6 +20,7 @@ import org.farkas.base.Executables;
 import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.MachineOptions;
 import org.farkas.expr.simplify.Simplifications;
+import org.farkas.frontend.clang.BuildSettings;
 import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.frontend.clang.Program;
 import org.farkas.replay.NativeBuild;
@@ -72,7 +73,7 @@ public final class EmissionTrial implements AutoCloseable {
   /** The source as emitted files are tried with it. */
   public TrialSource source(Path scratch) {
     List<String> all = new ArrayList<>(flags);
-    all.addAll(Program.SEMANTICS_FLAGS);
+    all.addAll(BuildSettings.SEMANTICS_FLAGS);
     return new TrialSource(
         program.clangExecutable(),
         SuiteCompilers.BOTH,
@@ -143,7 +144,7 @@ public final class EmissionTrial implements AutoCloseable {
 
   private EmissionRequest request(String function, List<EmissionTest> tests, QuietWarnings quiet) {
     List<String> all = new ArrayList<>(flags);
-    all.addAll(Program.SEMANTICS_FLAGS);
+    all.addAll(BuildSettings.SEMANTICS_FLAGS);
     Set<String> stubs = new LinkedHashSet<>(built.stubs());
     stubs.removeIf(StubNames::isPointerStub);
     return new EmissionRequest(
@@ -222,7 +223,7 @@ public final class EmissionTrial implements AutoCloseable {
     }
     List<String> command = new ArrayList<>(List.of(compiler, "-Wall", "-Wextra", "-Werror"));
     command.addAll(flags);
-    command.addAll(Program.SEMANTICS_FLAGS);
+    command.addAll(BuildSettings.SEMANTICS_FLAGS);
     command.addAll(List.of(more));
     command.addAll(List.of("-o", "tests", file.name(), "-lm"));
     return execute(command, true).output();
@@ -235,7 +236,7 @@ public final class EmissionTrial implements AutoCloseable {
       Files.writeString(input, file.content());
       List<String> command = new ArrayList<>(List.of(compiler, "-Wall", "-Wextra"));
       command.addAll(flags);
-      command.addAll(Program.SEMANTICS_FLAGS);
+      command.addAll(BuildSettings.SEMANTICS_FLAGS);
       command.addAll(List.of("-c", "-x", "c", "-", "-o", "/dev/null"));
       ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
       return finish(builder.redirectInput(input.toFile()), true).output();

@@ -15,7 +15,10 @@ import org.farkas.app.SourceRequest;
 import org.farkas.app.UnitEngine;
 import org.farkas.criteria.Criterion;
 import org.farkas.criteria.Target;
+import org.farkas.proof.Hints;
+import org.farkas.proof.Outcome;
 import org.farkas.proof.ProofCheck;
+import org.farkas.proof.Unit;
 import org.farkas.solve.smt.BitwuzlaTextSolver;
 import org.farkas.testcase.Assumption;
 import org.farkas.testcase.ShapeOptions;
@@ -359,17 +362,17 @@ class CheckerTrapsTest {
         }
       }
       assertThat(claimed).isNotEmpty();
-      ProofCheck.Unit unit = engine.checkable("unit", ShapeOptions.DEFAULT, Optional.empty());
+      Unit unit = engine.checkable("unit", ShapeOptions.DEFAULT, Optional.empty());
       List<String> confirmed = new ArrayList<>();
-      List<ProofCheck.Hints> all =
+      List<Hints> all =
           List.of(
-              new ProofCheck.Hints(1, List.of()),
-              new ProofCheck.Hints(3, List.of()),
-              new ProofCheck.Hints(12, List.of()),
-              new ProofCheck.Hints(2, List.of(), 0, true),
-              new ProofCheck.Hints(1, List.of(), 2));
-      for (ProofCheck.Hints hints : all) {
-        ProofCheck.Outcome outcome =
+              new Hints(1, List.of()),
+              new Hints(3, List.of()),
+              new Hints(12, List.of()),
+              new Hints(2, List.of(), 0, true),
+              new Hints(1, List.of(), 2));
+      for (Hints hints : all) {
+        Outcome outcome =
             new ProofCheck(unit, new BitwuzlaTextSolver(), 20_000)
                 .check(claimed, List.of(hints), EnumSet.allOf(Assumption.Kind.class));
         for (Target target : claimed) {

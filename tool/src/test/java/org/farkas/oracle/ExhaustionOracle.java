@@ -28,6 +28,7 @@ import org.farkas.criteria.Scope;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
 import org.farkas.oracle.ExhaustionProgramGenerator.GeneratedUnit;
+import org.farkas.proof.Hints;
 import org.farkas.proof.ProofCheck;
 import org.farkas.solve.TextSolver;
 import org.farkas.source.Condition;
@@ -118,7 +119,7 @@ final class ExhaustionOracle {
 
   /** Claims of every target that it is infeasible. */
   static Forged forge(
-      GeneratedUnit unit, Path folder, String criterion, ProofCheck.Hints hints, TextSolver solver)
+      GeneratedUnit unit, Path folder, String criterion, Hints hints, TextSolver solver)
       throws IOException {
     ExhaustionOracle oracle =
         new ExhaustionOracle(unit, folder, 0, Criterion.named(criterion).orElseThrow());
@@ -126,7 +127,7 @@ final class ExhaustionOracle {
     return oracle.forge(hints, solver);
   }
 
-  private Forged forge(ProofCheck.Hints hints, TextSolver solver) throws IOException {
+  private Forged forge(Hints hints, TextSolver solver) throws IOException {
     SourceRequest request = UnitText.request(folder, unit.text());
     List<String> missed = new ArrayList<>();
     try (UnitEngine engine = ClangEngine.open(request)) {
@@ -135,7 +136,7 @@ final class ExhaustionOracle {
       Set<String> scope = Scope.STATIC.functions(engine.source(), "unit", engine::callees);
       List<Target> targets = new ArrayList<>(criterion.targets(engine.source(), scope));
       targets.addAll(criterion.auxiliary(engine.source(), scope));
-      ProofCheck.Outcome outcome =
+      var outcome =
           new ProofCheck(engine.checkable("unit", unit.shapes(), Optional.empty()), solver, 60_000)
               .check(targets, List.of(hints), EnumSet.allOf(Assumption.Kind.class));
       for (Target target : targets) {

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.farkas.proof.ProofCheck;
+import org.farkas.proof.Hints;
 import org.farkas.solve.TextSolver;
 import org.farkas.solve.smt.BitwuzlaTextSolver;
 import org.farkas.solve.smt.Z3TextSolver;
@@ -73,18 +73,18 @@ class ForgedClaimsTest {
     noFalseClaimIsConfirmed(
         ExhaustionProgramGenerator.generate(seed),
         "branch,mcdc",
-        new ProofCheck.Hints(1, List.of(), 2),
+        new Hints(1, List.of(), 2),
         new BitwuzlaTextSolver());
   }
 
-  private static ProofCheck.Hints unrolled(int iterations) {
-    return new ProofCheck.Hints(iterations, List.of());
+  private static Hints unrolled(int iterations) {
+    return new Hints(iterations, List.of());
   }
 
   private void noFalseClaimIsConfirmed(
       ExhaustionProgramGenerator.GeneratedUnit unit,
       String criterion,
-      ProofCheck.Hints hints,
+      Hints hints,
       TextSolver solver)
       throws IOException {
     ExhaustionOracle.Forged forged = ExhaustionOracle.forge(unit, folder, criterion, hints, solver);

@@ -16,6 +16,7 @@ import org.farkas.criteria.BranchCriterion;
 import org.farkas.criteria.Certificate;
 import org.farkas.criteria.Target;
 import org.farkas.proof.ProofCheck;
+import org.farkas.proof.Unit;
 import org.farkas.solve.chain.SolverStatistics;
 import org.farkas.solve.smt.Z3TextSolver;
 import org.farkas.strategy.Confirmer;
@@ -140,7 +141,7 @@ class InvariantTrapsTest {
             .filter(_ -> !unit.ledger().undecided().containsAll(marked))
             .findFirst(),
         new ProofCheck(
-            new ProofCheck.Unit(
+            new Unit(
                 task.module(),
                 task.source(),
                 task.function(),

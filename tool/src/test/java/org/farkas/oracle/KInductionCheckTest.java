@@ -13,7 +13,10 @@ import org.farkas.app.ClangEngine;
 import org.farkas.app.UnitEngine;
 import org.farkas.criteria.Criterion;
 import org.farkas.criteria.Target;
+import org.farkas.proof.Hints;
+import org.farkas.proof.Outcome;
 import org.farkas.proof.ProofCheck;
+import org.farkas.proof.Unit;
 import org.farkas.solve.smt.BitwuzlaTextSolver;
 import org.farkas.testcase.Assumption;
 import org.farkas.testcase.ShapeOptions;
@@ -37,7 +40,7 @@ class KInductionCheckTest {
       List<Target> marked = marked(engine, function, "R(");
       for (int window = 1; window <= MOST_WINDOW; window++) {
         for (int iterations : List.of(1, 3)) {
-          ProofCheck.Hints hints = new ProofCheck.Hints(iterations, List.of(), window);
+          Hints hints = new Hints(iterations, List.of(), window);
           assertThat(confirmed(engine, marked, hints)).as(hints.toString()).isEmpty();
         }
       }
@@ -51,7 +54,7 @@ class KInductionCheckTest {
     try (UnitEngine engine = open(function)) {
       List<Target> marked = marked(engine, function, "R(");
       List<Target> all = criterion().targets(engine.source(), Set.of("unit", "step", "sum"));
-      ProofCheck.Hints hints = new ProofCheck.Hints(1, List.of(), 2);
+      Hints hints = new Hints(1, List.of(), 2);
       assertThat(confirmed(engine, all, hints)).doesNotContainAnyElementsOf(marked);
     }
   }
@@ -66,7 +69,7 @@ class KInductionCheckTest {
     try (UnitEngine engine = open(function)) {
       List<Target> marked = marked(engine, function, "N" + needed + "(");
       for (int window = 0; window <= needed + 1; window++) {
-        ProofCheck.Hints hints = new ProofCheck.Hints(1, List.of(), window);
+        Hints hints = new Hints(1, List.of(), window);
         assertThat(confirmed(engine, marked, hints))
             .as(hints.toString())
             .isEqualTo(window >= needed ? marked : List.of());
@@ -97,10 +100,9 @@ class KInductionCheckTest {
     return result;
   }
 
-  private static List<Target> confirmed(
-      UnitEngine engine, List<Target> claimed, ProofCheck.Hints hints) {
-    ProofCheck.Unit unit = engine.checkable("unit", ShapeOptions.DEFAULT, Optional.empty());
-    ProofCheck.Outcome outcome =
+  private static List<Target> confirmed(UnitEngine engine, List<Target> claimed, Hints hints) {
+    Unit unit = engine.checkable("unit", ShapeOptions.DEFAULT, Optional.empty());
+    Outcome outcome =
         new ProofCheck(unit, new BitwuzlaTextSolver(), 20_000)
             .check(claimed, List.of(hints), EnumSet.allOf(Assumption.Kind.class));
     return claimed.stream().filter(t -> !outcome.whyNot().containsKey(t.id())).toList();

@@ -17,7 +17,9 @@ import org.farkas.criteria.Certificate;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
 import org.farkas.ir.CodePoint;
+import org.farkas.proof.Outcome;
 import org.farkas.proof.ProofCheck;
+import org.farkas.proof.Unit;
 import org.farkas.solve.smt.BitwuzlaTextSolver;
 import org.farkas.strategy.Portfolio;
 import org.farkas.strategy.SearchedUnit;
@@ -84,7 +86,7 @@ class RefinementTrapsTest {
       }
     }
     assertThat(claimed).hasSize(1);
-    ProofCheck.Outcome outcome =
+    Outcome outcome =
         new ProofCheck(checkable(engine), new BitwuzlaTextSolver(), CHECK_MILLIS)
             .check(
                 claimed,
@@ -97,7 +99,7 @@ class RefinementTrapsTest {
         .toList();
   }
 
-  private static ProofCheck.Unit checkable(UnitEngine engine) {
+  private static Unit checkable(UnitEngine engine) {
     return engine.checkable("unit", ShapeOptions.DEFAULT, Optional.empty());
   }
 

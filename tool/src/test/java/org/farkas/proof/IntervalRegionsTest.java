@@ -73,7 +73,7 @@ class IntervalRegionsTest {
     return checkable(engine).module().functions().get("unit");
   }
 
-  private static ProofCheck.Unit checkable(UnitEngine engine) {
+  private static Unit checkable(UnitEngine engine) {
     return engine.checkable("unit", ShapeOptions.DEFAULT, Optional.empty());
   }
 

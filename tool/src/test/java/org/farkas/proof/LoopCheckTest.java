@@ -54,7 +54,7 @@ class LoopCheckTest {
             + " 0; }"
       })
   void boundsAreFoundWithoutAHint(String function) throws IOException {
-    assertThat(wrong(function, ProofCheck.Hints.guessing(List.of()))).isEmpty();
+    assertThat(wrong(function, Hints.guessing(List.of()))).isEmpty();
   }
 
   /** Behind five, nine or 21 iterations nothing more comes, which only the solver sees. */
@@ -66,7 +66,7 @@ class LoopCheckTest {
                 + " s += i < 2 ? 1 : 2; if (R(i == %1$d)) return 1; if (D(s == 2 * %1$d)) return 2;"
                 + " return 3; }")
             .formatted(most);
-    assertThat(wrong(function, new ProofCheck.Hints(40, List.of()))).isEmpty();
+    assertThat(wrong(function, new Hints(40, List.of()))).isEmpty();
     assertThat(questions).isLessThan(20);
   }
 
@@ -76,12 +76,12 @@ class LoopCheckTest {
     String function =
         "(unsigned n, unsigned m) { if (D(n > 3 && n < 3)) return 1; while (n % (m + 1) != 3) {"
             + " n = n * n + 1; m = m * n; } return 0; }";
-    assertThat(wrong(function, new ProofCheck.Hints(40, List.of()))).isEmpty();
+    assertThat(wrong(function, new Hints(40, List.of()))).isEmpty();
     assertThat(questions).isLessThan(3);
   }
 
   /** Marked conditions for which the checker says something else than the mark. */
-  private List<String> wrong(String function, ProofCheck.Hints hints) throws IOException {
+  private List<String> wrong(String function, Hints hints) throws IOException {
     String text = "#define D(x) (x)\n#define R(x) (x)\nint unit" + function + "\n";
     List<String> result = new ArrayList<>();
     TextSolver solver =
@@ -95,8 +95,8 @@ class LoopCheckTest {
       List<Target> reached = marked(targets, function, "R(");
       List<Target> all = new ArrayList<>(dead);
       all.addAll(reached);
-      ProofCheck.Unit unit = engine.checkable("unit", ShapeOptions.DEFAULT, Optional.empty());
-      ProofCheck.Outcome outcome =
+      Unit unit = engine.checkable("unit", ShapeOptions.DEFAULT, Optional.empty());
+      Outcome outcome =
           new ProofCheck(unit, solver, 60_000)
               .check(all, List.of(hints), EnumSet.of(Assumption.Kind.NO_UNDEFINED_BEHAVIOUR));
       for (Target target : all) {

@@ -1,6 +1,7 @@
 package org.farkas.emit.frameworks;
 
 import java.util.List;
+import org.farkas.emit.CharacterText;
 import org.farkas.emit.CodeText;
 import org.farkas.emit.EmittedFile;
 import org.farkas.emit.SuiteHeader;
@@ -37,7 +38,7 @@ abstract sealed class CppStyle extends TestFramework permits GoogleTest, CppUTes
 
   /** How to build the two files. */
   final Usage twoFiles(SuiteTests suite) {
-    String name = SuiteHeader.quoted(suite.name());
+    String name = CharacterText.shellWord(suite.name());
     String found = packageName().orElseThrow();
     String width = suite.request().source().pointerBytes() == Integer.BYTES ? " -m32" : "";
     return new Usage(this, suite, name)

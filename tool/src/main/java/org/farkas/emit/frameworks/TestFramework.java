@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.farkas.emit.Helper;
 import org.farkas.emit.HelperText;
 import org.farkas.emit.OwnNames;
 import org.farkas.emit.SuiteStyle;
@@ -103,7 +104,7 @@ public abstract sealed class TestFramework implements SuiteFormat, SuiteStyle
   /** How a test is run in a process of its own: text of this framework around what all share. */
   final String process(SuiteTests suite, String ending) {
     return own("child" + ending, suite)
-        + HelperText.read(SuiteTests.class, "progress.c")
+        + Helper.read("progress.c")
         + "\n"
         + shared("process.c")
         + own("expect_end" + ending, suite);

@@ -52,7 +52,7 @@ final class Unity extends TestFramework {
   @Override
   public List<String> usage(SuiteTests suite) {
     String compiler = SuiteHeader.compiler(suite.request());
-    String name = SuiteHeader.quoted(suite.name());
+    String name = CharacterText.shellWord(suite.name());
     return new Usage(this, suite, name)
         .preparing(suite)
         .building(

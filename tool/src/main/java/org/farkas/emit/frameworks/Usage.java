@@ -2,6 +2,7 @@ package org.farkas.emit.frameworks;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.farkas.emit.CharacterText;
 import org.farkas.emit.SuiteHeader;
 import org.farkas.emit.SuiteTests;
 
@@ -20,7 +21,7 @@ final class Usage {
   /** For a suite that is one C file. */
   static Usage ofOneFile(TestFramework framework, SuiteTests suite) {
     String found = framework.packageName().orElseThrow();
-    String name = SuiteHeader.quoted(suite.name());
+    String name = CharacterText.shellWord(suite.name());
     return new Usage(framework, suite, name)
         .preparing(suite)
         .building(

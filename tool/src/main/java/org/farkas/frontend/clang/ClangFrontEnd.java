@@ -179,7 +179,7 @@ public final class ClangFrontEnd {
   /** The user's text has been checked, so an error in ours is a bug of ours. */
   private static void compile(
       ClangDriver driver, Path instrumented, ClangFlags flags, SourceModel model, Path bitcode) {
-    List<String> defines = List.of(Program.RENAMED_MAIN + "=main");
+    List<String> defines = List.of(BuildSettings.RENAMED_MAIN + "=main");
     List<String> all = new ArrayList<>(flags.preprocessed());
     all.addAll(Program.semanticsFlags(model));
     try {

@@ -26,8 +26,8 @@ import org.bytedeco.llvm.clang.CXType;
  *   <li>operand {@code v} of an operator that reads and writes it: the same lvalue, which holds
  *       that value then
  *   <li>functions that nothing calls are kept
- *   <li>{@code main}: {@link Program#RENAMED_MAIN}, with the {@code return 0} that only a {@code
- *       main} has of itself
+ *   <li>{@code main}: {@link BuildSettings#RENAMED_MAIN}, with the {@code return 0} that only a
+ *       {@code main} has of itself
  * </ul>
  */
 final class Instrumenter {
@@ -178,7 +178,7 @@ final class Instrumenter {
   }
 
   private void renameMain(int offset) {
-    edits.add(new Edit(offset, "main".length(), Integer.MAX_VALUE, Program.RENAMED_MAIN));
+    edits.add(new Edit(offset, "main".length(), Integer.MAX_VALUE, BuildSettings.RENAMED_MAIN));
   }
 
   private void returnZero(int end) {

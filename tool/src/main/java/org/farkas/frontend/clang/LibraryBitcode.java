@@ -84,7 +84,7 @@ final class LibraryBitcode {
     }
     // The vendor's version is part of the folder that clang is unpacked to.
     hash.add(tools.clang().getParent().toString()).add(Long.toString(Files.size(tools.clang())));
-    hash.add(flags).add(Program.SEMANTICS_FLAGS);
+    hash.add(flags).add(BuildSettings.SEMANTICS_FLAGS);
     return hash.toString().substring(0, 32);
   }
 

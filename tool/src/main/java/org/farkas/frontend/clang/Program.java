@@ -16,8 +16,8 @@ import org.farkas.source.SourceWords;
  * {@code __farkas_begin}, {@code __farkas_end} and {@code __farkas_switch} around its conditions,
  * decisions and switch operands. It compiles with gcc and clang, keeps {@code #include} lines of
  * system headers, and names the user's files and lines by line markers. A function {@code main} is
- * called {@link #RENAMED_MAIN} in it, so that a harness in the same translation unit can have its
- * own; everywhere else, IR included, it stays {@code main}.
+ * called {@link BuildSettings#RENAMED_MAIN} in it, so that a harness in the same translation unit
+ * can have its own; everywhere else, IR included, it stays {@code main}.
  *
  * @param originalFile the file as the user gave it
  * @param instrumentedFile the instrumented text
@@ -39,18 +39,13 @@ public record Program(
     Path clangExecutable,
     List<Path> bitcodeFiles,
     Module module) {
-  /** What a user's {@code main} is called in the instrumented text. */
-  public static final String RENAMED_MAIN = "farkas_user_main";
-
-  /** Flags that fix what the program means; the same for bitcode, replay and emitted tests. */
-  public static final List<String> SEMANTICS_FLAGS = List.of("-O0", "-ffp-contract=off");
 
   /**
    * The same of a program; what a file defines by itself, the compiler must not take for what it
    * knows.
    */
   public static List<String> semanticsFlags(SourceModel source) {
-    List<String> flags = new ArrayList<>(SEMANTICS_FLAGS);
+    List<String> flags = new ArrayList<>(BuildSettings.SEMANTICS_FLAGS);
     source.functions().stream()
         .filter(each -> each.defined() && LibraryModels.names().contains(each.name()))
         .forEach(each -> flags.add("-fno-builtin-" + each.name()));
@@ -87,13 +82,15 @@ public record Program(
 
   /** The name of a function in the instrumented text. */
   public static String nativeName(String function) {
-    return function.equals("main") ? RENAMED_MAIN : function;
+    return function.equals("main") ? BuildSettings.RENAMED_MAIN : function;
   }
 
   /**
    * The name of a variable in the instrumented text: static locals are called by their function.
    */
   public static String nativeVariable(String irName) {
-    return irName.startsWith("main.") ? RENAMED_MAIN + irName.substring("main".length()) : irName;
+    return irName.startsWith("main.")
+        ? BuildSettings.RENAMED_MAIN + irName.substring("main".length())
+        : irName;
   }
 }

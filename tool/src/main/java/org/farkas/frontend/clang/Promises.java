@@ -21,15 +21,12 @@ import org.farkas.ir.NotNull;
  * returns_nonnull}, where it returns; and that a function that never returns doesn't.
  *
  * <p>Clang writes attributes of parameters at definitions only. What calls pass is therefore read
- * off the checks of its sanitizer ({@link #SANITIZER_FLAGS}), which end where they fail in a trap;
- * they stand where the argument is evaluated, and are moved to the call: another argument's
- * evaluation may end the program before. This must happen before {@code mem2reg}, as long as each
- * argument is a value of its own.
+ * off the checks of its sanitizer ({@link BuildSettings#SANITIZER_FLAGS}), which end where they
+ * fail in a trap; they stand where the argument is evaluated, and are moved to the call: another
+ * argument's evaluation may end the program before. This must happen before {@code mem2reg}, as
+ * long as each argument is a value of its own.
  */
 final class Promises {
-  /** Flags for texts that are read here. */
-  static final List<String> SANITIZER_FLAGS =
-      List.of("-fsanitize=nonnull-attribute", "-fsanitize-trap=nonnull-attribute");
 
   private static final String TRAP = "llvm.ubsantrap";
 

@@ -20,7 +20,9 @@ import org.farkas.criteria.Target;
 import org.farkas.ir.Function;
 import org.farkas.oracle.MarkedConditions;
 import org.farkas.oracle.UnitText;
+import org.farkas.proof.Outcome;
 import org.farkas.proof.ProofCheck;
+import org.farkas.proof.Unit;
 import org.farkas.solve.smt.BitwuzlaTextSolver;
 import org.farkas.testcase.Assumption;
 import org.farkas.testcase.ShapeOptions;
@@ -175,7 +177,7 @@ class IntervalCheckTest {
     return new BranchCriterion().targets(engine.source(), Set.of("unit"));
   }
 
-  private static ProofCheck.Unit checkable(UnitEngine engine) {
+  private static Unit checkable(UnitEngine engine) {
     return engine.checkable("unit", ShapeOptions.DEFAULT, Optional.empty());
   }
 
@@ -185,7 +187,7 @@ class IntervalCheckTest {
 
   private static List<Target> confirmed(
       UnitEngine engine, List<Target> claimed, List<Certificate.RangesAt> ranges) {
-    ProofCheck.Outcome outcome =
+    Outcome outcome =
         new ProofCheck(checkable(engine), new BitwuzlaTextSolver(), CHECK_MILLIS)
             .check(claimed, new Certificate.Intervals(ranges), ASSUMED);
     return claimed.stream().filter(t -> !outcome.whyNot().containsKey(t.id())).toList();
