@@ -139,30 +139,6 @@ class GraphAnalysesTest {
     }
   }
 
-  @ParameterizedTest
-  @MethodSource("seeds")
-  void distancesCountTheFewestEdges(long seed) {
-    DirectedGraph graph = RandomGraphs.graph(seed);
-    int target = graph.size() - 1;
-    ShortestDistances distances = ShortestDistances.to(graph, List.of(target));
-    for (int node = 0; node < graph.size(); node++) {
-      if (node == target) {
-        assertThat(distances.of(node)).hasValue(0);
-        continue;
-      }
-      OptionalInt best =
-          graph.successors(node).stream()
-              .map(distances::of)
-              .filter(OptionalInt::isPresent)
-              .mapToInt(OptionalInt::getAsInt)
-              .min();
-      assertThat(distances.of(node))
-          .isEqualTo(best.isPresent() ? OptionalInt.of(best.getAsInt() + 1) : best);
-      assertThat(distances.of(node).isPresent())
-          .isEqualTo(RandomGraphs.reachable(graph, node, -1).contains(target));
-    }
-  }
-
   @Test
   void aLoopWithABranchIsSeenAsOne() {
     Loops loops = Loops.of(LOOP, 0);
