@@ -34,7 +34,7 @@ public final class Profile {
     COMPILING("suites: compiling with gcc and clang", "replay.TrialSource.compile"),
     LINKING("suites: linking", "replay.SuiteTrial.link"),
     RUNNING("suites: running", "replay.SuiteTrial.run"),
-    WRITING("suites and reports: writing", "app.UnitJob.run");
+    WRITING("suites and reports: writing", "job.UnitJob.run");
 
     final String title;
     private final List<String> methods;

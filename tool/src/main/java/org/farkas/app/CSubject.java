@@ -3,7 +3,10 @@ package org.farkas.app;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import org.farkas.source.DecisionModel;
+import org.farkas.job.Subject;
+import org.farkas.job.UnitOutcome;
+import org.farkas.job.UserInterface;
+import org.farkas.model.DecisionModel;
 import org.jspecify.annotations.NullMarked;
 
 /** A C file with the user's options, as the job pipeline takes it. */

@@ -16,22 +16,23 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.farkas.base.Budget;
 import org.farkas.base.DiagnosticException;
-import org.farkas.criteria.Certificate;
-import org.farkas.criteria.CertificateBasis;
+import org.farkas.certificate.Certificate;
+import org.farkas.certificate.CertificateBasis;
+import org.farkas.certificate.json.CertificateDigest;
+import org.farkas.certificate.json.CertificateReader;
 import org.farkas.criteria.Criterion;
 import org.farkas.criteria.Target;
 import org.farkas.frontend.clang.HarmlessFlags;
+import org.farkas.job.UserInterface;
+import org.farkas.model.Assumption;
+import org.farkas.model.Decision;
 import org.farkas.proof.Outcome;
-import org.farkas.report.json.CertificateDigest;
-import org.farkas.report.json.CertificateReader;
 import org.farkas.report.json.ResultJson;
 import org.farkas.report.json.ResultReader;
 import org.farkas.report.json.StoredResult;
 import org.farkas.source.CallCounts;
 import org.farkas.source.CallSequence;
-import org.farkas.source.Decision;
 import org.farkas.source.SourceModel;
-import org.farkas.testcase.Assumption;
 
 /** {@code farkas certify}: shows the claims of certificates again, from the source. */
 public final class CertifyJob {

@@ -1,8 +1,8 @@
 package org.farkas.app;
 
 import java.util.List;
-import org.farkas.criteria.Certificate;
-import org.farkas.testcase.Assumption;
+import org.farkas.certificate.Certificate;
+import org.farkas.model.Assumption;
 
 /**
  * What became of certificates.

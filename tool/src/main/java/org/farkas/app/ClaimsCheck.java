@@ -2,8 +2,8 @@ package org.farkas.app;
 
 import java.util.List;
 import org.farkas.base.Budget;
-import org.farkas.criteria.Certificate;
-import org.farkas.criteria.CertificateBasis;
+import org.farkas.certificate.Certificate;
+import org.farkas.certificate.CertificateBasis;
 import org.farkas.criteria.Target;
 import org.farkas.proof.Outcome;
 import org.farkas.proof.ProofCheck;

@@ -14,6 +14,7 @@ import org.farkas.base.Category;
 import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.SourceSpan;
+import org.farkas.job.Suggestions;
 import org.farkas.testcase.InputPath;
 
 /**

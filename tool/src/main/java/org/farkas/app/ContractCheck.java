@@ -4,6 +4,8 @@ import java.util.List;
 import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.SourceSpan;
+import org.farkas.job.Suggestions;
+import org.farkas.job.UnitSelection;
 import org.farkas.source.SourceModel;
 import org.farkas.strategy.Precondition;
 import org.farkas.testcase.ShapeOptions;

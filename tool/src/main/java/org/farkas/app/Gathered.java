@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import org.farkas.criteria.Certificate;
+import org.farkas.certificate.Certificate;
 import org.farkas.criteria.Ledger;
 import org.farkas.strategy.Candidate;
 import org.farkas.strategy.Confirmer;

@@ -6,6 +6,8 @@ import java.util.Optional;
 import org.farkas.criteria.Criterion;
 import org.farkas.criteria.Scope;
 import org.farkas.emit.frameworks.SuiteFormat;
+import org.farkas.job.JobOptions;
+import org.farkas.job.Work;
 import org.farkas.strategy.allpaths.AllPathsOptions;
 import org.farkas.testcase.ShapeOptions;
 

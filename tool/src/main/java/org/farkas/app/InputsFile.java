@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.farkas.criteria.SuitePlan;
+import org.farkas.job.output.OutputFile;
 import org.farkas.replay.StoredResults;
 import org.farkas.replay.StoredSuite;
 import org.farkas.replay.StoredTest;
@@ -56,7 +57,7 @@ final class InputsFile {
   /**
    * The file for a planned suite.
    *
-   * @param remarks by the names of the tests, see {@link Delivered}
+   * @param remarks by the names of the tests, see {@link org.farkas.job.Delivered}
    * @param timeoutMillis of each test
    */
   static OutputFile of(

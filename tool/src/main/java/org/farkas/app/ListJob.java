@@ -1,6 +1,7 @@
 package org.farkas.app;
 
 import java.util.List;
+import org.farkas.job.UnitSelection;
 import org.farkas.report.console.SourceListing;
 import org.farkas.report.console.Style;
 

@@ -14,8 +14,6 @@ import org.farkas.base.Category;
 import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.SourceSpan;
-import org.farkas.report.json.CheckpointJson;
-import org.farkas.report.json.PathLines;
 import org.farkas.strategy.allpaths.Checkpoint;
 import org.farkas.strategy.allpaths.EarlierPaths;
 import org.farkas.strategy.allpaths.FoundPath;

@@ -7,10 +7,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import org.farkas.base.ContentHash;
-import org.farkas.criteria.OpenReason;
 import org.farkas.criteria.SuitePlan;
 import org.farkas.criteria.Verdict;
 import org.farkas.emit.OracleCheck;
+import org.farkas.model.OpenReason;
+import org.farkas.model.OracleVerdict;
 import org.farkas.report.Report;
 import org.farkas.report.TargetKeys;
 import org.farkas.source.FunctionInfo;
@@ -20,7 +21,6 @@ import org.farkas.strategy.allpaths.InfeasiblePrefix;
 import org.farkas.strategy.allpaths.Measure;
 import org.farkas.strategy.allpaths.PathsFound;
 import org.farkas.testcase.OracleBinding;
-import org.farkas.testcase.OracleVerdict;
 
 /** What a report says under the criterion of all paths: paths are its items. */
 final class PathsReport {

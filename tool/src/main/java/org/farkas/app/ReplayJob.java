@@ -17,6 +17,8 @@ import org.farkas.criteria.PairVerdicts;
 import org.farkas.criteria.Scope;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
+import org.farkas.job.UnitSelection;
+import org.farkas.job.UserInterface;
 import org.farkas.replay.StoredResults;
 import org.farkas.replay.StoredSuite;
 import org.farkas.replay.StoredTest;

@@ -4,8 +4,8 @@ import java.util.List;
 import org.farkas.base.SourceSpan;
 import org.farkas.criteria.PairTarget;
 import org.farkas.criteria.Target;
+import org.farkas.model.RunEnd;
 import org.farkas.replay.StoredResults;
-import org.farkas.testcase.RunEnd;
 
 /**
  * What a stored suite did.

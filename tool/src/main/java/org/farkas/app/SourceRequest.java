@@ -3,8 +3,8 @@ package org.farkas.app;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import org.farkas.model.Decision;
 import org.farkas.source.CallCounts;
-import org.farkas.source.Decision;
 
 /**
  * A source file and how to build it.

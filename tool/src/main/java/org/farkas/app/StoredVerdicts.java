@@ -1,10 +1,10 @@
 package org.farkas.app;
 
 import java.util.List;
-import org.farkas.criteria.Certificate;
+import org.farkas.certificate.Certificate;
 import org.farkas.criteria.PairTarget;
+import org.farkas.model.Assumption;
 import org.farkas.report.json.StoredResult;
-import org.farkas.testcase.Assumption;
 
 /** What a {@code result.json} says that its certificates have to bear out. */
 final class StoredVerdicts {

@@ -18,6 +18,7 @@ import org.farkas.emit.EmittedFile;
 import org.farkas.emit.PlainStyle;
 import org.farkas.emit.StyledEmitter;
 import org.farkas.emit.frameworks.TestComp;
+import org.farkas.job.Version;
 import org.farkas.replay.TrialSource;
 
 /** Suites in the format of Test-Comp, of tests that pass as plain programs. */

@@ -33,6 +33,8 @@ import org.farkas.emit.ReplacedFunctions;
 import org.farkas.emit.StyledEmitter;
 import org.farkas.emit.SuiteCompilers;
 import org.farkas.frontend.clang.Program;
+import org.farkas.job.Delivered;
+import org.farkas.job.output.OutputFile;
 import org.farkas.replay.SuiteTrial;
 import org.farkas.replay.TrialSource;
 import org.farkas.report.Remark;

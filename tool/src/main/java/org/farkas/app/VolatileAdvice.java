@@ -3,8 +3,8 @@ package org.farkas.app;
 import java.util.HashSet;
 import java.util.Set;
 import org.farkas.criteria.Verdict;
+import org.farkas.model.Assumption;
 import org.farkas.report.Report;
-import org.farkas.testcase.Assumption;
 
 /** Tells of {@code --volatile-reads} where it may decide more. */
 final class VolatileAdvice {

@@ -2,11 +2,11 @@ package org.farkas.cli;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.farkas.app.ExitStatus;
-import org.farkas.app.Interruption;
 import org.farkas.app.UnitEngine;
 import org.farkas.base.Budget;
 import org.farkas.base.DiagnosticException;
+import org.farkas.job.ExitStatus;
+import org.farkas.job.Interruption;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.ParseResult;

@@ -3,8 +3,8 @@ package org.farkas.cli;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.farkas.app.DoctorJob;
-import org.farkas.app.ExitStatus;
-import org.farkas.app.Version;
+import org.farkas.job.ExitStatus;
+import org.farkas.job.Version;
 import org.farkas.replay.EnvironmentCheck;
 import picocli.CommandLine.Command;
 

@@ -1,8 +1,8 @@
 package org.farkas.cli;
 
 import java.util.concurrent.Callable;
-import org.farkas.app.ExitStatus;
 import org.farkas.base.DiagnosticException;
+import org.farkas.job.ExitStatus;
 import picocli.CommandLine.Command;
 
 /** The program without a command. */

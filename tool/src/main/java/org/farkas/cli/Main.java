@@ -4,9 +4,9 @@ import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.util.List;
 import org.farkas.app.ClangEngine;
-import org.farkas.app.ExitStatus;
 import org.farkas.app.UnitEngine;
 import org.farkas.base.Budget;
+import org.farkas.job.ExitStatus;
 
 /** The program. */
 public final class Main {

@@ -3,17 +3,17 @@ package org.farkas.cli;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
-import org.farkas.app.CrashReport;
-import org.farkas.app.ExitStatus;
-import org.farkas.app.UserInterface;
 import org.farkas.base.Budget;
 import org.farkas.base.Diagnostic;
 import org.farkas.base.SourceSpan;
+import org.farkas.job.CrashReport;
+import org.farkas.job.ExitStatus;
+import org.farkas.job.UserInterface;
 import org.farkas.report.Report;
 import org.farkas.report.console.ProgressDisplay;
 import org.farkas.report.console.Style;
 import org.farkas.report.console.Summary;
-import org.farkas.strategy.Progress;
+import org.farkas.schedule.Progress;
 
 /** Writes to the terminal: results and progress to standard output, problems to standard error. */
 final class TerminalConsole implements UserInterface {

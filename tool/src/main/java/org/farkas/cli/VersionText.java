@@ -1,6 +1,6 @@
 package org.farkas.cli;
 
-import org.farkas.app.Version;
+import org.farkas.job.Version;
 import picocli.CommandLine.IVersionProvider;
 
 /** What {@code --version} prints. */

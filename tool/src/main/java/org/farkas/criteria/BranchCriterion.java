@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import org.farkas.source.Decision;
-import org.farkas.source.DecisionModel;
-import org.farkas.source.SwitchInfo;
+import org.farkas.model.Decision;
+import org.farkas.model.DecisionModel;
+import org.farkas.model.SwitchInfo;
 
 /**
  * Branch coverage: both outcomes of every decision that steers control flow (if, while, do, for,

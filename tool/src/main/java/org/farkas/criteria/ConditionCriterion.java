@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import org.farkas.source.Condition;
-import org.farkas.source.Decision;
-import org.farkas.source.DecisionModel;
+import org.farkas.model.Condition;
+import org.farkas.model.Decision;
+import org.farkas.model.DecisionModel;
 
 /**
  * Condition coverage: each condition of each decision that is not constant evaluates to true and to

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.farkas.source.Decision;
-import org.farkas.source.DecisionModel;
+import org.farkas.model.Decision;
+import org.farkas.model.DecisionModel;
 
 /**
  * Several criteria in one run: one search over the union of what they ask for. A target that two of

@@ -3,8 +3,8 @@ package org.farkas.criteria;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.farkas.source.Decision;
-import org.farkas.source.DecisionModel;
+import org.farkas.model.Decision;
+import org.farkas.model.DecisionModel;
 
 /** Turns a unit into targets. */
 public interface Criterion {

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import org.farkas.source.Decision;
+import org.farkas.model.Decision;
 import org.farkas.trace.DecisionRow;
 import org.farkas.trace.EvaluationTree;
 

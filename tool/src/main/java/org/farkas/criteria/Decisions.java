@@ -3,9 +3,9 @@ package org.farkas.criteria;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.farkas.source.Condition;
-import org.farkas.source.Decision;
-import org.farkas.source.DecisionModel;
+import org.farkas.model.Condition;
+import org.farkas.model.Decision;
+import org.farkas.model.DecisionModel;
 import org.farkas.trace.DecisionRow;
 import org.farkas.trace.EvaluationTree;
 

@@ -1,9 +1,9 @@
 package org.farkas.criteria;
 
 import java.util.BitSet;
-import org.farkas.source.Decision;
-import org.farkas.source.DecisionTree;
-import org.farkas.source.FlatDecision;
+import org.farkas.model.Decision;
+import org.farkas.model.DecisionTree;
+import org.farkas.model.FlatDecision;
 import org.farkas.trace.ConditionValue;
 import org.farkas.trace.DecisionRow;
 

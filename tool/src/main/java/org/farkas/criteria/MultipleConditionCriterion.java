@@ -5,8 +5,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import org.farkas.base.DiagnosticException;
-import org.farkas.source.Decision;
-import org.farkas.source.DecisionModel;
+import org.farkas.model.Decision;
+import org.farkas.model.DecisionModel;
 
 /**
  * Multiple-condition coverage: every row of each decision's truth table that short circuit allows.

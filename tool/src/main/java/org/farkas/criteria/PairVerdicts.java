@@ -10,7 +10,8 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.farkas.base.SourceSpan;
-import org.farkas.testcase.Assumption;
+import org.farkas.model.Assumption;
+import org.farkas.model.OpenReason;
 import org.farkas.trace.DecisionRow;
 
 /**

@@ -3,7 +3,7 @@ package org.farkas.criteria;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.farkas.source.DecisionModel;
+import org.farkas.model.DecisionModel;
 
 /**
  * Every feasible path, or every one with at most k iterations of each loop. Which paths there are

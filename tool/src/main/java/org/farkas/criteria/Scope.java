@@ -6,8 +6,8 @@ import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 import java.util.function.Function;
-import org.farkas.source.DecisionModel;
-import org.farkas.source.SourceFunction;
+import org.farkas.model.DecisionModel;
+import org.farkas.model.SourceFunction;
 
 /** Whose decisions are targets. */
 public enum Scope {

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import org.farkas.source.Decision;
-import org.farkas.source.DecisionModel;
+import org.farkas.model.Decision;
+import org.farkas.model.DecisionModel;
 
 /**
  * Statement coverage: every statement that does something begins to be executed. Blocks, empty

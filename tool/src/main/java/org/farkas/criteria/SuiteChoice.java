@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.IntToLongFunction;
 import java.util.stream.Collectors;
-import org.farkas.source.Decision;
+import org.farkas.model.Decision;
 import org.farkas.trace.DecisionRow;
 
 /** Turns what tests do into obligations for the {@link SuiteMinimiser}. */

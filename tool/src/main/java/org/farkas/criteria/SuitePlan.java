@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntToLongFunction;
-import org.farkas.source.Decision;
+import org.farkas.model.Decision;
 
 /**
  * The suite that is delivered: which tests, in which order, under which names. The clean tests

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
-import org.farkas.source.Decision;
-import org.farkas.source.DecisionModel;
+import org.farkas.model.Decision;
+import org.farkas.model.DecisionModel;
 import org.farkas.trace.DecisionRow;
 import org.farkas.trace.Observations;
 

@@ -5,9 +5,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.farkas.source.Condition;
-import org.farkas.source.Decision;
-import org.farkas.source.DecisionModel;
+import org.farkas.model.Condition;
+import org.farkas.model.Decision;
+import org.farkas.model.DecisionModel;
 import org.farkas.trace.DecisionRow;
 
 /**

@@ -3,8 +3,8 @@ package org.farkas.criteria;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import org.farkas.source.Decision;
-import org.farkas.source.DecisionModel;
+import org.farkas.model.Decision;
+import org.farkas.model.DecisionModel;
 
 /**
  * Coverage of Boolean values that steer nothing: each comparison or negation outside decisions, as

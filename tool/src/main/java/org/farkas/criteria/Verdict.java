@@ -3,7 +3,8 @@ package org.farkas.criteria;
 import java.util.List;
 import java.util.SortedSet;
 import org.farkas.base.SourceSpan;
-import org.farkas.testcase.Assumption;
+import org.farkas.model.Assumption;
+import org.farkas.model.OpenReason;
 
 /** What is known of a target. */
 public sealed interface Verdict {

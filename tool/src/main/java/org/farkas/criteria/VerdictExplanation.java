@@ -5,7 +5,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.farkas.source.Decision;
+import org.farkas.model.Decision;
 import org.farkas.trace.ConditionValue;
 import org.farkas.trace.DecisionRow;
 

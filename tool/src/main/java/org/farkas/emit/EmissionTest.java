@@ -2,11 +2,11 @@ package org.farkas.emit;
 
 import java.util.List;
 import java.util.Optional;
+import org.farkas.model.RunEnd;
 import org.farkas.source.VolatileReads;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.ObservedCall;
-import org.farkas.testcase.RunEnd;
 
 /**
  * One test to be written.

@@ -1,7 +1,7 @@
 package org.farkas.emit;
 
+import org.farkas.model.OracleVerdict;
 import org.farkas.testcase.OracleBinding;
-import org.farkas.testcase.OracleVerdict;
 
 /**
  * An oracle's verdict on a test, which the emitted test asks for again.

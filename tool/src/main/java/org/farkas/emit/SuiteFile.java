@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.farkas.base.Category;
 import org.farkas.base.DiagnosticException;
-import org.farkas.testcase.RunEnd;
+import org.farkas.model.RunEnd;
 
 /** The C file of a suite in some style, and what stands beside it. */
 public final class SuiteFile {

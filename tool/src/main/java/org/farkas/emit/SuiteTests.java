@@ -2,9 +2,9 @@ package org.farkas.emit;
 
 import java.util.List;
 import java.util.Set;
+import org.farkas.model.RunEnd;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.LayoutBuilder;
-import org.farkas.testcase.RunEnd;
 
 /**
  * The tests of a suite as a style sees them.

@@ -8,10 +8,10 @@ import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
 import org.farkas.ir.CodePoint;
 import org.farkas.ir.Type;
+import org.farkas.model.Assumption;
 import org.farkas.proof.Datum.Lead;
 import org.farkas.proof.Datum.Number;
 import org.farkas.proof.Datum.Pointer;
-import org.farkas.testcase.Assumption;
 
 /**
  * Loads and stores through pointers. An access that is certainly undefined ends its ways: the guard

@@ -7,10 +7,10 @@ import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
 import org.farkas.ir.CodePoint;
 import org.farkas.ir.Instruction;
+import org.farkas.model.Assumption;
 import org.farkas.proof.Datum.Lead;
 import org.farkas.proof.Datum.Number;
 import org.farkas.proof.Datum.Pointer;
-import org.farkas.testcase.Assumption;
 
 /** The compiler's memcpy, memmove and memset. */
 final class BlockCopies {

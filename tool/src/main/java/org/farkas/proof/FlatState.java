@@ -23,7 +23,7 @@ import org.farkas.ir.Instruction;
 import org.farkas.ir.MarkCall;
 import org.farkas.ir.NotNull;
 import org.farkas.ir.Value;
-import org.farkas.source.Decision;
+import org.farkas.model.Decision;
 
 /** What instructions do to registers, marks and flat memory in a stretch of code without loops. */
 final class FlatState {

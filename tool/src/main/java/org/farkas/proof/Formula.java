@@ -9,9 +9,9 @@ import java.util.Set;
 import org.farkas.base.SourceSpan;
 import org.farkas.expr.Term;
 import org.farkas.ir.CodePoint;
+import org.farkas.model.Assumption;
 import org.farkas.source.CompilerChoices;
 import org.farkas.source.WeakDefinitions;
-import org.farkas.testcase.Assumption;
 
 /** What the walk through a unit collects: where labels may be satisfied, where ways were left. */
 final class Formula {

@@ -10,12 +10,12 @@ import org.farkas.criteria.Label;
 import org.farkas.criteria.Target;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
+import org.farkas.model.Decision;
+import org.farkas.model.DecisionTree;
+import org.farkas.model.FlatDecision;
+import org.farkas.model.SwitchInfo;
 import org.farkas.proof.PathState.Evaluated;
-import org.farkas.source.Decision;
-import org.farkas.source.DecisionTree;
-import org.farkas.source.FlatDecision;
 import org.farkas.source.SourceModel;
-import org.farkas.source.SwitchInfo;
 import org.farkas.trace.ConditionValue;
 
 /** When an evaluation of a decision or a switch satisfies labels. */

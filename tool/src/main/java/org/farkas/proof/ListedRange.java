@@ -1,7 +1,7 @@
 package org.farkas.proof;
 
 import java.math.BigInteger;
-import org.farkas.criteria.Certificate;
+import org.farkas.certificate.Certificate;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.farkas.certificate.NecessaryMarks;
 import org.farkas.criteria.Label;
-import org.farkas.criteria.NecessaryMarks;
 import org.farkas.criteria.Target;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
@@ -16,8 +16,8 @@ import org.farkas.ir.CodePoint;
 import org.farkas.ir.Function;
 import org.farkas.ir.MarkCall;
 import org.farkas.ir.Module;
+import org.farkas.model.Decision;
 import org.farkas.proof.PathState.Evaluated;
-import org.farkas.source.Decision;
 import org.farkas.source.SourceModel;
 
 /** What the marks in the instrumented program say of labels. */

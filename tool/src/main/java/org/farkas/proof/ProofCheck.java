@@ -6,11 +6,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.farkas.criteria.Certificate;
+import org.farkas.certificate.Certificate;
 import org.farkas.criteria.Target;
 import org.farkas.expr.simplify.Simplifications;
+import org.farkas.model.Assumption;
 import org.farkas.solve.TextSolver;
-import org.farkas.testcase.Assumption;
 
 /**
  * Shows again, by other means than those that found it, that no input satisfies labels. See the

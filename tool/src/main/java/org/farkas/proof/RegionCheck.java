@@ -27,8 +27,8 @@ import org.farkas.ir.MarkCall;
 import org.farkas.ir.Terminator;
 import org.farkas.ir.Type;
 import org.farkas.ir.Value;
+import org.farkas.model.SwitchInfo;
 import org.farkas.source.SourceModel;
-import org.farkas.source.SwitchInfo;
 
 /**
  * Shows that labels of a function's own code are never satisfied, by an inductive invariant that a

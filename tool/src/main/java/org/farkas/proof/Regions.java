@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.farkas.criteria.Certificate;
+import org.farkas.certificate.Certificate;
 import org.farkas.expr.Rewriting;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;

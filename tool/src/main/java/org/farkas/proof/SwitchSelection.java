@@ -3,7 +3,7 @@ package org.farkas.proof;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
-import org.farkas.source.SwitchInfo;
+import org.farkas.model.SwitchInfo;
 
 /** When a switch selects a label (C11 6.8.4.2, with the GNU ranges of cases). */
 final class SwitchSelection {

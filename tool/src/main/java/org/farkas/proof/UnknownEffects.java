@@ -9,12 +9,12 @@ import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
 import org.farkas.ir.CodePoint;
 import org.farkas.ir.Instruction;
+import org.farkas.model.Assumption;
 import org.farkas.proof.Datum.Lead;
 import org.farkas.proof.Datum.Pointer;
 import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
-import org.farkas.testcase.Assumption;
 
 /** What calls may write that is known of no longer. */
 final class UnknownEffects {

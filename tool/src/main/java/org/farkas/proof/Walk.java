@@ -26,9 +26,9 @@ import org.farkas.ir.Instruction;
 import org.farkas.ir.Module;
 import org.farkas.ir.Terminator;
 import org.farkas.ir.Value;
+import org.farkas.model.Assumption;
 import org.farkas.proof.Datum.Lead;
 import org.farkas.proof.Datum.Pointer;
-import org.farkas.testcase.Assumption;
 
 /**
  * All ways through a unit at once. Blocks are visited in an order in which everything that leads to

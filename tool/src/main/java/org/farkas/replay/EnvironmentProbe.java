@@ -12,13 +12,13 @@ import org.farkas.base.Executables;
 import org.farkas.base.SourceSpan;
 import org.farkas.emit.frameworks.TestFramework;
 import org.farkas.frontend.clang.ClangTools;
+import org.farkas.model.RunEnd;
 import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
-import org.farkas.testcase.RunEnd;
 
 /**
  * Tries what native runs need, one thing after the other, down to a contained run of a tiny

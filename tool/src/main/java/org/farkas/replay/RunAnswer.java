@@ -6,12 +6,12 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.farkas.base.DiagnosticException;
+import org.farkas.model.RunEnd;
 import org.farkas.source.CType;
 import org.farkas.source.SourceModel;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.ObjectValue;
-import org.farkas.testcase.RunEnd;
 import org.farkas.trace.Trace;
 import org.farkas.trace.TraceWord;
 

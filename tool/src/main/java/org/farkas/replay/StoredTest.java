@@ -1,8 +1,8 @@
 package org.farkas.replay;
 
 import java.util.Optional;
+import org.farkas.model.RunEnd;
 import org.farkas.testcase.InputVector;
-import org.farkas.testcase.RunEnd;
 
 /**
  * A test as it is stored.

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.farkas.model.RunEnd;
 import org.farkas.source.CType;
 import org.farkas.source.CallSequence;
 import org.farkas.source.VolatileReads;
@@ -21,7 +22,6 @@ import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.PointerSlot;
 import org.farkas.testcase.PointerTarget;
-import org.farkas.testcase.RunEnd;
 import org.farkas.testcase.ShapeGuess;
 import org.farkas.testcase.StubCall;
 

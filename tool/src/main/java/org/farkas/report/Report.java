@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import org.farkas.base.SourceSpan;
 import org.farkas.criteria.Verdict;
-import org.farkas.strategy.RefinementCounts;
-import org.farkas.testcase.Assumption;
-import org.farkas.testcase.OracleVerdict;
-import org.farkas.testcase.RunEnd;
+import org.farkas.model.Assumption;
+import org.farkas.model.OracleVerdict;
+import org.farkas.model.RunEnd;
+import org.farkas.schedule.RefinementCounts;
 
 /**
  * The result for one unit, ready for rendering. Tests are referred to by their names.

@@ -22,8 +22,8 @@ import org.farkas.criteria.RowPair;
 import org.farkas.criteria.SuitePlan;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
-import org.farkas.source.Condition;
-import org.farkas.source.Decision;
+import org.farkas.model.Condition;
+import org.farkas.model.Decision;
 import org.farkas.trace.DecisionRow;
 
 /**

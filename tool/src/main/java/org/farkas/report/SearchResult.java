@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import org.farkas.base.SourceSpan;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.SuitePlan;
-import org.farkas.source.Decision;
-import org.farkas.testcase.RunEnd;
+import org.farkas.model.Decision;
+import org.farkas.model.RunEnd;
 import org.jspecify.annotations.NullMarked;
 
 /**

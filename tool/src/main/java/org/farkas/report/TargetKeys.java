@@ -10,8 +10,8 @@ import org.farkas.base.ProjectFiles;
 import org.farkas.criteria.Label;
 import org.farkas.criteria.PairTarget;
 import org.farkas.criteria.Target;
-import org.farkas.source.Decision;
-import org.farkas.source.DecisionModel;
+import org.farkas.model.Decision;
+import org.farkas.model.DecisionModel;
 import org.jspecify.annotations.NullMarked;
 
 /**

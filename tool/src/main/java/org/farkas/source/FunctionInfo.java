@@ -2,6 +2,7 @@ package org.farkas.source;
 
 import java.util.List;
 import org.farkas.base.SourceSpan;
+import org.farkas.model.SourceFunction;
 
 /**
  * A function that the file declares or defines.

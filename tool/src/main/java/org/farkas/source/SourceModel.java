@@ -6,6 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.farkas.model.Condition;
+import org.farkas.model.Decision;
+import org.farkas.model.DecisionModel;
+import org.farkas.model.SwitchInfo;
 
 /**
  * Everything that the strategies, reports and emitters know of one source file.

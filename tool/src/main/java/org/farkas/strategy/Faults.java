@@ -11,11 +11,11 @@ import java.util.Set;
 import org.farkas.base.SourceSpan;
 import org.farkas.exec.machine.PathEnd;
 import org.farkas.exec.semantics.UndefinedKind;
+import org.farkas.model.Assumption;
+import org.farkas.model.RunEnd;
 import org.farkas.source.CallSequence;
-import org.farkas.testcase.Assumption;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
-import org.farkas.testcase.RunEnd;
 
 /**
  * What runs show to be wrong: findings, which inputs within the contract reach, and preconditions

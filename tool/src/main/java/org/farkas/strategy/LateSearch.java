@@ -3,7 +3,8 @@ package org.farkas.strategy;
 import java.util.List;
 import java.util.Optional;
 import org.farkas.base.Budget;
-import org.farkas.criteria.Certificate;
+import org.farkas.certificate.Certificate;
+import org.farkas.schedule.RefinementCounts;
 import org.farkas.solve.chain.SolverStatistics;
 
 /**

@@ -19,8 +19,8 @@ import org.farkas.ir.Instruction;
 import org.farkas.ir.Literals;
 import org.farkas.ir.Operands;
 import org.farkas.ir.Value;
+import org.farkas.model.Assumption;
 import org.farkas.source.FunctionInfo;
-import org.farkas.testcase.Assumption;
 
 /**
  * What verdicts rest on that C leaves to the C library or to the locale, as far as the unit can

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import org.farkas.cfg.ranges.RangeMemo;
-import org.farkas.criteria.OpenReason;
 import org.farkas.exec.guarded.GuardedEnd;
 import org.farkas.exec.guarded.GuardedExecution;
 import org.farkas.exec.guarded.Question;
@@ -21,10 +20,11 @@ import org.farkas.expr.Footprints;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
 import org.farkas.ir.Type;
+import org.farkas.model.Assumption;
+import org.farkas.model.OpenReason;
 import org.farkas.solve.Answer;
 import org.farkas.solve.Query;
 import org.farkas.solve.Solver;
-import org.farkas.testcase.Assumption;
 import org.farkas.testcase.InputLayout;
 
 /**

@@ -2,10 +2,10 @@ package org.farkas.strategy;
 
 import java.util.Optional;
 import org.farkas.criteria.Ledger;
-import org.farkas.criteria.OpenReason;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
-import org.farkas.testcase.Assumption;
+import org.farkas.model.Assumption;
+import org.farkas.model.OpenReason;
 import org.farkas.testcase.InputLayout;
 
 /**

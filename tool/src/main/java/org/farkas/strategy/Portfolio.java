@@ -3,7 +3,9 @@ package org.farkas.strategy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.farkas.criteria.Certificate;
+import org.farkas.certificate.Certificate;
+import org.farkas.schedule.HeapWatch;
+import org.farkas.schedule.TimeSliceScheduler;
 import org.farkas.solve.chain.SolverStatistics;
 
 /**

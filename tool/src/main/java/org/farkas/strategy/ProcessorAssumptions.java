@@ -7,7 +7,7 @@ import org.farkas.ir.Instruction;
 import org.farkas.ir.Operands;
 import org.farkas.ir.Type;
 import org.farkas.ir.Value;
-import org.farkas.testcase.Assumption;
+import org.farkas.model.Assumption;
 
 /** What verdicts rest on where a processor can do more than the machine does. */
 final class ProcessorAssumptions {

@@ -6,7 +6,7 @@ import java.util.stream.IntStream;
 import org.farkas.exec.machine.ConcreteRun;
 import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.PathEnd;
-import org.farkas.testcase.Assumption;
+import org.farkas.model.Assumption;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;

@@ -3,7 +3,7 @@ package org.farkas.strategy;
 import java.util.Set;
 import org.farkas.base.SourceSpan;
 import org.farkas.exec.machine.PathEnd;
-import org.farkas.testcase.RunEnd;
+import org.farkas.model.RunEnd;
 
 /** How the ends of a run in the machine and of one of the real program relate. */
 public final class RunComparison {

@@ -2,7 +2,9 @@ package org.farkas.strategy;
 
 import java.util.List;
 import java.util.Optional;
-import org.farkas.criteria.Certificate;
+import org.farkas.certificate.Certificate;
+import org.farkas.schedule.RefinementCounts;
+import org.farkas.schedule.Schedulable;
 import org.farkas.solve.chain.SolverStatistics;
 
 /**

@@ -13,10 +13,10 @@ import org.farkas.base.WorkLimit;
 import org.farkas.exec.machine.Alternative;
 import org.farkas.exec.machine.PathConstraint;
 import org.farkas.expr.Term;
+import org.farkas.model.Assumption;
 import org.farkas.solve.Answer;
 import org.farkas.solve.Query;
 import org.farkas.solve.Solver;
-import org.farkas.testcase.Assumption;
 import org.farkas.testcase.InputVector;
 
 /**

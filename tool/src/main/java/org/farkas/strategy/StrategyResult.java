@@ -2,9 +2,10 @@ package org.farkas.strategy;
 
 import java.util.List;
 import java.util.Optional;
-import org.farkas.criteria.Certificate;
+import org.farkas.certificate.Certificate;
 import org.farkas.criteria.Ledger;
-import org.farkas.criteria.OpenReason;
+import org.farkas.model.OpenReason;
+import org.farkas.schedule.RefinementCounts;
 
 /**
  * What a strategy hands back beside the ledger.

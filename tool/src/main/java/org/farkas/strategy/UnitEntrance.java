@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.Optional;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.SourceSpan;
-import org.farkas.criteria.OpenReason;
 import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.PathConstraint;
 import org.farkas.exec.machine.State;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
 import org.farkas.expr.eval.Assignment;
+import org.farkas.model.Assumption;
+import org.farkas.model.OpenReason;
 import org.farkas.solve.Solver;
-import org.farkas.testcase.Assumption;
 import org.farkas.testcase.InputLayout;
 
 /**

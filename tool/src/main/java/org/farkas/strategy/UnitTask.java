@@ -6,6 +6,7 @@ import java.util.Set;
 import org.farkas.base.Budget;
 import org.farkas.criteria.Ledger;
 import org.farkas.ir.Module;
+import org.farkas.schedule.Progress;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
 import org.farkas.testcase.InputVector;

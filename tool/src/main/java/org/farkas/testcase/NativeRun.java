@@ -3,6 +3,7 @@ package org.farkas.testcase;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import org.farkas.model.RunEnd;
 import org.farkas.trace.Trace;
 
 /**

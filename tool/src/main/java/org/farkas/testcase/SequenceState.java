@@ -2,6 +2,7 @@ package org.farkas.testcase;
 
 import java.util.Collection;
 import java.util.Optional;
+import org.farkas.model.Assumption;
 import org.farkas.source.CallSequence;
 import org.farkas.source.VariableInfo;
 

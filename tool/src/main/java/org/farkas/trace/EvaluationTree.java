@@ -7,9 +7,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.farkas.source.Decision;
-import org.farkas.source.DecisionTree;
-import org.farkas.source.FlatDecision;
+import org.farkas.model.Decision;
+import org.farkas.model.DecisionTree;
+import org.farkas.model.FlatDecision;
 
 /**
  * How a decision can be evaluated under short circuit: an inner node waits for a condition's value,

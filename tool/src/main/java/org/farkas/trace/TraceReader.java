@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.SequencedSet;
 import java.util.Set;
 import org.farkas.base.DiagnosticException;
-import org.farkas.source.Decision;
-import org.farkas.source.DecisionModel;
+import org.farkas.model.Decision;
+import org.farkas.model.DecisionModel;
 import org.farkas.trace.Observations.SwitchSelection;
 
 /**

@@ -11,6 +11,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.farkas.base.ContentHash;
+import org.farkas.job.Delivered;
+import org.farkas.job.output.OutputFile;
+import org.farkas.model.RunEnd;
 import org.farkas.source.SourceModel;
 import org.farkas.strategy.Candidate;
 import org.farkas.strategy.Effort;
@@ -19,7 +22,6 @@ import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.NativeRunner;
-import org.farkas.testcase.RunEnd;
 import org.farkas.trace.Trace;
 
 /** An engine whose searches replay what a test wrote down: traces per function, or an action. */
@@ -84,7 +86,7 @@ public final class ScriptedEngine implements UnitEngine {
   }
 
   @Override
-  public List<org.farkas.testcase.Assumption> assumptions(
+  public List<org.farkas.model.Assumption> assumptions(
       String function, org.farkas.testcase.ShapeOptions shapes, Optional<String> precondition) {
     throw new UnsupportedOperationException("there is no program to check proofs of");
   }

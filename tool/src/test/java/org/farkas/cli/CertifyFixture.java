@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.farkas.report.json.CertificateDigest;
+import org.farkas.certificate.json.CertificateDigest;
 
 /** What {@code farkas generate} wrote, and what {@code farkas certify} says of it. */
 abstract class CertifyFixture extends CommandLineFixture {

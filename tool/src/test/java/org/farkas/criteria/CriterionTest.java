@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import java.util.Set;
 import org.farkas.base.DiagnosticException;
-import org.farkas.source.Decision;
+import org.farkas.model.Decision;
 import org.farkas.source.SourceModel;
 import org.farkas.trace.SourceSketch;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package org.farkas.criteria;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.farkas.source.DecisionTree;
+import org.farkas.model.DecisionTree;
 
 /** All decision trees with a given number of leaves, each node plain or negated. */
 public final class DecisionTrees {

@@ -9,6 +9,7 @@ import java.util.Set;
 import org.farkas.base.Category;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.SourceSpan;
+import org.farkas.model.OpenReason;
 import org.farkas.source.SourceModel;
 import org.farkas.trace.SourceSketch;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
-import org.farkas.source.Decision;
+import org.farkas.model.Decision;
 import org.farkas.trace.DecisionRow;
 import org.farkas.trace.EvaluationTree;
 import org.farkas.trace.SourceSketch;

@@ -6,6 +6,7 @@ import static org.farkas.trace.TraceSketch.trace;
 import java.util.List;
 import java.util.Set;
 import org.farkas.base.SourceSpan;
+import org.farkas.model.OpenReason;
 import org.farkas.source.SourceModel;
 import org.farkas.trace.EvaluationTree;
 import org.farkas.trace.SourceSketch;

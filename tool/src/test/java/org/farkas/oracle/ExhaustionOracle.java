@@ -15,29 +15,29 @@ import org.farkas.app.GenerateOptions;
 import org.farkas.app.SourceRequest;
 import org.farkas.app.Strategies;
 import org.farkas.app.UnitEngine;
-import org.farkas.app.Work;
 import org.farkas.base.Budget;
 import org.farkas.criteria.Criterion;
 import org.farkas.criteria.Label;
 import org.farkas.criteria.Ledger;
-import org.farkas.criteria.OpenReason;
 import org.farkas.criteria.PairTarget;
 import org.farkas.criteria.PairVerdicts;
 import org.farkas.criteria.RowPair;
 import org.farkas.criteria.Scope;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
+import org.farkas.job.Work;
+import org.farkas.model.Assumption;
+import org.farkas.model.Condition;
+import org.farkas.model.Decision;
+import org.farkas.model.OpenReason;
+import org.farkas.model.SwitchInfo;
 import org.farkas.oracle.ExhaustionProgramGenerator.GeneratedUnit;
 import org.farkas.proof.Hints;
 import org.farkas.proof.ProofCheck;
 import org.farkas.solve.TextSolver;
-import org.farkas.source.Condition;
-import org.farkas.source.Decision;
 import org.farkas.source.SourceModel;
-import org.farkas.source.SwitchInfo;
 import org.farkas.strategy.Faults;
 import org.farkas.strategy.StrategyResult;
-import org.farkas.testcase.Assumption;
 
 /** Compares the tool's verdicts on one generated function with what running every input shows. */
 final class ExhaustionOracle {

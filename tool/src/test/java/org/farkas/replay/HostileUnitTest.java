@@ -5,8 +5,8 @@ import static org.farkas.replay.NativeUnit.INT;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.farkas.model.RunEnd;
 import org.farkas.testcase.NativeRun;
-import org.farkas.testcase.RunEnd;
 import org.farkas.trace.Trace;
 import org.farkas.trace.TraceWord;
 import org.junit.jupiter.api.AfterEach;

@@ -7,9 +7,9 @@ import static org.farkas.replay.NativeUnit.VOID;
 import static org.farkas.replay.NativeUnit.pointer;
 
 import java.nio.file.Path;
+import org.farkas.model.RunEnd;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
-import org.farkas.testcase.RunEnd;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

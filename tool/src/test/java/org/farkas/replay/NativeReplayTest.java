@@ -6,10 +6,10 @@ import static org.farkas.replay.NativeUnit.pointer;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.farkas.model.RunEnd;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.PointerTarget;
-import org.farkas.testcase.RunEnd;
 import org.farkas.trace.Trace;
 import org.farkas.trace.TraceWord;
 import org.junit.jupiter.api.Test;

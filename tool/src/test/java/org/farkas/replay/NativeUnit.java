@@ -12,13 +12,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.farkas.base.SourceSpan;
 import org.farkas.frontend.clang.ClangTools;
+import org.farkas.model.Condition;
+import org.farkas.model.Decision;
+import org.farkas.model.DecisionTree;
+import org.farkas.model.SwitchInfo;
 import org.farkas.source.CType;
-import org.farkas.source.Condition;
-import org.farkas.source.Decision;
-import org.farkas.source.DecisionTree;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
-import org.farkas.source.SwitchInfo;
 import org.farkas.source.VariableInfo;
 
 /**

@@ -2,7 +2,7 @@ package org.farkas.trace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.farkas.source.DecisionTree;
+import org.farkas.model.DecisionTree;
 import org.farkas.source.SourceModel;
 import org.junit.jupiter.api.Test;
 

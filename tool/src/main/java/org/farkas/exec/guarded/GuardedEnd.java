@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.farkas.base.SourceSpan;
-import org.farkas.criteria.OpenReason;
 import org.farkas.ir.CodePoint;
-import org.farkas.testcase.Assumption;
+import org.farkas.model.Assumption;
+import org.farkas.model.OpenReason;
 import org.farkas.trace.ConditionOutcome;
 
 /**

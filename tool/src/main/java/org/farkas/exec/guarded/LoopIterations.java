@@ -5,8 +5,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.farkas.criteria.OpenReason;
 import org.farkas.exec.machine.State;
+import org.farkas.model.OpenReason;
 
 /**
  * Which iterations of loops are followed. The first ones are, from where the loop is entered. Then

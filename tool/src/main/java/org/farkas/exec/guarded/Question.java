@@ -13,7 +13,7 @@ import org.farkas.exec.machine.PathConstraint;
 import org.farkas.exec.machine.State;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
-import org.farkas.testcase.Assumption;
+import org.farkas.model.Assumption;
 
 /**
  * Does any input come along any of several bundles of paths?

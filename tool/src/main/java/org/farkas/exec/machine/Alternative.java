@@ -7,7 +7,7 @@ import org.farkas.base.SourceSpan;
 import org.farkas.expr.Term;
 import org.farkas.expr.eval.Assignment;
 import org.farkas.ir.CodePoint;
-import org.farkas.testcase.Assumption;
+import org.farkas.model.Assumption;
 import org.farkas.trace.Trace;
 
 /** A side of a decision that the state's model did not take. Immutable; may be resumed often. */

@@ -9,7 +9,7 @@ import org.farkas.exec.semantics.Requirement;
 import org.farkas.exec.semantics.UndefinedKind;
 import org.farkas.expr.Term;
 import org.farkas.ir.CodePoint;
-import org.farkas.testcase.Assumption;
+import org.farkas.model.Assumption;
 
 /**
  * Questions that the inputs decide. What the path already answers is simply returned. Anything else

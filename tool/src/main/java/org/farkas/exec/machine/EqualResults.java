@@ -12,7 +12,7 @@ import org.farkas.expr.Term;
 import org.farkas.expr.eval.Assignment;
 import org.farkas.ir.Function.Promise;
 import org.farkas.ir.Type;
-import org.farkas.testcase.Assumption;
+import org.farkas.model.Assumption;
 import org.farkas.testcase.ScalarCell;
 
 /**

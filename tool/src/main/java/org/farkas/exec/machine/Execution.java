@@ -12,7 +12,7 @@ import org.farkas.exec.memory.ValueSlot;
 import org.farkas.exec.semantics.UndefinedKind;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
-import org.farkas.testcase.Assumption;
+import org.farkas.model.Assumption;
 
 /**
  * What the parts of the interpreter share: the state they work on, its innermost frame, and ways to

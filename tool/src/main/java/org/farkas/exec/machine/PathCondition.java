@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
-import org.farkas.testcase.Assumption;
+import org.farkas.model.Assumption;
 
 /**
  * An immutable list of constraints, oldest first, that shares its beginning with others.

@@ -2,7 +2,7 @@ package org.farkas.exec.machine;
 
 import java.util.Optional;
 import org.farkas.expr.Term;
-import org.farkas.testcase.Assumption;
+import org.farkas.model.Assumption;
 
 /**
  * One constraint of a path.

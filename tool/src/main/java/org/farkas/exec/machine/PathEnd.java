@@ -2,9 +2,9 @@ package org.farkas.exec.machine;
 
 import java.util.Optional;
 import org.farkas.base.SourceSpan;
-import org.farkas.criteria.OpenReason;
 import org.farkas.exec.semantics.UndefinedKind;
-import org.farkas.testcase.Assumption;
+import org.farkas.model.Assumption;
+import org.farkas.model.OpenReason;
 
 /** How a path ends, with the reason. */
 public sealed interface PathEnd {

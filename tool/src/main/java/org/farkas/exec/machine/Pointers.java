@@ -19,7 +19,7 @@ import org.farkas.exec.semantics.UndefinedKind;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
 import org.farkas.ir.CodePoint;
-import org.farkas.testcase.Assumption;
+import org.farkas.model.Assumption;
 
 /** Pointer values: their object and offset, arithmetic, and choosing between several objects. */
 final class Pointers {

@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
-import org.farkas.testcase.Assumption;
+import org.farkas.model.Assumption;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.MainArguments;

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.farkas.base.SourceSpan;
 import org.farkas.ir.CodePoint;
-import org.farkas.testcase.Assumption;
+import org.farkas.model.Assumption;
 import org.farkas.trace.ConditionOutcome;
 
 /**

@@ -16,7 +16,7 @@ import org.farkas.expr.Term;
 import org.farkas.expr.eval.Assignment;
 import org.farkas.expr.eval.Evaluator;
 import org.farkas.ir.CodePoint;
-import org.farkas.testcase.Assumption;
+import org.farkas.model.Assumption;
 import org.farkas.testcase.InputVector;
 import org.farkas.trace.ConditionOutcome;
 import org.farkas.trace.Trace;

@@ -2,7 +2,7 @@ package org.farkas.exec.machine;
 
 import org.farkas.exec.memory.OffsetShape;
 import org.farkas.expr.Term;
-import org.farkas.testcase.Assumption;
+import org.farkas.model.Assumption;
 
 /** Objects whose size depends on inputs get a fixed capacity, which is an assumption. */
 final class SymbolicSizes {

@@ -3,7 +3,7 @@ package org.farkas.exec.memory;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.farkas.expr.Term;
-import org.farkas.testcase.Assumption;
+import org.farkas.model.Assumption;
 import org.farkas.testcase.InputObject;
 
 /**

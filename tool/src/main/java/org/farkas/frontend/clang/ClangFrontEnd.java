@@ -18,9 +18,9 @@ import org.farkas.base.FullDisk;
 import org.farkas.base.SourceSpan;
 import org.farkas.frontend.clang.SourceReader.ReadSource;
 import org.farkas.ir.Module;
+import org.farkas.model.Decision;
 import org.farkas.source.CallCounts;
 import org.farkas.source.CallSequence;
-import org.farkas.source.Decision;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
 

@@ -9,10 +9,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
-import org.farkas.source.Condition;
-import org.farkas.source.Decision;
-import org.farkas.source.DecisionTree;
-import org.farkas.source.SwitchInfo;
+import org.farkas.model.Condition;
+import org.farkas.model.Decision;
+import org.farkas.model.DecisionTree;
+import org.farkas.model.SwitchInfo;
 
 /**
  * Finds and numbers the decisions, conditions and switches of function bodies, in the order of the

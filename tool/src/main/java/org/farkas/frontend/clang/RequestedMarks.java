@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.IntFunction;
 import org.farkas.base.SourceSpan;
-import org.farkas.source.Condition;
-import org.farkas.source.Decision;
-import org.farkas.source.DecisionTree;
+import org.farkas.model.Condition;
+import org.farkas.model.Decision;
+import org.farkas.model.DecisionTree;
 
 /**
  * What is marked on request besides decisions. It is numbered last, so that decisions have the same

@@ -9,8 +9,8 @@ import org.farkas.base.Category;
 import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.SourceSpan;
-import org.farkas.source.SwitchInfo;
-import org.farkas.source.SwitchInfo.CaseLabel;
+import org.farkas.model.SwitchInfo;
+import org.farkas.model.SwitchInfo.CaseLabel;
 
 /** Describes switch statements: the promoted operand and the labels. */
 final class SwitchReader {

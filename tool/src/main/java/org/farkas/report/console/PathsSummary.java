@@ -1,8 +1,8 @@
 package org.farkas.report.console;
 
 import java.util.Optional;
+import org.farkas.model.OracleVerdict;
 import org.farkas.report.Report;
-import org.farkas.testcase.OracleVerdict;
 
 /** What a summary says of an enumeration of paths. */
 final class PathsSummary {

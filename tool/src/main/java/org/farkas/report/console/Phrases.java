@@ -2,7 +2,7 @@ package org.farkas.report.console;
 
 import java.util.List;
 import java.util.stream.Collectors;
-import org.farkas.testcase.Assumption;
+import org.farkas.model.Assumption;
 
 /** Words that several parts of a summary use. */
 final class Phrases {

@@ -4,7 +4,7 @@ import java.io.PrintWriter;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 import org.farkas.base.Budget;
-import org.farkas.strategy.Progress;
+import org.farkas.schedule.Progress;
 
 /**
  * Shows progress while units are searched: on a terminal one status line that is rewritten in

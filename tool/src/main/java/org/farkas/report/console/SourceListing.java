@@ -6,11 +6,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.farkas.base.DiagnosticException;
 import org.farkas.criteria.Criterion;
-import org.farkas.source.Condition;
-import org.farkas.source.Decision;
-import org.farkas.source.DecisionModel;
-import org.farkas.source.SourceFunction;
-import org.farkas.source.SwitchInfo;
+import org.farkas.model.Condition;
+import org.farkas.model.Decision;
+import org.farkas.model.DecisionModel;
+import org.farkas.model.SourceFunction;
+import org.farkas.model.SwitchInfo;
 
 /** Lists a file's functions with their decisions, conditions and numbers of targets. */
 public final class SourceListing {

@@ -7,14 +7,15 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.SequencedMap;
 import org.farkas.base.SourceSpan;
+import org.farkas.base.json.JsonText;
 import org.farkas.criteria.Verdict;
+import org.farkas.model.Assumption;
+import org.farkas.model.OracleVerdict;
 import org.farkas.report.InputValue;
 import org.farkas.report.Reasons;
 import org.farkas.report.Remark;
 import org.farkas.report.Report;
-import org.farkas.strategy.RefinementCounts;
-import org.farkas.testcase.Assumption;
-import org.farkas.testcase.OracleVerdict;
+import org.farkas.schedule.RefinementCounts;
 
 /** Writes a report as {@code result.json}; see {@code docs/formats/result.md}. */
 public final class ResultJson {
@@ -224,7 +225,7 @@ public final class ResultJson {
   }
 
   /** Writes the member {@code inputs} of a test. */
-  static void inputs(JsonGenerator json, SequencedMap<String, InputValue> inputs)
+  public static void inputs(JsonGenerator json, SequencedMap<String, InputValue> inputs)
       throws IOException {
     json.writeObjectFieldStart("inputs");
     for (var entry : inputs.entrySet()) {

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.farkas.base.DiagnosticException;
-import org.farkas.criteria.OpenReason;
+import org.farkas.model.OpenReason;
 import org.jspecify.annotations.NullMarked;
 
 /** The only reader of {@code result.json}. It takes every format up to the current one. */

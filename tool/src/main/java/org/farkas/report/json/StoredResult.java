@@ -2,7 +2,7 @@ package org.farkas.report.json;
 
 import java.util.List;
 import java.util.Optional;
-import org.farkas.criteria.OpenReason;
+import org.farkas.model.OpenReason;
 import org.jspecify.annotations.NullMarked;
 
 /**

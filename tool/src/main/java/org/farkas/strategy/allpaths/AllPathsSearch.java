@@ -19,6 +19,7 @@ import org.farkas.expr.TermContext;
 import org.farkas.expr.eval.Assignment;
 import org.farkas.expr.simplify.Simplifications;
 import org.farkas.ir.Module;
+import org.farkas.model.Assumption;
 import org.farkas.solve.Answer;
 import org.farkas.solve.Solver;
 import org.farkas.solve.chain.SolverStatistics;
@@ -28,7 +29,6 @@ import org.farkas.strategy.ReplayMismatch;
 import org.farkas.strategy.SideQuestions;
 import org.farkas.strategy.StrategyResult;
 import org.farkas.strategy.UnitTask;
-import org.farkas.testcase.Assumption;
 
 /**
  * Every feasible path of a unit, depth first. A run that has ended leaves the sides that it did not

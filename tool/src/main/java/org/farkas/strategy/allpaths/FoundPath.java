@@ -3,7 +3,7 @@ package org.farkas.strategy.allpaths;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.farkas.testcase.OracleVerdict;
+import org.farkas.model.OracleVerdict;
 
 /**
  * A feasible path.

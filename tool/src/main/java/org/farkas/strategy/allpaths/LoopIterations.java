@@ -18,7 +18,7 @@ import org.farkas.ir.Instruction;
 import org.farkas.ir.Module;
 import org.farkas.ir.Type;
 import org.farkas.ir.Value;
-import org.farkas.source.Decision;
+import org.farkas.model.Decision;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
 
@@ -235,8 +235,8 @@ final class LoopIterations {
   /** Whether a decision of one condition is true where the condition is not. */
   private static boolean negated(Decision decision) {
     boolean negated = false;
-    org.farkas.source.DecisionTree tree = decision.tree();
-    while (tree instanceof org.farkas.source.DecisionTree.Not not) {
+    org.farkas.model.DecisionTree tree = decision.tree();
+    while (tree instanceof org.farkas.model.DecisionTree.Not not) {
       negated = !negated;
       tree = not.operand();
     }

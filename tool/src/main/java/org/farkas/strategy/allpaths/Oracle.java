@@ -9,6 +9,8 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 import org.farkas.base.DiagnosticException;
+import org.farkas.model.OracleVerdict;
+import org.farkas.model.RunEnd;
 import org.farkas.source.CType;
 import org.farkas.source.CallSequence;
 import org.farkas.source.SourceModel;
@@ -20,9 +22,7 @@ import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.NativeRunner;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.OracleBinding;
-import org.farkas.testcase.OracleVerdict;
 import org.farkas.testcase.PointerTarget;
-import org.farkas.testcase.RunEnd;
 
 /**
  * Judges native runs: the oracle is called natively as a unit of its own, with the memory before

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import org.farkas.testcase.Assumption;
-import org.farkas.testcase.OracleVerdict;
+import org.farkas.model.Assumption;
+import org.farkas.model.OracleVerdict;
 
 /** What an enumeration has found so far: each path, prefix and fault once. */
 final class PathAccount implements EarlierPaths.Reader {

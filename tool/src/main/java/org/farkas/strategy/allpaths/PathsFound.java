@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import org.farkas.testcase.Assumption;
-import org.farkas.testcase.OracleVerdict;
+import org.farkas.model.Assumption;
+import org.farkas.model.OracleVerdict;
 
 /**
  * What an enumeration found.

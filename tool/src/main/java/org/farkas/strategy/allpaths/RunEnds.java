@@ -10,6 +10,8 @@ import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.PathEnd;
 import org.farkas.exec.machine.State;
 import org.farkas.exec.semantics.UndefinedKind;
+import org.farkas.model.Assumption;
+import org.farkas.model.OracleVerdict;
 import org.farkas.strategy.Candidate;
 import org.farkas.strategy.Confirmer;
 import org.farkas.strategy.Faults;
@@ -17,11 +19,9 @@ import org.farkas.strategy.ReplayMismatch;
 import org.farkas.strategy.RunComparison;
 import org.farkas.strategy.UnitTask;
 import org.farkas.strategy.UnknownBytes;
-import org.farkas.testcase.Assumption;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.OracleBinding;
-import org.farkas.testcase.OracleVerdict;
 import org.farkas.trace.Trace;
 
 /**

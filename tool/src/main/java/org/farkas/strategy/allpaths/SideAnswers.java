@@ -12,10 +12,10 @@ import org.farkas.exec.machine.Alternative;
 import org.farkas.exec.machine.PathConstraint;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
+import org.farkas.model.Assumption;
 import org.farkas.solve.Answer;
 import org.farkas.solve.Query;
 import org.farkas.solve.Solver;
-import org.farkas.testcase.Assumption;
 
 /** Whether inputs go to the sides of decisions that runs have left. */
 final class SideAnswers {

@@ -6,9 +6,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.farkas.base.SourceSpan;
-import org.farkas.source.Condition;
+import org.farkas.model.Condition;
+import org.farkas.model.SwitchInfo;
 import org.farkas.source.SourceModel;
-import org.farkas.source.SwitchInfo;
 import org.farkas.trace.Trace;
 import org.farkas.trace.TraceWord;
 

@@ -10,12 +10,13 @@ import java.util.Optional;
 import java.util.Set;
 import org.farkas.base.Budget;
 import org.farkas.base.SourceSpan;
+import org.farkas.certificate.Certificate;
 import org.farkas.cfg.ranges.RangeMemo;
-import org.farkas.criteria.Certificate;
-import org.farkas.criteria.OpenReason;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
 import org.farkas.exec.guarded.LoopFact;
+import org.farkas.model.Assumption;
+import org.farkas.model.OpenReason;
 import org.farkas.solve.chain.SolverStatistics;
 import org.farkas.strategy.Blocker;
 import org.farkas.strategy.Confirmer;
@@ -24,7 +25,6 @@ import org.farkas.strategy.GuessGrowth;
 import org.farkas.strategy.Search;
 import org.farkas.strategy.UnitTask;
 import org.farkas.strategy.VerdictAssumptions;
-import org.farkas.testcase.Assumption;
 import org.farkas.testcase.ShapeGuess;
 
 /**

@@ -1,10 +1,10 @@
 package org.farkas.strategy.bounded;
 
 import java.util.Optional;
-import org.farkas.criteria.OpenReason;
 import org.farkas.exec.guarded.GuardedEnd;
+import org.farkas.model.Assumption;
+import org.farkas.model.OpenReason;
 import org.farkas.strategy.Blocker;
-import org.farkas.testcase.Assumption;
 
 /** Places where paths were left, as what may stand in the way of proofs. */
 final class PlaceLeft {

@@ -1,14 +1,14 @@
 package org.farkas.strategy.bounded;
 
 import java.util.List;
-import org.farkas.criteria.Certificate;
+import org.farkas.certificate.Certificate;
 import org.farkas.criteria.Target;
 import org.farkas.exec.guarded.GuardedExecution;
 import org.farkas.exec.guarded.HavocSet;
 import org.farkas.exec.guarded.LoopFact;
 import org.farkas.ir.Value;
+import org.farkas.model.Assumption;
 import org.farkas.strategy.UnitTask;
-import org.farkas.testcase.Assumption;
 
 /** Turns what a round supposed of loops into a certificate. */
 final class RoundCertificate {

@@ -7,14 +7,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.farkas.base.SourceSpan;
-import org.farkas.criteria.Certificate;
-import org.farkas.criteria.ExplorationTree;
+import org.farkas.certificate.Certificate;
+import org.farkas.certificate.ExplorationTree;
 import org.farkas.criteria.Target;
 import org.farkas.expr.Term;
 import org.farkas.ir.CodePoint;
+import org.farkas.model.Assumption;
 import org.farkas.strategy.TermTexts;
 import org.farkas.strategy.UnitTask;
-import org.farkas.testcase.Assumption;
 
 /** Turns an exhausted exploration into a certificate for the targets that it proves infeasible. */
 final class ExhaustionCertificate {

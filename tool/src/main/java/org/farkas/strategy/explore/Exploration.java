@@ -16,7 +16,6 @@ import org.farkas.base.Budget;
 import org.farkas.base.SourceSpan;
 import org.farkas.base.WorkLimit;
 import org.farkas.criteria.Ledger;
-import org.farkas.criteria.OpenReason;
 import org.farkas.criteria.Target;
 import org.farkas.exec.machine.Alternative;
 import org.farkas.exec.machine.InputModels;
@@ -30,6 +29,9 @@ import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
 import org.farkas.expr.eval.Assignment;
 import org.farkas.ir.CodePoint;
+import org.farkas.model.Assumption;
+import org.farkas.model.OpenReason;
+import org.farkas.model.RunEnd;
 import org.farkas.solve.Answer;
 import org.farkas.solve.Query;
 import org.farkas.solve.Solver;
@@ -40,10 +42,8 @@ import org.farkas.strategy.Faults;
 import org.farkas.strategy.SideQuestions;
 import org.farkas.strategy.UnitEntrance;
 import org.farkas.strategy.UnitTask;
-import org.farkas.testcase.Assumption;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputVector;
-import org.farkas.testcase.RunEnd;
 import org.farkas.trace.Trace;
 
 /**

@@ -10,12 +10,12 @@ import java.util.Map;
 import java.util.SequencedSet;
 import java.util.Set;
 import org.farkas.base.SourceSpan;
-import org.farkas.criteria.ExplorationTree;
-import org.farkas.criteria.ExplorationTreeBuilder;
+import org.farkas.certificate.ExplorationTree;
+import org.farkas.certificate.ExplorationTreeBuilder;
 import org.farkas.expr.Term;
 import org.farkas.ir.CodePoint;
+import org.farkas.model.RunEnd;
 import org.farkas.strategy.Blocker;
-import org.farkas.testcase.RunEnd;
 
 /** What an exploration writes down: its tree, and where and why ways through it were left. */
 final class ExplorationRecord {

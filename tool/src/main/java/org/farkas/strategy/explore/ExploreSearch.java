@@ -16,10 +16,11 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.farkas.base.Budget;
 import org.farkas.base.SourceSpan;
-import org.farkas.criteria.Certificate;
+import org.farkas.certificate.Certificate;
 import org.farkas.criteria.Ledger;
-import org.farkas.criteria.OpenReason;
 import org.farkas.criteria.Target;
+import org.farkas.model.Assumption;
+import org.farkas.model.OpenReason;
 import org.farkas.solve.chain.SolverStatistics;
 import org.farkas.strategy.Blocker;
 import org.farkas.strategy.Candidate;
@@ -30,7 +31,6 @@ import org.farkas.strategy.Search;
 import org.farkas.strategy.StrategyResult;
 import org.farkas.strategy.UnitTask;
 import org.farkas.strategy.VerdictAssumptions;
-import org.farkas.testcase.Assumption;
 import org.farkas.testcase.ShapeGuess;
 
 /**

@@ -6,19 +6,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.farkas.base.Budget;
+import org.farkas.certificate.Certificate;
+import org.farkas.certificate.NecessaryMarks;
 import org.farkas.cfg.ReturnsTwice;
 import org.farkas.cfg.ranges.FunctionRanges;
 import org.farkas.cfg.ranges.RangeAnalysis;
-import org.farkas.criteria.Certificate;
-import org.farkas.criteria.NecessaryMarks;
 import org.farkas.criteria.Target;
 import org.farkas.ir.Function;
+import org.farkas.model.Assumption;
 import org.farkas.solve.chain.SolverStatistics;
 import org.farkas.strategy.Confirmer;
 import org.farkas.strategy.Search;
 import org.farkas.strategy.UnitTask;
 import org.farkas.strategy.VerdictAssumptions;
-import org.farkas.testcase.Assumption;
 
 /**
  * Proves targets infeasible by intervals and congruences of integer registers alone, function by

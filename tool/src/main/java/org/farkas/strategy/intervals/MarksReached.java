@@ -7,17 +7,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.farkas.certificate.NecessaryMarks;
 import org.farkas.cfg.ranges.FunctionRanges;
 import org.farkas.cfg.ranges.Numbers;
 import org.farkas.criteria.Label;
-import org.farkas.criteria.NecessaryMarks;
 import org.farkas.ir.Block;
 import org.farkas.ir.Function;
 import org.farkas.ir.Instruction;
 import org.farkas.ir.MarkCall;
 import org.farkas.ir.Module;
+import org.farkas.model.SwitchInfo;
 import org.farkas.source.SourceModel;
-import org.farkas.source.SwitchInfo;
 
 /** Which marks a run may pass, as far as ranges say. */
 final class MarksReached {

@@ -8,11 +8,12 @@ import java.util.SequencedSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.farkas.criteria.Certificate;
-import org.farkas.criteria.OpenReason;
+import org.farkas.certificate.Certificate;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
 import org.farkas.expr.Term;
+import org.farkas.model.Assumption;
+import org.farkas.model.OpenReason;
 import org.farkas.strategy.Blocker;
 import org.farkas.strategy.Confirmer;
 import org.farkas.strategy.TargetReach;
@@ -20,7 +21,6 @@ import org.farkas.strategy.UnitTask;
 import org.farkas.strategy.VerdictAssumptions;
 import org.farkas.strategy.refine.graph.FlatUnit;
 import org.farkas.strategy.refine.graph.Place;
-import org.farkas.testcase.Assumption;
 
 /** The places of a graph on which verdicts depend, and the verdicts once they are excluded. */
 final class Goals {

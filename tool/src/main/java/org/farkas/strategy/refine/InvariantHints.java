@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.farkas.base.Budget;
-import org.farkas.criteria.Certificate;
+import org.farkas.certificate.Certificate;
 import org.farkas.criteria.Target;
 import org.farkas.expr.TermContext;
 import org.farkas.expr.simplify.Simplifications;

@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
 import org.farkas.expr.simplify.Simplifications;
-import org.farkas.testcase.Assumption;
+import org.farkas.model.Assumption;
 import org.junit.jupiter.api.Test;
 
 class PathConditionTest {

@@ -7,7 +7,7 @@ import org.farkas.exec.memory.Addresses;
 import org.farkas.exec.memory.Memory;
 import org.farkas.exec.memory.MemoryAccess;
 import org.farkas.exec.memory.MemoryObject;
-import org.farkas.testcase.Assumption;
+import org.farkas.model.Assumption;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -3,7 +3,7 @@ package org.farkas.frontend.clang;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import org.farkas.source.Decision;
+import org.farkas.model.Decision;
 import org.farkas.source.SourceModel;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import org.farkas.base.SourceSpan;
-import org.farkas.source.Condition;
+import org.farkas.model.Condition;
 import org.farkas.source.SourceModel;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -2,11 +2,11 @@ package org.farkas.frontend.clang;
 
 import java.util.stream.Collectors;
 import org.farkas.base.SourceSpan;
-import org.farkas.source.Condition;
-import org.farkas.source.Decision;
-import org.farkas.source.DecisionTree;
+import org.farkas.model.Condition;
+import org.farkas.model.Decision;
+import org.farkas.model.DecisionTree;
+import org.farkas.model.SwitchInfo;
 import org.farkas.source.SourceModel;
-import org.farkas.source.SwitchInfo;
 
 /** A source model as lines that a test can spell out. */
 final class Rendered {

@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import org.farkas.model.Decision;
 import org.farkas.source.CallCounts;
-import org.farkas.source.Decision;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

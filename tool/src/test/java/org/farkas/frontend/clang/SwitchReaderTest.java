@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Path;
 import org.farkas.base.Category;
 import org.farkas.base.DiagnosticException;
-import org.farkas.source.SwitchInfo;
+import org.farkas.model.SwitchInfo;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

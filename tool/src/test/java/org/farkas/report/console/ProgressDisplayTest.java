@@ -6,7 +6,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.concurrent.TimeUnit;
 import org.farkas.base.Budget;
-import org.farkas.strategy.Progress;
+import org.farkas.schedule.Progress;
 import org.junit.jupiter.api.Test;
 
 class ProgressDisplayTest {

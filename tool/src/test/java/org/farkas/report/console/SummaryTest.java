@@ -3,10 +3,10 @@ package org.farkas.report.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.farkas.base.SourceSpan;
-import org.farkas.criteria.OpenReason;
+import org.farkas.model.Assumption;
+import org.farkas.model.OpenReason;
 import org.farkas.report.Remark;
 import org.farkas.report.ReportSketch;
-import org.farkas.testcase.Assumption;
 import org.farkas.trace.SourceSketch;
 import org.junit.jupiter.api.Test;
 

@@ -7,11 +7,11 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.farkas.base.SourceSpan;
-import org.farkas.criteria.OpenReason;
+import org.farkas.model.Assumption;
+import org.farkas.model.OpenReason;
 import org.farkas.report.Remark;
 import org.farkas.report.Report;
 import org.farkas.report.ReportSketch;
-import org.farkas.testcase.Assumption;
 import org.farkas.trace.SourceSketch;
 import org.junit.jupiter.api.Test;
 

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.Map;
+import org.farkas.certificate.Certificate;
 import org.farkas.criteria.BranchCriterion;
-import org.farkas.criteria.Certificate;
 import org.farkas.strategy.SearchedUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

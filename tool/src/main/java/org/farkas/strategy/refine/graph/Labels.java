@@ -12,10 +12,10 @@ import org.farkas.criteria.Target;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
-import org.farkas.source.Decision;
-import org.farkas.source.DecisionTree;
+import org.farkas.model.Decision;
+import org.farkas.model.DecisionTree;
+import org.farkas.model.SwitchInfo;
 import org.farkas.source.SourceModel;
-import org.farkas.source.SwitchInfo;
 
 /** Where marks satisfy labels. */
 final class Labels {

@@ -4,9 +4,9 @@ import java.util.function.IntFunction;
 import org.farkas.criteria.Label;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
-import org.farkas.source.Decision;
-import org.farkas.source.DecisionTree;
-import org.farkas.source.FlatDecision;
+import org.farkas.model.Decision;
+import org.farkas.model.DecisionTree;
+import org.farkas.model.FlatDecision;
 import org.farkas.trace.ConditionValue;
 
 /**

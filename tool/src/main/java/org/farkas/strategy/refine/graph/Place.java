@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import org.farkas.base.SourceSpan;
 import org.farkas.cfg.regions.Activation;
-import org.farkas.criteria.OpenReason;
 import org.farkas.criteria.Target;
 import org.farkas.ir.CodePoint;
+import org.farkas.model.OpenReason;
 import org.farkas.strategy.Blocker;
 
 /** Where a run may stand. */

@@ -1,0 +1,32 @@
+package org.farkas.job;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.farkas.criteria.Criterion;
+import org.farkas.criteria.Scope;
+import org.jspecify.annotations.NullMarked;
+
+/** The options of {@code generate} that mean the same in every language. */
+@NullMarked
+public interface JobOptions {
+  /** The source file as the user named it. */
+  Path file();
+
+  /** The names of the chosen functions; empty with {@link #all}. */
+  List<String> functions();
+
+  /** Whether every function of the file is chosen. */
+  boolean all();
+
+  Scope scope();
+
+  Criterion criterion();
+
+  Work work();
+
+  /** The folder in which each unit gets a folder of its name. */
+  Path out();
+
+  /** Whether files that the user edited may be overwritten. */
+  boolean force();
+}

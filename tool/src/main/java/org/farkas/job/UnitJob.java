@@ -1,0 +1,169 @@
+package org.farkas.job;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.farkas.base.Budget;
+import org.farkas.base.DiagnosticException;
+import org.farkas.base.SourceSpan;
+import org.farkas.criteria.Ledger;
+import org.farkas.criteria.PathsCriterion;
+import org.farkas.criteria.SuitePlan;
+import org.farkas.criteria.Target;
+import org.farkas.criteria.Verdict;
+import org.farkas.criteria.VerdictExplanation;
+import org.farkas.job.output.OutputFile;
+import org.farkas.job.output.OutputFolder;
+import org.farkas.model.DecisionModel;
+import org.farkas.model.OpenReason;
+import org.farkas.report.Report;
+import org.farkas.report.ReportBuilder;
+import org.farkas.report.SearchResult;
+import org.jspecify.annotations.NullMarked;
+
+/** Takes one unit through search, plan, delivery and report, for every language and criterion. */
+@NullMarked
+final class UnitJob {
+  private static final int SHOWN_MISMATCHES = 3;
+
+  private final Subject subject;
+  private final Subject.Unit unit;
+  private final List<ResultWriter> writers;
+  private final UserInterface user;
+
+  /** Whether the criterion is one of paths, which has no targets before the search. */
+  private final boolean enumeratesPaths;
+
+  private final long startNanos = System.nanoTime();
+
+  /** Time spent waiting for other units, which is not part of this unit's effort. */
+  private long waitedNanos;
+
+  UnitJob(
+      Subject subject,
+      String function,
+      OutputFolder folder,
+      List<ResultWriter> writers,
+      UserInterface user,
+      Budget whole) {
+    this.subject = subject;
+    this.writers = writers;
+    this.user = user;
+    JobOptions options = subject.options(function);
+    this.enumeratesPaths = options.criterion() instanceof PathsCriterion;
+    DecisionModel model = subject.model();
+    Set<String> scope =
+        enumeratesPaths ? Set.of() : options.scope().functions(model, function, subject::callees);
+    this.unit =
+        new Subject.Unit(
+            function,
+            Ledger.of(model, options.criterion(), scope),
+            ReportBuilder.decisionsIn(model.decisions(), scope),
+            folder,
+            whole);
+  }
+
+  ExitStatus run(UnitPipeline.Passage passage) {
+    UnitOutcome outcome = search(passage);
+    SuitePlan plan = plan(outcome.found());
+    Delivered delivered = deliver(outcome, plan);
+    ExitStatus deliveredAs =
+        delivered
+            .problem()
+            .filter(e -> !Interruption.explains(e, unit.whole()))
+            .map(e -> user.failed(unit.function(), e))
+            .orElse(ExitStatus.DECIDED);
+    Report report = report(outcome, plan, delivered);
+    List<Path> shown = write(new UnitResult(report, delivered.files(), outcome.certificates()));
+    shown.addAll(outcome.streamedFiles());
+    user.unitDone(report, shown);
+    outcome.advice(report).ifPresent(user::note);
+    return deliveredAs.and(decided(report) ? ExitStatus.DECIDED : ExitStatus.OPEN);
+  }
+
+  private UnitOutcome search(UnitPipeline.Passage passage) {
+    if (enumeratesPaths) {
+      waitFor(passage::awaitDelivery); // an enumeration writes while it searches
+    }
+    UnitOutcome outcome = subject.search(unit);
+    if (unit.whole().cancelled()) {
+      explainInterruption(unit.ledger());
+    }
+    // On one processor, compiling this suite would take time from the next unit's budget.
+    waitFor(
+        Runtime.getRuntime().availableProcessors() > 1
+            ? passage::endSearch
+            : passage::awaitDelivery);
+    outcome.notes().forEach(this::note);
+    outcome.found().mismatches().stream()
+        .limit(SHOWN_MISMATCHES)
+        .forEach(each -> note("replay mismatch: " + each.message()));
+    return outcome;
+  }
+
+  private SuitePlan plan(SearchResult found) {
+    return enumeratesPaths ? found.planPaths() : found.plan(unit.ledger(), unit.decisions());
+  }
+
+  /** A suite that cannot be written as a program still gets its report. */
+  private static Delivered deliver(UnitOutcome outcome, SuitePlan plan) {
+    try {
+      return outcome.deliver(plan);
+    } catch (DiagnosticException e) {
+      return Delivered.withoutPrograms(plan, List.of(), e);
+    }
+  }
+
+  private Report report(UnitOutcome outcome, SuitePlan plan, Delivered delivered) {
+    long millis = (System.nanoTime() - startNanos - waitedNanos) / 1_000_000;
+    Report report =
+        ReportBuilder.build(
+            outcome.header(),
+            unit.whole().cancelled(),
+            unit.ledger(),
+            outcome.found(),
+            plan,
+            delivered.remarks(),
+            unit.decisions(),
+            new VerdictExplanation(unit.ledger()),
+            outcome.found().effort().measured(millis, PeakMemory.bytes()));
+    return outcome.complete(report, plan);
+  }
+
+  /** Stores the files of all writers, and returns the paths that are of interest to the user. */
+  private List<Path> write(UnitResult result) {
+    List<OutputFile> files = writers.stream().flatMap(each -> each.files(result).stream()).toList();
+    unit.folder().write(files);
+    return files.stream()
+        .filter(OutputFile::forUser)
+        .map(file -> unit.folder().path().resolve(file.path()))
+        .collect(Collectors.toCollection(ArrayList::new));
+  }
+
+  private boolean decided(Report report) {
+    boolean pathsMissing =
+        enumeratesPaths && report.paths().filter(Report.Paths::complete).isEmpty();
+    return report.totals().open() == 0 && !pathsMissing;
+  }
+
+  private void waitFor(Runnable stage) {
+    long beforeNanos = System.nanoTime();
+    stage.run();
+    waitedNanos += System.nanoTime() - beforeNanos;
+  }
+
+  private void note(String message) {
+    user.note(unit.function() + ": " + message);
+  }
+
+  private static void explainInterruption(Ledger ledger) {
+    for (Target target : ledger.undecided()) {
+      if (ledger.verdict(target) instanceof Verdict.Open open && open.lacksCause()) {
+        ledger.markOpen(
+            target, new OpenReason.OutOfBudget("the search was interrupted"), SourceSpan.UNKNOWN);
+      }
+    }
+  }
+}

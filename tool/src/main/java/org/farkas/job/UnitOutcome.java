@@ -1,0 +1,51 @@
+package org.farkas.job;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.farkas.criteria.SuitePlan;
+import org.farkas.job.output.OutputFile;
+import org.farkas.report.Report;
+import org.farkas.report.SearchResult;
+import org.jspecify.annotations.NullMarked;
+
+/** A unit after its search. It keeps the tests in the form of their language until delivery. */
+@NullMarked
+public interface UnitOutcome {
+  /** What was run, and on what. */
+  Report.Header header();
+
+  SearchResult found();
+
+  /** Messages about the search that stop nothing. */
+  default List<String> notes() {
+    return List.of();
+  }
+
+  /**
+   * Turns the planned tests into files, and tries them.
+   *
+   * @throws org.farkas.base.DiagnosticException if no test program can be written
+   */
+  Delivered deliver(SuitePlan plan);
+
+  /** The certificates of the infeasible targets. */
+  default List<OutputFile> certificates() {
+    return List.of();
+  }
+
+  /** Files that the search wrote while it ran, and that the user should know of. */
+  default List<Path> streamedFiles() {
+    return List.of();
+  }
+
+  /** Adds items that are no targets of the ledger, such as paths. */
+  default Report complete(Report report, SuitePlan plan) {
+    return report;
+  }
+
+  /** An option to try next, shown after the summary. */
+  default Optional<String> advice(Report report) {
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,26 @@
+package org.farkas.job;
+
+import org.farkas.base.Budget;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * How much is searched, and on how many threads.
+ *
+ * @param budgetMillis per unit
+ * @param deterministic whether the budget limits counted work instead of time
+ * @param seed of the random choices
+ * @param jobs units that are processed at the same time
+ * @param workers searches of one unit that run at the same time
+ */
+@NullMarked
+public record Work(long budgetMillis, boolean deterministic, long seed, int jobs, int workers) {
+  /** Real time on one thread. */
+  public static Work ofMillis(long budgetMillis) {
+    return new Work(budgetMillis, false, 1, 1, 1);
+  }
+
+  /** The budget of a unit, starting now, as a part of the budget of the whole run. */
+  public Budget budget(Budget whole) {
+    return deterministic ? whole.ofWork(budgetMillis) : whole.slice(budgetMillis);
+  }
+}

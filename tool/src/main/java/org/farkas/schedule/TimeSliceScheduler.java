@@ -1,0 +1,244 @@
+package org.farkas.schedule;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.farkas.base.Budget;
+import org.farkas.base.SourceSpan;
+import org.farkas.base.WorkClock;
+import org.farkas.criteria.Ledger;
+import org.farkas.criteria.Target;
+import org.farkas.criteria.Verdict;
+import org.farkas.model.OpenReason;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Runs the searches of one unit in time slices, on one or several threads, over one ledger. {@link
+ * Turns} chooses the next search. A search that runs out of memory or stack is abandoned, and the
+ * others continue.
+ *
+ * @param <S> the searches of one language
+ */
+@NullMarked
+public final class TimeSliceScheduler<S extends Schedulable> implements AutoCloseable {
+  private final Ledger ledger;
+  private final int workers;
+  private final HeapWatch heap;
+  private final BooleanSupplier done;
+  private final Consumer<S> beforeAbandoning;
+
+  /** Stopped as soon as the work is done, so that all workers return. */
+  private final Budget budget;
+
+  private final List<S> searches = new ArrayList<>();
+  private final Set<S> advancing = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final Set<S> released = Collections.newSetFromMap(new IdentityHashMap<>());
+
+  /** Why searches ended before their work did. */
+  private final List<OpenReason> losses = new ArrayList<>();
+
+  /**
+   * Creates a scheduler without searches.
+   *
+   * @param workers number of threads, at least 1
+   * @param done whether nothing is left to find; asked between time slices
+   * @param beforeAbandoning saves the results of a search before it is closed early
+   */
+  public TimeSliceScheduler(
+      Ledger ledger,
+      Budget budget,
+      int workers,
+      HeapWatch heap,
+      BooleanSupplier done,
+      Consumer<S> beforeAbandoning) {
+    this.ledger = ledger;
+    this.budget = budget.branch();
+    this.workers = workers;
+    this.heap = heap;
+    this.done = done;
+    this.beforeAbandoning = beforeAbandoning;
+  }
+
+  /** The budget that the searches must work under. */
+  public Budget budget() {
+    return budget;
+  }
+
+  /** Adds a search before {@link #run}; the scheduler closes it. */
+  public void add(S search) {
+    searches.add(search);
+  }
+
+  /** The searches that were added and not abandoned, in order. */
+  public synchronized List<S> searches() {
+    return List.copyOf(searches);
+  }
+
+  /**
+   * Advances the searches until the work is done, nothing is left to try, or the budget ends.
+   *
+   * @param filler a cheap search, such as random inputs, that takes its slices after the others;
+   *     the caller owns it
+   * @return whether the search was complete, and not cut by the budget or by lack of memory
+   */
+  public boolean run(S filler) {
+    if (!ledger.undecided().isEmpty()) {
+      searches.stream().filter(Schedulable::goesFirst).forEach(each -> each.advance(budget));
+    }
+    return done.getAsBoolean() || share(filler);
+  }
+
+  /** Runs a last step of every search; one that runs out of memory or stack is abandoned. */
+  public void finish(Consumer<S> step) {
+    for (S search : searches()) {
+      try {
+        step.accept(search);
+      } catch (OutOfMemoryError | StackOverflowError e) {
+        abandon(search, e);
+      }
+    }
+  }
+
+  /** If a search ended early, makes that the reason of open targets that have no better one. */
+  public void explainLosses() {
+    if (losses.isEmpty()) {
+      return;
+    }
+    for (Target target : ledger.undecided()) {
+      if (ledger.verdict(target) instanceof Verdict.Open open && open.lacksCause()) {
+        ledger.markOpen(target, losses.getFirst(), SourceSpan.UNKNOWN);
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    searches.forEach(Schedulable::close);
+  }
+
+  private boolean share(S filler) {
+    Turns<S> turns =
+        new Turns<>(
+            Stream.concat(searches.stream().filter(each -> !each.goesFirst()), Stream.of(filler))
+                .toList(),
+            Schedulable::joinsAfterMillis,
+            Schedulable::chargedInVain);
+    runNextSlice(turns); // small units end in the first slice, which is fastest on one thread
+    int helpers = Math.min(workers, turns.size()) - 1;
+    if (helpers < 1 || done.getAsBoolean()) {
+      work(turns);
+    } else {
+      try (ExecutorService pool = Executors.newFixedThreadPool(helpers)) {
+        List<Future<?>> helping = new ArrayList<>();
+        for (int i = 0; i < helpers; i++) {
+          helping.add(pool.submit(() -> work(turns)));
+        }
+        work(turns);
+        helping.forEach(TimeSliceScheduler::await);
+      }
+    }
+    budget.goOn();
+    return turns.isEmpty() && losses.isEmpty();
+  }
+
+  /** The loop of one worker. When the work is done or this worker fails, all others stop. */
+  private void work(Turns<S> turns) {
+    boolean orderly = false;
+    try {
+      while (!done.getAsBoolean() && !budget.exhausted() && runNextSlice(turns)) {}
+      orderly = true;
+    } finally {
+      if (!orderly || done.getAsBoolean()) {
+        budget.stop();
+      }
+    }
+  }
+
+  /** Returns false if every search that has work left is already running. */
+  private boolean runNextSlice(Turns<S> turns) {
+    Optional<Turns.Turn<S>> next = turns.next();
+    if (next.isEmpty()) {
+      return false;
+    }
+    long millis = turns.size() == 1 ? budget.remainingMillis() : next.get().millis();
+    WorkClock work = budget.workClock();
+    int undecided = ledger.undecided().size();
+    boolean left = advance(next.get().who(), millis);
+    // With several workers this includes what others decided meanwhile; an estimate is enough.
+    int decided = undecided - ledger.undecided().size();
+    turns.taken(next.get().who(), work.spentMillis(), undecided, decided, left);
+    return true;
+  }
+
+  private boolean advance(S search, long millis) {
+    try {
+      setAdvancing(search, true);
+      return search.advance(budget.slice(millis));
+    } catch (OutOfMemoryError | StackOverflowError e) {
+      abandon(search, e);
+      return false;
+    } finally {
+      setAdvancing(search, false);
+      if (heap.nearlyFull()) {
+        releaseOne();
+      }
+    }
+  }
+
+  private synchronized void setAdvancing(S search, boolean running) {
+    if (running) {
+      advancing.add(search);
+    } else {
+      advancing.remove(search);
+    }
+  }
+
+  /**
+   * Frees the memory of one idle search, since a nearly full heap slows all of them down. Earlier
+   * searches are chosen first, because they gain most at the start. The last one is never chosen.
+   */
+  private synchronized void releaseOne() {
+    List<S> going = searches.stream().filter(each -> !released.contains(each)).toList();
+    for (S search : going.subList(0, Math.max(0, going.size() - 1))) {
+      if (!advancing.contains(search)) {
+        released.add(search);
+        if (search.release()) {
+          losses.add(new OpenReason.OutOfBudget("memory ran short"));
+          return;
+        }
+      }
+    }
+  }
+
+  private synchronized void abandon(S search, VirtualMachineError cause) {
+    searches.remove(search);
+    beforeAbandoning.accept(search);
+    search.close();
+    String resource = cause instanceof OutOfMemoryError ? "memory" : "stack";
+    losses.add(new OpenReason.OutOfBudget("a search ran out of " + resource));
+  }
+
+  private static void await(Future<?> helper) {
+    try {
+      helper.get();
+    } catch (ExecutionException e) {
+      switch (e.getCause()) {
+        case RuntimeException failure -> throw failure;
+        case Error failure -> throw failure;
+        case null, default -> throw new IllegalStateException(e);
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}
