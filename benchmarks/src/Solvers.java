@@ -29,6 +29,7 @@ import org.farkas.expr.Simplifier;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
 import org.farkas.job.Work;
+import org.farkas.search.SolverFactory;
 import org.farkas.solve.Answer;
 import org.farkas.solve.Query;
 import org.farkas.solve.Solver;
@@ -37,7 +38,6 @@ import org.farkas.solve.chain.SolverStatistics;
 import org.farkas.solve.sat.CadicalSolver;
 import org.farkas.solve.smt.BitwuzlaSolver;
 import org.farkas.solve.smt.Z3Solver;
-import org.farkas.strategy.SolverFactory;
 import org.farkas.testcase.ShapeOptions;
 
 /**

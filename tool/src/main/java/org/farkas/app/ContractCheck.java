@@ -6,8 +6,8 @@ import org.farkas.base.DiagnosticException;
 import org.farkas.base.SourceSpan;
 import org.farkas.job.Suggestions;
 import org.farkas.job.UnitSelection;
+import org.farkas.search.Precondition;
 import org.farkas.source.SourceModel;
-import org.farkas.strategy.Precondition;
 import org.farkas.testcase.ShapeOptions;
 
 /** Checks what the user says of inputs against those that there are, before anything runs. */

@@ -12,13 +12,13 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.farkas.certificate.Certificate;
 import org.farkas.criteria.Ledger;
-import org.farkas.strategy.Candidate;
-import org.farkas.strategy.Confirmer;
-import org.farkas.strategy.Effort;
-import org.farkas.strategy.Finding;
-import org.farkas.strategy.ReplayMismatch;
-import org.farkas.strategy.RequiredPrecondition;
-import org.farkas.strategy.StrategyResult;
+import org.farkas.search.Candidate;
+import org.farkas.search.Effort;
+import org.farkas.search.Finding;
+import org.farkas.search.ReplayMismatch;
+import org.farkas.search.RequiredPrecondition;
+import org.farkas.search.StrategyResult;
+import org.farkas.search.confirm.Confirmer;
 import org.farkas.testcase.InputVector;
 
 /**

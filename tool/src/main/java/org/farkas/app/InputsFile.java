@@ -16,9 +16,9 @@ import org.farkas.replay.StoredSuite;
 import org.farkas.replay.StoredTest;
 import org.farkas.replay.SuiteStore;
 import org.farkas.report.Remark;
+import org.farkas.search.Candidate;
+import org.farkas.search.Finding;
 import org.farkas.source.SourceModel;
-import org.farkas.strategy.Candidate;
-import org.farkas.strategy.Finding;
 
 /** The suite as data, so that it runs again without any search. */
 final class InputsFile {

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import org.farkas.emit.SkippedBytes;
-import org.farkas.strategy.UnknownBytes;
+import org.farkas.search.UnknownBytes;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
 

@@ -8,8 +8,8 @@ import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
 import org.farkas.model.OpenReason;
+import org.farkas.search.StrategyResult;
 import org.farkas.source.VolatileReads;
-import org.farkas.strategy.StrategyResult;
 import org.farkas.testcase.InputVector;
 
 /**

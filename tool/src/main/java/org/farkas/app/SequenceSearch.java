@@ -15,10 +15,10 @@ import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
 import org.farkas.model.OpenReason;
+import org.farkas.search.StrategyResult;
+import org.farkas.search.UnitTask;
+import org.farkas.search.confirm.Confirmer;
 import org.farkas.source.CallSequence;
-import org.farkas.strategy.Confirmer;
-import org.farkas.strategy.StrategyResult;
-import org.farkas.strategy.UnitTask;
 import org.farkas.strategy.simplify.SuiteSimplifier;
 import org.farkas.testcase.InputVector;
 

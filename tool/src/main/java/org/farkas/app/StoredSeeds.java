@@ -15,13 +15,13 @@ import org.farkas.replay.StoredSuite;
 import org.farkas.replay.StoredTest;
 import org.farkas.replay.SuiteStore;
 import org.farkas.report.json.ResultJson;
+import org.farkas.search.Candidate;
+import org.farkas.search.Finding;
+import org.farkas.search.StrategyResult;
 import org.farkas.source.CallSequence;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VolatileReads;
-import org.farkas.strategy.Candidate;
-import org.farkas.strategy.Finding;
-import org.farkas.strategy.StrategyResult;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.SeedFit;
 

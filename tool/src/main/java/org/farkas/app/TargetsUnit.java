@@ -19,7 +19,7 @@ import org.farkas.job.Work;
 import org.farkas.job.output.OutputFile;
 import org.farkas.report.Report;
 import org.farkas.report.SearchResult;
-import org.farkas.strategy.StrategyResult;
+import org.farkas.search.StrategyResult;
 import org.jspecify.annotations.NullMarked;
 
 /** A C function that was searched for the targets of a criterion. */

@@ -38,10 +38,10 @@ import org.farkas.job.output.OutputFile;
 import org.farkas.replay.SuiteTrial;
 import org.farkas.replay.TrialSource;
 import org.farkas.report.Remark;
+import org.farkas.search.Candidate;
+import org.farkas.search.Finding;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceWords;
-import org.farkas.strategy.Candidate;
-import org.farkas.strategy.Finding;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObservedCall;
 

@@ -14,10 +14,10 @@ import org.farkas.base.ContentHash;
 import org.farkas.job.Delivered;
 import org.farkas.job.output.OutputFile;
 import org.farkas.model.RunEnd;
+import org.farkas.search.Candidate;
+import org.farkas.search.Effort;
+import org.farkas.search.StrategyResult;
 import org.farkas.source.SourceModel;
-import org.farkas.strategy.Candidate;
-import org.farkas.strategy.Effort;
-import org.farkas.strategy.StrategyResult;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
@@ -26,8 +26,8 @@ import org.farkas.trace.Trace;
 
 /** An engine whose searches replay what a test wrote down: traces per function, or an action. */
 public final class ScriptedEngine implements UnitEngine {
-  private static final org.farkas.strategy.UnknownBytes UNKNOWN =
-      new org.farkas.strategy.UnknownBytes(
+  private static final org.farkas.search.UnknownBytes UNKNOWN =
+      new org.farkas.search.UnknownBytes(
           new java.util.BitSet(), java.util.Map.of(), java.util.Map.of());
 
   private final SourceModel source;

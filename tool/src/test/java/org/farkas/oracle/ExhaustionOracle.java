@@ -34,10 +34,10 @@ import org.farkas.model.SwitchInfo;
 import org.farkas.oracle.ExhaustionProgramGenerator.GeneratedUnit;
 import org.farkas.proof.Hints;
 import org.farkas.proof.ProofCheck;
+import org.farkas.search.StrategyResult;
+import org.farkas.search.confirm.Faults;
 import org.farkas.solve.TextSolver;
 import org.farkas.source.SourceModel;
-import org.farkas.strategy.Faults;
-import org.farkas.strategy.StrategyResult;
 
 /** Compares the tool's verdicts on one generated function with what running every input shows. */
 final class ExhaustionOracle {

@@ -21,13 +21,13 @@ import org.farkas.criteria.Target;
 import org.farkas.model.Assumption;
 import org.farkas.model.OpenReason;
 import org.farkas.model.RunEnd;
+import org.farkas.search.Candidate;
+import org.farkas.search.Effort;
+import org.farkas.search.Finding;
+import org.farkas.search.RequiredPrecondition;
+import org.farkas.search.StrategyResult;
 import org.farkas.source.CType;
 import org.farkas.source.SourceModel;
-import org.farkas.strategy.Candidate;
-import org.farkas.strategy.Effort;
-import org.farkas.strategy.Finding;
-import org.farkas.strategy.RequiredPrecondition;
-import org.farkas.strategy.StrategyResult;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
@@ -38,8 +38,8 @@ import org.farkas.trace.Trace;
 
 /** Builds reports for tests: a unit {@code f(int x)}, runs written as traces, verdicts by id. */
 public final class ReportSketch {
-  private static final org.farkas.strategy.UnknownBytes UNKNOWN =
-      new org.farkas.strategy.UnknownBytes(
+  private static final org.farkas.search.UnknownBytes UNKNOWN =
+      new org.farkas.search.UnknownBytes(
           new java.util.BitSet(), java.util.Map.of(), java.util.Map.of());
 
   private static final CType.Int INT = new CType.Int("int", 32, true, CType.IntKind.OTHER, 4);

@@ -20,15 +20,15 @@ import org.farkas.expr.eval.Assignment;
 import org.farkas.expr.simplify.Simplifications;
 import org.farkas.ir.Module;
 import org.farkas.model.Assumption;
+import org.farkas.search.Effort;
+import org.farkas.search.ReplayMismatch;
+import org.farkas.search.StrategyResult;
+import org.farkas.search.UnitTask;
+import org.farkas.search.confirm.Confirmer;
+import org.farkas.search.confirm.SideQuestions;
 import org.farkas.solve.Answer;
 import org.farkas.solve.Solver;
 import org.farkas.solve.chain.SolverStatistics;
-import org.farkas.strategy.Confirmer;
-import org.farkas.strategy.Effort;
-import org.farkas.strategy.ReplayMismatch;
-import org.farkas.strategy.SideQuestions;
-import org.farkas.strategy.StrategyResult;
-import org.farkas.strategy.UnitTask;
 
 /**
  * Every feasible path of a unit, depth first. A run that has ended leaves the sides that it did not

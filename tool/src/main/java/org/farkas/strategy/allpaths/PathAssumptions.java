@@ -3,8 +3,8 @@ package org.farkas.strategy.allpaths;
 import java.util.ArrayList;
 import java.util.List;
 import org.farkas.model.Assumption;
-import org.farkas.strategy.UnitTask;
-import org.farkas.strategy.VerdictAssumptions;
+import org.farkas.search.UnitTask;
+import org.farkas.search.assume.VerdictAssumptions;
 
 /** What the claim rests on that there are no other paths. */
 final class PathAssumptions {

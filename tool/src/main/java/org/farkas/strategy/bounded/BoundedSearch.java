@@ -17,14 +17,14 @@ import org.farkas.criteria.Verdict;
 import org.farkas.exec.guarded.LoopFact;
 import org.farkas.model.Assumption;
 import org.farkas.model.OpenReason;
+import org.farkas.search.Blocker;
+import org.farkas.search.UnitTask;
+import org.farkas.search.assume.VerdictAssumptions;
+import org.farkas.search.confirm.Confirmer;
+import org.farkas.search.entry.FirstGuess;
+import org.farkas.search.entry.GuessGrowth;
+import org.farkas.search.spi.Search;
 import org.farkas.solve.chain.SolverStatistics;
-import org.farkas.strategy.Blocker;
-import org.farkas.strategy.Confirmer;
-import org.farkas.strategy.FirstGuess;
-import org.farkas.strategy.GuessGrowth;
-import org.farkas.strategy.Search;
-import org.farkas.strategy.UnitTask;
-import org.farkas.strategy.VerdictAssumptions;
 import org.farkas.testcase.ShapeGuess;
 
 /**

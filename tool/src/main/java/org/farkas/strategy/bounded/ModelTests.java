@@ -11,9 +11,9 @@ import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.State;
 import org.farkas.expr.TermContext;
 import org.farkas.expr.eval.Assignment;
+import org.farkas.search.Blocker;
+import org.farkas.search.confirm.Confirmer;
 import org.farkas.solve.Answer;
-import org.farkas.strategy.Blocker;
-import org.farkas.strategy.Confirmer;
 
 /**
  * Makes tests of the models that a round finds: runs them, and looks for better ones where a run

@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.farkas.exec.guarded.GuardedEnd;
 import org.farkas.model.Assumption;
 import org.farkas.model.OpenReason;
-import org.farkas.strategy.Blocker;
+import org.farkas.search.Blocker;
 
 /** Places where paths were left, as what may stand in the way of proofs. */
 final class PlaceLeft {

@@ -15,9 +15,9 @@ import org.farkas.exec.guarded.GuardedEnd;
 import org.farkas.exec.guarded.Question;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
+import org.farkas.search.Blocker;
+import org.farkas.search.reach.TargetReach;
 import org.farkas.solve.Answer;
-import org.farkas.strategy.Blocker;
-import org.farkas.strategy.TargetReach;
 
 /** Which of the places where paths were left are in the way of a proof. */
 final class PlacesLeft {

@@ -8,7 +8,7 @@ import org.farkas.exec.guarded.HavocSet;
 import org.farkas.exec.guarded.LoopFact;
 import org.farkas.ir.Value;
 import org.farkas.model.Assumption;
-import org.farkas.strategy.UnitTask;
+import org.farkas.search.UnitTask;
 
 /** Turns what a round supposed of loops into a certificate. */
 final class RoundCertificate {

@@ -13,8 +13,8 @@ import org.farkas.criteria.Target;
 import org.farkas.expr.Term;
 import org.farkas.ir.CodePoint;
 import org.farkas.model.Assumption;
-import org.farkas.strategy.TermTexts;
-import org.farkas.strategy.UnitTask;
+import org.farkas.search.UnitTask;
+import org.farkas.search.reach.TermTexts;
 
 /** Turns an exhausted exploration into a certificate for the targets that it proves infeasible. */
 final class ExhaustionCertificate {

@@ -15,7 +15,7 @@ import org.farkas.certificate.ExplorationTreeBuilder;
 import org.farkas.expr.Term;
 import org.farkas.ir.CodePoint;
 import org.farkas.model.RunEnd;
-import org.farkas.strategy.Blocker;
+import org.farkas.search.Blocker;
 
 /** What an exploration writes down: its tree, and where and why ways through it were left. */
 final class ExplorationRecord {

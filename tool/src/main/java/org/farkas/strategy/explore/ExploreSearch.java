@@ -21,16 +21,16 @@ import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
 import org.farkas.model.Assumption;
 import org.farkas.model.OpenReason;
+import org.farkas.search.Blocker;
+import org.farkas.search.Candidate;
+import org.farkas.search.StrategyResult;
+import org.farkas.search.UnitTask;
+import org.farkas.search.assume.VerdictAssumptions;
+import org.farkas.search.confirm.Confirmer;
+import org.farkas.search.entry.FirstGuess;
+import org.farkas.search.entry.GuessGrowth;
+import org.farkas.search.spi.Search;
 import org.farkas.solve.chain.SolverStatistics;
-import org.farkas.strategy.Blocker;
-import org.farkas.strategy.Candidate;
-import org.farkas.strategy.Confirmer;
-import org.farkas.strategy.FirstGuess;
-import org.farkas.strategy.GuessGrowth;
-import org.farkas.strategy.Search;
-import org.farkas.strategy.StrategyResult;
-import org.farkas.strategy.UnitTask;
-import org.farkas.strategy.VerdictAssumptions;
 import org.farkas.testcase.ShapeGuess;
 
 /**

@@ -12,7 +12,7 @@ import org.farkas.cfg.CodeDistances;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
 import org.farkas.ir.CodePoint;
-import org.farkas.strategy.TargetReach;
+import org.farkas.search.reach.TargetReach;
 
 /**
  * How near a state is to the targets that are open, and whether it can reach any of them. A target

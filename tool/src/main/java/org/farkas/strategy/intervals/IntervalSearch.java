@@ -14,11 +14,11 @@ import org.farkas.cfg.ranges.RangeAnalysis;
 import org.farkas.criteria.Target;
 import org.farkas.ir.Function;
 import org.farkas.model.Assumption;
+import org.farkas.search.UnitTask;
+import org.farkas.search.assume.VerdictAssumptions;
+import org.farkas.search.confirm.Confirmer;
+import org.farkas.search.spi.Search;
 import org.farkas.solve.chain.SolverStatistics;
-import org.farkas.strategy.Confirmer;
-import org.farkas.strategy.Search;
-import org.farkas.strategy.UnitTask;
-import org.farkas.strategy.VerdictAssumptions;
 
 /**
  * Proves targets infeasible by intervals and congruences of integer registers alone, function by

@@ -14,13 +14,13 @@ import org.farkas.criteria.Verdict;
 import org.farkas.expr.Term;
 import org.farkas.model.Assumption;
 import org.farkas.model.OpenReason;
-import org.farkas.strategy.Blocker;
-import org.farkas.strategy.Confirmer;
-import org.farkas.strategy.TargetReach;
-import org.farkas.strategy.UnitTask;
-import org.farkas.strategy.VerdictAssumptions;
-import org.farkas.strategy.refine.graph.FlatUnit;
-import org.farkas.strategy.refine.graph.Place;
+import org.farkas.search.Blocker;
+import org.farkas.search.UnitTask;
+import org.farkas.search.assume.VerdictAssumptions;
+import org.farkas.search.confirm.Confirmer;
+import org.farkas.search.graph.FlatUnit;
+import org.farkas.search.graph.Place;
+import org.farkas.search.reach.TargetReach;
 
 /** The places of a graph on which verdicts depend, and the verdicts once they are excluded. */
 final class Goals {

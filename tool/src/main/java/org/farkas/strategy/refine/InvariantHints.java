@@ -9,13 +9,13 @@ import org.farkas.certificate.Certificate;
 import org.farkas.criteria.Target;
 import org.farkas.expr.TermContext;
 import org.farkas.expr.simplify.Simplifications;
+import org.farkas.search.SolverFactory;
+import org.farkas.search.UnitCode;
+import org.farkas.search.graph.FlatUnit;
+import org.farkas.search.graph.Place;
+import org.farkas.search.graph.Questions;
 import org.farkas.solve.Solver;
 import org.farkas.solve.chain.SolverStatistics;
-import org.farkas.strategy.SolverFactory;
-import org.farkas.strategy.UnitCode;
-import org.farkas.strategy.refine.graph.FlatUnit;
-import org.farkas.strategy.refine.graph.Place;
-import org.farkas.strategy.refine.graph.Questions;
 import org.farkas.strategy.refine.invariants.InvariantProver;
 
 /** Invariants for claims whose own argument the checker cannot follow. It believes none of them. */

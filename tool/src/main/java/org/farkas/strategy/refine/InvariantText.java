@@ -14,9 +14,9 @@ import org.farkas.cfg.regions.Region;
 import org.farkas.expr.Rewriting;
 import org.farkas.expr.Term;
 import org.farkas.ir.Function;
-import org.farkas.strategy.TermTexts;
-import org.farkas.strategy.refine.graph.Place;
-import org.farkas.strategy.refine.graph.Vocabulary;
+import org.farkas.search.graph.Place;
+import org.farkas.search.graph.Vocabulary;
+import org.farkas.search.reach.TermTexts;
 
 /** Writes an invariant for a certificate, its variables named after those of the source. */
 final class InvariantText {

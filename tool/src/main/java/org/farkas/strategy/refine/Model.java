@@ -17,10 +17,10 @@ import org.farkas.base.SourceSpan;
 import org.farkas.expr.Term;
 import org.farkas.model.OpenReason;
 import org.farkas.schedule.RefinementCounts;
-import org.farkas.strategy.Blocker;
-import org.farkas.strategy.refine.graph.Place;
-import org.farkas.strategy.refine.graph.ProgramGraph;
-import org.farkas.strategy.refine.graph.Step;
+import org.farkas.search.Blocker;
+import org.farkas.search.graph.Place;
+import org.farkas.search.graph.ProgramGraph;
+import org.farkas.search.graph.Step;
 
 /**
  * The nodes into which places are split, and the edges that are left between them. See the package

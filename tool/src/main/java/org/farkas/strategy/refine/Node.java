@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Set;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
-import org.farkas.strategy.refine.graph.Place;
-import org.farkas.strategy.refine.graph.Step;
+import org.farkas.search.graph.Place;
+import org.farkas.search.graph.Step;
 
 /** A place and what holds there: a set of states. Compared by identity. */
 final class Node {

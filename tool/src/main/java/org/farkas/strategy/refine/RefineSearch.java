@@ -15,16 +15,16 @@ import org.farkas.expr.TermContext;
 import org.farkas.expr.simplify.Simplifications;
 import org.farkas.model.OpenReason;
 import org.farkas.schedule.RefinementCounts;
+import org.farkas.search.Blocker;
+import org.farkas.search.UnitTask;
+import org.farkas.search.confirm.Confirmer;
+import org.farkas.search.graph.FlatUnit;
+import org.farkas.search.graph.Place;
+import org.farkas.search.graph.Preimage;
+import org.farkas.search.graph.Questions;
+import org.farkas.search.spi.Search;
 import org.farkas.solve.Solver;
 import org.farkas.solve.chain.SolverStatistics;
-import org.farkas.strategy.Blocker;
-import org.farkas.strategy.Confirmer;
-import org.farkas.strategy.Search;
-import org.farkas.strategy.UnitTask;
-import org.farkas.strategy.refine.graph.FlatUnit;
-import org.farkas.strategy.refine.graph.Place;
-import org.farkas.strategy.refine.graph.Preimage;
-import org.farkas.strategy.refine.graph.Questions;
 
 /** The main loop of abstraction refinement with coarsening; see the package comment. */
 public final class RefineSearch implements Search {

@@ -23,15 +23,15 @@ import org.farkas.expr.Terms;
 import org.farkas.expr.eval.Assignment;
 import org.farkas.expr.eval.Evaluator;
 import org.farkas.ir.CodePoint;
-import org.farkas.strategy.Effort;
-import org.farkas.strategy.RunComparison;
-import org.farkas.strategy.UnitEntrance;
-import org.farkas.strategy.refine.graph.FlatUnit;
-import org.farkas.strategy.refine.graph.Place;
-import org.farkas.strategy.refine.graph.Preimage;
-import org.farkas.strategy.refine.graph.ProgramGraph;
-import org.farkas.strategy.refine.graph.Step;
-import org.farkas.strategy.refine.graph.Vocabulary;
+import org.farkas.search.Effort;
+import org.farkas.search.confirm.RunComparison;
+import org.farkas.search.entry.UnitEntrance;
+import org.farkas.search.graph.FlatUnit;
+import org.farkas.search.graph.Place;
+import org.farkas.search.graph.Preimage;
+import org.farkas.search.graph.ProgramGraph;
+import org.farkas.search.graph.Step;
+import org.farkas.search.graph.Vocabulary;
 
 /**
  * Follows runs on the machine from place to place, and says what predicates mean where a run

@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Map;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
-import org.farkas.strategy.refine.graph.Aliasing;
-import org.farkas.strategy.refine.graph.FlatUnit;
-import org.farkas.strategy.refine.graph.Place;
-import org.farkas.strategy.refine.graph.Preimage;
-import org.farkas.strategy.refine.graph.ProgramGraph;
-import org.farkas.strategy.refine.graph.Questions;
-import org.farkas.strategy.refine.graph.Step;
-import org.farkas.strategy.refine.graph.Vocabulary;
+import org.farkas.search.graph.Aliasing;
+import org.farkas.search.graph.FlatUnit;
+import org.farkas.search.graph.Place;
+import org.farkas.search.graph.Preimage;
+import org.farkas.search.graph.ProgramGraph;
+import org.farkas.search.graph.Questions;
+import org.farkas.search.graph.Step;
+import org.farkas.search.graph.Vocabulary;
 
 /**
  * What no run comes to, place by place, shown by induction over runs: no run begins there, and no

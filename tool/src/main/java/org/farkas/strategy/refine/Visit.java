@@ -3,7 +3,7 @@ package org.farkas.strategy.refine;
 import java.util.Map;
 import org.farkas.exec.machine.State;
 import org.farkas.expr.Term;
-import org.farkas.strategy.UnitEntrance;
+import org.farkas.search.entry.UnitEntrance;
 
 /**
  * A run that stands at a place.

@@ -3,21 +3,20 @@
  * "Enhancing structural software coverage by incrementally computing branch executability" (2011).
  *
  * <p><b>The program</b> is a graph of places and steps over flat memory: {@link
- * org.farkas.strategy.refine.graph}.
+ * org.farkas.search.graph}.
  *
  * <p><b>The model</b> ({@link org.farkas.strategy.refine.Model}) splits places: a node is a place
  * and literals, predicates over what holds there. Runs of tests on the machine ({@link
  * org.farkas.strategy.refine.Runs}) cover nodes. The frontier is an edge from a covered node to one
  * that is not, on a way to an open label, the closest first. If the edge itself is impossible
- * ({@link org.farkas.strategy.refine.graph.Questions}), it goes. Else the run that covers its start
- * is asked whether other inputs with the same path take the edge: a new test. Else the start is
- * split by the weakest precondition of the step ({@link
- * org.farkas.strategy.refine.graph.Preimage}), and the frontier moves back. With memory it is
- * &alpha; and wp under &alpha;, where &alpha; says which addresses are equal and which lie apart on
- * the run: other aliasings stay with the half that keeps the edge. Where the precondition depends
- * on something unknown there is no refinement; the edge is left alone. When a node is decided, the
- * splits that were made for it are undone in all nodes of their places (companions), and nodes that
- * another implies are dropped: coarsening.
+ * ({@link org.farkas.search.graph.Questions}), it goes. Else the run that covers its start is asked
+ * whether other inputs with the same path take the edge: a new test. Else the start is split by the
+ * weakest precondition of the step ({@link org.farkas.search.graph.Preimage}), and the frontier
+ * moves back. With memory it is &alpha; and wp under &alpha;, where &alpha; says which addresses
+ * are equal and which lie apart on the run: other aliasings stay with the half that keeps the edge.
+ * Where the precondition depends on something unknown there is no refinement; the edge is left
+ * alone. When a node is decided, the splits that were made for it are undone in all nodes of their
+ * places (companions), and nodes that another implies are dropped: coarsening.
  *
  * <p>Where preconditions would go round a loop without end, {@link
  * org.farkas.strategy.refine.InvariantSearch} takes over, on the same graph.

@@ -9,8 +9,8 @@ import java.util.Set;
 import org.farkas.app.CheckpointJson;
 import org.farkas.app.PathLines;
 import org.farkas.criteria.BranchCriterion;
+import org.farkas.search.SearchedUnit;
 import org.farkas.source.SourceModel;
-import org.farkas.strategy.SearchedUnit;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import org.farkas.criteria.BranchCriterion;
-import org.farkas.strategy.SearchedUnit;
+import org.farkas.search.SearchedUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

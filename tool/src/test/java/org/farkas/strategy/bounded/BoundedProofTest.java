@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.farkas.certificate.Certificate;
 import org.farkas.criteria.BranchCriterion;
-import org.farkas.strategy.SearchedUnit;
+import org.farkas.search.SearchedUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

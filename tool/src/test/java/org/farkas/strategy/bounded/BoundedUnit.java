@@ -7,11 +7,11 @@ import java.util.Map;
 import org.farkas.criteria.BranchCriterion;
 import org.farkas.criteria.Criterion;
 import org.farkas.criteria.MaskingMcdcCriterion;
+import org.farkas.search.SearchedUnit;
+import org.farkas.search.StrategyResult;
+import org.farkas.search.UnitTask;
+import org.farkas.search.confirm.Confirmer;
 import org.farkas.solve.chain.SolverStatistics;
-import org.farkas.strategy.Confirmer;
-import org.farkas.strategy.SearchedUnit;
-import org.farkas.strategy.StrategyResult;
-import org.farkas.strategy.UnitTask;
 
 /** A C text whose function {@code unit} is decided as one formula, without any random inputs. */
 final class BoundedUnit {

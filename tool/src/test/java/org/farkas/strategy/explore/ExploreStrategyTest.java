@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
-import org.farkas.strategy.Finding;
-import org.farkas.strategy.RequiredPrecondition;
+import org.farkas.search.Finding;
+import org.farkas.search.RequiredPrecondition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -6,9 +6,9 @@ import java.util.TreeMap;
 import org.farkas.criteria.Criterion;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.MaskingMcdcCriterion;
-import org.farkas.strategy.Portfolio;
-import org.farkas.strategy.SearchedUnit;
-import org.farkas.strategy.StrategyResult;
+import org.farkas.search.SearchedUnit;
+import org.farkas.search.StrategyResult;
+import org.farkas.search.portfolio.Portfolio;
 
 /** A C text whose function {@code unit} is explored for real: clang, native runs, solvers. */
 record ExploredUnit(Ledger ledger, StrategyResult result) {

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import org.farkas.criteria.BranchCriterion;
+import org.farkas.search.SearchedUnit;
+import org.farkas.search.StrategyResult;
+import org.farkas.search.UnitTask;
+import org.farkas.search.confirm.Confirmer;
 import org.farkas.solve.chain.SolverStatistics;
-import org.farkas.strategy.Confirmer;
-import org.farkas.strategy.SearchedUnit;
-import org.farkas.strategy.StrategyResult;
-import org.farkas.strategy.UnitTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -16,10 +16,10 @@ import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
 import org.farkas.expr.eval.Assignment;
 import org.farkas.expr.eval.Evaluator;
+import org.farkas.search.graph.Place;
+import org.farkas.search.graph.Questions;
+import org.farkas.search.graph.Vocabulary;
 import org.farkas.solve.Answer;
-import org.farkas.strategy.refine.graph.Place;
-import org.farkas.strategy.refine.graph.Questions;
-import org.farkas.strategy.refine.graph.Vocabulary;
 
 /**
  * Of candidates at the headers of one nest of loops, the largest set that implies itself: those

@@ -16,10 +16,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
-import org.farkas.strategy.refine.graph.FlatUnit;
-import org.farkas.strategy.refine.graph.Place;
-import org.farkas.strategy.refine.graph.Questions;
-import org.farkas.strategy.refine.graph.Vocabulary;
+import org.farkas.search.graph.FlatUnit;
+import org.farkas.search.graph.Place;
+import org.farkas.search.graph.Questions;
+import org.farkas.search.graph.Vocabulary;
 
 /**
  * Tries to prove that no run comes to some places, by the cheapest means first: without any

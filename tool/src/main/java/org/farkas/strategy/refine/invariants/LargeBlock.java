@@ -11,12 +11,12 @@ import org.farkas.expr.Remainders;
 import org.farkas.expr.Rewriting;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
-import org.farkas.strategy.refine.graph.FlatUnit;
-import org.farkas.strategy.refine.graph.Place;
-import org.farkas.strategy.refine.graph.ProgramGraph;
-import org.farkas.strategy.refine.graph.Step;
-import org.farkas.strategy.refine.graph.Vocabulary;
-import org.farkas.strategy.refine.graph.Write;
+import org.farkas.search.graph.FlatUnit;
+import org.farkas.search.graph.Place;
+import org.farkas.search.graph.ProgramGraph;
+import org.farkas.search.graph.Step;
+import org.farkas.search.graph.Vocabulary;
+import org.farkas.search.graph.Write;
 
 /**
  * Composes the steps from one cut point up to the next ones: Beyer, Cimatti, Griggio, Keremoglu,

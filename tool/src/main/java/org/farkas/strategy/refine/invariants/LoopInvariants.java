@@ -15,9 +15,9 @@ import java.util.stream.Collectors;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
 import org.farkas.expr.Terms;
+import org.farkas.search.graph.Place;
+import org.farkas.search.graph.Questions;
 import org.farkas.solve.Answer;
-import org.farkas.strategy.refine.graph.Place;
-import org.farkas.strategy.refine.graph.Questions;
 
 /** Facts that were found to hold at loops' headers, and the proofs that are made of them. */
 final class LoopInvariants {

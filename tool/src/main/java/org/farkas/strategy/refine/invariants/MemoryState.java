@@ -4,9 +4,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Function;
 import org.farkas.expr.Term;
-import org.farkas.strategy.refine.graph.FlatUnit;
-import org.farkas.strategy.refine.graph.Vocabulary;
-import org.farkas.strategy.refine.graph.Write;
+import org.farkas.search.graph.FlatUnit;
+import org.farkas.search.graph.Vocabulary;
+import org.farkas.search.graph.Write;
 
 /** What memory holds somewhere in a large block, in terms of what it held at the block's start. */
 final class MemoryState {

@@ -16,8 +16,8 @@ import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
 import org.farkas.expr.Terms;
-import org.farkas.strategy.refine.graph.Place;
-import org.farkas.strategy.refine.graph.Vocabulary;
+import org.farkas.search.graph.Place;
+import org.farkas.search.graph.Vocabulary;
 
 /** What an invariant at one loop's header may be made of, guessed from the code around it. */
 final class Predicates {

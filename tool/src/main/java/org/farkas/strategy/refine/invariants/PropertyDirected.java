@@ -14,8 +14,8 @@ import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
 import org.farkas.expr.eval.Assignment;
 import org.farkas.expr.eval.Evaluator;
+import org.farkas.search.graph.Place;
 import org.farkas.solve.Answer;
-import org.farkas.strategy.refine.graph.Place;
 
 /**
  * Looks for clauses over given predicates that are inductive together and exclude one place.

@@ -10,9 +10,9 @@ import java.util.Random;
 import org.farkas.expr.Term;
 import org.farkas.expr.eval.Assignment;
 import org.farkas.expr.eval.Evaluator;
-import org.farkas.strategy.refine.graph.Place;
-import org.farkas.strategy.refine.graph.Questions;
-import org.farkas.strategy.refine.graph.Vocabulary;
+import org.farkas.search.graph.Place;
+import org.farkas.search.graph.Questions;
+import org.farkas.search.graph.Vocabulary;
 
 /**
  * Runs transitions on numbers, from a state that a solver has found. Each state on the way refutes

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.SequencedSet;
 import org.farkas.expr.Term;
 import org.farkas.expr.Terms;
-import org.farkas.strategy.refine.graph.Place;
-import org.farkas.strategy.refine.graph.Vocabulary;
+import org.farkas.search.graph.Place;
+import org.farkas.search.graph.Vocabulary;
 
 /**
  * For each header, the registers, marks and cells of memory on which it depends how a run goes on.

@@ -2,7 +2,7 @@ package org.farkas.strategy.refine.invariants;
 
 import java.util.function.UnaryOperator;
 import org.farkas.expr.Term;
-import org.farkas.strategy.refine.graph.Place;
+import org.farkas.search.graph.Place;
 
 /**
  * All ways from the entry or a loop's header to another place that pass no header.

@@ -16,8 +16,8 @@ import java.util.Set;
 import org.farkas.cfg.DirectedGraph;
 import org.farkas.cfg.StronglyConnectedComponents;
 import org.farkas.expr.Term;
-import org.farkas.strategy.refine.graph.FlatUnit;
-import org.farkas.strategy.refine.graph.Place;
+import org.farkas.search.graph.FlatUnit;
+import org.farkas.search.graph.Place;
 
 /** The unit's entry and the headers of its loops, with the transitions out of them. */
 final class TransitionSystem {

@@ -1,0 +1,75 @@
+package org.farkas.search.assume;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.farkas.ir.Block;
+import org.farkas.ir.Instruction;
+import org.farkas.ir.Operands;
+import org.farkas.ir.Type;
+import org.farkas.ir.Value;
+import org.farkas.model.Assumption;
+import org.farkas.search.UnitCode;
+
+/** What verdicts rest on where a processor can do more than the machine does. */
+final class ProcessorAssumptions {
+  private ProcessorAssumptions() {}
+
+  static List<Assumption> of(UnitCode unit) {
+    List<Block> blocks =
+        unit.functions().stream()
+            .flatMap(name -> unit.module().functions().get(name).blocks().stream())
+            .toList();
+    List<Assumption> result = new ArrayList<>();
+    if (ExtendedInputs.mayOccurIn(unit)) {
+      result.add(
+          about(
+              "long double",
+              "inputs of this type hold values of it: the leading bit of the significand is set"
+                  + " exactly if the exponent is not zero"));
+    }
+    if (unit.module().pointerBytes() == Integer.BYTES
+        && blocks.stream()
+            .flatMap(block -> block.instructions().stream())
+            .anyMatch(ProcessorAssumptions::returnsThroughX87)) {
+      result.add(
+          about(
+              "floating results",
+              "no function returns a signalling NaN, which 32-bit x86 may make a quiet one"));
+    }
+    if (blocks.stream().anyMatch(ProcessorAssumptions::comparesAndExchanges)) {
+      result.add(about("compare-exchange", "a weak one does not fail spuriously (C11 7.17.7.4)"));
+    }
+    return result;
+  }
+
+  private static Assumption about(String subject, String detail) {
+    return new Assumption(Assumption.Kind.IMPLEMENTATION, subject, detail, false);
+  }
+
+  /** Loading a narrower number into the x87 converts it; one of its own format stays as it is. */
+  private static boolean returnsThroughX87(Instruction instruction) {
+    return instruction instanceof Instruction.Call call
+        && call.result()
+            .map(Value::type)
+            .filter(
+                type -> type instanceof Type.Float(Type.Format format) && format != Type.Format.X87)
+            .isPresent();
+  }
+
+  /**
+   * In the IR a compare-exchange, weak or strong, is an atomic load whose value becomes a member of
+   * the pair that is its result.
+   */
+  private static boolean comparesAndExchanges(Block block) {
+    List<Value> loaded = new ArrayList<>();
+    for (Instruction instruction : block.instructions()) {
+      if (instruction instanceof Instruction.Load load && load.isVolatile()) {
+        loaded.add(load.result());
+      } else if (instruction instanceof Instruction.InsertMember
+          && Operands.of(instruction).stream().anyMatch(loaded::contains)) {
+        return true;
+      }
+    }
+    return false;
+  }
+}

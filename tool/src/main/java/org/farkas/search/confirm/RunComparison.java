@@ -1,0 +1,78 @@
+package org.farkas.search.confirm;
+
+import java.util.Set;
+import org.farkas.base.SourceSpan;
+import org.farkas.exec.machine.PathEnd;
+import org.farkas.model.RunEnd;
+
+/** How the ends of a run in the machine and of one of the real program relate. */
+public final class RunComparison {
+  /** What {@code __builtin_trap} and {@code __builtin_debugtrap} end with: SIGILL, SIGTRAP. */
+  private static final Set<RunEnd> TRAPS =
+      Set.of(new RunEnd(RunEnd.Kind.CRASHED, 4), new RunEnd(RunEnd.Kind.CRASHED, 5));
+
+  private RunComparison() {}
+
+  /** Whether the machine ran to an end that the C standard and the author of the unit allow. */
+  public static boolean isClean(PathEnd end) {
+    return switch (end) {
+      case PathEnd.Returned _, PathEnd.Exited _ -> true;
+      case PathEnd.Aborted aborted -> !aborted.failedAssertion();
+      case PathEnd.Undefined _,
+          PathEnd.Unsupported _,
+          PathEnd.Bound _,
+          PathEnd.Approximate _,
+          PathEnd.Cut _ ->
+          false;
+    };
+  }
+
+  /** Whether the real program ended as the machine says; true where the machine can't say. */
+  public static boolean agree(PathEnd end, RunEnd run) {
+    return switch (end) {
+      case PathEnd.Returned _ -> run.kind() == RunEnd.Kind.RETURNED;
+      case PathEnd.Exited exited ->
+          run.kind() == RunEnd.Kind.EXITED && (exited.code() & 0xff) == (run.code() & 0xff);
+      case PathEnd.Aborted aborted ->
+          run.kind() == RunEnd.Kind.ABORTED || isTrap(aborted) && TRAPS.contains(run);
+      case PathEnd.Undefined _,
+          PathEnd.Unsupported _,
+          PathEnd.Bound _,
+          PathEnd.Approximate _,
+          PathEnd.Cut _ ->
+          true;
+    };
+  }
+
+  private static boolean isTrap(PathEnd.Aborted aborted) {
+    return aborted.cause() == PathEnd.AbortCause.TRAP_INSTRUCTION;
+  }
+
+  /** How a run that is not clean goes wrong, for a reader. */
+  static String fault(PathEnd end, RunEnd run) {
+    return switch (end) {
+      case PathEnd.Undefined undefined -> undefined.message() + at(undefined.where());
+      case PathEnd.Aborted aborted when aborted.failedAssertion() ->
+          Faults.FAILING_ASSERTION + ": " + aborted.message() + at(aborted.where());
+      case PathEnd.Bound bound ->
+          "an access beyond what is assumed of the inputs: " + bound.assumption();
+      case PathEnd.Unsupported unsupported ->
+          "what is not supported: " + unsupported.reason() + at(unsupported.where());
+      case PathEnd.Approximate approximate -> approximate.reason() + at(approximate.where());
+      case PathEnd.Cut cut
+          when cut.limit() == PathEnd.Limit.CALL_DEPTH && run.kind() == RunEnd.Kind.CRASHED ->
+          Faults.EXHAUSTED_STACK.formatted(run.code());
+      case PathEnd.Cut _ when run.kind() == RunEnd.Kind.TIMEOUT -> "its run does not end in time";
+      case PathEnd.Cut cut when run.kind() == RunEnd.Kind.CRASHED ->
+          "the real program is killed by signal %d, behind what can be followed: %s"
+              .formatted(run.code(), cut.reason());
+      case PathEnd.Cut cut -> "its run is too long to be followed: " + cut.reason();
+      case PathEnd.Returned _, PathEnd.Exited _, PathEnd.Aborted _ ->
+          "the real program behaves otherwise than its source says";
+    };
+  }
+
+  private static String at(SourceSpan where) {
+    return where.equals(SourceSpan.UNKNOWN) ? "" : " (" + where + ")";
+  }
+}

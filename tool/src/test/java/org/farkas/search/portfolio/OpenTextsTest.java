@@ -1,0 +1,129 @@
+package org.farkas.search.portfolio;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.farkas.criteria.BranchCriterion;
+import org.farkas.criteria.Target;
+import org.farkas.criteria.Verdict;
+import org.farkas.model.Assumption;
+import org.farkas.model.OpenReason;
+import org.farkas.search.SearchedUnit;
+import org.farkas.strategy.bounded.BoundedSearch;
+import org.farkas.strategy.explore.ExploreSearch;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** What a reader is told of targets that a bound keeps open. */
+class OpenTextsTest {
+  @TempDir Path scratch;
+
+  private static String guess(Assumption.Kind kind, String subject, String detail, boolean cut) {
+    return OpenTexts.text(
+        new OpenReason.InputBound(new Assumption(kind, subject, detail, false)), cut);
+  }
+
+  private static String stream(String subject) {
+    Assumption.Size size = new Assumption.Size("16 characters", true);
+    return OpenTexts.text(
+        new OpenReason.InputBound(
+            Assumption.atMost(Assumption.Kind.STRING_CAPACITY, subject, size, false)),
+        false);
+  }
+
+  @Test
+  void sizesNameNoNumberThatMayHaveGrownAndTheOptionThatFixesThem() {
+    assertThat(guess(Assumption.Kind.CAPACITY, "*list->items", "at most 8 elements", true))
+        .isEqualTo(
+            "larger objects behind 'list->items' than were tried may reach it; --length"
+                + " 'list->items=N' says how many elements there are, --budget gives time for"
+                + " larger ones");
+    assertThat(guess(Assumption.Kind.STRING_CAPACITY, "*s", "a NUL within 9 elements", false))
+        .isEqualTo(
+            "more characters in 's' than were tried may reach it; --string 's=N' says how many"
+                + " there are");
+    assertThat(stream("*in")).contains("--length 'in=N'");
+    assertThat(stream("opened files"))
+        .isEqualTo("more characters in opened files than were tried may reach it");
+  }
+
+  @Test
+  void loopsNameNoNumberOfARoundThatTakesFewOnPurpose() {
+    assertThat(OpenTexts.text(new OpenReason.LoopBound(1), true))
+        .isEqualTo(
+            "more iterations of a loop than were tried may reach it; --budget gives more time for"
+                + " them");
+    assertThat(OpenTexts.text(new OpenReason.RecursionBound(3), false))
+        .isEqualTo("deeper recursion than was tried may reach it");
+  }
+
+  @Test
+  void otherBoundsAreSentences() {
+    assertThat(guess(Assumption.Kind.OBJECT_START, "*p", "nothing lies before it", false))
+        .isEqualTo("a pointer 'p' further into an array than was tried may reach it");
+    assertThat(OpenTexts.text(new OpenReason.EndlessRun(), false))
+        .startsWith("a run on the way there has no");
+    assertThat(OpenTexts.text(new OpenReason.InputBound(Assumption.NO_SHARING), false))
+        .contains("--alias P,Q");
+    assertThat(
+            OpenTexts.text(
+                new OpenReason.OtherBound("no sequence of at most 3 calls reaches it"), true))
+        .isEqualTo("no sequence of at most 3 calls reaches it");
+  }
+
+  @ParameterizedTest
+  @EnumSource(Assumption.Kind.class)
+  void theRecordDecidesTheAdviceAndNotItsText(Assumption.Kind kind) {
+    String text = new Assumption(kind, "*p->next", "at most 8 elements", false).toString();
+    assertThat(OpenTexts.text(new OpenReason.OtherBound(text), true)).isEqualTo(text);
+  }
+
+  @Test
+  void targetsThatStayOpenGetThemWithTheirPlace() {
+    SearchedUnit unit =
+        SearchedUnit.of(
+            scratch,
+            "int unit(int *p) { if (p[-300] == 3) return 1; return 0; }",
+            new BranchCriterion(),
+            20_000,
+            false,
+            task -> new Portfolio(task, List.of(ExploreSearch::new), 1).run());
+    assertThat(unit.ledger().undecided()).isNotEmpty();
+    for (Target target : unit.ledger().undecided()) {
+      Verdict.Open open = (Verdict.Open) unit.ledger().verdict(target);
+      assertThat(open.kind()).isEqualTo(OpenReason.Kind.BOUND);
+      assertThat(open.text()).startsWith("a pointer 'p' further into an array than was tried");
+      assertThat(open.where().line()).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void whatTheWorldDoesNotDoComesBeforeLimitsThatGrow() {
+    String text =
+        """
+        #include <stdio.h>
+        int unit(FILE *in)
+        {
+            int n = 0;
+            while (fgetc(in) != EOF) n++;
+            if (ferror(in)) return -1;
+            return n;
+        }
+        """;
+    SearchedUnit unit =
+        SearchedUnit.of(
+            scratch,
+            text,
+            new BranchCriterion(),
+            10_000,
+            false,
+            task -> new Portfolio(task, List.of(BoundedSearch::new), 1).run());
+    Target error = unit.ledger().undecided().getFirst();
+    assertThat(error.text()).isEqualTo("ferror(in)");
+    assertThat(((Verdict.Open) unit.ledger().verdict(error)).text())
+        .isEqualTo("environment: a stream can be read without errors");
+  }
+}
