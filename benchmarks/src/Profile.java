@@ -30,7 +30,7 @@ public final class Profile {
     NATIVE("native runs of candidates", "replay.NativeReplay"),
     MACHINE("the machine, concrete and symbolic", "exec."),
     SOLVERS("solvers", "solve."),
-    SEARCH("the rest of searching and simplifying", "app.ClangEngine.search"),
+    SEARCH("the rest of searching and simplifying", "app.c.ClangEngine.search"),
     COMPILING("suites: compiling with gcc and clang", "replay.TrialSource.compile"),
     LINKING("suites: linking", "replay.SuiteTrial.link"),
     RUNNING("suites: running", "replay.SuiteTrial.run"),

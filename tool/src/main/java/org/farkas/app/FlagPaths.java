@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.function.BinaryOperator;
 
 /** Makes compiler flags that name relative paths valid in another folder. */
-final class FlagPaths {
+public final class FlagPaths {
   /** Flags whose value, joined or in the next argument, is a path. */
   private static final List<String> NAMING_PATHS =
       List.of("-isystem", "-iquote", "-idirafter", "-include", "-imacros", "-I", "-L");
@@ -20,7 +20,7 @@ final class FlagPaths {
   private FlagPaths() {}
 
   /** The flags, given for the folder {@code from}, as they read in the folder {@code to}. */
-  static List<String> rebased(List<String> flags, Path from, Path to) {
+  public static List<String> rebased(List<String> flags, Path from, Path to) {
     return mapped(
         flags,
         (flag, path) ->

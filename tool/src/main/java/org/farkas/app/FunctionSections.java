@@ -31,7 +31,7 @@ public record FunctionSections(
    */
   public record Claim(Optional<String> function, ShapeOptions shapes, SourceSpan where) {}
 
-  GenerateOptions of(String function, GenerateOptions others) {
+  public GenerateOptions of(String function, GenerateOptions others) {
     return options.getOrDefault(function, others);
   }
 }

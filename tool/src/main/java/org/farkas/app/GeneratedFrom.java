@@ -12,9 +12,9 @@ import java.util.Optional;
  *
  * @param folder in which {@code farkas generate} was run
  */
-record GeneratedFrom(Path folder) {
+public record GeneratedFrom(Path folder) {
   /** The file that a name means here, or meant there. */
-  Optional<Path> find(Path name) {
+  public Optional<Path> find(Path name) {
     return Optional.of(name)
         .filter(Files::exists)
         .or(() -> Optional.of(folder.resolve(name)).filter(Files::exists));
@@ -27,7 +27,7 @@ record GeneratedFrom(Path folder) {
    *
    * @param name of the file, as the user gave it
    */
-  List<String> flags(List<String> given, Path name) {
+  public List<String> flags(List<String> given, Path name) {
     if (Files.exists(name)) {
       return given;
     }
@@ -40,7 +40,7 @@ record GeneratedFrom(Path folder) {
    * Whether two places are in the same file, as far as their names tell, which depend on the folder
    * that they are seen from.
    */
-  static boolean sameFile(String one, String other) {
+  public static boolean sameFile(String one, String other) {
     Path here = withoutParents(one);
     Path there = withoutParents(other);
     return here.endsWith(there) || there.endsWith(here);

@@ -12,7 +12,7 @@ import org.farkas.base.DiagnosticException;
 import org.farkas.base.FullDisk;
 
 /** A folder for files that nobody needs later; deleted when closed. */
-final class ScratchFolder implements AutoCloseable {
+public final class ScratchFolder implements AutoCloseable {
   private static final String ELSEWHERE =
       "set TMPDIR and FARKAS_JAVA_OPTS=-Djava.io.tmpdir=... to one that can be written";
 
@@ -22,7 +22,7 @@ final class ScratchFolder implements AutoCloseable {
     this.path = path;
   }
 
-  static ScratchFolder create() {
+  public static ScratchFolder create() {
     try {
       return new ScratchFolder(Files.createTempDirectory("farkas"));
     } catch (IOException e) {
@@ -40,7 +40,7 @@ final class ScratchFolder implements AutoCloseable {
     }
   }
 
-  Path path() {
+  public Path path() {
     return path;
   }
 

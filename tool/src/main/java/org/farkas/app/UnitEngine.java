@@ -135,7 +135,7 @@ public interface UnitEngine extends AutoCloseable {
     }
 
     /** The same with tests that there are already. */
-    Task with(List<InputVector> tests) {
+    public Task with(List<InputVector> tests) {
       return new Task(
           function, ledger, options, budget, simplification, progress, paths, earlier, tests);
     }
@@ -200,7 +200,7 @@ public interface UnitEngine extends AutoCloseable {
     private static final int TITLE_WORDS = 12;
 
     /** Its number and its outcomes; of many, those in the middle are left out. */
-    String title() {
+    public String title() {
       List<String> words = new ArrayList<>(outcomes);
       if (words.size() > TITLE_WORDS) {
         int left = words.size() - TITLE_WORDS;
@@ -210,14 +210,14 @@ public interface UnitEngine extends AutoCloseable {
       return "path %d: %s".formatted(number, String.join(", ", words));
     }
 
-    List<String> comments() {
+    public List<String> comments() {
       List<String> comments = new ArrayList<>(List.of("There for this path: " + path));
       oracle.ifPresent(check -> comments.add("oracle: " + check.verdict().label()));
       return comments;
     }
 
     /** What the emitted test can ask for again. */
-    Optional<OracleCheck> conclusive() {
+    public Optional<OracleCheck> conclusive() {
       return oracle.filter(check -> check.verdict() != OracleVerdict.INCONCLUSIVE);
     }
   }

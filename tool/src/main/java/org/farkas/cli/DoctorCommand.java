@@ -2,7 +2,7 @@ package org.farkas.cli;
 
 import java.util.List;
 import java.util.concurrent.Callable;
-import org.farkas.app.DoctorJob;
+import org.farkas.app.c.DoctorJob;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.Version;
 import org.farkas.replay.EnvironmentCheck;

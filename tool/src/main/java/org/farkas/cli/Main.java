@@ -3,8 +3,8 @@ package org.farkas.cli;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.util.List;
-import org.farkas.app.ClangEngine;
 import org.farkas.app.UnitEngine;
+import org.farkas.app.c.ClangEngine;
 import org.farkas.base.Budget;
 import org.farkas.job.ExitStatus;
 

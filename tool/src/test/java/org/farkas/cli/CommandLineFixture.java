@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.farkas.app.ClangEngine;
+import org.farkas.app.c.ClangEngine;
 import org.farkas.base.Budget;
 import org.farkas.replay.StoredJson;
 import org.farkas.report.console.Style;

@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.farkas.app.CheckpointJson;
+import org.farkas.app.generate.CheckpointJson;
 import org.farkas.strategy.allpaths.Checkpoint;
 import org.junit.jupiter.api.Test;
 

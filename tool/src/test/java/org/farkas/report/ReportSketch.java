@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import org.farkas.app.SearchResults;
+import org.farkas.app.generate.SearchResults;
 import org.farkas.base.SourceSpan;
 import org.farkas.criteria.BranchCriterion;
 import org.farkas.criteria.Criterion;

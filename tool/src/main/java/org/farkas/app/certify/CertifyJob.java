@@ -1,0 +1,388 @@
+package org.farkas.app.certify;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.farkas.app.GeneratedFrom;
+import org.farkas.app.ScratchFolder;
+import org.farkas.app.SourceRequest;
+import org.farkas.app.UnitEngine;
+import org.farkas.base.Budget;
+import org.farkas.base.DiagnosticException;
+import org.farkas.certificate.Certificate;
+import org.farkas.certificate.CertificateBasis;
+import org.farkas.certificate.json.CertificateDigest;
+import org.farkas.certificate.json.CertificateReader;
+import org.farkas.criteria.Criterion;
+import org.farkas.criteria.Target;
+import org.farkas.frontend.clang.HarmlessFlags;
+import org.farkas.job.UserInterface;
+import org.farkas.model.Assumption;
+import org.farkas.model.Decision;
+import org.farkas.proof.Outcome;
+import org.farkas.report.json.ResultJson;
+import org.farkas.report.json.ResultReader;
+import org.farkas.report.json.StoredResult;
+import org.farkas.source.CallCounts;
+import org.farkas.source.CallSequence;
+import org.farkas.source.SourceModel;
+
+/** {@code farkas certify}: shows the claims of certificates again, from the source. */
+public final class CertifyJob {
+  private static final String FOLDER = "certificates";
+  private static final String RESULT = ResultJson.FILE_NAME;
+
+  private final CertifyOptions options;
+  private final UnitEngine.Factory engines;
+  private final UserInterface user;
+  private final Budget budget;
+  private final List<CertifyResult.Item> items = new ArrayList<>();
+  private final List<String> uncertified = new ArrayList<>();
+
+  public CertifyJob(
+      CertifyOptions options, UnitEngine.Factory engines, UserInterface user, Budget budget) {
+    this.options = options;
+    this.engines = engines;
+    this.user = user;
+    this.budget = budget;
+  }
+
+  /** One certificate's file. */
+  private record Stored(
+      String unit, Certificate certificate, Optional<CertificateBasis> basis, boolean intact) {}
+
+  /** What a program is made of; certificates that agree in it share one. */
+  private record Request(SourceRequest source) {}
+
+  /** Checks all certificates in the folder. */
+  public CertifyResult run() {
+    Map<Request, List<Stored>> byProgram = new LinkedHashMap<>();
+    for (Path unit : units()) {
+      Optional<StoredResult> result = ResultReader.read(unit);
+      List<Certificate> beside = new ArrayList<>();
+      for (Path file : jsonFiles(unit.resolve(FOLDER))) {
+        read(unit, file, result.flatMap(StoredResult::function))
+            .ifPresent(
+                stored -> {
+                  beside.add(stored.certificate());
+                  stored
+                      .basis()
+                      .flatMap(basis -> request(stored, basis))
+                      .ifPresent(
+                          request ->
+                              byProgram
+                                  .computeIfAbsent(request, _ -> new ArrayList<>())
+                                  .add(stored));
+                });
+      }
+      result
+          .map(each -> StoredVerdicts.uncertified(each, beside))
+          .orElse(List.of())
+          .forEach(id -> uncertified.add(unit.getFileName() + ": " + id));
+    }
+    try (ScratchFolder scratch = ScratchFolder.create()) {
+
+      byProgram.forEach((request, certificates) -> check(request, certificates, scratch.path()));
+    }
+    return new CertifyResult(items, uncertified);
+  }
+
+  /** The folders of units: the given one, or those in it. */
+  private List<Path> units() {
+    Path folder = options.folder();
+    if (Files.exists(folder.resolve(RESULT)) || Files.exists(folder.resolve(FOLDER))) {
+      return List.of(folder.toAbsolutePath().normalize());
+    }
+    try (Stream<Path> all = Files.list(folder)) {
+      List<Path> units =
+          all.filter(each -> Files.exists(each.resolve(RESULT)))
+              .map(each -> each.toAbsolutePath().normalize())
+              .sorted()
+              .toList();
+      if (!units.isEmpty()) {
+        return units;
+      }
+    } catch (IOException _) {
+      // said below
+    }
+    throw DiagnosticException.user(
+        "results-missing",
+        "there are no results in " + folder,
+        "give the folder that farkas generate wrote: farkas-out, or one function's in it");
+  }
+
+  private static List<Path> jsonFiles(Path folder) {
+    if (!Files.isDirectory(folder)) {
+      return List.of();
+    }
+    try (Stream<Path> all = Files.list(folder)) {
+      return all.filter(file -> file.toString().endsWith(".json")).sorted().toList();
+    } catch (IOException e) {
+      throw unreadable(folder);
+    }
+  }
+
+  private static DiagnosticException unreadable(Path file) {
+    return DiagnosticException.user("file-unreadable", "can't read " + file, "");
+  }
+
+  /** Reads a certificate; one that can't be checked at all has its verdict then. */
+  private Optional<Stored> read(Path unit, Path file, Optional<String> expected) {
+    String name = file.getFileName().toString().replace(".json", "");
+    String folder = unit.getFileName().toString();
+    try {
+      String text = Files.readString(file, StandardCharsets.UTF_8);
+      Certificate certificate = CertificateReader.read(text);
+      Optional<CertificateBasis> basis = CertificateReader.readBasis(text);
+      if (basis.isEmpty()) {
+        refuse(folder, name, "it does not say what it rests on: generate again");
+        return Optional.empty();
+      }
+      Optional<String> flag =
+          options.trustFlags() ? Optional.empty() : HarmlessFlags.firstOther(basis.get().flags());
+      if (flag.isPresent()) {
+        refuse(
+            folder,
+            name,
+            "its flag '%s' may make clang run or write something; --trust-flags allows it"
+                .formatted(flag.get()));
+        return Optional.empty();
+      }
+      if (certificate.claims().isEmpty()) {
+        refuse(folder, name, "it claims nothing");
+        return Optional.empty();
+      }
+      String function = CallSequence.unitOf(certificate.function());
+
+      if (expected.isPresent() && !expected.get().equals(function)) {
+        // What is true of one function's runs says nothing of another one's.
+        refuse(
+            folder,
+            name,
+            "it is about '%s', the results beside it are about '%s'"
+                .formatted(function, expected.get()));
+        return Optional.empty();
+      }
+      return Optional.of(new Stored(folder, certificate, basis, CertificateDigest.intact(text)));
+    } catch (DiagnosticException e) {
+      refuse(folder, name, e.diagnostic().message());
+      return Optional.empty();
+    } catch (IOException | RuntimeException e) {
+      refuse(folder, name, "it can't be read");
+      return Optional.empty();
+    }
+  }
+
+  private void refuse(String unit, String id, String why) {
+    items.add(new CertifyResult.Item(unit, id, new CertifyResult.Refused(why)));
+  }
+
+  private Optional<Request> request(Stored stored, CertificateBasis basis) {
+    Optional<Criterion> criterion = Criterion.named(basis.criterion());
+    if (criterion.isEmpty()) {
+      refuse(stored, "its criterion '" + basis.criterion() + "' is unknown");
+      return Optional.empty();
+    }
+    GeneratedFrom there = new GeneratedFrom(Path.of(basis.folder()));
+    List<Path> files = new ArrayList<>();
+    for (String name : Stream.concat(Stream.of(basis.file()), basis.others().stream()).toList()) {
+      Optional<Path> file = there.find(Path.of(name));
+      if (file.isEmpty()) {
+        refuse(stored, "there is no file " + name + ": run where farkas generate was run");
+        return Optional.empty();
+      }
+      files.add(file.get());
+    }
+    Set<Decision.Kind> marked = new HashSet<>(basis.marked());
+    marked.addAll(criterion.get().onRequest());
+    return Optional.of(
+        new Request(
+            new SourceRequest(
+                files.getFirst(),
+                files.subList(1, files.size()),
+                there.flags(basis.flags(), Path.of(basis.file())),
+                marked,
+                calls(stored.certificate().function(), basis),
+                basis.wrap(),
+                false)));
+  }
+
+  /** What makes the program have the sequence of calls that a certificate is about. */
+  private static CallCounts calls(String function, CertificateBasis basis) {
+    Set<String> preconditions = basis.precondition().map(Set::of).orElse(Set.of());
+    return CallSequence.named(function)
+        .map(each -> new CallCounts(1, Map.of(each.function(), each.calls()), preconditions))
+        .orElse(CallCounts.ONE)
+        .with(basis.further())
+        .withVolatileReads(basis.volatileReads());
+  }
+
+  private void refuse(Stored stored, String why) {
+    refuse(stored.unit(), stored.certificate().id(), why);
+  }
+
+  private void check(Request request, List<Stored> certificates, Path scratch) {
+    user.status("", "reading " + request.source().file());
+    try (UnitEngine engine = engines.open(request.source())) {
+      for (Stored each : certificates) {
+        if (budget.cancelled()) {
+          return;
+        }
+        user.status(each.unit(), each.unit() + ": checking " + each.certificate().id());
+        items.add(
+            new CertifyResult.Item(
+                each.unit(), each.certificate().id(), verdict(engine, each, scratch)));
+      }
+    }
+  }
+
+  private CertifyResult.Verdict verdict(UnitEngine engine, Stored stored, Path scratch) {
+    Certificate certificate = stored.certificate();
+    CertificateBasis basis = stored.basis().orElseThrow();
+    if (!engine.programHash(basis.flags()).equals(basis.programHash())) {
+      return new CertifyResult.Refused("the source, what it includes, or the flags have changed");
+    }
+    Optional<String> edited;
+    try {
+      edited = edited(engine, certificate, basis);
+    } catch (DiagnosticException e) {
+      edited = Optional.of("its basis does not fit the source: " + e.diagnostic().message());
+    }
+    if (edited.isPresent()) {
+      return new CertifyResult.Refused(edited.get());
+    }
+    if (!stored.intact()) {
+      return new CertifyResult.Refused("it was edited: its digest is not that of its contents");
+    }
+    Map<String, Target> targets = targets(engine.source(), basis.criterion());
+    CheckingSolver solver = CheckingSolver.of(options.solver(), basis.foundWithZ3(), scratch);
+    Outcome outcome =
+        ClaimsCheck.of(
+            engine,
+            certificate,
+            basis,
+            certificate.claims().stream().map(claim -> targets.get(claim.target())).toList(),
+            solver.under(budget),
+            options.timeoutMillis(),
+            budget);
+    options.export().ifPresent(folder -> export(folder, stored, outcome));
+    List<Certificate.Claim> shown = new ArrayList<>();
+    List<CertifyResult.Missing> missing = new ArrayList<>();
+    for (Certificate.Claim claim : certificate.claims()) {
+      String why = outcome.whyNot().get(claim.target());
+      if (why == null) {
+        shown.add(claim);
+      } else {
+        missing.add(new CertifyResult.Missing(claim, why));
+      }
+    }
+    return missing.isEmpty()
+        ? new CertifyResult.Confirmed(
+            solver.name(), shown, outcome.refuted().size(), certificate.assumptions())
+        : new CertifyResult.NotConfirmed(shown, missing);
+  }
+
+  /** All that a criterion's searches look for, in every function. */
+  private static Map<String, Target> targets(SourceModel source, String name) {
+    Criterion criterion = Criterion.named(name).orElseThrow();
+    Set<String> functions = new HashSet<>();
+    source.functions().forEach(function -> functions.add(function.name()));
+    Map<String, Target> result = new HashMap<>();
+    criterion.targets(source, functions).forEach(target -> result.put(target.id(), target));
+    criterion.auxiliary(source, functions).forEach(target -> result.put(target.id(), target));
+    return result;
+  }
+
+  /** Whether claims are about the same target; the same file has other names in other folders. */
+  private static boolean same(Certificate.Claim here, Certificate.Claim there) {
+    return here.target().equals(there.target())
+        && here.text().equals(there.text())
+        && here.outcome().equals(there.outcome())
+        && here.where().line() == there.where().line()
+        && here.where().column() == there.where().column()
+        && GeneratedFrom.sameFile(here.where().file(), there.where().file());
+  }
+
+  /** What a certificate says that the source does not give. */
+  private static Optional<String> edited(
+      UnitEngine engine, Certificate certificate, CertificateBasis basis) {
+    SourceModel source = engine.source();
+    if (source.function(certificate.function()).filter(f -> f.defined()).isEmpty()) {
+      return Optional.of("the source defines no function '" + certificate.function() + "'");
+    }
+    if (!source.file().endsWith(certificate.file())) {
+      return Optional.of("it is about another file: " + certificate.file());
+    }
+    Map<String, Target> targets = targets(source, basis.criterion());
+    for (Certificate.Claim claim : certificate.claims()) {
+      Target target = targets.get(claim.target());
+      if (target == null || !same(Certificate.Claim.of(target), claim)) {
+        return Optional.of(
+            "the source has no target %s `%s` %s at %s"
+                .formatted(claim.target(), claim.text(), claim.outcome(), claim.where()));
+      }
+    }
+    return otherAssumptions(engine, certificate, basis);
+  }
+
+  /**
+   * Whether a certificate takes other things for granted than all verdicts about its unit do. One
+   * of ranges may say less: it is about single functions, whatever is around them.
+   */
+  private static Optional<String> otherAssumptions(
+      UnitEngine engine, Certificate certificate, CertificateBasis basis) {
+    List<Assumption> expected =
+        engine.assumptions(certificate.function(), basis.shapes(), basis.precondition());
+    for (Assumption assumption : certificate.assumptions()) {
+      if (!expected.contains(assumption)) {
+        return Optional.of(
+            (assumption.fixedByUser()
+                    ? "its assumptions are not those of its basis: "
+                    : "it takes for granted what nothing in the source asks for: ")
+                + assumption);
+      }
+    }
+    List<Assumption> missing = new ArrayList<>(expected);
+    missing.removeAll(certificate.assumptions());
+    missing.sort(Comparator.comparing(assumption -> !assumption.fixedByUser()));
+    boolean ranges = certificate.argument() instanceof Certificate.Intervals;
+    for (Assumption assumption : missing) {
+      boolean always =
+          assumption.fixedByUser()
+              || assumption.kind() == Assumption.Kind.NO_UNDEFINED_BEHAVIOUR
+              || !ranges;
+      if (always) {
+        return Optional.of(
+            (assumption.fixedByUser()
+                    ? "it does not name an assumption of its basis: "
+                    : "it does not name what verdicts about this source take for granted: ")
+                + assumption);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private void export(Path folder, Stored stored, Outcome outcome) {
+    int questions = outcome.refuted().size();
+    int proved =
+        new QuestionExport(folder, budget)
+            .write(stored.unit(), stored.certificate().id(), outcome.refuted());
+    if (proved < questions) {
+      user.note(
+          ("%s, %s: %d of %d exported questions are without a DRAT proof:"
+                  + " floats, or too hard for plain SAT")
+              .formatted(stored.unit(), stored.certificate().id(), questions - proved, questions));
+    }
+  }
+}

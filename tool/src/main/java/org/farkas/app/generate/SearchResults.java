@@ -1,0 +1,97 @@
+package org.farkas.app.generate;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.farkas.app.search.ReadSearch;
+import org.farkas.certificate.Certificate;
+import org.farkas.report.Report;
+import org.farkas.report.SearchResult;
+import org.farkas.search.Candidate;
+import org.farkas.search.Effort;
+import org.farkas.search.Finding;
+import org.farkas.search.StrategyResult;
+import org.farkas.source.CallSequence;
+import org.farkas.testcase.InputVector;
+import org.farkas.testcase.NativeRun;
+import org.jspecify.annotations.NullMarked;
+
+/** Translates what the C strategies found into the form that planning and reports take. */
+@NullMarked
+public final class SearchResults {
+  private SearchResults() {}
+
+  /**
+   * Translates a result.
+   *
+   * @param stored numbers of the tests that come from an earlier suite
+   */
+  public static SearchResult of(
+      StrategyResult found, Set<Integer> stored, Optional<Report.Paths> paths) {
+    Map<String, String> arguments = new HashMap<>();
+    found.certificates().forEach(each -> arguments.put(each.id(), phrase(each.argument())));
+    Effort effort = found.effort();
+    return new SearchResult(
+        found.candidates().stream().map(each -> test(each, stored)).toList(),
+        found.findings().stream().map(SearchResults::fault).toList(),
+        found.requiredPreconditions().stream()
+            .map(each -> new Report.PreconditionEntry(each.subject(), each.where(), each.message()))
+            .toList(),
+        found.mismatches().stream()
+            .map(each -> new Report.MismatchEntry(each.message(), InputListing.of(each.inputs())))
+            .toList(),
+        arguments,
+        paths,
+        new Report.Effort(
+            0,
+            effort.solverQueries(),
+            effort.solverMillis(),
+            effort.instructions(),
+            effort.states(),
+            0,
+            found.refinement()));
+  }
+
+  private static SearchResult.Test test(Candidate test, Set<Integer> stored) {
+    return new SearchResult.Test(
+        test.number(),
+        run(test.inputs(), test.run()),
+        test.fault(),
+        SuiteCost.of(test.inputs()),
+        stored.contains(test.number()));
+  }
+
+  private static SearchResult.Fault fault(Finding finding) {
+    return new SearchResult.Fault(
+        finding.kind(), finding.where(), finding.message(), run(finding.inputs(), finding.run()));
+  }
+
+  private static SearchResult.Run run(InputVector inputs, NativeRun run) {
+    return new SearchResult.Run(
+        () -> InputListing.of(inputs),
+        CallSequence.callsOf(inputs.layout().function()),
+        ReadSearch.needsValues(inputs),
+        run.end().kind());
+  }
+
+  private static String phrase(Certificate.Argument argument) {
+    return switch (argument) {
+      case Certificate.Intervals _ -> "by intervals of what numbers can be";
+      case Certificate.Exhaustion _ -> "by following every path";
+      case Certificate.Unrolling unrolling ->
+          unrolling.loopFacts().isEmpty()
+              ? "by refuting one formula of all paths"
+              : "by refuting one formula of all paths, with invariants of its loops";
+      case Certificate.KInduction induction ->
+          "by k-induction over loops with k = %d".formatted(induction.window());
+      case Certificate.Invariant invariant when invariant.facts().isEmpty() ->
+          "by the code on the way there, without any invariant";
+      case Certificate.Invariant invariant ->
+          switch (invariant.method()) {
+            case REFINEMENT -> "by an inductive invariant that refinement found";
+            case INVARIANTS -> "by invariants that every iteration of the loops keeps";
+          };
+    };
+  }
+}

@@ -1,0 +1,174 @@
+package org.farkas.app.generate;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.farkas.app.GenerateOptions;
+import org.farkas.app.SourceRequest;
+import org.farkas.app.UnitEngine;
+import org.farkas.app.delivery.StoredSeeds;
+import org.farkas.base.Budget;
+import org.farkas.certificate.CertificateBasis;
+import org.farkas.certificate.json.CertificateJson;
+import org.farkas.criteria.SuitePlan;
+import org.farkas.job.Delivered;
+import org.farkas.job.Subject;
+import org.farkas.job.UnitOutcome;
+import org.farkas.job.UserInterface;
+import org.farkas.job.Version;
+import org.farkas.job.Work;
+import org.farkas.job.output.OutputFile;
+import org.farkas.report.Report;
+import org.farkas.report.SearchResult;
+import org.farkas.search.StrategyResult;
+import org.jspecify.annotations.NullMarked;
+
+/** A C function that was searched for the targets of a criterion. */
+@NullMarked
+final class TargetsUnit implements UnitOutcome {
+  /** How long tests may be simplified after a unit's budget has ended. */
+  private static final long SIMPLIFICATION_MILLIS = 1_500;
+
+  private final GenerateOptions options;
+  private final UnitEngine engine;
+  private final Subject.Unit unit;
+  private final StoredSeeds seeds;
+  private final StrategyResult result;
+  private final SearchResult found;
+
+  private TargetsUnit(
+      GenerateOptions options,
+      UnitEngine engine,
+      Subject.Unit unit,
+      StoredSeeds seeds,
+      UnitEngine.Outcome outcome) {
+    this.options = options;
+    this.engine = engine;
+    this.unit = unit;
+    this.seeds = seeds;
+    // A mismatch in any run withdraws the proofs of all searches of the unit.
+    this.result = outcome.result().withoutDoubtfulProofs(unit.ledger());
+    this.found = SearchResults.of(result, seeds.numbers(result), outcome.paths());
+  }
+
+  static TargetsUnit search(
+      GenerateOptions options, UnitEngine engine, UserInterface user, Subject.Unit unit) {
+    String function = unit.function();
+    StoredSeeds seeds =
+        options
+            .contract()
+            .seeds()
+            .map(each -> StoredSeeds.of(each, engine.source(), function))
+            .orElseGet(() -> new StoredSeeds(List.of(), List.of()));
+    seeds.messages().forEach(message -> user.note(function + ": " + message));
+    Budget budget = options.work().budget(unit.whole());
+    UnitEngine.Simplification simplification =
+        new UnitEngine.Simplification(
+            result -> testsToSimplify(unit, result, seeds),
+            simplificationBudget(options.work(), unit.whole()));
+    UnitEngine.Task task =
+        new UnitEngine.Task(
+            function,
+            unit.ledger(),
+            options,
+            budget,
+            simplification,
+            user.progress(function, budget));
+    return new TargetsUnit(options, engine, unit, seeds, engine.search(task.with(seeds.inputs())));
+  }
+
+  /** The tests that the suite will keep, except stored ones, which stay as they are. */
+  private static Set<Integer> testsToSimplify(
+      Subject.Unit unit, StrategyResult result, StoredSeeds seeds) {
+    Set<Integer> stored = seeds.numbers(result);
+    return SearchResults.of(result, stored, Optional.empty())
+        .plan(unit.ledger(), unit.decisions())
+        .tests()
+        .stream()
+        .map(SuitePlan.PlannedTest::test)
+        .filter(test -> !stored.contains(test))
+        .collect(Collectors.toSet());
+  }
+
+  private static Budget simplificationBudget(Work work, Budget whole) {
+    return work.deterministic()
+        ? whole.ofWork(SIMPLIFICATION_MILLIS)
+        : whole.slice(work.budgetMillis() + SIMPLIFICATION_MILLIS);
+  }
+
+  @Override
+  public Report.Header header() {
+    return new Report.Header(
+        Version.text(),
+        UnitEngine.LANGUAGE,
+        options.file().toString(),
+        engine.sourceHash(),
+        unit.function(),
+        options.criterion().name(),
+        options.strategy(),
+        options.work().seed(),
+        options.precondition(),
+        options.source().calls().of(unit.function()),
+        engine.volatileReads(unit.function()));
+  }
+
+  @Override
+  public SearchResult found() {
+    return found;
+  }
+
+  @Override
+  public List<String> notes() {
+    return seeds.notKept(result);
+  }
+
+  @Override
+  public Delivered deliver(SuitePlan plan) {
+    return engine.deliver(
+        new UnitEngine.Delivery(unit.function(), options, result, plan, unit.folder()));
+  }
+
+  @Override
+  public List<OutputFile> certificates() {
+    return result.certificates().stream()
+        .map(
+            each ->
+                OutputFile.text(
+                    "certificates/" + each.id() + ".json",
+                    CertificateJson.write(each, basis()),
+                    false))
+        .toList();
+  }
+
+  @Override
+  public Optional<String> advice(Report report) {
+    boolean fits =
+        options.source().calls().volatileReads() == 0
+            && VolatileAdvice.fits(report)
+            && engine.readsVolatile(unit.function());
+    return fits ? Optional.of(VolatileAdvice.of(unit.function())) : Optional.empty();
+  }
+
+  private CertificateBasis basis() {
+    SourceRequest source = options.source();
+    return new CertificateBasis(
+        Version.text(),
+        engine.programHash(source.clangFlags()),
+        source.file().toString(),
+        Path.of("").toAbsolutePath().toString(),
+        source.others().stream().map(Path::toString).toList(),
+        source.clangFlags(),
+        source.wrap(),
+        options.criterion().name(),
+        source.onRequest(),
+        options.scope().name().toLowerCase(Locale.ROOT),
+        options.shapes(),
+        options.precondition(),
+        source.calls().further(),
+        source.calls().volatileReads(),
+        result.effort().refutedByFallback());
+  }
+}
