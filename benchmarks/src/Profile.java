@@ -26,14 +26,14 @@ public final class Profile {
         "reading syntax trees and bitcode",
         "frontend.clang.ClangFrontEnd.load",
         "frontend.clang.SourceReader"),
-    BUILD("building the native program", "replay.NativeBuild.build"),
-    NATIVE("native runs of candidates", "replay.NativeReplay"),
+    BUILD("building the native program", "replay.build.NativeBuild.build"),
+    NATIVE("native runs of candidates", "replay.run.NativeReplay"),
     MACHINE("the machine, concrete and symbolic", "exec."),
     SOLVERS("solvers", "solve."),
     SEARCH("the rest of searching and simplifying", "app.c.ClangEngine.search"),
-    COMPILING("suites: compiling with gcc and clang", "replay.TrialSource.compile"),
-    LINKING("suites: linking", "replay.SuiteTrial.link"),
-    RUNNING("suites: running", "replay.SuiteTrial.run"),
+    COMPILING("suites: compiling with gcc and clang", "replay.trial.TrialSource.compile"),
+    LINKING("suites: linking", "replay.trial.SuiteTrial.link"),
+    RUNNING("suites: running", "replay.trial.SuiteTrial.run"),
     WRITING("suites and reports: writing", "job.UnitJob.run");
 
     final String title;

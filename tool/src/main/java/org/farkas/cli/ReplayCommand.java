@@ -8,7 +8,7 @@ import org.farkas.app.rerun.ReplayJob;
 import org.farkas.app.rerun.ReplayResult;
 import org.farkas.job.ExitStatus;
 import org.farkas.model.RunEnd;
-import org.farkas.replay.StoredResults;
+import org.farkas.replay.store.StoredResults;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;

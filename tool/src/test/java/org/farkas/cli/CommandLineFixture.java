@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.farkas.app.c.ClangEngine;
 import org.farkas.base.Budget;
-import org.farkas.replay.StoredJson;
+import org.farkas.replay.store.StoredJson;
 import org.farkas.report.console.Style;
 import org.farkas.report.json.JsonSchema;
 import org.junit.jupiter.api.io.TempDir;

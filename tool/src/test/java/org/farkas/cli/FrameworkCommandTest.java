@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.farkas.emit.frameworks.TestFramework;
-import org.farkas.replay.FrameworkLibrary;
+import org.farkas.replay.trial.FrameworkLibrary;
 import org.junit.jupiter.api.Test;
 
 /** {@code generate --framework}, with everything real. */

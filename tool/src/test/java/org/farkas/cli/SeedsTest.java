@@ -7,8 +7,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
-import org.farkas.replay.StoredTest;
-import org.farkas.replay.SuiteStore;
+import org.farkas.replay.store.StoredTest;
+import org.farkas.replay.store.SuiteStore;
 import org.farkas.testcase.InputVector;
 import org.junit.jupiter.api.Test;
 

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.farkas.replay.SuiteTrial;
+import org.farkas.replay.trial.SuiteTrial;
 import org.farkas.testcase.InputVector;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -19,14 +19,14 @@ import org.farkas.testcase.ShapeOptions;
 import org.farkas.testcase.StubCall;
 
 /** Builds an input vector step by step; objects are named as a reader would. */
-final class InputSketch {
+public final class InputSketch {
   private final InputLayout layout;
   private final List<InputObject> dynamic = new ArrayList<>();
   private final List<ObjectValue> values = new ArrayList<>();
   private final List<StubCall> stubCalls = new ArrayList<>();
   private final List<Integer> failing = new ArrayList<>();
 
-  InputSketch(SourceModel model, String function, Set<String> variables) {
+  public InputSketch(SourceModel model, String function, Set<String> variables) {
     layout =
         LayoutBuilder.build(
             model,
@@ -37,7 +37,7 @@ final class InputSketch {
     layout.objects().forEach(object -> values.add(ObjectValue.zero(object.sizeBytes())));
   }
 
-  int object(String name) {
+  public int object(String name) {
     return layout.objects().stream()
         .filter(o -> o.name().equals(name))
         .findFirst()
@@ -45,37 +45,37 @@ final class InputSketch {
         .id();
   }
 
-  InputSketch set(String name, long offset, int sizeBytes, long value) {
+  public InputSketch set(String name, long offset, int sizeBytes, long value) {
     int id = object(name);
     values.set(id, values.get(id).withBits(offset * 8, sizeBytes * 8, value));
     return this;
   }
 
-  InputSketch set(String name, long value) {
+  public InputSketch set(String name, long value) {
     int id = object(name);
     return set(
         name, 0, (int) Math.min(8, layout.objects().get(id).elementType().sizeBytes()), value);
   }
 
-  InputSketch point(String name, long offset, PointerTarget target) {
+  public InputSketch point(String name, long offset, PointerTarget target) {
     int id = object(name);
     values.set(id, values.get(id).withPointer(offset, target));
     return this;
   }
 
-  InputSketch point(String name, String target) {
+  public InputSketch point(String name, String target) {
     return point(name, 0, new PointerTarget.Into(object(target), 0));
   }
 
   /** Adds a dynamic object and returns its number. */
-  int dynamic(InputObject.Origin origin, CType type, ObjectValue value) {
+  public int dynamic(InputObject.Origin origin, CType type, ObjectValue value) {
     int id = values.size();
     dynamic.add(new InputObject(id, origin, "dynamic", type, 1, false, false, false, List.of()));
     values.add(value);
     return id;
   }
 
-  InputSketch stubReturns(String stub, int call, CType type, long value) {
+  public InputSketch stubReturns(String stub, int call, CType type, long value) {
     ObjectValue bytes =
         ObjectValue.zero(type.sizeBytes()).withBits(0, (int) type.sizeBytes() * 8, value);
     int id = dynamic(new InputObject.StubResult(stub, call), type, bytes);
@@ -83,12 +83,12 @@ final class InputSketch {
     return this;
   }
 
-  InputSketch stubCall(StubCall call) {
+  public InputSketch stubCall(StubCall call) {
     stubCalls.add(call);
     return this;
   }
 
-  InputSketch stubWrites(String stub, int call, int parameter, CType type, long value) {
+  public InputSketch stubWrites(String stub, int call, int parameter, CType type, long value) {
     ObjectValue bytes =
         ObjectValue.zero(type.sizeBytes()).withBits(0, (int) type.sizeBytes() * 8, value);
     int id = dynamic(new InputObject.StubOutput(stub, call, parameter), type, bytes);
@@ -98,12 +98,12 @@ final class InputSketch {
     return this;
   }
 
-  InputSketch failAllocation(int number) {
+  public InputSketch failAllocation(int number) {
     failing.add(number);
     return this;
   }
 
-  InputVector vector() {
+  public InputVector vector() {
     return new InputVector(layout, dynamic, values, stubCalls, failing);
   }
 }

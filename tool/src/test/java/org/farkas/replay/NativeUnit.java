@@ -16,6 +16,11 @@ import org.farkas.model.Condition;
 import org.farkas.model.Decision;
 import org.farkas.model.DecisionTree;
 import org.farkas.model.SwitchInfo;
+import org.farkas.replay.build.NativeBuild;
+import org.farkas.replay.build.NativeProgram;
+import org.farkas.replay.build.ReplaySource;
+import org.farkas.replay.run.NativeReplay;
+import org.farkas.replay.run.ReplayOptions;
 import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
@@ -25,12 +30,12 @@ import org.farkas.source.VariableInfo;
  * A unit for replay tests: instrumented C text, and its model stated by hand, so that these tests
  * stand apart from the front end.
  */
-final class NativeUnit {
-  static final CType VOID = new CType.Void();
-  static final CType CHAR = new CType.Int("char", 8, true, CType.IntKind.CHAR, 1);
-  static final CType INT = new CType.Int("int", 32, true, CType.IntKind.OTHER, 4);
-  static final CType LONG = new CType.Int("long", 64, true, CType.IntKind.OTHER, 8);
-  static final CType DOUBLE = new CType.Floating("double", 64, 8, 8);
+public final class NativeUnit {
+  public static final CType VOID = new CType.Void();
+  public static final CType CHAR = new CType.Int("char", 8, true, CType.IntKind.CHAR, 1);
+  public static final CType INT = new CType.Int("int", 32, true, CType.IntKind.OTHER, 4);
+  public static final CType LONG = new CType.Int("long", 64, true, CType.IntKind.OTHER, 8);
+  public static final CType DOUBLE = new CType.Floating("double", 64, 8, 8);
 
   private static final String PROLOGUE =
       """
@@ -47,34 +52,35 @@ final class NativeUnit {
   private final TreeSet<String> stubs = new TreeSet<>();
   private final List<String> flags = new ArrayList<>();
 
-  NativeUnit(Path scratch, String text) {
+  public NativeUnit(Path scratch, String text) {
     this.scratch = scratch;
     this.text = PROLOGUE + text;
   }
 
-  static CType.Pointer pointer(CType pointee) {
+  public static CType.Pointer pointer(CType pointee) {
     return new CType.Pointer(pointee, false, 8);
   }
 
-  static CType.Record struct(String spelling, long size, int align, CType.Field... fields) {
+  public static CType.Record struct(String spelling, long size, int align, CType.Field... fields) {
     CType.Record record = new CType.Record(spelling, false);
     record.complete(size, align, List.of(fields));
     return record;
   }
 
-  static CType.Field field(String name, CType type, long offsetBytes) {
+  public static CType.Field field(String name, CType type, long offsetBytes) {
     return new CType.Field(name, type, offsetBytes * 8, -1);
   }
 
-  NativeUnit defines(String name, CType result, CType... parameters) {
+  public NativeUnit defines(String name, CType result, CType... parameters) {
     return function(name, true, prototype(result, parameters), parameters);
   }
 
-  NativeUnit declares(String name, CType result, CType... parameters) {
+  public NativeUnit declares(String name, CType result, CType... parameters) {
     return function(name, false, prototype(result, parameters), parameters);
   }
 
-  NativeUnit function(String name, boolean defined, CType.Function type, CType... parameters) {
+  public NativeUnit function(
+      String name, boolean defined, CType.Function type, CType... parameters) {
     List<FunctionInfo.Parameter> list =
         Arrays.stream(parameters).map(t -> new FunctionInfo.Parameter("", t)).toList();
     SourceSpan where = new SourceSpan("unit.c", functions.size() + 1, 1);
@@ -82,15 +88,15 @@ final class NativeUnit {
     return this;
   }
 
-  static CType.Function prototype(CType result, CType... parameters) {
+  public static CType.Function prototype(CType result, CType... parameters) {
     return new CType.Function(result, List.of(parameters), false, true);
   }
 
-  NativeUnit variable(String irName, CType type) {
+  public NativeUnit variable(String irName, CType type) {
     return variable(irName, type, true);
   }
 
-  NativeUnit variable(String irName, CType type, boolean defined) {
+  public NativeUnit variable(String irName, CType type, boolean defined) {
     Optional<String> function =
         irName.contains(".")
             ? Optional.of(irName.substring(0, irName.indexOf('.')))
@@ -112,12 +118,12 @@ final class NativeUnit {
     return this;
   }
 
-  NativeUnit stub(String name) {
+  public NativeUnit stub(String name) {
     stubs.add(name);
     return this;
   }
 
-  NativeUnit flag(String flag) {
+  public NativeUnit flag(String flag) {
     flags.add(flag);
     return this;
   }
@@ -148,7 +154,7 @@ final class NativeUnit {
         Path.of("unit.c"), functions, variables, decisions, conditions, List.of(choice), 8);
   }
 
-  ReplaySource source() {
+  public ReplaySource source() {
     try {
       Path file = Files.createTempFile(scratch, "unit", ".c");
       Files.writeString(file, text);
@@ -158,20 +164,20 @@ final class NativeUnit {
     }
   }
 
-  NativeProgram build() {
+  public NativeProgram build() {
     return NativeBuild.build(source(), scratch);
   }
 
-  NativeReplay start() {
+  public NativeReplay start() {
     return start(ReplayOptions.DEFAULT);
   }
 
-  NativeReplay start(ReplayOptions options) {
+  public NativeReplay start(ReplayOptions options) {
     return NativeReplay.start(build(), options, scratch);
   }
 
   /** Inputs of a function, all zero and NULL, with guessed shapes. */
-  InputSketch inputs(String function, String... variableNames) {
+  public InputSketch inputs(String function, String... variableNames) {
     return new InputSketch(model(), function, Set.of(variableNames));
   }
 }

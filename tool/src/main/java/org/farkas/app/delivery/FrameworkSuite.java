@@ -9,9 +9,9 @@ import org.farkas.emit.EmissionRequest;
 import org.farkas.emit.EmittedFile;
 import org.farkas.emit.StyledEmitter;
 import org.farkas.emit.frameworks.TestFramework;
-import org.farkas.replay.FrameworkLibrary;
-import org.farkas.replay.FrameworkTrial;
-import org.farkas.replay.TrialSource;
+import org.farkas.replay.trial.FrameworkLibrary;
+import org.farkas.replay.trial.FrameworkTrial;
+import org.farkas.replay.trial.TrialSource;
 
 /**
  * Suites for a framework, of tests that pass as plain programs.

@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.farkas.base.DiagnosticException;
 import org.farkas.emit.EmissionRequest;
 import org.farkas.emit.EmittedFile;
-import org.farkas.replay.TrialSource;
+import org.farkas.replay.trial.TrialSource;
 
 /** Writes suites whose tests pass as plain programs in another form. */
 public sealed interface SuiteOutput permits FrameworkSuite, TestCompSuite {

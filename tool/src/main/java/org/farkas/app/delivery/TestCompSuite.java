@@ -19,7 +19,7 @@ import org.farkas.emit.PlainStyle;
 import org.farkas.emit.StyledEmitter;
 import org.farkas.emit.frameworks.TestComp;
 import org.farkas.job.Version;
-import org.farkas.replay.TrialSource;
+import org.farkas.replay.trial.TrialSource;
 
 /** Suites in the format of Test-Comp, of tests that pass as plain programs. */
 public record TestCompSuite(TestComp format, String criterion) implements SuiteOutput {

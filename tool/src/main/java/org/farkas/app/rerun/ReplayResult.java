@@ -5,7 +5,7 @@ import org.farkas.base.SourceSpan;
 import org.farkas.criteria.PairTarget;
 import org.farkas.criteria.Target;
 import org.farkas.model.RunEnd;
-import org.farkas.replay.StoredResults;
+import org.farkas.replay.store.StoredResults;
 
 /**
  * What a stored suite did.

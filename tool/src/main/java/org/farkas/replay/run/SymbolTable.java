@@ -1,0 +1,166 @@
+package org.farkas.replay.run;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.farkas.base.DiagnosticException;
+
+/**
+ * Functions and variables of a linked executable: the little-endian ELF symbol table (System V ABI,
+ * "Symbol Table"). Static locals are in it under their IR names. The executable is linked to fixed
+ * addresses, so that values are addresses.
+ */
+final class SymbolTable {
+  /** A function or variable; a thread-local one's address is negative, see below. */
+  record Symbol(String name, long address, long sizeBytes, boolean function) {}
+
+  private static final int SECTION_SYMBOLS = 2;
+  private static final int TYPE_OBJECT = 1;
+  private static final int TYPE_FUNCTION = 2;
+  private static final int TYPE_FILE = 4;
+  private static final int TYPE_COMMON = 5;
+  private static final int TYPE_THREAD_LOCAL = 6;
+  private static final int SEGMENT_THREAD_LOCAL = 7;
+  private static final int MACHINE_X86_64 = 62;
+  private static final int MACHINE_386 = 3;
+  private static final int CLASS_64 = 2;
+
+  private final Map<String, Symbol> symbols;
+
+  private SymbolTable(Map<String, Symbol> symbols) {
+    this.symbols = symbols;
+  }
+
+  Optional<Symbol> find(String name) {
+    return Optional.ofNullable(symbols.get(name));
+  }
+
+  Iterable<Symbol> all() {
+    return symbols.values();
+  }
+
+  /**
+   * Reads an executable's table.
+   *
+   * @param runtimeFile the source file whose local symbols are ours, not the unit's
+   */
+  static SymbolTable read(Path executable, String runtimeFile) {
+    try {
+      byte[] bytes = Files.readAllBytes(executable);
+      return parse(ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN), runtimeFile);
+    } catch (IOException | IndexOutOfBoundsException e) {
+      throw DiagnosticException.resources(
+          "replay-executable-unreadable",
+          "can't read the symbols of the replay executable: " + e,
+          "give the scratch folder more room and run again");
+    }
+  }
+
+  private static SymbolTable parse(ByteBuffer elf, String runtimeFile) {
+    long sectionTable = word(elf, 0, 0x28, 0x20);
+    int sectionBytes = elf.getShort(wide(elf) ? 0x3a : 0x2e) & 0xffff;
+    int sectionCount = elf.getShort(wide(elf) ? 0x3c : 0x30) & 0xffff;
+    Map<String, Symbol> symbols = new HashMap<>();
+    long threadBlock = threadBlockBytes(elf);
+    for (int i = 0; i < sectionCount; i++) {
+      int header = Math.toIntExact(sectionTable + (long) i * sectionBytes);
+      if (elf.getInt(header + 4) == SECTION_SYMBOLS) {
+        long link = elf.getInt(header + (wide(elf) ? 0x28 : 0x18));
+        int names = Math.toIntExact(sectionTable + link * sectionBytes);
+        int start = Math.toIntExact(word(elf, header, 0x18, 0x10));
+        int count = Math.toIntExact(word(elf, header, 0x20, 0x14) / symbolBytes(elf));
+        collect(
+            elf,
+            start,
+            count,
+            Math.toIntExact(word(elf, names, 0x18, 0x10)),
+            runtimeFile,
+            threadBlock,
+            symbols);
+      }
+    }
+    return new SymbolTable(symbols);
+  }
+
+  /** Size of the thread-local variables, which end at the thread pointer; 0 if there are none. */
+  private static long threadBlockBytes(ByteBuffer elf) {
+    int table = Math.toIntExact(word(elf, 0, 0x20, 0x1c));
+    int entryBytes = elf.getShort(wide(elf) ? 0x36 : 0x2a) & 0xffff;
+    int count = elf.getShort(wide(elf) ? 0x38 : 0x2c) & 0xffff;
+    int machine = elf.getShort(0x12);
+    for (int i = 0; i < count; i++) {
+      int header = table + i * entryBytes;
+      if (elf.getInt(header) == SEGMENT_THREAD_LOCAL
+          && (machine == MACHINE_X86_64 || machine == MACHINE_386)) {
+        long alignment = Math.max(1, word(elf, header, 0x30, 0x1c));
+        return Math.ceilDiv(word(elf, header, 0x28, 0x14), alignment) * alignment;
+      }
+    }
+    return 0;
+  }
+
+  private static void collect(
+      ByteBuffer elf,
+      int start,
+      int count,
+      int names,
+      String runtimeFile,
+      long threadBlock,
+      Map<String, Symbol> symbols) {
+    boolean ours = false;
+    for (int i = 0; i < count; i++) {
+      int entry = start + i * symbolBytes(elf);
+      int info = elf.get(entry + (wide(elf) ? 4 : 12)) & 0xff;
+      int type = info & 0xf;
+      boolean local = info >>> 4 == 0;
+      String name = text(elf, names + elf.getInt(entry));
+      if (type == TYPE_FILE) {
+        ours = name.equals(runtimeFile);
+      }
+      boolean function = type == TYPE_FUNCTION;
+      long address = word(elf, entry, 8, 4);
+      boolean variable = type == TYPE_OBJECT || type == TYPE_COMMON;
+      if (type == TYPE_THREAD_LOCAL && threadBlock > 0) {
+        variable = true;
+        address -= threadBlock;
+      }
+      if (address != 0 && (function || variable) && !(local && ours)) {
+        // the C library's versioned names: the part before the @ is what C sees
+        int version = name.indexOf('@');
+        String plain = version > 0 ? name.substring(0, version) : name;
+        symbols.putIfAbsent(plain, new Symbol(plain, address, word(elf, entry, 16, 8), function));
+      }
+    }
+  }
+
+  private static boolean wide(ByteBuffer elf) {
+    return elf.get(4) == CLASS_64;
+  }
+
+  private static int symbolBytes(ByteBuffer elf) {
+    return wide(elf) ? 24 : 16;
+  }
+
+  /** An address or size in an entry, by its offset there in 64-bit and in 32-bit files. */
+  private static long word(ByteBuffer elf, int entry, int offset64, int offset32) {
+    return wide(elf)
+        ? elf.getLong(entry + offset64)
+        : Integer.toUnsignedLong(elf.getInt(entry + offset32));
+  }
+
+  private static String text(ByteBuffer elf, int start) {
+    int end = start;
+    while (elf.get(end) != 0) {
+      end++;
+    }
+    byte[] bytes = new byte[end - start];
+    elf.get(start, bytes);
+    return new String(bytes, StandardCharsets.UTF_8);
+  }
+}
