@@ -20,8 +20,8 @@ public final class Profile {
   /** A part of a run, and how the names of its methods begin behind {@code org.farkas}. */
   enum Phase {
     COMMAND("command line, options", "cli.Main"),
-    LOADING("loading clang's libraries", "frontend.clang.ClangTools"),
-    CLANG("clang: check, preprocessing, bitcode", "frontend.clang.ClangDriver"),
+    LOADING("loading clang's libraries", "frontend.clang.driver.ClangTools"),
+    CLANG("clang: check, preprocessing, bitcode", "frontend.clang.driver.ClangDriver"),
     READING(
         "reading syntax trees and bitcode",
         "frontend.clang.ClangFrontEnd.load",

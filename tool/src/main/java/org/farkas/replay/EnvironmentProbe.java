@@ -11,7 +11,7 @@ import org.farkas.base.DiagnosticException;
 import org.farkas.base.Executables;
 import org.farkas.base.SourceSpan;
 import org.farkas.emit.frameworks.TestFramework;
-import org.farkas.frontend.clang.ClangTools;
+import org.farkas.frontend.clang.driver.ClangTools;
 import org.farkas.model.RunEnd;
 import org.farkas.replay.build.NativeBuild;
 import org.farkas.replay.build.NativeProgram;

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.farkas.base.SourceSpan;
-import org.farkas.frontend.clang.ClangTools;
+import org.farkas.frontend.clang.driver.ClangTools;
 import org.farkas.model.Condition;
 import org.farkas.model.Decision;
 import org.farkas.model.DecisionTree;

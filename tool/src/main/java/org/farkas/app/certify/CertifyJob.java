@@ -26,7 +26,7 @@ import org.farkas.certificate.json.CertificateDigest;
 import org.farkas.certificate.json.CertificateReader;
 import org.farkas.criteria.Criterion;
 import org.farkas.criteria.Target;
-import org.farkas.frontend.clang.HarmlessFlags;
+import org.farkas.frontend.clang.driver.HarmlessFlags;
 import org.farkas.job.UserInterface;
 import org.farkas.model.Assumption;
 import org.farkas.model.Decision;

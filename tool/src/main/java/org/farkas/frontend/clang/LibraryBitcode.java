@@ -16,6 +16,10 @@ import org.farkas.base.DiagnosticException;
 import org.farkas.base.NativeLibraries;
 import org.farkas.exec.library.LibraryModels;
 import org.farkas.exec.library.LibraryModels.ModelFile;
+import org.farkas.frontend.clang.bitcode.BitcodeFile;
+import org.farkas.frontend.clang.driver.BuildSettings;
+import org.farkas.frontend.clang.driver.ClangDriver;
+import org.farkas.frontend.clang.driver.ClangTools;
 
 /**
  * The library models as bitcode. They are compiled once for each version of the models, compiler

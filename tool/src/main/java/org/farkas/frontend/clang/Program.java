@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.farkas.exec.library.LibraryModels;
+import org.farkas.frontend.clang.driver.BuildSettings;
 import org.farkas.ir.Module;
 import org.farkas.source.SourceModel;
 import org.farkas.source.SourceWords;

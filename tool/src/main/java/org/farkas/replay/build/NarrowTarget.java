@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.farkas.base.DiagnosticException;
 import org.farkas.frontend.clang.ClangFrontEnd;
-import org.farkas.frontend.clang.ClangTools;
+import org.farkas.frontend.clang.driver.ClangTools;
 
 /** Whether this machine builds and runs programs for 32-bit x86, which most do only on request. */
 public final class NarrowTarget {

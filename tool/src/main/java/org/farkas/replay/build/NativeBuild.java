@@ -19,8 +19,8 @@ import org.farkas.base.ContentHash;
 import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.FullDisk;
-import org.farkas.frontend.clang.ForeignAssembly;
 import org.farkas.frontend.clang.Program;
+import org.farkas.frontend.clang.text.ForeignAssembly;
 import org.farkas.testcase.StubNames;
 
 /**

@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.farkas.frontend.clang.bitcode.BitcodeReader;
+import org.farkas.frontend.clang.driver.ClangTools;
 import org.farkas.ir.Module;
 
 /** Compiles C to bitcode with the embedded clang, and reads it. */

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.farkas.frontend.clang.bitcode.BitcodeReader;
 import org.farkas.ir.Module;
 import org.farkas.ir.text.IrParser;
 import org.farkas.ir.text.IrPrinter;

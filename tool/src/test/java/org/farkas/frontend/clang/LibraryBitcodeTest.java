@@ -11,6 +11,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.farkas.exec.library.LibraryModels;
 import org.farkas.exec.library.LibraryModels.ModelFile;
+import org.farkas.frontend.clang.bitcode.BitcodeReader;
+import org.farkas.frontend.clang.driver.ClangTools;
 import org.farkas.ir.Function;
 import org.farkas.ir.Instruction;
 import org.farkas.ir.Module;

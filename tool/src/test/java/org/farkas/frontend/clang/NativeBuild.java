@@ -10,16 +10,16 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** Builds and runs native programs for tests. */
-final class NativeBuild {
+public final class NativeBuild {
   private static final long TIMEOUT_SECONDS = 60;
 
   private NativeBuild() {}
 
   /** What a process left behind. */
-  record Outcome(int status, String output) {}
+  public record Outcome(int status, String output) {}
 
   /** Compiles and links; fails the test with the compiler's messages. */
-  static Path executable(Path folder, String name, String compiler, List<String> arguments)
+  public static Path executable(Path folder, String name, String compiler, List<String> arguments)
       throws IOException {
     Path executable = folder.resolve(name);
     List<String> command = new ArrayList<>(List.of(compiler, "-w", "-ffp-contract=off"));
@@ -35,7 +35,8 @@ final class NativeBuild {
     return executable;
   }
 
-  static Outcome run(List<String> command, Map<String, String> environment) throws IOException {
+  public static Outcome run(List<String> command, Map<String, String> environment)
+      throws IOException {
     Path output = Files.createTempFile("farkas-test", ".out");
     try {
       ProcessBuilder builder = new ProcessBuilder(command);
@@ -61,7 +62,7 @@ final class NativeBuild {
   }
 
   /** A file of this package's test resources. */
-  static Path resource(Path folder, String name) throws IOException {
+  public static Path resource(Path folder, String name) throws IOException {
     try (var in = NativeBuild.class.getResourceAsStream(name)) {
       Path file = folder.resolve(name);
       Files.write(file, in.readAllBytes());

@@ -9,14 +9,14 @@ import org.farkas.model.SwitchInfo;
 import org.farkas.source.SourceModel;
 
 /** A source model as lines that a test can spell out. */
-final class Rendered {
+public final class Rendered {
   private Rendered() {}
 
   /**
    * One line per decision: place, kind, text, then the tree over its conditions, each with its
    * column, such as {@code 2:7 IF a && !b :: 7[a] && !13[b]}.
    */
-  static String decisions(SourceModel model) {
+  public static String decisions(SourceModel model) {
     return model.decisions().stream()
         .map(decision -> decision(model, decision))
         .collect(Collectors.joining("\n", "", "\n"));
@@ -48,7 +48,7 @@ final class Rendered {
   }
 
   /** One line per switch and, indented, per label. */
-  static String switches(SourceModel model) {
+  public static String switches(SourceModel model) {
     StringBuilder out = new StringBuilder();
     for (SwitchInfo each : model.switches()) {
       out.append(
