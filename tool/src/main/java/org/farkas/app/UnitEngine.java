@@ -13,7 +13,7 @@ import org.farkas.certificate.CertificateBasis;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.SuitePlan;
 import org.farkas.criteria.Target;
-import org.farkas.emit.OracleCheck;
+import org.farkas.emit.request.OracleCheck;
 import org.farkas.job.Delivered;
 import org.farkas.job.output.OutputFolder;
 import org.farkas.model.Assumption;

@@ -1,6 +1,9 @@
 package org.farkas.emit;
 
 import java.util.List;
+import org.farkas.emit.syntax.CodeText;
+import org.farkas.emit.syntax.Helper;
+import org.farkas.emit.syntax.OwnNames;
 
 /** A program of its own that runs what goes wrong and tells how each run ended. */
 final class FindingsStyle implements SuiteStyle {

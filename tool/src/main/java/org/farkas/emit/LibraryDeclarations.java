@@ -4,6 +4,8 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.farkas.emit.request.EmissionRequest;
+import org.farkas.emit.syntax.OwnNames;
 import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
 

@@ -1,6 +1,9 @@
 package org.farkas.emit;
 
 import java.util.List;
+import org.farkas.emit.syntax.CodeText;
+import org.farkas.emit.syntax.Helper;
+import org.farkas.emit.syntax.OwnNames;
 
 /** A program of its own that prints TAP and exits with 0 if all tests pass. */
 public final class PlainStyle implements SuiteStyle {

@@ -4,6 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.farkas.emit.syntax.CharacterText;
+import org.farkas.emit.syntax.Helper;
+import org.farkas.emit.syntax.HelperText;
 
 /** How a program of one C file is built and run, as its header says. */
 final class ProgramUsage {

@@ -3,6 +3,9 @@ package org.farkas.emit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import org.farkas.emit.request.EmissionRequest;
+import org.farkas.emit.request.EmissionTest;
+import org.farkas.emit.request.EmittedFile;
 
 /**
  * Writes a suite in some style as source files; findings are always programs of their own. Pure:

@@ -7,6 +7,24 @@ import java.util.Optional;
 import java.util.Set;
 import org.farkas.base.Category;
 import org.farkas.base.DiagnosticException;
+import org.farkas.emit.body.SourceInclude;
+import org.farkas.emit.body.TestBody;
+import org.farkas.emit.request.EmissionRequest;
+import org.farkas.emit.request.EmissionTest;
+import org.farkas.emit.request.EmittedFile;
+import org.farkas.emit.stubs.InputCalls;
+import org.farkas.emit.stubs.ReplacedFunctions;
+import org.farkas.emit.stubs.Stub;
+import org.farkas.emit.stubs.StubDefinitions;
+import org.farkas.emit.stubs.Stubs;
+import org.farkas.emit.syntax.CharacterText;
+import org.farkas.emit.syntax.CodeText;
+import org.farkas.emit.syntax.Helper;
+import org.farkas.emit.syntax.Names;
+import org.farkas.emit.syntax.OwnNames;
+import org.farkas.emit.syntax.RecordDefinitions;
+import org.farkas.emit.syntax.WordsOfText;
+import org.farkas.emit.values.ExternVariables;
 import org.farkas.model.RunEnd;
 
 /** The C file of a suite in some style, and what stands beside it. */

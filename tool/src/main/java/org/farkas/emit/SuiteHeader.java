@@ -2,6 +2,11 @@ package org.farkas.emit;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.farkas.emit.request.EmissionRequest;
+import org.farkas.emit.request.EmittedFile;
+import org.farkas.emit.request.OtherFile;
+import org.farkas.emit.syntax.CharacterText;
+import org.farkas.emit.syntax.CodeText;
 
 /** The comment at the top of an emitted file: what it is, and how to build and run it. */
 public final class SuiteHeader {

@@ -2,6 +2,8 @@ package org.farkas.emit;
 
 import java.util.List;
 import java.util.Optional;
+import org.farkas.emit.request.EmittedFile;
+import org.farkas.emit.syntax.CodeText;
 
 /**
  * What a framework has of its own in the files of a suite. Everything else is the same for all: the

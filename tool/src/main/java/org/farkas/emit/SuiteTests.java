@@ -2,6 +2,11 @@ package org.farkas.emit;
 
 import java.util.List;
 import java.util.Set;
+import org.farkas.emit.request.EmissionRequest;
+import org.farkas.emit.syntax.CharacterText;
+import org.farkas.emit.syntax.CodeText;
+import org.farkas.emit.syntax.Helper;
+import org.farkas.emit.syntax.OwnNames;
 import org.farkas.model.RunEnd;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.LayoutBuilder;

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.farkas.emit.frameworks.TestFramework;
+import org.farkas.emit.request.EmissionTest;
+import org.farkas.emit.request.EmittedFile;
 import org.farkas.model.RunEnd;
 import org.farkas.replay.trial.FrameworkLibrary;
 import org.farkas.replay.trial.FrameworkTrial;

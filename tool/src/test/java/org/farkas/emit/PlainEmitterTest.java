@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.farkas.emit.request.EmittedFile;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ShapeGuess;
 import org.farkas.testcase.ShapeOptions;

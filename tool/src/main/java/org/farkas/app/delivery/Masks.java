@@ -4,7 +4,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
-import org.farkas.emit.SkippedBytes;
+import org.farkas.emit.request.SkippedBytes;
 import org.farkas.search.UnknownBytes;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;

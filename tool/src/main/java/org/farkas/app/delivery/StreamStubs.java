@@ -3,7 +3,7 @@ package org.farkas.app.delivery;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import org.farkas.emit.EmissionTest;
+import org.farkas.emit.request.EmissionTest;
 import org.farkas.exec.library.StreamFunctions;
 
 /** Which of the functions that read streams a suite replaces. */

@@ -3,8 +3,8 @@ package org.farkas.app.delivery;
 import java.util.List;
 import java.util.Optional;
 import org.farkas.base.DiagnosticException;
-import org.farkas.emit.EmissionRequest;
-import org.farkas.emit.EmittedFile;
+import org.farkas.emit.request.EmissionRequest;
+import org.farkas.emit.request.EmittedFile;
 import org.farkas.replay.trial.TrialSource;
 
 /** Writes suites whose tests pass as plain programs in another form. */

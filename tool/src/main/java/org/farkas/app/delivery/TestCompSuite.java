@@ -13,11 +13,11 @@ import org.farkas.base.ContentHash;
 import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.SourceSpan;
-import org.farkas.emit.EmissionRequest;
-import org.farkas.emit.EmittedFile;
 import org.farkas.emit.PlainStyle;
 import org.farkas.emit.StyledEmitter;
 import org.farkas.emit.frameworks.TestComp;
+import org.farkas.emit.request.EmissionRequest;
+import org.farkas.emit.request.EmittedFile;
 import org.farkas.job.Version;
 import org.farkas.replay.trial.TrialSource;
 

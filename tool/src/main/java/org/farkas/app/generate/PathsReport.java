@@ -10,7 +10,7 @@ import org.farkas.app.UnitEngine;
 import org.farkas.base.ContentHash;
 import org.farkas.criteria.SuitePlan;
 import org.farkas.criteria.Verdict;
-import org.farkas.emit.OracleCheck;
+import org.farkas.emit.request.OracleCheck;
 import org.farkas.model.OpenReason;
 import org.farkas.model.OracleVerdict;
 import org.farkas.report.Report;

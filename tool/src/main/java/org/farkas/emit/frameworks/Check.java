@@ -3,8 +3,8 @@ package org.farkas.emit.frameworks;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.farkas.emit.CodeText;
 import org.farkas.emit.SuiteTests;
+import org.farkas.emit.syntax.CodeText;
 
 /** Check: one C file; it runs each test in a process of its own, and knows exits and signals. */
 final class Check extends TestFramework {

@@ -3,9 +3,9 @@ package org.farkas.emit.frameworks;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.farkas.emit.CodeText;
-import org.farkas.emit.OwnNames;
 import org.farkas.emit.SuiteTests;
+import org.farkas.emit.syntax.CodeText;
+import org.farkas.emit.syntax.OwnNames;
 
 /** cmocka: one C file, a table of tests; it has no means for tests that end their process. */
 final class Cmocka extends TestFramework {

@@ -1,11 +1,11 @@
 package org.farkas.emit.frameworks;
 
 import java.util.List;
-import org.farkas.emit.CharacterText;
-import org.farkas.emit.CodeText;
-import org.farkas.emit.EmittedFile;
 import org.farkas.emit.SuiteHeader;
 import org.farkas.emit.SuiteTests;
+import org.farkas.emit.request.EmittedFile;
+import org.farkas.emit.syntax.CharacterText;
+import org.farkas.emit.syntax.CodeText;
 
 /** A framework for C++: the tests' bodies are C beside a C++ file, since the unit is C. */
 abstract sealed class CppStyle extends TestFramework permits GoogleTest, CppUTest {

@@ -3,9 +3,9 @@ package org.farkas.emit.frameworks;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.farkas.emit.CharacterText;
-import org.farkas.emit.CodeText;
 import org.farkas.emit.SuiteTests;
+import org.farkas.emit.syntax.CharacterText;
+import org.farkas.emit.syntax.CodeText;
 
 /** CppUTest, by its own means for C: {@code TEST_C} and its wrappers. */
 final class CppUTest extends CppStyle {

@@ -3,8 +3,8 @@ package org.farkas.emit.frameworks;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.farkas.emit.CodeText;
 import org.farkas.emit.SuiteTests;
+import org.farkas.emit.syntax.CodeText;
 
 /** GoogleTest; its death tests are the processes of tests that need one. */
 final class GoogleTest extends CppStyle {

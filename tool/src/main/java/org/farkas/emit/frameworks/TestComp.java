@@ -3,9 +3,9 @@ package org.farkas.emit.frameworks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.farkas.emit.EmissionRequest;
-import org.farkas.emit.EmissionTest;
-import org.farkas.emit.EmittedFile;
+import org.farkas.emit.request.EmissionRequest;
+import org.farkas.emit.request.EmissionTest;
+import org.farkas.emit.request.EmittedFile;
 import org.farkas.testcase.VerifierFunctions;
 
 /**

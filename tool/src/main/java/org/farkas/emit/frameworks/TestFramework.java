@@ -5,11 +5,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.farkas.emit.Helper;
-import org.farkas.emit.HelperText;
-import org.farkas.emit.OwnNames;
 import org.farkas.emit.SuiteStyle;
 import org.farkas.emit.SuiteTests;
+import org.farkas.emit.syntax.Helper;
+import org.farkas.emit.syntax.HelperText;
+import org.farkas.emit.syntax.OwnNames;
 
 /** A framework that suites can be written for. */
 public abstract sealed class TestFramework implements SuiteFormat, SuiteStyle

@@ -4,12 +4,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.farkas.emit.CharacterText;
-import org.farkas.emit.CodeText;
-import org.farkas.emit.EmittedFile;
-import org.farkas.emit.OtherFile;
 import org.farkas.emit.SuiteHeader;
 import org.farkas.emit.SuiteTests;
+import org.farkas.emit.request.EmittedFile;
+import org.farkas.emit.request.OtherFile;
+import org.farkas.emit.syntax.CharacterText;
+import org.farkas.emit.syntax.CodeText;
 
 /**
  * Unity: a C file as Ceedling wants it, with {@code setUp}, {@code tearDown} and {@code test_...},

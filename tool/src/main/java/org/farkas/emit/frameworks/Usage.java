@@ -2,9 +2,9 @@ package org.farkas.emit.frameworks;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.farkas.emit.CharacterText;
 import org.farkas.emit.SuiteHeader;
 import org.farkas.emit.SuiteTests;
+import org.farkas.emit.syntax.CharacterText;
 
 /** What the header of a suite says of building and running it. */
 final class Usage {
