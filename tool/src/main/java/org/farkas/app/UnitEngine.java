@@ -18,7 +18,7 @@ import org.farkas.job.Delivered;
 import org.farkas.job.output.OutputFolder;
 import org.farkas.model.Assumption;
 import org.farkas.model.OracleVerdict;
-import org.farkas.proof.Unit;
+import org.farkas.proof.query.Unit;
 import org.farkas.report.Report;
 import org.farkas.schedule.Progress;
 import org.farkas.search.StrategyResult;

@@ -10,6 +10,14 @@ import org.farkas.certificate.Certificate;
 import org.farkas.criteria.Target;
 import org.farkas.expr.simplify.Simplifications;
 import org.farkas.model.Assumption;
+import org.farkas.proof.invariant.InvariantCheck;
+import org.farkas.proof.query.Hints;
+import org.farkas.proof.query.Outcome;
+import org.farkas.proof.query.Refutations;
+import org.farkas.proof.query.RememberedAnswers;
+import org.farkas.proof.query.Unit;
+import org.farkas.proof.ranges.RegionProof;
+import org.farkas.proof.walk.Attempt;
 import org.farkas.solve.TextSolver;
 
 /**

@@ -92,7 +92,7 @@ public final class ScriptedEngine implements UnitEngine {
   }
 
   @Override
-  public org.farkas.proof.Unit checkable(
+  public org.farkas.proof.query.Unit checkable(
       String function, org.farkas.testcase.ShapeOptions shapes, Optional<String> precondition) {
     throw new UnsupportedOperationException("there is no program to check proofs of");
   }

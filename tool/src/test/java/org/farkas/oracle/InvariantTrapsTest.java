@@ -17,7 +17,7 @@ import org.farkas.criteria.BranchCriterion;
 import org.farkas.criteria.Target;
 import org.farkas.model.Assumption;
 import org.farkas.proof.ProofCheck;
-import org.farkas.proof.Unit;
+import org.farkas.proof.query.Unit;
 import org.farkas.search.Precondition;
 import org.farkas.search.SearchedUnit;
 import org.farkas.search.UnitTask;

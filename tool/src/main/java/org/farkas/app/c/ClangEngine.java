@@ -51,7 +51,7 @@ import org.farkas.frontend.clang.Program;
 import org.farkas.job.Delivered;
 import org.farkas.job.output.OutputFile;
 import org.farkas.model.Assumption;
-import org.farkas.proof.Unit;
+import org.farkas.proof.query.Unit;
 import org.farkas.replay.build.NarrowTarget;
 import org.farkas.replay.build.NativeBuild;
 import org.farkas.replay.build.NativeProgram;

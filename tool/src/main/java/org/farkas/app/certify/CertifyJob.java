@@ -30,7 +30,7 @@ import org.farkas.frontend.clang.driver.HarmlessFlags;
 import org.farkas.job.UserInterface;
 import org.farkas.model.Assumption;
 import org.farkas.model.Decision;
-import org.farkas.proof.Outcome;
+import org.farkas.proof.query.Outcome;
 import org.farkas.report.json.ResultJson;
 import org.farkas.report.json.ResultReader;
 import org.farkas.report.json.StoredResult;

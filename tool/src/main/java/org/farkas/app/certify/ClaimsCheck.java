@@ -6,9 +6,9 @@ import org.farkas.base.Budget;
 import org.farkas.certificate.Certificate;
 import org.farkas.certificate.CertificateBasis;
 import org.farkas.criteria.Target;
-import org.farkas.proof.Outcome;
 import org.farkas.proof.ProofCheck;
-import org.farkas.proof.Unit;
+import org.farkas.proof.query.Outcome;
+import org.farkas.proof.query.Unit;
 import org.farkas.solve.TextSolver;
 
 /**

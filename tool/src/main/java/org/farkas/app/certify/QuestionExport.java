@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.farkas.base.Budget;
 import org.farkas.base.DiagnosticException;
-import org.farkas.proof.Query;
+import org.farkas.proof.query.Query;
 import org.farkas.solve.sat.ClausalProof;
 
 /**
