@@ -32,26 +32,43 @@ final class LayerRules {
   static final List<String> LAYERS =
       List.of(
           "base",
-          "source",
+          "model",
           "trace",
+          "expr",
+          "solve",
+          "criteria",
+          "schedule",
+          "source",
           "testcase",
           "ir",
           "cfg",
-          "expr",
-          "solve",
           "exec",
-          "criteria",
+          "certificate",
           "proof",
+          "search",
           "strategy",
           "frontend",
           "emit",
           "replay",
           "report",
+          "job",
           "app",
           "cli");
 
+  /** Layers that serve every language; they depend only on each other. */
+  static final Set<String> NEUTRAL =
+      Set.of("base", "model", "trace", "expr", "solve", "criteria", "schedule", "report", "job");
+
+  /** The engine of the searches. The checker must not use it, or both could share a mistake. */
+  static final Set<String> NOT_FOR_THE_CHECKER =
+      Set.of("exec.machine", "exec.memory", "exec.guarded");
+
   /** Packages whose subpackages know nothing of each other. */
   static final Set<String> SIBLINGS_APART = Set.of("strategy", "emit", "report", "solve");
+
+  /** The exceptions to {@link #SIBLINGS_APART}: parts from which all their siblings are built. */
+  static final Set<String> SHARED_SIBLINGS =
+      Set.of("emit.syntax", "emit.request", "emit.values", "emit.stubs", "emit.body");
 
   /**
    * Third-party packages, each with the only packages (and those below them) that may use it.
@@ -63,7 +80,14 @@ final class LayerRules {
           "org.sosy_lab", Set.of("solve.smt"),
           "com.microsoft.z3", Set.of("solve.smt"),
           "picocli", Set.of("cli"),
-          "com.fasterxml.jackson", Set.of("report.json", "replay", "app"));
+          "com.fasterxml.jackson",
+              Set.of(
+                  "base.json",
+                  "certificate.json",
+                  "report.json",
+                  "replay.store",
+                  "job.output",
+                  "app"));
 
   /** The only package that writes to the console and ends the process. */
   static final String CONSOLE_OWNER = "cli";
@@ -83,6 +107,8 @@ final class LayerRules {
             List.of(
                 onlyKnownPackages(),
                 onlyLowerLayers(),
+                neutralCore(),
+                independentChecker(),
                 siblingsApart(),
                 vendorsInTheirPackages(),
                 consoleOnlyInCli()));
@@ -117,6 +143,23 @@ final class LayerRules {
         (from, to) -> !isOurs(to) || LAYERS.indexOf(layer(to)) <= LAYERS.indexOf(layer(from)));
   }
 
+  /** The layers in {@link #NEUTRAL} use nothing that belongs to one language. */
+  ArchRule neutralCore() {
+    return dependencies(
+        "keep the core free of any one language",
+        (from, to) -> !isOurs(to) || !NEUTRAL.contains(layer(from)) || NEUTRAL.contains(layer(to)));
+  }
+
+  /** The certificate checker uses nothing of {@link #NOT_FOR_THE_CHECKER}. */
+  ArchRule independentChecker() {
+    return dependencies(
+        "keep the checker independent of the machine",
+        (from, to) ->
+            !layer(from).equals("proof")
+                || NOT_FOR_THE_CHECKER.stream()
+                    .noneMatch(engine -> within(to.getPackageName(), root + "." + engine)));
+  }
+
   /** Subpackages of a package in {@link #SIBLINGS_APART} never import each other. */
   ArchRule siblingsApart() {
     return dependencies(
@@ -129,6 +172,7 @@ final class LayerRules {
               || there.size() < 2
               || !here.get(0).equals(there.get(0))
               || !SIBLINGS_APART.contains(here.get(0))
+              || SHARED_SIBLINGS.contains(there.get(0) + "." + there.get(1))
               || here.get(1).equals(there.get(1));
         });
   }

@@ -41,6 +41,23 @@ class LayerTest {
   }
 
   @Test
+  void aLanguageInTheNeutralCoreIsNoticed() {
+    assertThat(violations(rules().neutralCore()))
+        .contains("job.UsesOneLanguage.machine")
+        .doesNotContain("job.UsesOneLanguage.neutral")
+        .doesNotContain("proof.UsesTheMachine");
+    assertThat(violations(rules().onlyLowerLayers())).doesNotContain("job.UsesOneLanguage");
+  }
+
+  @Test
+  void theMachineInTheCheckerIsNoticed() {
+    assertThat(violations(rules().independentChecker()))
+        .contains("proof.UsesTheMachine.memory")
+        .doesNotContain("proof.UsesTheMachine.library")
+        .doesNotContain("job.UsesOneLanguage");
+  }
+
+  @Test
   void anImportFromASiblingIsNoticed() {
     assertThat(violations(rules().siblingsApart()))
         .contains("emit.gtest.UsesSibling")
