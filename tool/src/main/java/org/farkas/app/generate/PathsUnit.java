@@ -26,6 +26,12 @@ import org.farkas.testcase.OracleBinding;
 
 /** One unit under the criterion of all paths: enumerated and streamed. */
 final class PathsUnit implements UnitOutcome {
+  /**
+   * The release that introduced the checkpoint format. Later releases resume its checkpoints, so
+   * this must not follow the version of the tool.
+   */
+  private static final String CHECKPOINT_FORMAT = "0.1.0";
+
   private final GenerateOptions options;
   private final UnitEngine engine;
   private final Subject.Unit unit;
@@ -99,7 +105,7 @@ final class PathsUnit implements UnitOutcome {
     AllPathsOptions paths = options.paths().orElseThrow();
     return String.join(
         "; ",
-        Version.text(),
+        CHECKPOINT_FORMAT,
         function,
         options.criterion().name(),
         paths.aliases().label(),
