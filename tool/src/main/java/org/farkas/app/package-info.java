@@ -1,5 +1,5 @@
 /**
  * What the commands do, free of any terminal: jobs that wire front end, strategy, native runner and
- * emitter together, and the rules of the output folder.
+ * emitter together for C. The pipeline that they plug into is {@code job}.
  */
 package org.farkas.app;

@@ -5,7 +5,7 @@
  *
  * <p>Most of the work is kept out of C: the harness holds only what needs the compiler (calls with
  * the right types, stubs), addresses come from the executable's symbol table, and Java lays out the
- * inputs' memory byte by byte. The run-time (resources beside this package) writes it, calls, and
- * hands the memory back.
+ * inputs' memory byte by byte. The run-time (resources of {@code replay.build}) writes it, calls,
+ * and hands the memory back.
  */
 package org.farkas.replay;

@@ -1,5 +1,6 @@
 /**
  * What a front end says of the user's source, free of any one language's parser: types with their
- * memory layout, functions, file-scope variables, decisions and conditions.
+ * memory layout, functions and file-scope variables. Its decisions and conditions are types of
+ * {@code model}.
  */
 package org.farkas.source;

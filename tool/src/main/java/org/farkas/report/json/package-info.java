@@ -1,2 +1,2 @@
-/** {@code result.json} and certificates; the formats are in {@code docs/formats/}. */
+/** Writes and reads {@code result.json}; the format is in {@code docs/formats/result.md}. */
 package org.farkas.report.json;

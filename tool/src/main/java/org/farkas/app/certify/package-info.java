@@ -1,0 +1,2 @@
+/** The command {@code certify}: checks stored certificates against the source. */
+package org.farkas.app.certify;

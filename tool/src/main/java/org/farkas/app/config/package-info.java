@@ -1,0 +1,2 @@
+/** Reads {@code farkas.yaml}, and checks options about inputs against the source. */
+package org.farkas.app.config;

@@ -1,0 +1,2 @@
+/** Helpers for writing JSON in a fixed layout and for reading required members. */
+package org.farkas.base.json;

@@ -1,0 +1,2 @@
+/** Definitions of the functions that a suite replaces. */
+package org.farkas.emit.stubs;

@@ -1,0 +1,2 @@
+/** C text: literals, names, declarators, and the helper functions in the resources. */
+package org.farkas.emit.syntax;

@@ -1,0 +1,2 @@
+/** Translates LLVM bitcode into Farkas's IR. */
+package org.farkas.frontend.clang.bitcode;

@@ -1,0 +1,2 @@
+/** Checks a listed invariant from loop header to loop header. */
+package org.farkas.proof.invariant;

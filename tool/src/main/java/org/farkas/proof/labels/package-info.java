@@ -1,0 +1,2 @@
+/** The conditions under which a label is satisfied. */
+package org.farkas.proof.labels;

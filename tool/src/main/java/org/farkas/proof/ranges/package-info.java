@@ -1,0 +1,2 @@
+/** Checks listed ranges of integer registers. */
+package org.farkas.proof.ranges;

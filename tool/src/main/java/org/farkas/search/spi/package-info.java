@@ -1,0 +1,2 @@
+/** The interface that a strategy for C implements. */
+package org.farkas.search.spi;
