@@ -8,6 +8,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.farkas.base.WorkClock;
 import org.farkas.exec.machine.Alternative;
 import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.MachineOptions;
@@ -243,7 +244,7 @@ public final class AllPathsSearch {
 
   private void take(Pending next) {
     Alternative side = next.side();
-    long before = System.nanoTime();
+    WorkClock work = task.budget().workClock();
     switch (answers.ask(side)) {
       case Answer.Sat sat -> {
         int left = pending.size();
@@ -268,7 +269,7 @@ public final class AllPathsSearch {
           }
         } else {
           refuted(next);
-          if (System.nanoTime() - before > DEAR_NANOS) {
+          if (work.spentNanos() > DEAR_NANOS) {
             refuteMore();
           }
         }
