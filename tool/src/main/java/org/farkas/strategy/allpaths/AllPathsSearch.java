@@ -275,8 +275,10 @@ public final class AllPathsSearch {
         }
       }
       case Answer.Unknown unknown -> {
-        if (task.budget().exhausted()) {
+        // Query limits are whole milliseconds, so the last one ends just before the budget does.
+        if (task.budget().remainingMillis() == 0) {
           pending.push(next);
+          interrupted = true;
         } else {
           account.incomplete(
               "the solver gave no answer at %s: %s".formatted(side.where(), unknown.detail()));
