@@ -1,6 +1,7 @@
 package org.farkas.report.json;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -17,7 +18,8 @@ import org.jspecify.annotations.NullMarked;
 /** The only reader of {@code result.json}. It takes every format up to the current one. */
 @NullMarked
 public final class ResultReader {
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON =
+      new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
   private ResultReader() {}
 
@@ -53,6 +55,9 @@ public final class ResultReader {
           "%s has format %d; this Farkas reads formats up to %d"
               .formatted(file, format.intValue(), ResultJson.FORMAT),
           "use the Farkas that wrote it, or generate the results again");
+    }
+    if (!root.path("items").isArray()) {
+      throw damaged(file);
     }
     return root;
   }

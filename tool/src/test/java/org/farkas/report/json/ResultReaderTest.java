@@ -93,7 +93,16 @@ class ResultReaderTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "{", "[]", "{\"format\": \"one\"}", "{\"format\": 0}"})
+  @ValueSource(
+      strings = {
+        "",
+        "{",
+        "[]",
+        "{}",
+        "{\"items\": []} >>>>>>> theirs",
+        "{\"format\": \"one\"}",
+        "{\"format\": 0}"
+      })
   void aDamagedFileIsNamed(String text) {
     assertThatThrownBy(() -> read(text))
         .isInstanceOf(DiagnosticException.class)
