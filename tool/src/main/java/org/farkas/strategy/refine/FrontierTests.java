@@ -46,6 +46,10 @@ import org.farkas.testcase.ShapeGuess;
  */
 final class FrontierTests {
   private static final long TEST_MILLIS = 4_000;
+
+  /** The counted work of evaluating one predicate in one state. */
+  private static final long PREDICATE_NANOS = 25_000;
+
   private static final long MENDING_MILLIS = 1_000;
 
   /** Other ways that are tried behind an edge. */
@@ -136,8 +140,7 @@ final class FrontierTests {
             task.budget(),
             (place, visit) -> {
               for (Node node : model.at(place)) {
-                if (node.wants(visit, model.keptVisits())
-                    && runs.holds(visit, node.predicate(terms)).orElse(false)) {
+                if (node.wants(visit, model.keptVisits()) && holds(node, visit)) {
                   if (!node.covered) {
                     newly.add(node);
                   }
@@ -150,6 +153,11 @@ final class FrontierTests {
     }
     model.coarsen(newly);
     return course;
+  }
+
+  private boolean holds(Node node, Visit visit) {
+    task.budget().spend(PREDICATE_NANOS);
+    return runs.holds(visit, node.predicate(terms)).orElse(false);
   }
 
   /** Follows a run, and makes a test of it if it is worth one. */
