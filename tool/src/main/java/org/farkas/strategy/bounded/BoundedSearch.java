@@ -94,6 +94,9 @@ public final class BoundedSearch implements Search {
   /** How many rounds went deeper before anything was tried by induction. */
   private int deepened;
 
+  /** Whether the last finished round left nothing that loop abstraction could decide. */
+  private boolean onlyUnrollingApplies;
+
   private boolean exhausted;
   private long states;
 
@@ -146,6 +149,16 @@ public final class BoundedSearch implements Search {
       }
     }
     return !exhausted;
+  }
+
+  /**
+   * Whether every proof method that applies has run to its end: unrolling, then loop abstraction
+   * and k-induction if they may help. Later rounds repeat them with larger limits.
+   */
+  boolean finishedProofMethods() {
+    return abstraction
+        ? deferred.isEmpty() && !induction.pending() && !induction.ranOutOfTime()
+        : onlyUnrollingApplies;
   }
 
   private RoundPlan plan() {
@@ -246,6 +259,7 @@ public final class BoundedSearch implements Search {
       }
       return true;
     }
+    onlyUnrollingApplies = !round.abstractionMayHelp();
     boolean deeper = !abstraction && deepensFirst(round);
     proving = !abstraction && !deeper && round.abstractionMayHelp();
     boolean grown = proving || deeper;

@@ -57,6 +57,11 @@ final class InductionRounds {
     return !windows.isEmpty();
   }
 
+  /** Whether its part of the time ended before its last round did. */
+  boolean ranOutOfTime() {
+    return !candidates.isEmpty() && leftMillis <= 0;
+  }
+
   RoundPlan next() {
     return new RoundPlan(
         guess, ITERATIONS, QUERY_MILLIS, true, rejected, windows.getFirst(), claims);

@@ -61,6 +61,11 @@ public final class InvariantSearch implements Search {
     return left;
   }
 
+  /** See {@link InvariantProver#finishedFirstPass}. */
+  public boolean finishedFirstPass() {
+    return work.filter(each -> each.prover().finishedFirstPass()).isPresent();
+  }
+
   @Override
   public void explainOpenTargets() {
     Goals.explain(

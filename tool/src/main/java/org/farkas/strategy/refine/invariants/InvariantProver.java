@@ -97,6 +97,11 @@ public final class InvariantProver {
     return true;
   }
 
+  /** Whether every method has been tried once. Later passes repeat them with larger limits. */
+  public boolean finishedFirstPass() {
+    return patience > 1;
+  }
+
   /** Jobs that are made when all before them are done. */
   private void later(Supplier<List<Job>> jobs) {
     agenda.add(planning(jobs));
