@@ -27,12 +27,16 @@ final class InductionRounds {
   /** No question is asked again, and one about doubles takes over a second on a busy machine. */
   private static final long QUERY_MILLIS = 4_000;
 
+  /** The same in counted work, which overrates such a query about doubles. */
+  private static final long COUNTED_QUERY_MILLIS = 16_000;
+
   private final Deque<Integer> windows = new ArrayDeque<>();
   private final Set<LoopFact> rejected = new HashSet<>();
   private List<Target> candidates = List.of();
   private List<Target> claims = List.of();
   private ShapeGuess guess = ShapeGuess.FIRST;
   private long leftMillis;
+  private long queryMillis = QUERY_MILLIS;
 
   /**
    * Begins with the first window, if there is anything to show.
@@ -48,6 +52,7 @@ final class InductionRounds {
       windows.addAll(WINDOWS);
       rejected.addAll(failed);
       leftMillis = budget.remainingMillis() / PART;
+      queryMillis = budget.work(QUERY_MILLIS).counts() ? COUNTED_QUERY_MILLIS : QUERY_MILLIS;
       claims = candidates;
     }
   }
@@ -64,7 +69,7 @@ final class InductionRounds {
 
   RoundPlan next() {
     return new RoundPlan(
-        guess, ITERATIONS, QUERY_MILLIS, true, rejected, windows.getFirst(), claims);
+        guess, ITERATIONS, queryMillis, true, rejected, windows.getFirst(), claims);
   }
 
   /** Works on a round, for no longer than is left; false if it can't be finished. */
