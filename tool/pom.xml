@@ -14,8 +14,9 @@
   <name>Farkas tool</name>
 
   <properties>
-    <!-- JUnit tags that are left out; the profile `fast` leaves out the oracle-sized tests. -->
-    <excludedGroups/>
+    <!-- FAST, GATE or ALL; the tests' TierFilter reads it. -->
+    <farkas.tier>GATE</farkas.tier>
+    <farkas.tier.anyTest>false</farkas.tier.anyTest>
   </properties>
 
   <dependencies>
@@ -68,6 +69,11 @@
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -190,10 +196,13 @@
             <LIBCLANG_DISABLE_CRASH_RECOVERY>1</LIBCLANG_DISABLE_CRASH_RECOVERY>
           </environmentVariables>
           <!-- most tests are over before optimised code pays (see scripts/environment.sh) -->
-          <argLine>-XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED -Dorg.bytedeco.javacpp.nopointergc=true</argLine>
+          <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED -Dorg.bytedeco.javacpp.nopointergc=true</argLine>
           <!-- test classes share nothing: two at a time take half as long on two processors -->
           <forkCount>2</forkCount>
-          <excludedGroups>${excludedGroups}</excludedGroups>
+          <systemPropertyVariables>
+            <farkas.tier>${farkas.tier}</farkas.tier>
+            <farkas.tier.anyTest>${farkas.tier.anyTest}</farkas.tier.anyTest>
+          </systemPropertyVariables>
           <trimStackTrace>false</trimStackTrace>
         </configuration>
       </plugin>
@@ -223,9 +232,15 @@
 
   <profiles>
     <profile>
-      <id>fast</id>
+      <!-- A test that -Dtest names runs whatever its tier. -->
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
       <properties>
-        <excludedGroups>slow</excludedGroups>
+        <farkas.tier.anyTest>true</farkas.tier.anyTest>
       </properties>
     </profile>
   </profiles>

@@ -1,0 +1,2 @@
+/** Support for all tests: tiers, samples of test families, and budgets of counted work. */
+package org.farkas.testing;
