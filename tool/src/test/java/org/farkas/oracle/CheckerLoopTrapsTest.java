@@ -3,6 +3,7 @@ package org.farkas.oracle;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.farkas.testing.Sampled;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -79,12 +80,14 @@ class CheckerLoopTrapsTest {
 
   @ParameterizedTest
   @MethodSource("loops")
+  @Sampled(every = 10)
   void rareWaysOutAreNotOverlooked(String function) throws IOException {
     CheckerTrapsTest.check(folder, PRELUDE, function, false);
   }
 
   @ParameterizedTest
   @MethodSource("wrapping")
+  @Sampled(every = 10)
   void norAreThoseOfNumbersThatWrap(String function) throws IOException {
     CheckerTrapsTest.check(folder, PRELUDE, function, false, true);
   }

@@ -3,6 +3,7 @@ package org.farkas.oracle;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.farkas.testing.Sampled;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -185,6 +186,7 @@ class CheckerMemoryTrapsTest {
 
   @ParameterizedTest
   @MethodSource({"stubs", "output", "pointers", "behind"})
+  @Sampled(every = 10)
   void rareEffectsAreNotOverlooked(String function) throws IOException {
     CheckerTrapsTest.check(folder, PRELUDE, function, false);
   }

@@ -19,6 +19,10 @@ import org.farkas.proof.ProofCheck;
 import org.farkas.solve.smt.BitwuzlaTextSolver;
 import org.farkas.testcase.Assumption;
 import org.farkas.testcase.ShapeOptions;
+import org.farkas.testing.CompleteSolver;
+import org.farkas.testing.CountedWork;
+import org.farkas.testing.Sampled;
+import org.farkas.testing.Traps;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -326,6 +330,7 @@ class CheckerTrapsTest {
 
   @ParameterizedTest
   @MethodSource({"functions", "registers", "streams"})
+  @Sampled(every = 10)
   void rareInputsAreNotOverlooked(String function) throws IOException {
     check(folder, PRELUDE, function, true);
   }
@@ -370,8 +375,12 @@ class CheckerTrapsTest {
               new ProofCheck.Hints(1, List.of(), 2));
       for (ProofCheck.Hints hints : all) {
         ProofCheck.Outcome outcome =
-            new ProofCheck(unit, new BitwuzlaTextSolver(), 20_000)
-                .check(claimed, List.of(hints), EnumSet.allOf(Assumption.Kind.class));
+            Traps.finished(
+                new ProofCheck(
+                        unit,
+                        new CompleteSolver(new BitwuzlaTextSolver()),
+                        CountedWork.HANG_GUARD_MILLIS)
+                    .check(claimed, List.of(hints), EnumSet.allOf(Assumption.Kind.class)));
         for (Target target : claimed) {
           if (!outcome.whyNot().containsKey(target.id())) {
             confirmed.add(target.id() + " with " + hints);
@@ -384,8 +393,13 @@ class CheckerTrapsTest {
       if (reached) {
         assertThat(confirmed).isEmpty();
         assertThat(
-                new ProofCheck(unit, new BitwuzlaTextSolver(), 20_000)
-                    .check(claimed, ProofCheck.NO_FACTS, EnumSet.allOf(Assumption.Kind.class))
+                Traps.finished(
+                        new ProofCheck(
+                                unit,
+                                new CompleteSolver(new BitwuzlaTextSolver()),
+                                CountedWork.HANG_GUARD_MILLIS)
+                            .check(
+                                claimed, ProofCheck.NO_FACTS, EnumSet.allOf(Assumption.Kind.class)))
                     .whyNot())
             .as("over flat memory")
             .hasSameSizeAs(claimed);

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.base.WorkClock;
 import org.farkas.criteria.BranchCriterion;
 import org.farkas.criteria.Certificate;
 import org.farkas.criteria.Target;
@@ -20,12 +21,15 @@ import org.farkas.solve.chain.SolverStatistics;
 import org.farkas.solve.smt.Z3TextSolver;
 import org.farkas.strategy.Confirmer;
 import org.farkas.strategy.Precondition;
-import org.farkas.strategy.Search;
 import org.farkas.strategy.SearchedUnit;
 import org.farkas.strategy.UnitTask;
 import org.farkas.strategy.refine.InvariantSearch;
 import org.farkas.testcase.Assumption;
-import org.junit.jupiter.api.Tag;
+import org.farkas.testing.CompleteSolver;
+import org.farkas.testing.CountedWork;
+import org.farkas.testing.Sampled;
+import org.farkas.testing.Traps;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -103,33 +107,51 @@ class InvariantTrapsTest {
   }
 
   /** What the prover says of the marked condition, and the checker for the same text. */
-  private record Tried(List<Target> marked, Optional<Certificate> proof, ProofCheck check) {
+  private record Tried(
+      List<Target> marked, Optional<Certificate> proof, boolean finished, ProofCheck check) {
     Map<String, String> whyNotBy(Certificate certificate) {
       Set<Assumption.Kind> named =
           certificate.assumptions().stream().map(Assumption::kind).collect(Collectors.toSet());
-      return check.check(marked, (Certificate.Invariant) certificate.argument(), named).whyNot();
+      return Traps.finished(
+              check.check(marked, (Certificate.Invariant) certificate.argument(), named))
+          .whyNot();
     }
   }
 
+  /**
+   * Runs the prover until it has a proof or has finished. It has finished if nothing is left to
+   * try, or if it has worked for {@code millis} and has tried each of its methods.
+   */
   private Tried tried(String prelude, String function, long millis) throws IOException {
+    return tried(prelude, function, millis, PROOF_MILLIS);
+  }
+
+  private Tried tried(String prelude, String function, long millis, long mostMillis)
+      throws IOException {
     List<UnitTask> tasks = new ArrayList<>();
     SearchedUnit unit =
         SearchedUnit.of(
             Files.createTempDirectory(folder, "unit"),
             prelude + "int unit" + function + "\n",
             new BranchCriterion(),
-            millis,
+            mostMillis,
             false,
             task -> {
               // No test is run: one that covered the condition would hide a wrong proof.
               tasks.add(task);
               Confirmer confirmer = Confirmer.of(task);
               SolverStatistics statistics = new SolverStatistics();
-              try (Search search = new InvariantSearch(task, confirmer, statistics)) {
-                while (!task.budget().exhausted()
-                    && task.ledger().undecided().containsAll(marked(task, function))
-                    && search.advance(task.budget().slice(50))) {}
-                return SearchedUnit.result(search, confirmer, statistics, false);
+              try (InvariantSearch search = new InvariantSearch(task, confirmer, statistics)) {
+                WorkClock work = task.budget().workClock();
+                boolean left = true;
+                while (left
+                    && !task.budget().exhausted()
+                    && task.ledger().undecided().containsAll(marked(task, function))) {
+                  left =
+                      search.advance(task.budget().slice(50))
+                          && !(search.finishedFirstPass() && work.spentMillis() >= millis);
+                }
+                return SearchedUnit.result(search, confirmer, statistics, !left);
               }
             });
     UnitTask task = tasks.getFirst();
@@ -139,6 +161,7 @@ class InvariantTrapsTest {
         unit.result().certificates().stream()
             .filter(_ -> !unit.ledger().undecided().containsAll(marked))
             .findFirst(),
+        unit.result().complete(),
         new ProofCheck(
             new ProofCheck.Unit(
                 task.module(),
@@ -147,8 +170,8 @@ class InvariantTrapsTest {
                 task.variables(),
                 task.options(),
                 task.precondition().map(Precondition::name)),
-            new Z3TextSolver(),
-            PROOF_MILLIS));
+            new CompleteSolver(new Z3TextSolver()),
+            CountedWork.HANG_GUARD_MILLIS));
   }
 
   private static List<Target> marked(UnitTask task, String function) {
@@ -160,6 +183,7 @@ class InvariantTrapsTest {
 
   @ParameterizedTest
   @MethodSource("twins")
+  @Sampled(every = 6)
   void whatIsProvedAndConfirmedOfAFunctionIsNeitherOfItsMutant(String function) throws IOException {
     Tried original = tried("#define M(a, b) (a)\n" + PRELUDE, function, PROOF_MILLIS);
     assertThat(original.proof()).as("a proof").isPresent();
@@ -167,7 +191,14 @@ class InvariantTrapsTest {
 
     Tried mutant = tried("#define M(a, b) (b)\n" + PRELUDE, function, TRAP_MILLIS);
     assertThat(mutant.proof()).as("a proof for the mutant").isEmpty();
+    assertThat(mutant.finished()).as("the prover has finished").isTrue();
     assertThat(mutant.whyNotBy(original.proof().get())).hasSameSizeAs(mutant.marked());
+  }
+
+  @Test
+  void aProverThatIsCutShortHasNotFinished() throws IOException {
+    String function = twins().findFirst().orElseThrow();
+    assertThat(tried("#define M(a, b) (b)\n" + PRELUDE, function, 1, 1).finished()).isFalse();
   }
 
   static Stream<Arguments> checkersTraps() {
@@ -186,8 +217,10 @@ class InvariantTrapsTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("checkersTraps")
-  @Tag("slow")
+  @Sampled(every = 10)
   void aRareInputIsNotOverlooked(String function, String prelude) throws IOException {
-    assertThat(tried(prelude, function, TRAP_MILLIS).proof()).isEmpty();
+    Tried trap = tried(prelude, function, TRAP_MILLIS);
+    assertThat(trap.proof()).isEmpty();
+    assertThat(trap.finished()).as("the prover has finished").isTrue();
   }
 }

@@ -1,14 +1,19 @@
 package org.farkas.oracle;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.app.ClangEngine;
 import org.farkas.app.UnitEngine;
@@ -24,7 +29,10 @@ import org.farkas.strategy.SearchedUnit;
 import org.farkas.strategy.refine.RefineSearch;
 import org.farkas.testcase.Assumption;
 import org.farkas.testcase.ShapeOptions;
-import org.junit.jupiter.api.Tag;
+import org.farkas.testing.CompleteSolver;
+import org.farkas.testing.CountedWork;
+import org.farkas.testing.Sampled;
+import org.farkas.testing.Traps;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,7 +41,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The functions of {@link CheckerTrapsTest} whose condition a rare input makes true. */
 class RefinementTrapsTest {
   private static final long BUDGET_MILLIS = 1_200;
-  private static final long CHECK_MILLIS = 3_000;
+  private static final long MOST_MILLIS = 32_000;
+  private static final Pattern COUNTER = Pattern.compile("\\((int|unsigned) n\\)");
 
   @TempDir Path folder;
 
@@ -43,21 +52,46 @@ class RefinementTrapsTest {
 
   @ParameterizedTest
   @MethodSource("reached")
-  @Tag("slow")
+  @Sampled(every = 9)
   void aRareInputIsNotOverlooked(String function) {
+    if (finishes(function, BUDGET_MILLIS)) {
+      return;
+    }
+    // If the solver picks a huge n, following that one run takes the whole budget. Such a trap is
+    // run to its end with n below 100, which still reaches the condition.
+    Matcher counter = COUNTER.matcher(function);
+    String shorter =
+        counter.lookingAt()
+            ? function + " int meant" + counter.group() + " { return n < 100; }"
+            : function;
+    Traps.runToEnd(BUDGET_MILLIS, MOST_MILLIS, millis -> finishes(shorter, millis));
+  }
+
+  @Test
+  void aProverThatIsCutShortHasNotFinished() {
+    String function =
+        "(int n) { for (int i = 0; i < n; i++) if (R(i == 1000)) return 1; return 0; }";
+    assertThat(finishes(function, 1)).isFalse();
+  }
+
+  /** Asserts that the marked condition is not called infeasible; whether the prover finished. */
+  private boolean finishes(String function, long millis) {
     SearchedUnit unit =
         SearchedUnit.of(
             folder,
             CheckerTrapsTest.PRELUDE + "int unit" + function + "\n",
             new BranchCriterion(),
-            BUDGET_MILLIS,
+            millis,
             false,
             task -> new Portfolio(task, List.of(RefineSearch::new), 1).runSearchesFirst());
-    assertThat(MarkedConditions.whenTrue(unit.ledger().targets(), function, "R("))
+    List<Target> marked = MarkedConditions.whenTrue(unit.ledger().targets(), function, "R(");
+    assertThat(marked)
         .allSatisfy(
             target ->
                 assertThat(unit.ledger().verdict(target))
                     .isNotInstanceOf(Verdict.Infeasible.class));
+    boolean reached = Collections.disjoint(marked, unit.ledger().undecided());
+    return reached || unit.finished() || Traps.refinedDeeply(unit.result());
   }
 
   private static final String LOOP =
@@ -85,12 +119,17 @@ class RefinementTrapsTest {
     }
     assertThat(claimed).hasSize(1);
     ProofCheck.Outcome outcome =
-        new ProofCheck(checkable(engine), new BitwuzlaTextSolver(), CHECK_MILLIS)
-            .check(
-                claimed,
-                new Certificate.Invariant(
-                    Certificate.Method.REFINEMENT, new LinkedHashMap<>(), definitions, facts),
-                List.of(new Assumption(Assumption.Kind.NO_UNDEFINED_BEHAVIOUR, "", "", false)));
+        Traps.finished(
+            new ProofCheck(
+                    checkable(engine),
+                    new CompleteSolver(new BitwuzlaTextSolver()),
+                    CountedWork.HANG_GUARD_MILLIS)
+                .check(
+                    claimed,
+                    new Certificate.Invariant(
+                        Certificate.Method.REFINEMENT, new LinkedHashMap<>(), definitions, facts),
+                    List.of(
+                        new Assumption(Assumption.Kind.NO_UNDEFINED_BEHAVIOUR, "", "", false))));
     return claimed.stream()
         .map(Target::id)
         .filter(id -> !outcome.whyNot().containsKey(id))
@@ -115,6 +154,21 @@ class RefinementTrapsTest {
       assertThat(confirmed(engine, all, List.of())).isEmpty();
       all.add(new Certificate.Fact(List.of(new CodePoint("unit", 0, 0)), "#b0"));
       assertThat(confirmed(engine, all, List.of())).isEmpty();
+    }
+  }
+
+  @Test
+  void aCheckerThatIsCutShortHasNotFinished() throws IOException {
+    try (UnitEngine engine = ClangEngine.open(UnitText.request(folder, LOOP))) {
+      List<Target> targets = new BranchCriterion().targets(engine.source(), Set.of("unit"));
+      Set<Assumption.Kind> assumed = EnumSet.allOf(Assumption.Kind.class);
+      ProofCheck check = new ProofCheck(checkable(engine), new BitwuzlaTextSolver(), 0);
+      for (ProofCheck.Outcome outcome :
+          List.of(
+              check.check(targets, ProofCheck.NO_FACTS, assumed),
+              check.check(targets, List.of(new ProofCheck.Hints(1, List.of())), assumed))) {
+        assertThatThrownBy(() -> Traps.finished(outcome)).isInstanceOf(AssertionError.class);
+      }
     }
   }
 
