@@ -21,16 +21,16 @@ class SuiteTrialTest {
       InputVector vector = new InputEdit(trial.layout("half")).set("x", 8).vector();
       EmissionRequest request = trial.request("half", trial.tests(List.of(vector)));
       EmittedFile file = new StyledEmitter(new PlainStyle()).emit(request).getFirst();
-      Files.writeString(
-          folder.resolve("unit.c"), source.replace("return", "while (x == 8) { } return"));
-      long start = System.nanoTime();
+      // It hangs only if the trial sets a short limit; with the default minute it would pass.
+      String hang =
+          "\n#if defined FARKAS_SECONDS && FARKAS_SECONDS < 19\nwhile (x == 8) { }\n#endif\n";
+      Files.writeString(folder.resolve("unit.c"), source.replace("return", hang + "return"));
 
       SuiteTrial.Result result =
           new SuiteTrial(trial.source(folder.resolve("scratch")))
               .of(file, true, QuietWarnings.NONE);
 
       assertThat(result.failedTests().get(1)).contains("took too long");
-      assertThat((System.nanoTime() - start) / 1_000_000_000).isLessThan(19);
     }
   }
 }

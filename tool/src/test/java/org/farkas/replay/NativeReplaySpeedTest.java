@@ -4,26 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.farkas.replay.NativeUnit.INT;
 import static org.farkas.replay.NativeUnit.pointer;
 
-import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
-import java.util.Arrays;
 import org.farkas.testcase.InputVector;
-import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.RunEnd;
-import org.junit.jupiter.api.Tag;
+import org.farkas.testing.CountedWork;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Prints how many tests a second run; the figure to reach is 1,000 on a small unit. */
-@Tag("slow")
+/** One replay server lasts for many runs. {@code benchmarks/replay} measures their speed. */
+@InTier(Tier.ALL)
 class NativeReplaySpeedTest {
-  private static final int WARM_UP = 500;
-  private static final int RUNS = 3_000;
+  private static final int RUNS = 3_500;
 
   @TempDir Path scratch;
 
   @Test
-  void printsTestsPerSecond() {
+  void thousandsOfRunsInARowAllReturn() {
     NativeUnit unit =
         new NativeUnit(
                 scratch,
@@ -45,26 +43,10 @@ class NativeReplaySpeedTest {
             .set("argument2", 8)
             .vector();
     try (NativeReplay replay = unit.start()) {
-      for (int i = 0; i < WARM_UP; i++) {
-        replay.run(inputs, 1_000);
-      }
-      long[] childNanos = new long[RUNS];
-      long start = System.nanoTime();
       for (int i = 0; i < RUNS; i++) {
-        NativeRun run = replay.run(inputs, 1_000);
-        assertThat(run.end()).isEqualTo(RunEnd.RETURNED);
-        childNanos[i] = run.nanos();
+        assertThat(replay.run(inputs, CountedWork.HANG_GUARD_MILLIS).end())
+            .isEqualTo(RunEnd.RETURNED);
       }
-      long nanos = System.nanoTime() - start;
-      Arrays.sort(childNanos);
-      System.out.printf(
-          "native replay: %.0f tests/s; %.0f us each; child: median %.0f us, least %.0f us;"
-              + " load average %.1f%n",
-          RUNS * 1e9 / nanos,
-          nanos / 1e3 / RUNS,
-          childNanos[RUNS / 2] / 1e3,
-          childNanos[0] / 1e3,
-          ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
     }
   }
 }

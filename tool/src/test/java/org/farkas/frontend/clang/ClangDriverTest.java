@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.farkas.base.Category;
 import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
+import org.farkas.testing.CountedWork;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,11 +39,14 @@ class ClangDriverTest {
 
   @Test
   void aCompilerThatDoesNotEndIsKilled() throws IOException {
-    long start = System.nanoTime();
-    Diagnostic diagnostic = failure("exec sleep 100", 300);
+    Diagnostic diagnostic = failure("exec sleep 3600", 300);
     assertThat(diagnostic.category()).isEqualTo(Category.RESOURCES);
     assertThat(diagnostic.code()).isEqualTo("compiler-timeout");
-    assertThat((System.nanoTime() - start) / 1_000_000).isLessThan(50_000);
+    for (ProcessHandle child : ProcessHandle.current().children().toList()) {
+      if (child.info().commandLine().orElse("").endsWith("sleep 3600")) {
+        assertThat(child.onExit()).succeedsWithin(Duration.ofMillis(CountedWork.HANG_GUARD_MILLIS));
+      }
+    }
   }
 
   @Test
