@@ -47,7 +47,7 @@ class GenerateJobTest {
         new MaskingMcdcCriterion(),
         Strategies.DEFAULT,
         ShapeOptions.DEFAULT,
-        new GenerateOptions.Work(10_000, false, 1, jobs, 1),
+        new GenerateOptions.Work(10_000, true, 1, jobs, 1),
         false,
         folder.resolve("out"),
         force,

@@ -13,6 +13,7 @@ import org.farkas.strategy.Candidate;
 import org.farkas.strategy.SearchedUnit;
 import org.farkas.testcase.Assumption;
 import org.farkas.testcase.InputObject;
+import org.farkas.testing.Sampled;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -93,6 +94,7 @@ class PreconditionTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"explore", "bounded"})
+  @Sampled(every = 2)
   void whatItAsksOfMemoryIsKnownOnlyAsFarAsTheGuessGoes(String strategy) {
     SearchedUnit unit =
         search(

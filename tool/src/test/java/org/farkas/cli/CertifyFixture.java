@@ -18,7 +18,6 @@ import org.farkas.report.json.CertificateDigest;
 abstract class CertifyFixture extends CommandLineFixture {
   void generated(String text, String function, String... options) throws IOException {
     List<String> all = new ArrayList<>(List.of("--function", function, "--scope", "static"));
-    all.add("--deterministic"); // which prover comes first must not depend on the load
     all.addAll(List.of(options));
     assertThat(generate(text, all.toArray(String[]::new))).as(said()).isZero();
   }

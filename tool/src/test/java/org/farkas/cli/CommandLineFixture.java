@@ -16,9 +16,13 @@ import org.farkas.base.Budget;
 import org.farkas.replay.StoredJson;
 import org.farkas.report.console.Style;
 import org.farkas.report.json.JsonSchema;
+import org.farkas.testing.CountedWork;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The whole command line on C files in a temporary folder, and what it says and leaves there. */
+@InTier(Tier.GATE)
 abstract class CommandLineFixture {
   private static final String SCHEMA = "../docs/formats/result.schema.json";
 
@@ -39,19 +43,29 @@ abstract class CommandLineFixture {
   /**
    * For longer commands.
    *
-   * @param mostMillis a command that takes longer is cut
+   * @param mostMillis real time for the parts of a command that do not count work
    */
   CommandLineFixture(long mostMillis) {
     this.mostMillis = mostMillis;
   }
 
-  /** Runs a command; its exit code. */
+  /** Runs a command and returns its exit code. {@code generate} uses counted work. */
   int farkas(List<String> arguments) {
+    List<String> counted = new ArrayList<>(arguments);
+    if (counted.indexOf("generate") == 0 && !counted.contains("--deterministic")) {
+      counted.add(1, "--deterministic");
+    }
+    return farkasInRealTime(counted);
+  }
+
+  /** Runs a command as given. The caller may only assert what holds under any load. */
+  int farkasInRealTime(List<String> arguments) {
     out.getBuffer().setLength(0);
     errors.getBuffer().setLength(0);
     TerminalConsole console =
         new TerminalConsole(new PrintWriter(out), new PrintWriter(errors), Style.PLAIN, arguments);
-    return Cli.run(arguments, console, ClangEngine::open, Budget.ofMillis(mostMillis)).code();
+    Budget whole = CountedWork.guarded(Budget.ofMillis(mostMillis));
+    return Cli.run(arguments, console, ClangEngine::open, whole).code();
   }
 
   int farkas(String... arguments) {
@@ -119,8 +133,11 @@ abstract class CommandLineFixture {
    * name. All tests must stand in the test programs as they should.
    */
   List<String> notCoveredIn(String text, String... options) throws IOException {
-    List<String> all = new ArrayList<>(List.of("--all", "--budget", "10s"));
+    List<String> all = new ArrayList<>(List.of("--all"));
     all.addAll(List.of(options));
+    if (!all.contains("--budget")) {
+      all.addAll(1, List.of("--budget", "10s"));
+    }
     assertThat(generate(text, all.toArray(String[]::new))).as(said()).isLessThan(2);
     List<String> found = new ArrayList<>();
     for (String unit : units()) {

@@ -3,6 +3,8 @@ package org.farkas.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -11,6 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LongDoubleTest extends CommandLineFixture {
   @ParameterizedTest
   @ValueSource(strings = {"explore", "bounded"})
+  @InTier(Tier.ALL)
   void whatOnlyItsPrecisionAndRangeReachIsCovered(String strategy) throws IOException {
     assertThat(
             notCoveredIn(
@@ -34,6 +37,7 @@ class LongDoubleTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void proofsAreConfirmed() throws IOException {
     assertThat(
             notCoveredIn(
@@ -48,7 +52,7 @@ class LongDoubleTest extends CommandLineFixture {
                 "x=-2.5..7"))
         .containsExactly(
             "f: (long double)n > 1e12L true infeasible", "f: x < -2.5L true infeasible");
-    assertThat(farkas("certify", results().toString())).as(said()).isZero();
+    assertThat(farkas("certify", results().toString(), "--timeout", "10m")).as(said()).isZero();
   }
 
   @Test

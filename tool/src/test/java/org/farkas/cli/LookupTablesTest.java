@@ -3,6 +3,7 @@ package org.farkas.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import org.farkas.testing.Sampled;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,11 +30,12 @@ class LookupTablesTest extends CommandLineFixture {
 
   private int lookup(String number, String difference, String strategy) throws IOException {
     String program = INTERPOLATION.replace("NUMBER", number).replace("DIFFERENCE", difference);
-    return generate(program, "--function", "lookup", "--strategy", strategy, "--budget", "60s");
+    return generate(program, "--function", "lookup", "--strategy", strategy, "--budget", "300s");
   }
 
   @ParameterizedTest
-  @CsvSource({"double,bounded", "float,portfolio", "int,bounded"})
+  @CsvSource({"int,bounded", "float,portfolio", "double,bounded"})
+  @Sampled(every = 3)
   void theStepOfATableIsPositiveWhereAValueLiesWithin(String number, String strategy)
       throws IOException {
     boolean integer = number.equals("int");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.List;
+import org.farkas.testing.Sampled;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -39,6 +40,7 @@ class LoweredByClangTest extends CommandLineFixture {
         "if (__builtin_ffsll(a * 4ull) == 0) return 1; return 0;",
         "if (a < 4 && __builtin_ffsl((long) a) + 1 == 1) return 1; return 0;"
       })
+  @Sampled(every = 4)
   void theFirstBitOfZeroIsDefined(String body) throws IOException {
     for (String strategy : List.of("explore", "bounded", "refine")) {
       String text = "int f(unsigned a) { " + body + " }\n";
@@ -62,6 +64,7 @@ class LoweredByClangTest extends CommandLineFixture {
         "case 0 ... 100: return 2; case 101 ... 200: return 3;",
         "case 7: return 1; case 100 ... 300: return 2; case 400 ... 500: break; default: return 5;"
       })
+  @Sampled(every = 3)
   void labelsThatOnlyAnUnknownValueSelectsAreOpen(String labels) throws IOException {
     for (String strategy : List.of("explore", "bounded")) {
       String text =

@@ -3,6 +3,7 @@ package org.farkas.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import org.farkas.testing.Sampled;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -10,6 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MiddlePointersTest extends CommandLineFixture {
   @ParameterizedTest
   @ValueSource(strings = {"explore", "bounded", "portfolio"})
+  @Sampled(every = 3)
   void whatLiesBeforeAPointerIsAnInput(String strategy) throws IOException {
     assertThat(
             notCoveredIn(
@@ -80,6 +82,7 @@ class MiddlePointersTest extends CommandLineFixture {
   /** That a pointer leads so far into its object is a guess, from which nothing follows. */
   @ParameterizedTest
   @ValueSource(strings = {"explore", "bounded", "portfolio"})
+  @Sampled(every = 3)
   void whatTheDistanceKeepsFromHappeningIsNotInfeasible(String strategy) throws IOException {
     assertThat(
             notCoveredIn(
@@ -110,6 +113,7 @@ class MiddlePointersTest extends CommandLineFixture {
   /** A pointer's bytes say nothing of a member of a structure around what has the pointer. */
   @ParameterizedTest
   @ValueSource(strings = {"explore", "bounded", "refine", "intervals", "portfolio"})
+  @Sampled(every = 5)
   void membersOfStructuresAroundAreNotWhatThePointersTypeSays(String strategy) throws IOException {
     assertThat(
             notCoveredIn(
@@ -170,6 +174,7 @@ class MiddlePointersTest extends CommandLineFixture {
   /** Functions of any type may be behind a pointer to functions. */
   @ParameterizedTest
   @ValueSource(strings = {"explore", "bounded", "portfolio"})
+  @Sampled(every = 3)
   void functionsAreNotWhatThePointersTypeSays(String strategy) throws IOException {
     assertThat(
             notCoveredIn(

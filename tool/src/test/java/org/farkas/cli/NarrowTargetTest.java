@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.farkas.base.DiagnosticException;
 import org.farkas.replay.NarrowTarget;
+import org.farkas.testing.Sampled;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,6 +30,7 @@ class NarrowTargetTest extends CommandLineFixture {
 
   @ParameterizedTest
   @ValueSource(strings = {"explore", "bounded"})
+  @Sampled(every = 2)
   void numbersAndAddressesHave32Bits(String strategy) throws IOException {
     assertThat(
             notCoveredWith32Bits(

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.farkas.testcase.Assumption;
+import org.farkas.testing.Sampled;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -71,6 +72,7 @@ class OutsideOfOtherFilesTest extends CommandLineFixture {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "#include <stdio.h>\n#include <signal.h>\n#include <stdlib.h>\n"})
+  @Sampled(every = 2)
   void testsSetItWhateverTheTestedFileIncludes(String headers) throws IOException {
     StringBuilder text = new StringBuilder(headers);
     FUNCTIONS.forEach(
@@ -145,6 +147,7 @@ class OutsideOfOtherFilesTest extends CommandLineFixture {
           ;                             | struct u { float a; _Alignas(8) float b; } h(void); int g(void *p) { return h().b == 4 ? 3 : 0; }
           ;                             | typedef struct { int a; } U; extern U u; int g(void *p) { u.a = 0; ((U *)p)->a = 3; return u.a; }
           """)
+  @Sampled(every = 5)
   void filesMaySeeItDifferently(String before, String other) throws IOException {
     String text =
         before

@@ -3,6 +3,7 @@ package org.farkas.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import org.farkas.testing.Sampled;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,6 +26,7 @@ class OwnLibraryTest extends CommandLineFixture {
         "void memset(void *, int, unsigned); memset(&v, 1, 4)",
         "int strcmp(const char *, const char *, int); strcmp(\"a\", \"a\", v)"
       })
+  @Sampled(every = 5)
   void nothingIsInfeasibleBehindWhatOnlyHasTheNameOfALibraryFunction(
       String declaration, String call) throws IOException {
     String text =

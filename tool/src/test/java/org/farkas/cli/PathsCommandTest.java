@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.farkas.report.json.CheckpointJson;
 import org.farkas.strategy.allpaths.Checkpoint;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** The criterion of all paths from the command line to its files. */
@@ -143,6 +145,7 @@ class PathsCommandTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void whatHoldsOfOtherPathsIsSaidWithItsLimits() throws IOException {
     String text =
         """

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Sampled;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -64,6 +67,7 @@ class PromisedPointersTest extends CommandLineFixture {
 
   @ParameterizedTest
   @ValueSource(strings = {"portfolio", "explore", "bounded", "refine"})
+  @Sampled(every = 4)
   void whatOnlyNullReachesIsReachedByNothing(String strategy) throws IOException {
     assertThat(
             notCoveredIn(
@@ -86,6 +90,7 @@ class PromisedPointersTest extends CommandLineFixture {
 
   /** Intervals say nothing of pointers, but no run of theirs goes past a broken promise. */
   @Test
+  @InTier(Tier.ALL)
   void numbersAloneCoverNothingBehindNull() throws IOException {
     assertThat(
             notCoveredIn(

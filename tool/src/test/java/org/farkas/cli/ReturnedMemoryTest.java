@@ -3,6 +3,7 @@ package org.farkas.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import org.farkas.testing.Sampled;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -68,6 +69,7 @@ class ReturnedMemoryTest extends CommandLineFixture {
 
   @ParameterizedTest
   @ValueSource(strings = {"explore", "bounded", "portfolio"})
+  @Sampled(every = 3)
   void memoryOfAllocatorsAmongTheInputsIsAsLargeAsItIsUsed(String strategy) throws IOException {
     assertThat(notCoveredIn(ALLOCATOR, "--strategy", strategy))
         .as(said())
@@ -78,6 +80,7 @@ class ReturnedMemoryTest extends CommandLineFixture {
 
   @ParameterizedTest
   @ValueSource(strings = {"explore", "bounded", "portfolio"})
+  @Sampled(every = 3)
   void textsAndArraysThatAreReturnedGrow(String strategy) throws IOException {
     assertThat(notCoveredIn(TEXTS, "--strategy", strategy)).as(said()).isEmpty();
     assertThat(farkas("replay", results().resolve("second").toString())).as(said()).isZero();
@@ -101,6 +104,7 @@ class ReturnedMemoryTest extends CommandLineFixture {
   /** They would be a million objects otherwise. */
   @ParameterizedTest
   @ValueSource(strings = {"explore", "bounded", "portfolio"})
+  @Sampled(every = 3)
   void ofTreesThatAreReturnedTheNearestObjectsAreTried(String strategy) throws IOException {
     assertThat(
             notCoveredIn(
@@ -162,6 +166,7 @@ class ReturnedMemoryTest extends CommandLineFixture {
   /** All that the file does with them is to take them for one type. */
   @ParameterizedTest
   @ValueSource(strings = {"explore", "bounded", "portfolio"})
+  @Sampled(every = 3)
   void pointersToAnythingLeadToWhatTheyAreTakenFor(String strategy) throws IOException {
     assertThat(
             notCoveredIn(

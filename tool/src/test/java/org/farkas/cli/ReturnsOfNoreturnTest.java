@@ -3,6 +3,7 @@ package org.farkas.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import org.farkas.testing.Sampled;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -24,6 +25,7 @@ class ReturnsOfNoreturnTest extends CommandLineFixture {
 
   @ParameterizedTest
   @ValueSource(strings = {"portfolio", "explore", "bounded", "refine"})
+  @Sampled(every = 4)
   void isUndefined(String strategy) throws IOException {
     assertThat(notCoveredIn(UNITS, "--strategy", strategy, "--criterion", "branch"))
         .as(said())

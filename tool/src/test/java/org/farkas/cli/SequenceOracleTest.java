@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import org.farkas.testing.Sampled;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -162,6 +163,7 @@ class SequenceOracleTest extends CommandLineFixture {
     "7, explore",
     "8, bounded"
   })
+  @Sampled(every = 5)
   void everyVerdictIsRight(long seed, String strategy) throws IOException {
     // One variable is a static local, the other one is an input of the first call on even seeds.
     boolean input = seed % 2 == 0;

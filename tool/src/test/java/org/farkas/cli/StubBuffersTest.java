@@ -6,6 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Sampled;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -76,6 +79,7 @@ class StubBuffersTest extends CommandLineFixture {
 
   @ParameterizedTest
   @ValueSource(strings = {"explore", "bounded", "portfolio"})
+  @Sampled(every = 3)
   void whatTheyFillIsAnInput(String strategy) throws IOException {
     assertThat(notCoveredIn(DRIVER, "--strategy", strategy)).as(said()).isEmpty();
   }
@@ -138,6 +142,7 @@ class StubBuffersTest extends CommandLineFixture {
 
   /** Whatever may tell how many elements there are: nothing is proved from there being one. */
   @Test
+  @InTier(Tier.ALL)
   void lengthsOfOtherKindsProveNothing() throws IOException {
     assertThat(
             notCoveredIn(
@@ -241,6 +246,7 @@ class StubBuffersTest extends CommandLineFixture {
   /** As many elements as are declared are written, whatever a number says behind them. */
   @ParameterizedTest
   @ValueSource(strings = {"explore", "bounded", "portfolio"})
+  @Sampled(every = 3)
   void aNumberNeverMakesADeclaredLengthLess(String strategy) throws IOException {
     assertThat(
             notCoveredIn(
@@ -279,6 +285,7 @@ class StubBuffersTest extends CommandLineFixture {
   /** How long the rows are, and how many, is known at run time only: nothing stays as it was. */
   @ParameterizedTest
   @ValueSource(strings = {"explore", "bounded", "portfolio"})
+  @Sampled(every = 3)
   void parametersOfRunTimeLengthProveNothing(String strategy) throws IOException {
     assertThat(
             notCoveredIn(
@@ -415,6 +422,7 @@ class StubBuffersTest extends CommandLineFixture {
 
   /** Large buffers, loops that come to no end, and structures with a flexible array. */
   @Test
+  @InTier(Tier.ALL)
   void largeBuffersAndFlexibleArraysAreFilled() throws IOException {
     String text =
         """
@@ -438,6 +446,6 @@ class StubBuffersTest extends CommandLineFixture {
           return d->state == 9;
         }
         """;
-    assertThat(notCoveredIn(text, "--criterion", "branch")).as(said()).isEmpty();
+    assertThat(notCoveredIn(text, "--criterion", "branch", "--budget", "40s")).as(said()).isEmpty();
   }
 }

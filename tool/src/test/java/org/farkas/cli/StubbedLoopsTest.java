@@ -3,6 +3,7 @@ package org.farkas.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import org.farkas.testing.Sampled;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -10,6 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StubbedLoopsTest extends CommandLineFixture {
   @ParameterizedTest
   @ValueSource(strings = {"explore", "bounded", "portfolio"})
+  @Sampled(every = 3)
   void testsPlanTheCallThatEndsThem(String strategy) throws IOException {
     String program =
         """
@@ -31,6 +33,7 @@ class StubbedLoopsTest extends CommandLineFixture {
   /** Each pass asks twice; what is asked behind the plan says zero for ever. */
   @ParameterizedTest
   @ValueSource(strings = {"explore", "bounded", "portfolio"})
+  @Sampled(every = 3)
   void runsThatNeverEndAreSeenToRepeatThemselves(String strategy) throws IOException {
     String program =
         """

@@ -3,6 +3,7 @@ package org.farkas.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import org.farkas.testing.Sampled;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class UnionInputsTest extends CommandLineFixture {
   @ParameterizedTest
   @ValueSource(strings = {"explore", "bounded", "portfolio"})
+  @Sampled(every = 3)
   void eachMemberIsVaried(String strategy) throws IOException {
     assertThat(
             notCoveredIn(
@@ -99,6 +101,7 @@ class UnionInputsTest extends CommandLineFixture {
   /** A member's pointer leads to what it says; what the others' may lead to is not followed. */
   @ParameterizedTest
   @ValueSource(strings = {"explore", "bounded", "refine", "portfolio"})
+  @Sampled(every = 4)
   void nothingIsClaimedOfWhatOtherPointersLeadTo(String strategy) throws IOException {
     assertThat(
             notCoveredIn(

@@ -2,6 +2,7 @@ package org.farkas.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.farkas.testing.Sampled;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,6 +38,7 @@ class UnsaidArgumentsTest extends SequenceFixture {
   /** Behind functions that get the list and may do anything with it, too. */
   @ParameterizedTest
   @ValueSource(strings = {"portfolio", "explore", "bounded", "refine", "intervals"})
+  @Sampled(every = 5)
   void nothingIsInfeasibleThatArgumentsMayDecide(String strategy) throws Exception {
     String text =
         """

@@ -7,6 +7,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Sampled;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -132,6 +135,7 @@ class VariadicUnitTest extends SequenceFixture {
     "char *, long",
     "long, char *"
   })
+  @Sampled(every = 5)
   void anotherTypeIsNeverAValue(String read, String passed) throws Exception {
     tests(ONE.formatted(read, read), "one", "--variadic=" + passed);
     assertThat(notCovered("one")).anyMatch(item -> item.startsWith("value true"));
@@ -239,6 +243,7 @@ class VariadicUnitTest extends SequenceFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void withoutTypesTheReasonNamesTheOption() throws Exception {
     tests(SUM, "sum");
     assertThat(result("sum").toString()).contains("--variadic gives their types");

@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -548,6 +550,7 @@ class VerdictTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void noneOfTheStrategiesProvesByTypesThatDoNotHold() throws IOException {
     for (String strategy : List.of("explore", "bounded")) {
       assertThat(
@@ -567,6 +570,7 @@ class VerdictTest extends CommandLineFixture {
 
   /** As f(o, o + 1) has it for an o of three elements: 6.7.6.3p7 says "at least as many". */
   @Test
+  @InTier(Tier.ALL)
   void parametersDeclaredAsArraysMayOverlapPartially() throws IOException {
     String text =
         """
@@ -675,6 +679,7 @@ class VerdictTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void whatTheLibraryHoldsAtEntryIsNotKnown() throws IOException {
     assertThat(
             notCovered(

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.farkas.testing.Sampled;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -146,6 +147,7 @@ class VolatileExhaustionTest extends CommandLineFixture {
 
   @ParameterizedTest
   @ValueSource(longs = {12, 13, 15, 17, 24, 25, 30, 35})
+  @Sampled(every = 5)
   void everyVerdictIsExactlyRight(long seed) throws IOException {
     Program program = new Program(seed);
     List<String> text = new ArrayList<>(HEAD.lines().toList());

@@ -9,6 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Sampled;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -77,6 +80,7 @@ class VolatileReadsTest extends CommandLineFixture {
 
   @ParameterizedTest
   @ValueSource(strings = {"explore", "bounded", "refine", "portfolio"})
+  @Sampled(every = 4)
   void loopsThatWaitForADeviceAreLeft(String strategy) throws IOException {
     assertThat(open("init", INIT, "--strategy", strategy, "--volatile-reads=10")).isEmpty();
     assertThat(programs("init")).contains("compared", "instrumented");
@@ -101,6 +105,7 @@ class VolatileReadsTest extends CommandLineFixture {
 
   @ParameterizedTest
   @ValueSource(strings = {"explore", "bounded", "refine", "portfolio"})
+  @Sampled(every = 4)
   void whatOnlyDifferingReadsReachIsNeverCalledInfeasibleBesideThem(String strategy)
       throws IOException {
     assertThat(open("twice", TWICE, "--strategy", strategy, "--volatile-reads=2")).isEmpty();
@@ -143,6 +148,7 @@ class VolatileReadsTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void aFlagOfAnInterruptHandlerIsSet() throws IOException {
     assertThat(
             open(

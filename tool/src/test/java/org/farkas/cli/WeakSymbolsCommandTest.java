@@ -10,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** Weak symbols: tests define those that nobody defines, and nothing is proved from that. */
@@ -150,6 +152,7 @@ class WeakSymbolsCommandTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void ofWeakInlineFunctionsNobodyKnowsWhichRuns() throws IOException {
     String use = "int use(int a) { if (scaled(a) == 7) return 1; return 0; }\n";
     String body = "int scaled(int a) { return a > 0 ? 3 : 4; }\n";

@@ -48,6 +48,7 @@ class CrossCheckTest {
                 folder.resolve("conditions.c").toString(),
                 "--criterion",
                 "branch",
+                "--deterministic",
                 "--budget",
                 "10s",
                 "--out",

@@ -36,11 +36,14 @@ import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.ShapeGuess;
 import org.farkas.testcase.ShapeOptions;
 import org.farkas.testcase.StubNames;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 
 /**
  * A C source whose emitted tests are compiled and run: inputs come from the test, the snapshot from
  * the real native replay, the verdict from real compilers.
  */
+@InTier(Tier.GATE)
 public final class EmissionTrial implements AutoCloseable {
   private static final long RUN_TIMEOUT_MILLIS = 5000;
   private static final long MAX_INSTRUCTIONS = 1_000_000;

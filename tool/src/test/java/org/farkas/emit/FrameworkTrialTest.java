@@ -13,7 +13,8 @@ import org.farkas.emit.frameworks.TestFramework;
 import org.farkas.replay.FrameworkLibrary;
 import org.farkas.replay.FrameworkTrial;
 import org.farkas.testcase.RunEnd;
-import org.junit.jupiter.api.Tag;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -32,7 +33,7 @@ class FrameworkTrialTest {
     return test.run().end().kind() == RunEnd.Kind.CRASHED;
   }
 
-  @Tag("slow")
+  @InTier(Tier.ALL)
   @ParameterizedTest
   @MethodSource("frameworks")
   void goldenSourcesPass(String name) throws IOException {

@@ -2,6 +2,7 @@ package org.farkas.emit;
 
 import java.nio.file.Path;
 import java.util.stream.LongStream;
+import org.farkas.testing.Sampled;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -19,6 +20,7 @@ class RandomUnitTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @Sampled(every = 3)
   void passes(long seed) {
     try (EmissionTrial trial = new EmissionTrial(folder, RandomUnit.generate(seed))) {
       trial.passesOnRandomInputs("unit", 15);

@@ -22,6 +22,7 @@ import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.frontend.clang.Program;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputVector;
+import org.farkas.testing.Sampled;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -62,6 +63,7 @@ class CsmithTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @Sampled(every = 3)
   void theMachineComputesTheChecksum(long seed) throws IOException {
     assumeTrue(
         Commands.available("csmith") && Files.isDirectory(HEADERS),

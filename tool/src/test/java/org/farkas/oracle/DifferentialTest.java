@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.farkas.testing.Sampled;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -25,6 +26,7 @@ class DifferentialTest {
 
   @ParameterizedTest
   @MethodSource("firstSeeds")
+  @Sampled(every = 2)
   void theMachineComputesWhatTheProcessorComputes(long firstSeed) {
     int count = (int) Math.min(BATCH, SEED + PROGRAMS - firstSeed);
     DifferentialBatch.Outcome outcome = DifferentialBatch.compare(firstSeed, count, folder);

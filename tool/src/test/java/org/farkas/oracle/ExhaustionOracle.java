@@ -15,7 +15,6 @@ import org.farkas.app.GenerateOptions;
 import org.farkas.app.SourceRequest;
 import org.farkas.app.Strategies;
 import org.farkas.app.UnitEngine;
-import org.farkas.base.Budget;
 import org.farkas.criteria.Criterion;
 import org.farkas.criteria.Label;
 import org.farkas.criteria.Ledger;
@@ -36,6 +35,9 @@ import org.farkas.source.SwitchInfo;
 import org.farkas.strategy.Faults;
 import org.farkas.strategy.StrategyResult;
 import org.farkas.testcase.Assumption;
+import org.farkas.testing.CompleteSolver;
+import org.farkas.testing.CountedWork;
+import org.farkas.testing.Traps;
 
 /** Compares the tool's verdicts on one generated function with what running every input shows. */
 final class ExhaustionOracle {
@@ -135,8 +137,12 @@ final class ExhaustionOracle {
       List<Target> targets = new ArrayList<>(criterion.targets(engine.source(), scope));
       targets.addAll(criterion.auxiliary(engine.source(), scope));
       ProofCheck.Outcome outcome =
-          new ProofCheck(engine.checkable("unit", unit.shapes(), Optional.empty()), solver, 60_000)
-              .check(targets, List.of(hints), EnumSet.allOf(Assumption.Kind.class));
+          Traps.finished(
+              new ProofCheck(
+                      engine.checkable("unit", unit.shapes(), Optional.empty()),
+                      new CompleteSolver(solver),
+                      CountedWork.HANG_GUARD_MILLIS)
+                  .check(targets, List.of(hints), EnumSet.allOf(Assumption.Kind.class)));
       for (Target target : targets) {
         String what = "%s `%s` %s".formatted(target.where(), target.text(), target.outcome());
         String whyNot = outcome.whyNot().get(target.id());
@@ -203,14 +209,14 @@ final class ExhaustionOracle {
                   criterion,
                   strategy,
                   unit.shapes(),
-                  GenerateOptions.Work.ofMillis(budgetMillis),
+                  new GenerateOptions.Work(budgetMillis, true, 1, 1, 1),
                   false,
                   folder,
                   true,
                   Optional.empty(),
                   Optional.empty(),
                   GenerateOptions.Contract.NONE),
-              Budget.ofMillis(budgetMillis),
+              CountedWork.budget(budgetMillis),
               (_, _, _, _) -> {});
       StrategyResult result = engine.search(task).result();
       for (Target target : ledger.targets()) {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.farkas.testing.Sampled;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -39,6 +40,7 @@ class ExhaustionOracleTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @Sampled(every = 4)
   void everyVerdictIsRight(long seed) throws IOException {
     ExhaustionOracle.Outcome outcome = ExhaustionOracle.compare(seed, folder, BUDGET_MILLIS);
     assertThat(outcome.wrong()).as(outcome.unit().text()).isEmpty();
@@ -53,6 +55,7 @@ class ExhaustionOracleTest {
 
   @ParameterizedTest
   @MethodSource("pointerSeeds")
+  @Sampled(every = 4)
   void noVerdictOnPointersIntoArraysIsWrong(long seed) throws IOException {
     ExhaustionOracle.Outcome outcome =
         ExhaustionOracle.compare(
@@ -64,6 +67,7 @@ class ExhaustionOracleTest {
 
   @ParameterizedTest
   @MethodSource("someSeeds")
+  @Sampled(every = 4)
   void noVerdictIsWrongWhenTimeIsShort(long seed) throws IOException {
     ExhaustionOracle.Outcome outcome = ExhaustionOracle.compare(seed, folder, SHORT_BUDGET_MILLIS);
     assertThat(outcome.wrong()).as(outcome.unit().text()).isEmpty();
@@ -72,6 +76,7 @@ class ExhaustionOracleTest {
   /** Rows, masked values and unique-cause pairs. */
   @ParameterizedTest
   @MethodSource("someSeeds")
+  @Sampled(every = 4)
   void noVerdictOfTheOtherCriteriaIsWrong(long seed) throws IOException {
     ExhaustionOracle.Outcome outcome =
         ExhaustionOracle.compare(
@@ -94,6 +99,7 @@ class ExhaustionOracleTest {
   /** In the portfolio others mostly come first. */
   @ParameterizedTest
   @MethodSource("seedsAndProvers")
+  @Sampled(every = 4)
   void noVerdictOfASingleProverIsWrong(long seed, String strategy) throws IOException {
     ExhaustionOracle.Outcome outcome =
         ExhaustionOracle.compare(

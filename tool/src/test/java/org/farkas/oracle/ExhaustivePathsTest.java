@@ -14,7 +14,6 @@ import org.farkas.app.ClangEngine;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.SourceRequest;
 import org.farkas.app.UnitEngine;
-import org.farkas.base.Budget;
 import org.farkas.criteria.Criterion;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Scope;
@@ -22,6 +21,8 @@ import org.farkas.oracle.ExhaustionProgramGenerator.GeneratedUnit;
 import org.farkas.strategy.allpaths.Aliases;
 import org.farkas.strategy.allpaths.AllPathsOptions;
 import org.farkas.strategy.allpaths.PathsFound;
+import org.farkas.testing.CountedWork;
+import org.farkas.testing.Sampled;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -45,6 +46,7 @@ class ExhaustivePathsTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @Sampled(every = 4)
   void thereIsATestForEachPathThatInputsTake(long seed) throws IOException {
     GeneratedUnit unit = ExhaustionProgramGenerator.generate(seed);
     long taken = taken(unit);
@@ -88,7 +90,7 @@ class ExhaustivePathsTest {
               criterion,
               "",
               unit.shapes(),
-              GenerateOptions.Work.ofMillis(BUDGET_MILLIS),
+              new GenerateOptions.Work(BUDGET_MILLIS, true, 1, 1, 1),
               false,
               folder,
               true,
@@ -109,7 +111,7 @@ class ExhaustivePathsTest {
                   "unit",
                   new Ledger(engine.source(), List.of()),
                   options,
-                  Budget.ofMillis(BUDGET_MILLIS),
+                  CountedWork.budget(BUDGET_MILLIS),
                   (_, _, _, _) -> {}))
           .enumeration()
           .orElseThrow();

@@ -11,6 +11,7 @@ import org.farkas.proof.ProofCheck;
 import org.farkas.solve.TextSolver;
 import org.farkas.solve.smt.BitwuzlaTextSolver;
 import org.farkas.solve.smt.Z3TextSolver;
+import org.farkas.testing.Sampled;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -37,6 +38,7 @@ class ForgedClaimsTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @Sampled(every = 3)
   void noFalseClaimIsConfirmed(long seed) throws IOException {
     noFalseClaimIsConfirmed(
         ExhaustionProgramGenerator.generate(seed),
@@ -48,6 +50,7 @@ class ForgedClaimsTest {
   /** One iteration only, so that abstractions stand for the others; rows and masked values. */
   @ParameterizedTest
   @MethodSource("someSeeds")
+  @Sampled(every = 3)
   void noFalseClaimIsConfirmedOfAbstractedLoops(long seed) throws IOException {
     noFalseClaimIsConfirmed(
         ExhaustionProgramGenerator.generate(seed),
@@ -58,6 +61,7 @@ class ForgedClaimsTest {
 
   @ParameterizedTest
   @MethodSource("someSeeds")
+  @Sampled(every = 3)
   void noFalseClaimAboutPointersIntoArraysIsConfirmed(long seed) throws IOException {
     noFalseClaimIsConfirmed(
         PointerProgramGenerator.generate(seed),
@@ -69,6 +73,7 @@ class ForgedClaimsTest {
   /** All claims at once, most of them false, each supposed of the iterations before. */
   @ParameterizedTest
   @MethodSource("someSeeds")
+  @Sampled(every = 3)
   void noFalseClaimIsConfirmedByInductionOverSeveralIterations(long seed) throws IOException {
     noFalseClaimIsConfirmed(
         ExhaustionProgramGenerator.generate(seed),

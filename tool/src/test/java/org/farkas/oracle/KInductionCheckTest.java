@@ -17,6 +17,10 @@ import org.farkas.proof.ProofCheck;
 import org.farkas.solve.smt.BitwuzlaTextSolver;
 import org.farkas.testcase.Assumption;
 import org.farkas.testcase.ShapeOptions;
+import org.farkas.testing.CompleteSolver;
+import org.farkas.testing.CountedWork;
+import org.farkas.testing.Sampled;
+import org.farkas.testing.Traps;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -32,6 +36,7 @@ class KInductionCheckTest {
 
   @ParameterizedTest
   @MethodSource("org.farkas.oracle.KInductionPrograms#reached")
+  @Sampled(every = 6)
   void whatIsReachedLateIsNeverConfirmed(String function) throws IOException {
     try (UnitEngine engine = open(function)) {
       List<Target> marked = marked(engine, function, "R(");
@@ -47,6 +52,7 @@ class KInductionCheckTest {
   /** Together with all other claims there are, most of which are as false. */
   @ParameterizedTest
   @MethodSource("org.farkas.oracle.KInductionPrograms#reached")
+  @Sampled(every = 6)
   void norIsItAmongManyFalseClaims(String function) throws IOException {
     try (UnitEngine engine = open(function)) {
       List<Target> marked = marked(engine, function, "R(");
@@ -58,6 +64,7 @@ class KInductionCheckTest {
 
   @ParameterizedTest
   @MethodSource("org.farkas.oracle.KInductionPrograms#infeasible")
+  @Sampled(every = 6)
   void whatNeedsSeveralIterationsIsConfirmedWithThem(String function) throws IOException {
     int needed = 1;
     while (!function.contains("N" + needed + "(")) {
@@ -101,8 +108,12 @@ class KInductionCheckTest {
       UnitEngine engine, List<Target> claimed, ProofCheck.Hints hints) {
     ProofCheck.Unit unit = engine.checkable("unit", ShapeOptions.DEFAULT, Optional.empty());
     ProofCheck.Outcome outcome =
-        new ProofCheck(unit, new BitwuzlaTextSolver(), 20_000)
-            .check(claimed, List.of(hints), EnumSet.allOf(Assumption.Kind.class));
+        Traps.finished(
+            new ProofCheck(
+                    unit,
+                    new CompleteSolver(new BitwuzlaTextSolver()),
+                    CountedWork.HANG_GUARD_MILLIS)
+                .check(claimed, List.of(hints), EnumSet.allOf(Assumption.Kind.class)));
     return claimed.stream().filter(t -> !outcome.whyNot().containsKey(t.id())).toList();
   }
 }

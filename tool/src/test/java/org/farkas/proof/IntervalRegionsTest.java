@@ -23,6 +23,7 @@ import org.farkas.oracle.MarkedConditions;
 import org.farkas.oracle.UnitText;
 import org.farkas.solve.smt.BitwuzlaTextSolver;
 import org.farkas.testcase.ShapeOptions;
+import org.farkas.testing.Sampled;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -34,6 +35,7 @@ class IntervalRegionsTest {
   /** Each block in turn is said never to run, and registers to be single numbers. */
   @ParameterizedTest
   @MethodSource("org.farkas.strategy.intervals.IntervalSearchTest#reached")
+  @Sampled(every = 5)
   void whatSomeInputReachesIsNotConfirmedByForgedRanges(String function) throws IOException {
     try (UnitEngine engine =
         ClangEngine.open(

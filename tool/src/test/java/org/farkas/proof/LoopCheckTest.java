@@ -19,6 +19,10 @@ import org.farkas.solve.TextSolver;
 import org.farkas.solve.smt.BitwuzlaTextSolver;
 import org.farkas.testcase.Assumption;
 import org.farkas.testcase.ShapeOptions;
+import org.farkas.testing.CompleteSolver;
+import org.farkas.testing.CountedWork;
+import org.farkas.testing.Sampled;
+import org.farkas.testing.Traps;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +57,7 @@ class LoopCheckTest {
         "(int n) { int i = 0; while (i < 100 && n-- > 0) i += 7; if (R(i > 100)) return 1; return"
             + " 0; }"
       })
+  @Sampled(every = 5)
   void boundsAreFoundWithoutAHint(String function) throws IOException {
     assertThat(wrong(function, ProofCheck.Hints.guessing(List.of()))).isEmpty();
   }
@@ -87,7 +92,7 @@ class LoopCheckTest {
     TextSolver solver =
         (script, millis) -> {
           questions++;
-          return new BitwuzlaTextSolver().check(script, millis);
+          return new CompleteSolver(new BitwuzlaTextSolver()).check(script, millis);
         };
     try (UnitEngine engine = ClangEngine.open(UnitText.request(folder, text))) {
       List<Target> targets = new BranchCriterion().targets(engine.source(), Set.of("unit"));
@@ -97,8 +102,9 @@ class LoopCheckTest {
       all.addAll(reached);
       ProofCheck.Unit unit = engine.checkable("unit", ShapeOptions.DEFAULT, Optional.empty());
       ProofCheck.Outcome outcome =
-          new ProofCheck(unit, solver, 60_000)
-              .check(all, List.of(hints), EnumSet.of(Assumption.Kind.NO_UNDEFINED_BEHAVIOUR));
+          Traps.finished(
+              new ProofCheck(unit, solver, CountedWork.HANG_GUARD_MILLIS)
+                  .check(all, List.of(hints), EnumSet.of(Assumption.Kind.NO_UNDEFINED_BEHAVIOUR)));
       for (Target target : all) {
         boolean shown = !outcome.whyNot().containsKey(target.id());
         if (shown != dead.contains(target)) {

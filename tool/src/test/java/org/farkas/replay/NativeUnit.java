@@ -20,11 +20,14 @@ import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
 import org.farkas.source.SwitchInfo;
 import org.farkas.source.VariableInfo;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 
 /**
  * A unit for replay tests: instrumented C text, and its model stated by hand, so that these tests
  * stand apart from the front end.
  */
+@InTier(Tier.GATE)
 final class NativeUnit {
   static final CType VOID = new CType.Void();
   static final CType CHAR = new CType.Int("char", 8, true, CType.IntKind.CHAR, 1);

@@ -23,6 +23,7 @@ import org.farkas.testcase.PointerTarget;
 import org.farkas.testcase.RunEnd;
 import org.farkas.testcase.StubCall;
 import org.farkas.testcase.StubNames;
+import org.farkas.testing.Sampled;
 import org.farkas.trace.TraceReader;
 import org.farkas.trace.TraceWord;
 import org.junit.jupiter.api.Test;
@@ -156,6 +157,7 @@ class ProgramReplayTest {
   /** All zero and NULL is a run like any other: it ends, and its trace makes sense. */
   @ParameterizedTest
   @MethodSource("ownPrograms")
+  @Sampled(every = 5)
   void everyFunctionOfOurOwnProgramsRuns(Path file) {
     Program program = ClangFrontEnd.load(file, List.of(), scratch);
     List<FunctionInfo> functions =

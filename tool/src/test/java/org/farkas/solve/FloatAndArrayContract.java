@@ -3,13 +3,14 @@ package org.farkas.solve;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.farkas.base.WorkLimit;
 import org.farkas.expr.Operator;
 import org.farkas.expr.RandomTerms;
 import org.farkas.expr.Term;
 import org.farkas.expr.eval.Assignment;
 import org.farkas.expr.eval.Evaluator;
-import org.junit.jupiter.api.Tag;
+import org.farkas.testing.CountedWork;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -93,7 +94,7 @@ public abstract class FloatAndArrayContract extends SolverContract {
     compareWithModels(new RandomTerms(terms, seed, 4, 3).withArrays(), 30, 4);
   }
 
-  @Tag("slow")
+  @InTier(Tier.ALL)
   @ParameterizedTest
   @ValueSource(longs = {11, 12, 13})
   void manyRandomQueriesOnFloatsAndArraysAreDecided(long seed) {
@@ -106,7 +107,7 @@ public abstract class FloatAndArrayContract extends SolverContract {
     int decided = 0;
     for (int i = 0; i < queries; i++) {
       List<Term> constraints = constraints(random, depth);
-      switch (solver().check(new Query(constraints, WorkLimit.ofMillis(SHORT_TIMEOUT_MILLIS)))) {
+      switch (solver().check(new Query(constraints, CountedWork.limit(SHORT_TIMEOUT_MILLIS)))) {
         case Answer.Sat(Assignment model) -> {
           assertThat(new Evaluator(model).holdAll(constraints)).isTrue();
           decided++;

@@ -14,8 +14,10 @@ import org.farkas.expr.TermContext;
 import org.farkas.expr.eval.Assignment;
 import org.farkas.expr.eval.Evaluator;
 import org.farkas.expr.text.TermParser;
+import org.farkas.testing.CountedWork;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -88,7 +90,7 @@ public abstract class SolverContract {
   }
 
   protected Answer check(Term... constraints) {
-    return solver().check(new Query(List.of(constraints), WorkLimit.ofMillis(TIMEOUT_MILLIS)));
+    return solver().check(new Query(List.of(constraints), CountedWork.limit(TIMEOUT_MILLIS)));
   }
 
   protected Evaluator model(Term... constraints) {
@@ -227,7 +229,7 @@ public abstract class SolverContract {
     compareWithExhaustion(new RandomTerms(terms, seed, 4, 3, 1), 60, 4);
   }
 
-  @Tag("slow")
+  @InTier(Tier.ALL)
   @ParameterizedTest
   @ValueSource(longs = {11, 12, 13})
   void manyRandomQueriesAreDecidedExactly(long seed) {
@@ -243,7 +245,7 @@ public abstract class SolverContract {
       boolean expected =
           random.allAssignments().stream()
               .anyMatch(assignment -> new Evaluator(assignment).holdAll(constraints));
-      switch (solver().check(new Query(constraints, WorkLimit.ofMillis(SHORT_TIMEOUT_MILLIS)))) {
+      switch (solver().check(new Query(constraints, CountedWork.limit(SHORT_TIMEOUT_MILLIS)))) {
         case Answer.Sat(Assignment model) -> {
           assertThat(new Evaluator(model).holdAll(constraints)).isTrue();
           sat++;
@@ -258,7 +260,7 @@ public abstract class SolverContract {
           unsat++;
         }
         case Answer.Unknown unknown ->
-            // A busy machine, or floats that are too hard: never a wrong answer.
+            // Floats that are too hard: never a wrong answer.
             assertThat(unknown.reason()).isEqualTo(Answer.Reason.TIMEOUT);
       }
     }

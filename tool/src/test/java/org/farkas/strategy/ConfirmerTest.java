@@ -16,6 +16,8 @@ import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.NativeRunner;
 import org.farkas.testcase.RunEnd;
 import org.farkas.testcase.ShapeGuess;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.farkas.trace.Trace;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -187,6 +189,7 @@ class ConfirmerTest {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void inputsWithoutAnEndGetAllTheirTimeOnlyForSomethingNew() {
     confirm(HANGS, false, 20);
     long stopped = watched.brief.stream().filter(r -> r.end().equals(RunEnd.TIMEOUT)).count();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import org.farkas.criteria.BranchCriterion;
+import org.farkas.testing.Sampled;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -44,6 +45,7 @@ class NumeralSearchTest {
         }
         """,
       })
+  @Sampled(every = 4)
   void everyBranchIsCovered(String text) {
     SearchedUnit unit =
         SearchedUnit.of(

@@ -12,6 +12,8 @@ import org.farkas.exec.machine.Machine;
 import org.farkas.strategy.bounded.BoundedSearch;
 import org.farkas.strategy.explore.ExploreSearch;
 import org.farkas.testcase.Assumption;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -97,6 +99,7 @@ class OpenTextsTest {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void whatTheWorldDoesNotDoComesBeforeLimitsThatGrow() {
     String text =
         """

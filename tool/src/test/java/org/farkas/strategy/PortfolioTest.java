@@ -17,7 +17,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.farkas.base.Budget;
-import org.farkas.base.WorkClock;
 import org.farkas.criteria.BranchCriterion;
 import org.farkas.criteria.Certificate;
 import org.farkas.criteria.Verdict;
@@ -73,9 +72,8 @@ class PortfolioTest {
       turn++;
       long millis = budget.remainingMillis();
       log.add(name + " " + (millis > 5_000 ? "all" : (millis + 25) / 50 * 50));
-      WorkClock work = budget.workClock();
-      while (name.equals("stalling") && turn == 1 && work.spentMillis() < 1_000) {
-        Thread.onSpinWait();
+      if (name.equals("stalling") && turn == 1) {
+        budget.spend(1_000_000_000L);
       }
       if (name.equals("greedy")) {
         throw new OutOfMemoryError("on purpose");

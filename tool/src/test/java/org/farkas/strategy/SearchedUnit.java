@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
-import org.farkas.base.Budget;
 import org.farkas.cfg.CallGraph;
 import org.farkas.criteria.Criterion;
 import org.farkas.criteria.Ledger;
@@ -31,11 +30,15 @@ import org.farkas.source.FunctionInfo;
 import org.farkas.source.VariableInfo;
 import org.farkas.testcase.NativeRunner;
 import org.farkas.testcase.ShapeOptions;
+import org.farkas.testing.CountedWork;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 
 /**
  * A C text whose function {@code unit} is searched for real: clang, native runs, solvers. If there
- * is a function {@code meant}, it is its precondition.
+ * is a function {@code meant}, it is its precondition. Budgets are counted work.
  */
+@InTier(Tier.GATE)
 public record SearchedUnit(Ledger ledger, StrategyResult result) {
 
   /** What a search and its confirmer have come to, as {@link Portfolio} would say it. */
@@ -100,7 +103,7 @@ public record SearchedUnit(Ledger ledger, StrategyResult result) {
                         new BitwuzlaSolver(),
                         new Z3Solver(),
                         statistics),
-                Budget.ofMillis(budgetMillis),
+                CountedWork.budget(budgetMillis),
                 1,
                 1_000,
                 countPaths,
@@ -116,6 +119,11 @@ public record SearchedUnit(Ledger ledger, StrategyResult result) {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Whether the search ended by itself: every target is decided, or nothing is left to try. */
+  public boolean finished() {
+    return result.complete() || ledger.undecided().isEmpty();
   }
 
   /** Labels that are not covered: {@code x > 5 true} to {@code infeasible} or the open reason. */

@@ -20,7 +20,9 @@ import org.farkas.emit.StyledEmitter;
 import org.farkas.replay.FrameworkLibrary;
 import org.farkas.replay.FrameworkTrial;
 import org.farkas.testcase.InputVector;
-import org.junit.jupiter.api.Tag;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Sampled;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -131,6 +133,7 @@ class FrameworkSuiteTest {
 
   @ParameterizedTest
   @MethodSource("frameworks")
+  @Sampled(every = 5)
   void noTestSeesWhatAnotherLeftInAStaticLocal(String framework) {
     try (EmissionTrial trial = new EmissionTrial(folder, COUNTER)) {
       List<EmittedFile> files = emit(framework, trial, "count", counts(trial, 1, 2, 7, 1));
@@ -169,6 +172,7 @@ class FrameworkSuiteTest {
 
   @ParameterizedTest
   @MethodSource("frameworks")
+  @Sampled(every = 5)
   void aDifferenceInAProcessOfItsOwnIsReported(String framework) throws IOException {
     try (EmissionTrial trial = new EmissionTrial(folder, COUNTER)) {
       List<EmittedFile> files = emit(framework, trial, "count", counts(trial, 1, 2));
@@ -183,6 +187,7 @@ class FrameworkSuiteTest {
 
   @ParameterizedTest
   @MethodSource("frameworks")
+  @Sampled(every = 5)
   void noExitStatusIsMistakenForTheEndOfATest(String framework) throws IOException {
     String source = COUNTER.replace("exit(200)", "exit(113)");
     try (EmissionTrial trial = new EmissionTrial(folder, source)) {
@@ -200,6 +205,7 @@ class FrameworkSuiteTest {
 
   @ParameterizedTest
   @MethodSource("frameworks")
+  @Sampled(every = 5)
   void aFunctionMayBeNamedLikeAnythingInOurTexts(String framework) {
     for (String name : List.of("SUITE", "FIXTURE", "UNIT", "suite", "group")) {
       String source = "#include <stdlib.h>\nint NAME(int x) { if (x == 3) exit(1); return x; }\n";
@@ -217,6 +223,7 @@ class FrameworkSuiteTest {
 
   @ParameterizedTest
   @MethodSource("frameworks")
+  @Sampled(every = 5)
   void whereNoProcessesCanBeMadeWhatNeedsThemIsNotRun(String framework) {
     assumeTrue(!framework.equals("check"), "Check has a switch of its own");
     String source = COUNTER + "int alarm(int x) { return x; }\n";
@@ -240,7 +247,7 @@ class FrameworkSuiteTest {
     };
   }
 
-  @Tag("slow")
+  @InTier(Tier.ALL)
   @ParameterizedTest
   @MethodSource("frameworks")
   void anUnexpectedEndIsReported(String framework) throws IOException {

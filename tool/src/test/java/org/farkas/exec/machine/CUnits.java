@@ -16,8 +16,11 @@ import org.farkas.testcase.InputVector;
 import org.farkas.testcase.LayoutBuilder;
 import org.farkas.testcase.ShapeGuess;
 import org.farkas.testcase.ShapeOptions;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 
 /** A C text, loaded, with a machine over it. */
+@InTier(Tier.GATE)
 final class CUnits {
   final Program program;
   final TermContext terms = Simplifications.newContext();

@@ -4,7 +4,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import org.farkas.base.WorkLimit;
 import org.farkas.expr.Term;
 import org.farkas.expr.eval.Assignment;
 import org.farkas.solve.Answer;
@@ -14,6 +13,7 @@ import org.farkas.solve.smt.BitwuzlaSolver;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ShapeOptions;
+import org.farkas.testing.CountedWork;
 import org.farkas.trace.Trace;
 
 /** Explores a unit to exhaustion, depth first: the smallest strategy there is. */
@@ -55,7 +55,7 @@ final class Exploration {
   private void run(Solver solver, InputLayout layout, ShapeOptions options) {
     State entry = machine.start(layout, options, Assignment.EMPTY);
     List<Term> constraints = entry.pathCondition().stream().map(PathConstraint::term).toList();
-    if (!(solver.check(new Query(constraints, WorkLimit.ofMillis(TIMEOUT_MILLIS)))
+    if (!(solver.check(new Query(constraints, CountedWork.limit(TIMEOUT_MILLIS)))
         instanceof Answer.Sat sat)) {
       throw new AssertionError("no inputs at all");
     }
@@ -84,7 +84,7 @@ final class Exploration {
     List<Term> constraints = new ArrayList<>();
     alternative.pathCondition().forEach(constraint -> constraints.add(constraint.term()));
     constraints.add(alternative.constraint());
-    switch (solver.check(new Query(constraints, WorkLimit.ofMillis(TIMEOUT_MILLIS)))) {
+    switch (solver.check(new Query(constraints, CountedWork.limit(TIMEOUT_MILLIS)))) {
       case Answer.Sat sat ->
           open.push(alternative.resume(alternative.model().overriddenBy(sat.model())));
       case Answer.Unsat _ -> {}

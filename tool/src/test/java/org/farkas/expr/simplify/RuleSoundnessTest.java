@@ -8,7 +8,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.farkas.base.WorkLimit;
 import org.farkas.expr.Application;
 import org.farkas.expr.Operator;
 import org.farkas.expr.RandomTerms;
@@ -22,7 +21,9 @@ import org.farkas.expr.text.TermPrinter;
 import org.farkas.solve.Answer;
 import org.farkas.solve.Query;
 import org.farkas.solve.smt.BitwuzlaSolver;
-import org.junit.jupiter.api.Tag;
+import org.farkas.testing.CountedWork;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -146,7 +147,7 @@ class RuleSoundnessTest {
     compareBySolver(5, 600, 6);
   }
 
-  @Tag("slow")
+  @InTier(Tier.ALL)
   @ParameterizedTest
   @ValueSource(longs = {21, 22, 23})
   void aSolverFindsNoDifferenceInManyUses(long seed) {
@@ -167,7 +168,7 @@ class RuleSoundnessTest {
                 continue;
               }
               Term differ = raw.not(raw.eq(pair.get(0), pair.get(1)));
-              Answer answer = solver.check(new Query(List.of(differ), WorkLimit.ofMillis(2_000)));
+              Answer answer = solver.check(new Query(List.of(differ), CountedWork.limit(2_000)));
               assertThat(answer)
                   .as(() -> describe(rule, pair, Assignment.EMPTY))
                   .isNotInstanceOf(Answer.Sat.class);

@@ -8,8 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.farkas.ir.Module;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 
 /** Compiles C to bitcode with the embedded clang, and reads it. */
+@InTier(Tier.GATE)
 public final class Bitcode {
   private static final List<String> FLAGS =
       List.of(

@@ -8,7 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,7 +33,7 @@ class ClangToolsTest {
    * Unpacks clang from a cold cache in several processes at once, each of which then loads a file.
    */
   @Test
-  @Tag("slow")
+  @InTier(Tier.ALL)
   void processesThatStartTogetherOnAColdCacheAllWork() throws Exception {
     Path file = Load.write(folder, "x.c", "int f(int a) { return a && a > 1; }\n");
     List<Process> processes = new ArrayList<>();

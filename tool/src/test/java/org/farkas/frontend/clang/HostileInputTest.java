@@ -14,7 +14,8 @@ import org.farkas.base.Category;
 import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
 import org.farkas.source.SourceModel;
-import org.junit.jupiter.api.Tag;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -169,7 +170,7 @@ class HostileInputTest {
   }
 
   @Test
-  @Tag("slow")
+  @InTier(Tier.ALL)
   void aFunctionOfOneMegabyteIsRead() {
     String body =
         IntStream.range(0, 25_000)

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.farkas.base.WorkLimit;
 import org.farkas.expr.eval.Assignment;
 import org.farkas.solve.Answer;
 import org.farkas.solve.Query;
 import org.farkas.solve.Solver;
+import org.farkas.testing.CountedWork;
 import org.junit.jupiter.api.Test;
 
 class GlanceTest {
@@ -35,7 +35,7 @@ class GlanceTest {
 
   private Answer check(Answer quick, Answer inner) {
     try (Solver glance = new Glance(scripted("quick", quick), 2_000, scripted("inner", inner))) {
-      return glance.check(new Query(List.of(), WorkLimit.ofMillis(60_000)));
+      return glance.check(new Query(List.of(), CountedWork.limit(60_000)));
     }
   }
 

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.farkas.base.WorkLimit;
 import org.farkas.expr.eval.Assignment;
 import org.farkas.solve.Answer;
 import org.farkas.solve.Query;
 import org.farkas.solve.Solver;
+import org.farkas.testing.CountedWork;
 import org.junit.jupiter.api.Test;
 
 class QuickFirstTest {
@@ -41,7 +41,7 @@ class QuickFirstTest {
 
   private Answer check(Scripted quick, Scripted thorough) {
     return new QuickFirst(quick, 2_000, thorough)
-        .check(new Query(List.of(), WorkLimit.ofMillis(60_000)));
+        .check(new Query(List.of(), CountedWork.limit(60_000)));
   }
 
   @Test

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.farkas.base.WorkLimit;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
@@ -13,6 +12,7 @@ import org.farkas.solve.Answer;
 import org.farkas.solve.Query;
 import org.farkas.solve.Solver;
 import org.farkas.solve.sat.CadicalSolver;
+import org.farkas.testing.CountedWork;
 import org.junit.jupiter.api.Test;
 
 class ReadsAsInputsTest {
@@ -47,7 +47,7 @@ class ReadsAsInputsTest {
   private Answer check(Term... constraints) {
     try (Solver quick = new CadicalSolver();
         Solver solver = new ReadsAsInputs(terms, quick, new RemainderCuts.Undecided())) {
-      return solver.check(new Query(List.of(constraints), WorkLimit.ofMillis(60_000)));
+      return solver.check(new Query(List.of(constraints), CountedWork.limit(60_000)));
     }
   }
 

@@ -3,7 +3,6 @@ package org.farkas.solve.chain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.farkas.base.WorkLimit;
 import org.farkas.expr.Footprints;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
@@ -13,6 +12,7 @@ import org.farkas.solve.Solver;
 import org.farkas.solve.SolverContract;
 import org.farkas.solve.chain.SolverStatistics.Layer;
 import org.farkas.solve.smt.BitwuzlaSolver;
+import org.farkas.testing.CountedWork;
 import org.junit.jupiter.api.Test;
 
 class RemainderCutsTest extends SolverContract {
@@ -28,7 +28,7 @@ class RemainderCutsTest extends SolverContract {
   }
 
   private static Query query(Term... constraints) {
-    return new Query(List.of(constraints), WorkLimit.ofMillis(20_000));
+    return new Query(List.of(constraints), CountedWork.limit(20_000));
   }
 
   private Term make(Operator operator, Term left, long right) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.farkas.base.WorkLimit;
 import org.farkas.expr.Footprints;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
@@ -14,6 +13,7 @@ import org.farkas.solve.Solver;
 import org.farkas.solve.SolverContract;
 import org.farkas.solve.chain.SolverStatistics.Layer;
 import org.farkas.solve.smt.BitwuzlaSolver;
+import org.farkas.testing.CountedWork;
 import org.junit.jupiter.api.Test;
 
 class SmallDomainsTest extends SolverContract {
@@ -65,7 +65,7 @@ class SmallDomainsTest extends SolverContract {
       for (int inputs : List.of(4_000, 5_000)) {
         Query query =
             new Query(
-                List.of(make(Operator.ULT, x, number(inputs)), square), WorkLimit.ofMillis(60_000));
+                List.of(make(Operator.ULT, x, number(inputs)), square), CountedWork.limit(60_000));
         assertThat(solver.check(query) instanceof Answer.Sat).isEqualTo(inputs == 4_000);
       }
     }
@@ -79,7 +79,7 @@ class SmallDomainsTest extends SolverContract {
     Term never = make(Operator.EQ, make(Operator.AND, x, number(1)), number(2));
     try (Solver patient =
         SmallDomains.patient(new Footprints(), 2_000_000_000, new BitwuzlaSolver(), statistics)) {
-      Query query = new Query(List.of(inRange, never), WorkLimit.ofMillis(20_000));
+      Query query = new Query(List.of(inRange, never), CountedWork.limit(20_000));
       assertThat(patient.check(query)).isInstanceOf(Answer.Unsat.class);
     }
     assertThat(statistics.answered()).doesNotContainKey(Layer.SMALL_DOMAINS);

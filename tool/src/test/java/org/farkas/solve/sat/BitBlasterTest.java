@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
-import org.farkas.base.WorkLimit;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Simplifier;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
 import org.farkas.expr.eval.Assignment;
 import org.farkas.expr.eval.Evaluator;
+import org.farkas.testing.CountedWork;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -107,7 +107,7 @@ class BitBlasterTest {
         terms.make(
             MUL, terms.convert(SIGN_EXTEND, sign, 64), terms.convert(SIGN_EXTEND, digit, 64));
     Term fits = terms.eq(exact, terms.convert(SIGN_EXTEND, product, 64));
-    int[] word = new BitBlaster(new Circuit()).word(fits, WorkLimit.ofMillis(60_000)).orElseThrow();
+    int[] word = new BitBlaster(new Circuit()).word(fits, CountedWork.limit(60_000)).orElseThrow();
     assertThat(word).containsExactly(Circuit.TRUE);
   }
 
@@ -135,7 +135,7 @@ class BitBlasterTest {
     private final int[] word;
 
     Simulation(Term term) throws Exception {
-      word = blaster.word(term, WorkLimit.ofMillis(60_000)).orElseThrow();
+      word = blaster.word(term, CountedWork.limit(60_000)).orElseThrow();
     }
 
     BigInteger of(Assignment inputs, Term... variables) {

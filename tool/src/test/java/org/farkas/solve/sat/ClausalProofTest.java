@@ -6,11 +6,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.farkas.base.WorkLimit;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Simplifier;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
+import org.farkas.testing.CountedWork;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,7 +31,7 @@ class ClausalProofTest {
   }
 
   private boolean write(Term... conjuncts) throws IOException {
-    return ClausalProof.write(List.of(conjuncts), clauses, proof, WorkLimit.ofMillis(20_000));
+    return ClausalProof.write(List.of(conjuncts), clauses, proof, CountedWork.limit(20_000));
   }
 
   /** x*x + 1 is no multiple of 4. */

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.farkas.base.WorkLimit;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
@@ -16,6 +15,7 @@ import org.farkas.expr.eval.Evaluator;
 import org.farkas.expr.simplify.Simplifications;
 import org.farkas.solve.Answer;
 import org.farkas.solve.Query;
+import org.farkas.testing.CountedWork;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -44,7 +44,7 @@ class NearbyModelTest {
   }
 
   private Answer check(List<Term> constraints) {
-    return solver.check(new Query(constraints, WorkLimit.ofMillis(20_000)).near(near));
+    return solver.check(new Query(constraints, CountedWork.limit(20_000)).near(near));
   }
 
   private Term constant(int value) {
@@ -115,7 +115,7 @@ class NearbyModelTest {
   void itIsAboutTheSameAsWithoutAWish() {
     List<Term> asked = chain();
     asked.add(terms.make(Operator.ULT, xs.get(10), constant(11)));
-    Answer plain = solver.check(new Query(asked, WorkLimit.ofMillis(20_000)));
+    Answer plain = solver.check(new Query(asked, CountedWork.limit(20_000)));
     assertThat(plain).isInstanceOf(Answer.Sat.class);
     assertThat(check(asked)).isInstanceOf(Answer.Sat.class);
     asked.add(terms.make(Operator.ULT, xs.get(10), constant(10)));

@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.HashSet;
 import java.util.Random;
 import java.util.Set;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 class FingerprintSetTest {
   @Test
+  @InTier(Tier.ALL)
   void agreesWithAnOrdinarySetWhenItGrows() {
     Random random = new Random(7);
     FingerprintSet set = new FingerprintSet();

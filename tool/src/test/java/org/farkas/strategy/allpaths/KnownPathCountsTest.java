@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.farkas.testing.Sampled;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,6 +29,7 @@ class KnownPathCountsTest {
     "search, bsearch_in, sorted, k-paths=2, N 3, 10",
     "getorder, get_order, is_permutation, paths, N 6, 30",
   })
+  @Sampled(every = 5)
   void areFound(
       String file, String function, String precondition, String criterion, String macro, int count)
       throws IOException {

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
-import org.farkas.base.WorkLimit;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
@@ -19,6 +18,7 @@ import org.farkas.expr.simplify.Simplifications;
 import org.farkas.solve.Answer;
 import org.farkas.solve.Query;
 import org.farkas.solve.Solver;
+import org.farkas.testing.CountedWork;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -133,7 +133,7 @@ class LateAliasesTest {
   }
 
   private static void check(Generator generator, List<Term> constraints, LateAliases solver) {
-    switch (solver.check(new Query(constraints, WorkLimit.ofMillis(10_000)))) {
+    switch (solver.check(new Query(constraints, CountedWork.limit(10_000)))) {
       case Answer.Sat(Assignment model) ->
           assertThat(new Evaluator(model).holdAll(constraints)).isTrue();
       case Answer.Unsat _ -> assertThat(possible(generator.inputs, constraints)).isFalse();

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import org.farkas.testing.Sampled;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -48,12 +49,14 @@ class ResumedPathsTest {
 
   @ParameterizedTest
   @CsvSource({"1", "2", "5", "7"})
+  @Sampled(every = 4)
   void goOnWhereTheyWere(int paths) {
     check(SORT, "paths", paths);
   }
 
   @ParameterizedTest
   @CsvSource({"1", "3", "4"})
+  @Sampled(every = 3)
   void goOnBehindForksOfManyKinds(int paths) {
     check(SWITCHES, "k-paths=2", paths);
   }

@@ -7,6 +7,8 @@ import java.util.Map;
 import org.farkas.criteria.BranchCriterion;
 import org.farkas.criteria.Certificate;
 import org.farkas.strategy.SearchedUnit;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +38,7 @@ class BoundedProofTest {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void whatLiesBehindMoreRoundsThanWillEverBeFollowedIsNotInfeasible() {
     assertThat(
             branchesNotCovered(
@@ -69,6 +72,7 @@ class BoundedProofTest {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void aWriteThatMayLeadIntoTheListLeavesNothingKnownOfIt() {
     assertThat(
             branchesNotCovered(

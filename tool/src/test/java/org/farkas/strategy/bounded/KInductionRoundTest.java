@@ -19,6 +19,7 @@ import org.farkas.strategy.SearchedUnit;
 import org.farkas.strategy.StrategyResult;
 import org.farkas.strategy.UnitTask;
 import org.farkas.testcase.ShapeGuess;
+import org.farkas.testing.Sampled;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -31,6 +32,7 @@ class KInductionRoundTest {
 
   @ParameterizedTest
   @MethodSource("org.farkas.oracle.KInductionPrograms#reached")
+  @Sampled(every = 6)
   void whatIsReachedLateIsNeverShownToBeInfeasible(String function) {
     for (int window = 1; window <= MOST_WINDOW; window++) {
       int k = window;
@@ -42,6 +44,7 @@ class KInductionRoundTest {
   /** Together with all other claims there are, most of which are as false. */
   @ParameterizedTest
   @MethodSource("org.farkas.oracle.KInductionPrograms#reached")
+  @Sampled(every = 6)
   void norAmongManyClaims(String function) {
     List<Target> shown = shown(function, 2, targets -> targets);
     assertThat(marked(shown, function, "R(")).isEmpty();
@@ -49,6 +52,7 @@ class KInductionRoundTest {
 
   @ParameterizedTest
   @MethodSource("org.farkas.oracle.KInductionPrograms#infeasible")
+  @Sampled(every = 6)
   void whatNeedsSeveralIterationsIsShownWithThem(String function) {
     int needed = 1;
     while (!function.contains("N" + needed + "(")) {

@@ -15,6 +15,7 @@ import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.frontend.clang.Program;
 import org.farkas.ir.Module;
 import org.farkas.ir.verify.IrVerifier;
+import org.farkas.testing.CountedWork;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,7 +28,7 @@ class DiamondMergingTest {
   }
 
   private static Module merged(Program program, String observed) {
-    return merged(program, observed, Budget.ofMillis(60_000));
+    return merged(program, observed, CountedWork.budget(60_000));
   }
 
   private static Module merged(Program program, String observed, Budget budget) {

@@ -24,6 +24,9 @@ import org.farkas.proof.ProofCheck;
 import org.farkas.solve.smt.BitwuzlaTextSolver;
 import org.farkas.testcase.Assumption;
 import org.farkas.testcase.ShapeOptions;
+import org.farkas.testing.CompleteSolver;
+import org.farkas.testing.CountedWork;
+import org.farkas.testing.Traps;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,7 +35,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The certificate checker on lists of ranges: true ones, and forged ones. */
 class IntervalCheckTest {
-  private static final long CHECK_MILLIS = 5_000;
 
   private static final String LOOP =
       "(int n) { int i = 1; while (i < n) { if (D(i % 2 == 0)) return 1; i += 2; } return 0; }";
@@ -186,8 +188,12 @@ class IntervalCheckTest {
   private static List<Target> confirmed(
       UnitEngine engine, List<Target> claimed, List<Certificate.RangesAt> ranges) {
     ProofCheck.Outcome outcome =
-        new ProofCheck(checkable(engine), new BitwuzlaTextSolver(), CHECK_MILLIS)
-            .check(claimed, new Certificate.Intervals(ranges), ASSUMED);
+        Traps.finished(
+            new ProofCheck(
+                    checkable(engine),
+                    new CompleteSolver(new BitwuzlaTextSolver()),
+                    CountedWork.HANG_GUARD_MILLIS)
+                .check(claimed, new Certificate.Intervals(ranges), ASSUMED));
     return claimed.stream().filter(t -> !outcome.whyNot().containsKey(t.id())).toList();
   }
 }

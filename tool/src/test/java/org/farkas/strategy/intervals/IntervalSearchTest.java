@@ -16,6 +16,7 @@ import org.farkas.oracle.KInductionPrograms;
 import org.farkas.oracle.MarkedConditions;
 import org.farkas.strategy.Portfolio;
 import org.farkas.strategy.SearchedUnit;
+import org.farkas.testing.Sampled;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,7 +53,8 @@ class IntervalSearchTest {
   }
 
   @ParameterizedTest
-  @MethodSource
+  @MethodSource("dead")
+  @Sampled(every = 6)
   void dead(String function) {
     SearchedUnit unit = searched("#define D(x) (x)\nint unit" + function + "\n");
     assertThat(MarkedConditions.whenTrue(unit.ledger().targets(), function, "D("))
@@ -64,6 +66,7 @@ class IntervalSearchTest {
 
   @ParameterizedTest
   @MethodSource("org.farkas.oracle.KInductionPrograms#reached")
+  @Sampled(every = 6)
   void whatIsReachedLateIsNotClaimed(String function) {
     SearchedUnit unit = searched(KInductionPrograms.PRELUDE + "int unit" + function + "\n");
     assertNotClaimed(unit, function);
@@ -94,7 +97,8 @@ class IntervalSearchTest {
   }
 
   @ParameterizedTest
-  @MethodSource
+  @MethodSource("reached")
+  @Sampled(every = 6)
   void reached(String function) {
     SearchedUnit unit = searched("#define R(x) (x)\nint unit" + function + "\n");
     assertNotClaimed(unit, function);

@@ -12,6 +12,9 @@ import org.farkas.criteria.MaskingMcdcCriterion;
 import org.farkas.strategy.LateSearch;
 import org.farkas.strategy.Portfolio;
 import org.farkas.strategy.SearchedUnit;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Sampled;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -258,6 +261,7 @@ class RefineSearchTest {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void whatLiesBehindTheThousandthRoundIsNotInfeasible() {
     assertThat(
             searched(
@@ -367,6 +371,7 @@ class RefineSearchTest {
         }
         """
       })
+  @Sampled(every = 4)
   void aFactThatHoldsInEveryRoundIsFound(String text) {
     Map<String, String> left = notCovered(text);
     assertThat(left).hasSize(1).containsValue("infeasible");
@@ -412,6 +417,7 @@ class RefineSearchTest {
         }
         """
       })
+  @Sampled(every = 3)
   void aFactThatNearlyHoldsProvesNothing(String text) {
     assertThat(notCovered(text)).doesNotContainValue("infeasible");
   }
