@@ -3,6 +3,8 @@ package org.farkas.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -61,6 +63,7 @@ class EnvironmentTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void noProofRestsOnHowMuchInputThereIsNorOnWhatTheSystemMayDo() throws IOException {
     assertThat(
             notCoveredIn(
@@ -114,6 +117,7 @@ class EnvironmentTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void streamsBesideStandardInputAreInputsAndDescriptorsStubs() throws IOException {
     assertThat(
             notCoveredIn(
@@ -276,6 +280,7 @@ class EnvironmentTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void whatTheEnvironmentMayDoAfterTheProgramTouchedItIsNeverRuledOut() throws IOException {
     assertThat(
             notCoveredIn(

@@ -3,6 +3,7 @@ package org.farkas.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import org.farkas.testing.Sampled;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -48,6 +49,7 @@ class EqualResultsTest extends CommandLineFixture {
 
   @ParameterizedTest
   @ValueSource(strings = {"portfolio", "explore", "bounded", "refine"})
+  @Sampled(every = 4)
   void callsWithTheSameArgumentsGiveTheSame(String strategy) throws IOException {
     assertThat(notCoveredIn(UNITS, "--strategy", strategy, "--criterion", "branch"))
         .as(said())
@@ -80,6 +82,7 @@ class EqualResultsTest extends CommandLineFixture {
 
   @ParameterizedTest
   @ValueSource(strings = {"portfolio", "explore", "bounded"})
+  @Sampled(every = 3)
   void whatMayDifferDoes(String strategy) throws IOException {
     assertThat(notCoveredIn(UNITS, "--strategy", strategy, "--criterion", "branch"))
         .as(said())

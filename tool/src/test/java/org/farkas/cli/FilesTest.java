@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** What is read from files is an input: from the C file to the suite, which must pass. */
@@ -26,6 +28,7 @@ class FilesTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void filesThatAreOpenedAreInputs() throws IOException {
     assertThat(
             notCoveredAndReplayed(
@@ -73,6 +76,7 @@ class FilesTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void streamsThatTheUnitIsGivenAreInputs() throws IOException {
     assertThat(
             notCoveredAndReplayed(
@@ -119,6 +123,7 @@ class FilesTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void whatCannotBeReadIsInfeasibleAndWhatTheSystemMayDoIsOpen() throws IOException {
     assertThat(
             notCoveredAndReplayed(
@@ -232,6 +237,7 @@ class FilesTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void aStreamThatWasClosedIsNotRead() throws IOException {
     assertThat(
             notCoveredAndReplayed(
@@ -262,6 +268,7 @@ class FilesTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void noFunctionUsesAClosedStream() throws IOException {
     assertThat(
             notCoveredAndReplayed(
@@ -303,6 +310,7 @@ class FilesTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void streamsThatAreStillOpenMayBeUsed() throws IOException {
     assertThat(
             notCoveredAndReplayed(
@@ -351,6 +359,7 @@ class FilesTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void whatCompilersSayOfOtherFunctionsCostsNoTest() throws IOException {
     assertThat(
             notCoveredAndReplayed(
@@ -378,6 +387,7 @@ class FilesTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void messagesNameWhatTheProgramCalls() throws IOException {
     assertThat(
             notCoveredAndReplayed(
@@ -423,6 +433,7 @@ class FilesTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void itIsSaidHowRunsGoWrong() throws IOException {
     assertThat(
             notCoveredAndReplayed(

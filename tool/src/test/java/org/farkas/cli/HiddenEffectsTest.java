@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -43,6 +45,7 @@ class HiddenEffectsTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void verdictsNameThatTheLibrarysStateIsLeftAlone() throws IOException {
     String text =
         """

@@ -3,6 +3,7 @@ package org.farkas.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import org.farkas.testing.Sampled;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -10,6 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class JumpsTest extends CommandLineFixture {
   @ParameterizedTest
   @ValueSource(strings = {"explore", "bounded", "refine", "intervals", "portfolio"})
+  @Sampled(every = 5)
   void functionsWithoutSourceMayJump(String strategy) throws IOException {
     assertThat(
             notCoveredIn(
@@ -51,6 +53,7 @@ class JumpsTest extends CommandLineFixture {
   /** What the library gives does not: verdicts are as before. */
   @ParameterizedTest
   @ValueSource(strings = {"explore", "bounded", "portfolio"})
+  @Sampled(every = 3)
   void nobodyElseJumps(String strategy) throws IOException {
     assertThat(
             notCoveredIn(

@@ -3,6 +3,8 @@ package org.farkas.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** Variables of other files that are larger than others that are inputs. */
@@ -13,6 +15,7 @@ class LargeVariablesTest extends CommandLineFixture {
 
   /** Behind the first elements of the array, pointers have no objects, and those behind it do. */
   @Test
+  @InTier(Tier.ALL)
   void onesOfOtherFilesAreInputs() throws IOException {
     assertThat(
             notCoveredIn(

@@ -3,6 +3,8 @@ package org.farkas.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** Floating numbers and addresses as texts, written and read. */
@@ -12,6 +14,7 @@ class NumberTextsTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void codeBehindTheTextOfANumberIsReachedAndNothingIsProvedOfIt() throws IOException {
     assertThat(
             notCoveredIn(
@@ -48,6 +51,7 @@ class NumberTextsTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void numeralsBeyondTheLimitsOfTheirTypesAreTried() throws IOException {
     assertThat(
             notCoveredIn(
