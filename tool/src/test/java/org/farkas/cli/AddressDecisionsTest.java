@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.farkas.testing.Sampled;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,6 +18,7 @@ class AddressDecisionsTest extends CommandLineFixture {
 
   @ParameterizedTest
   @ValueSource(strings = {"explore", "bounded", "portfolio"})
+  @Sampled(every = 3)
   void whatIsReadAtAnIndexOfAnAddressIsOpen(String strategy) throws IOException {
     assertThat(
             branches(
@@ -85,6 +87,7 @@ class AddressDecisionsTest extends CommandLineFixture {
   /** C11 6.5.9p6: the end of one object may be the start of another, or not. */
   @ParameterizedTest
   @ValueSource(strings = {"explore", "bounded", "portfolio"})
+  @Sampled(every = 3)
   void whetherOneObjectFollowsAnotherIsOpen(String strategy) throws IOException {
     branches(
         """
@@ -123,6 +126,7 @@ class AddressDecisionsTest extends CommandLineFixture {
   /** Where an object was, another one may lie later; numbers remember what pointers can't. */
   @ParameterizedTest
   @ValueSource(strings = {"explore", "bounded", "portfolio"})
+  @Sampled(every = 3)
   void addressesOfObjectsThatAreGoneProveNothing(String strategy) throws IOException {
     branches(
         """

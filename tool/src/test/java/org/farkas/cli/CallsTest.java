@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Files;
 import java.util.List;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Sampled;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -74,6 +77,7 @@ class CallsTest extends SequenceFixture {
 
   @ParameterizedTest
   @ValueSource(strings = {"explore", "bounded"})
+  @Sampled(every = 2)
   void aStateMachineIsDrivenFromItsInitialState(String strategy) throws Exception {
     String[] options = {"--strategy", strategy, "--globals=initial", "--calls=4"};
     assertThat(tests(STEPS, "step", options)).as(out.toString()).isZero();
@@ -158,6 +162,7 @@ class CallsTest extends SequenceFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void aStreamIsWhereTheCallBeforeHasLeftIt() throws Exception {
     String text =
         """

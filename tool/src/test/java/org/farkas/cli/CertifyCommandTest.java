@@ -12,6 +12,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.farkas.solve.sat.DratCheck;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** {@code farkas certify}, on what {@code farkas generate} wrote and on what others made of it. */
@@ -346,6 +348,7 @@ class CertifyCommandTest extends CertifyFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void loopsWithoutABoundAreConfirmedByInvariants() throws IOException {
     String text =
         """

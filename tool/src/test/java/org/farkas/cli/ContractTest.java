@@ -8,6 +8,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.farkas.report.json.JsonSchema;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Sampled;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -122,6 +125,7 @@ class ContractTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void whatIsSaidOfAnInputHoldsWhereverItsPointerLeads() throws IOException {
     String text =
         """
@@ -246,6 +250,7 @@ class ContractTest extends CommandLineFixture {
     "three, a=b, b=c, a != c true infeasible",
     "three, b=c, a=b, a != c true infeasible",
   })
+  @Sampled(every = 5)
   void equalPointersExcludeNothingThatIsMeant(
       String unit, String alias, String other, String infeasible) throws IOException {
     for (String strategy : List.of("explore", "bounded", "portfolio")) {
@@ -316,6 +321,7 @@ class ContractTest extends CommandLineFixture {
 
   /** Where there is no room for all that could lie behind pointers, the nearer has it. */
   @Test
+  @InTier(Tier.ALL)
   void structuresThatLeadToLargeOnesHaveRoom() throws IOException {
     String text =
         """
