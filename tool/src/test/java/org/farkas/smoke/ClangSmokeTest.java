@@ -28,11 +28,19 @@ import org.bytedeco.llvm.clang.CXIndex;
 import org.bytedeco.llvm.clang.CXTranslationUnit;
 import org.bytedeco.llvm.clang.CXUnsavedFile;
 import org.bytedeco.llvm.global.clang;
+import org.farkas.frontend.clang.ClangTools;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** libclang loads through JavaCPP and parses. */
 class ClangSmokeTest {
+  /** JavaCPP keeps the cache folder of its first use, and later tests need the tool's folder. */
+  @BeforeAll
+  static void chooseCacheFolder() {
+    ClangTools.unpacked();
+  }
+
   @TempDir Path folder;
 
   @Test
