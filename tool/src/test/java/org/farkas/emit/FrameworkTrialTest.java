@@ -15,7 +15,8 @@ import org.farkas.emit.request.EmittedFile;
 import org.farkas.model.RunEnd;
 import org.farkas.replay.trial.FrameworkLibrary;
 import org.farkas.replay.trial.FrameworkTrial;
-import org.junit.jupiter.api.Tag;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -34,7 +35,7 @@ class FrameworkTrialTest {
     return test.run().end().kind() == RunEnd.Kind.CRASHED;
   }
 
-  @Tag("slow")
+  @InTier(Tier.ALL)
   @ParameterizedTest
   @MethodSource("frameworks")
   void goldenSourcesPass(String name) throws IOException {

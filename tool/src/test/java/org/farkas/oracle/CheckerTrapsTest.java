@@ -22,6 +22,10 @@ import org.farkas.proof.query.Outcome;
 import org.farkas.proof.query.Unit;
 import org.farkas.solve.smt.BitwuzlaTextSolver;
 import org.farkas.testcase.ShapeOptions;
+import org.farkas.testing.CompleteSolver;
+import org.farkas.testing.CountedWork;
+import org.farkas.testing.Sampled;
+import org.farkas.testing.Traps;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -329,6 +333,7 @@ class CheckerTrapsTest {
 
   @ParameterizedTest
   @MethodSource({"functions", "registers", "streams"})
+  @Sampled(every = 10)
   void rareInputsAreNotOverlooked(String function) throws IOException {
     check(folder, PRELUDE, function, true);
   }
@@ -373,8 +378,12 @@ class CheckerTrapsTest {
               new Hints(1, List.of(), 2));
       for (Hints hints : all) {
         Outcome outcome =
-            new ProofCheck(unit, new BitwuzlaTextSolver(), 20_000)
-                .check(claimed, List.of(hints), EnumSet.allOf(Assumption.Kind.class));
+            Traps.finished(
+                new ProofCheck(
+                        unit,
+                        new CompleteSolver(new BitwuzlaTextSolver()),
+                        CountedWork.HANG_GUARD_MILLIS)
+                    .check(claimed, List.of(hints), EnumSet.allOf(Assumption.Kind.class)));
         for (Target target : claimed) {
           if (!outcome.whyNot().containsKey(target.id())) {
             confirmed.add(target.id() + " with " + hints);
@@ -387,8 +396,13 @@ class CheckerTrapsTest {
       if (reached) {
         assertThat(confirmed).isEmpty();
         assertThat(
-                new ProofCheck(unit, new BitwuzlaTextSolver(), 20_000)
-                    .check(claimed, ProofCheck.NO_FACTS, EnumSet.allOf(Assumption.Kind.class))
+                Traps.finished(
+                        new ProofCheck(
+                                unit,
+                                new CompleteSolver(new BitwuzlaTextSolver()),
+                                CountedWork.HANG_GUARD_MILLIS)
+                            .check(
+                                claimed, ProofCheck.NO_FACTS, EnumSet.allOf(Assumption.Kind.class)))
                     .whyNot())
             .as("over flat memory")
             .hasSameSizeAs(claimed);

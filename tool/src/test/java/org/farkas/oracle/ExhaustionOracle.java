@@ -15,7 +15,6 @@ import org.farkas.app.SourceRequest;
 import org.farkas.app.UnitEngine;
 import org.farkas.app.c.ClangEngine;
 import org.farkas.app.search.Strategies;
-import org.farkas.base.Budget;
 import org.farkas.criteria.Criterion;
 import org.farkas.criteria.Label;
 import org.farkas.criteria.Ledger;
@@ -38,6 +37,9 @@ import org.farkas.search.StrategyResult;
 import org.farkas.search.confirm.Faults;
 import org.farkas.solve.TextSolver;
 import org.farkas.source.SourceModel;
+import org.farkas.testing.CompleteSolver;
+import org.farkas.testing.CountedWork;
+import org.farkas.testing.Traps;
 
 /** Compares the tool's verdicts on one generated function with what running every input shows. */
 final class ExhaustionOracle {
@@ -137,8 +139,12 @@ final class ExhaustionOracle {
       List<Target> targets = new ArrayList<>(criterion.targets(engine.source(), scope));
       targets.addAll(criterion.auxiliary(engine.source(), scope));
       var outcome =
-          new ProofCheck(engine.checkable("unit", unit.shapes(), Optional.empty()), solver, 60_000)
-              .check(targets, List.of(hints), EnumSet.allOf(Assumption.Kind.class));
+          Traps.finished(
+              new ProofCheck(
+                      engine.checkable("unit", unit.shapes(), Optional.empty()),
+                      new CompleteSolver(solver),
+                      CountedWork.HANG_GUARD_MILLIS)
+                  .check(targets, List.of(hints), EnumSet.allOf(Assumption.Kind.class)));
       for (Target target : targets) {
         String what = "%s `%s` %s".formatted(target.where(), target.text(), target.outcome());
         String whyNot = outcome.whyNot().get(target.id());
@@ -205,14 +211,14 @@ final class ExhaustionOracle {
                   criterion,
                   strategy,
                   unit.shapes(),
-                  Work.ofMillis(budgetMillis),
+                  new Work(budgetMillis, true, 1, 1, 1),
                   false,
                   folder,
                   true,
                   Optional.empty(),
                   Optional.empty(),
                   GenerateOptions.Contract.NONE),
-              Budget.ofMillis(budgetMillis),
+              CountedWork.budget(budgetMillis),
               (_, _, _, _) -> {});
       StrategyResult result = engine.search(task).result();
       for (Target target : ledger.targets()) {

@@ -20,6 +20,10 @@ import org.farkas.proof.query.Outcome;
 import org.farkas.proof.query.Unit;
 import org.farkas.solve.smt.BitwuzlaTextSolver;
 import org.farkas.testcase.ShapeOptions;
+import org.farkas.testing.CompleteSolver;
+import org.farkas.testing.CountedWork;
+import org.farkas.testing.Sampled;
+import org.farkas.testing.Traps;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -35,6 +39,7 @@ class KInductionCheckTest {
 
   @ParameterizedTest
   @MethodSource("org.farkas.oracle.KInductionPrograms#reached")
+  @Sampled(every = 6)
   void whatIsReachedLateIsNeverConfirmed(String function) throws IOException {
     try (UnitEngine engine = open(function)) {
       List<Target> marked = marked(engine, function, "R(");
@@ -50,6 +55,7 @@ class KInductionCheckTest {
   /** Together with all other claims there are, most of which are as false. */
   @ParameterizedTest
   @MethodSource("org.farkas.oracle.KInductionPrograms#reached")
+  @Sampled(every = 6)
   void norIsItAmongManyFalseClaims(String function) throws IOException {
     try (UnitEngine engine = open(function)) {
       List<Target> marked = marked(engine, function, "R(");
@@ -61,6 +67,7 @@ class KInductionCheckTest {
 
   @ParameterizedTest
   @MethodSource("org.farkas.oracle.KInductionPrograms#infeasible")
+  @Sampled(every = 6)
   void whatNeedsSeveralIterationsIsConfirmedWithThem(String function) throws IOException {
     int needed = 1;
     while (!function.contains("N" + needed + "(")) {
@@ -103,8 +110,12 @@ class KInductionCheckTest {
   private static List<Target> confirmed(UnitEngine engine, List<Target> claimed, Hints hints) {
     Unit unit = engine.checkable("unit", ShapeOptions.DEFAULT, Optional.empty());
     Outcome outcome =
-        new ProofCheck(unit, new BitwuzlaTextSolver(), 20_000)
-            .check(claimed, List.of(hints), EnumSet.allOf(Assumption.Kind.class));
+        Traps.finished(
+            new ProofCheck(
+                    unit,
+                    new CompleteSolver(new BitwuzlaTextSolver()),
+                    CountedWork.HANG_GUARD_MILLIS)
+                .check(claimed, List.of(hints), EnumSet.allOf(Assumption.Kind.class)));
     return claimed.stream().filter(t -> !outcome.whyNot().containsKey(t.id())).toList();
   }
 }

@@ -25,11 +25,14 @@ import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 
 /**
  * A unit for replay tests: instrumented C text, and its model stated by hand, so that these tests
  * stand apart from the front end.
  */
+@InTier(Tier.GATE)
 public final class NativeUnit {
   public static final CType VOID = new CType.Void();
   public static final CType CHAR = new CType.Int("char", 8, true, CType.IntKind.CHAR, 1);

@@ -7,6 +7,7 @@ import java.util.List;
 import org.farkas.criteria.BranchCriterion;
 import org.farkas.search.SearchedUnit;
 import org.farkas.search.portfolio.Portfolio;
+import org.farkas.testing.Sampled;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -46,6 +47,7 @@ class NumeralSearchTest {
         }
         """,
       })
+  @Sampled(every = 4)
   void everyBranchIsCovered(String text) {
     SearchedUnit unit =
         SearchedUnit.of(

@@ -11,7 +11,8 @@ import java.util.List;
 import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.frontend.clang.Load;
 import org.farkas.frontend.clang.Program;
-import org.junit.jupiter.api.Tag;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,7 +36,7 @@ class ClangToolsTest {
    * Unpacks clang from a cold cache in several processes at once, each of which then loads a file.
    */
   @Test
-  @Tag("slow")
+  @InTier(Tier.ALL)
   void processesThatStartTogetherOnAColdCacheAllWork() throws Exception {
     Path file = Load.write(folder, "x.c", "int f(int a) { return a && a > 1; }\n");
     List<Process> processes = new ArrayList<>();
