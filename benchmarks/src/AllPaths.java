@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.report.json.ResultReader;
 
 /**
  * Counts paths of the programs in {@code benchmarks/paths} beside the printed numbers. What the
@@ -100,7 +101,7 @@ public final class AllPaths {
       run(command, out.resolve("log"), 1);
       seconds = (System.nanoTime() - start) / 1e9;
       Path results = out.resolve(row.function());
-      paths = JSON.readTree(results.resolve("result.json").toFile()).get("paths");
+      paths = ResultReader.tree(results.resolve("result.json")).get("paths");
       Path program = out.resolve("blocks");
       compile(source, out, program);
       tests(results.resolve("paths.jsonl"), out.resolve("inputs"));

@@ -1,14 +1,13 @@
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.farkas.report.json.ResultReader;
 
 /** Figures of {@code benchmarks/run --figures}: what small things cost. */
 final class Figures {
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   private final Path root;
   private final Path scratch;
@@ -53,7 +52,7 @@ final class Figures {
             .decided();
     Path result = out.resolve("bubble6/result.json");
     if (Files.exists(result)) {
-      JsonNode json = JSON.readTree(result.toFile());
+      JsonNode json = ResultReader.tree(result);
       text.append(
           "| bubble6, all %s paths: engine time / whole run | %.2f s / %.2f s |%n"
               .formatted(

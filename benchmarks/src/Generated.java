@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.farkas.report.json.ResultReader;
 
 /**
  * One run of {@code farkas generate} on one function.
@@ -56,8 +57,7 @@ record Generated(Path root, Path folder, JsonNode result, double seconds) {
           "%s: exit code %d: %s".formatted(function, code, Files.readString(log)));
     }
     Path folder = out.resolve(function);
-    return new Generated(
-        root, folder, JSON.readTree(folder.resolve("result.json").toFile()), seconds);
+    return new Generated(root, folder, ResultReader.tree(folder.resolve("result.json")), seconds);
   }
 
   private static int farkas(Path root, List<String> arguments, String javaOptions, Path log)

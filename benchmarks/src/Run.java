@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.farkas.report.json.ResultReader;
 
 /**
  * Runs Farkas on the benchmark subjects as a user would, compares every verdict with the expected
@@ -227,7 +228,7 @@ public final class Run {
       String text = measured.output().strip();
       return missing(name, "exit " + measured.exit() + ": " + text.lines().findFirst().orElse(""));
     }
-    JsonNode json = JSON.readTree(result.toFile());
+    JsonNode json = ResultReader.tree(result);
     List<String> wrong = new ArrayList<>();
     List<String> open = new ArrayList<>();
     for (JsonNode item : json.get("items")) {

@@ -1,5 +1,4 @@
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +14,7 @@ import org.farkas.exec.machine.PathEnd;
 import org.farkas.expr.simplify.Simplifications;
 import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.frontend.clang.Program;
+import org.farkas.report.json.ResultReader;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputVector;
 
@@ -100,8 +100,7 @@ public final class Speed {
     for (int i = 0; i < runs; i++) {
       Path out = folder();
       generate(launcher(), workload, out);
-      JsonNode result =
-          new ObjectMapper().readTree(out.resolve("bubble_sort/result.json").toFile());
+      JsonNode result = ResultReader.tree(out.resolve("bubble_sort/result.json"));
       paths = result.get("paths").get("feasible").asLong();
       times[i] = result.get("effort").get("wallMillis").asLong() / 1000.0;
     }

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.farkas.report.json.ResultReader;
 
 /**
  * Runs Farkas on the public functions of {@code benchmarks/public.json} as a user would who knows
@@ -152,7 +153,7 @@ public final class Width {
           measured.exit() > UNSUPPORTED,
           "exit %d: %s".formatted(measured.exit(), first.strip()));
     }
-    return decided(unit, JSON.readTree(result.toFile()), measured, out.resolve(function), flags);
+    return decided(unit, ResultReader.tree(result), measured, out.resolve(function), flags);
   }
 
   private Row decided(
