@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.farkas.testing.InTier;
 import org.farkas.testing.Sampled;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,7 +20,7 @@ class AddressDecisionsTest extends CommandLineFixture {
 
   @ParameterizedTest
   @ValueSource(strings = {"explore", "bounded", "portfolio"})
-  @Sampled(every = 3)
+  @InTier(Tier.ALL)
   void whatIsReadAtAnIndexOfAnAddressIsOpen(String strategy) throws IOException {
     assertThat(
             branches(
@@ -44,6 +46,7 @@ class AddressDecisionsTest extends CommandLineFixture {
 
   @ParameterizedTest
   @ValueSource(strings = {"explore", "bounded", "portfolio"})
+  @InTier(Tier.ALL)
   void switchesOnAddressesAreNoMismatch(String strategy) throws IOException {
     assertThat(
             branches(
@@ -165,6 +168,7 @@ class AddressDecisionsTest extends CommandLineFixture {
   /** C11 6.4.5p7: equal literals may be one, and the linker makes them one. */
   @ParameterizedTest
   @ValueSource(strings = {"explore", "bounded", "portfolio"})
+  @InTier(Tier.ALL)
   void whetherLiteralsOfTwoFilesAreOneIsOpen(String strategy) throws IOException {
     Path other =
         Files.writeString(

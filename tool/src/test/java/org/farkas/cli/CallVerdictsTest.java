@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.util.List;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -12,6 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CallVerdictsTest extends SequenceFixture {
   @ParameterizedTest
   @ValueSource(strings = {"explore", "bounded", "portfolio"})
+  @InTier(Tier.ALL)
   void whatMoreCallsMayReachStaysOpenAndSaysWhatWasShown(String strategy) throws Exception {
     assertThat(tests(DEBOUNCE, "debounce", "--strategy", strategy, "--calls=3")).isEqualTo(1);
     assertThat(notCovered("debounce")).containsExactly("++count >= 4 true open");
@@ -78,6 +81,7 @@ class CallVerdictsTest extends SequenceFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void whatIsSaidOfAParameterHoldsInEachCall() throws Exception {
     String text =
         """

@@ -67,6 +67,7 @@ class CallsTest extends SequenceFixture {
 
   @ParameterizedTest
   @ValueSource(strings = {"explore", "bounded", "refine", "portfolio"})
+  @InTier(Tier.ALL)
   void aFilterWithStaticLocalsNeedsAsManyCallsAsItsThreshold(String strategy) throws Exception {
     assertThat(tests(DEBOUNCE, "debounce", "--strategy", strategy, "--calls=4")).isZero();
     assertThat(notCovered("debounce")).isEmpty();
@@ -243,6 +244,7 @@ class CallsTest extends SequenceFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void resultsOfAllKindsAreCompared() throws Exception {
     String text =
         """
@@ -297,6 +299,7 @@ class CallsTest extends SequenceFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void namesOfTheProgramAreNotHiddenByThoseOfTheSequence() throws Exception {
     String text =
         """

@@ -3,7 +3,9 @@ package org.farkas.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import org.farkas.testing.InTier;
 import org.farkas.testing.Sampled;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -77,6 +79,7 @@ class ContainerInputsTest extends CommandLineFixture {
   /** Other files may have structures of their own around it. */
   @ParameterizedTest
   @ValueSource(strings = {"explore", "bounded", "refine", "portfolio"})
+  @InTier(Tier.ALL)
   void nothingIsClaimedOfOtherStructures(String strategy) throws IOException {
     assertThat(
             notCoveredIn(

@@ -3,7 +3,9 @@ package org.farkas.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import org.farkas.testing.InTier;
 import org.farkas.testing.Sampled;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -49,7 +51,7 @@ class EqualResultsTest extends CommandLineFixture {
 
   @ParameterizedTest
   @ValueSource(strings = {"portfolio", "explore", "bounded", "refine"})
-  @Sampled(every = 4)
+  @InTier(Tier.ALL)
   void callsWithTheSameArgumentsGiveTheSame(String strategy) throws IOException {
     assertThat(notCoveredIn(UNITS, "--strategy", strategy, "--criterion", "branch"))
         .as(said())

@@ -190,6 +190,7 @@ class FilesTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void whatAProgramItselfWritesIsNoInput() throws IOException {
     assertThat(
             notCoveredAndReplayed(
@@ -219,6 +220,7 @@ class FilesTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void aStreamThatIsReadMayBeWrittenToo() throws IOException {
     assertThat(
             notCoveredAndReplayed(

@@ -89,7 +89,7 @@ class InterfaceCompatibilityTest extends CompatibilityFixture {
   }
 
   private int run(String line) {
-    return farkas(
+    return farkasInRealTime(
         Stream.of(line.split(" ", -1))
             .map(word -> word.equals("MISSING") ? copied("missing.c") : word)
             .toList());

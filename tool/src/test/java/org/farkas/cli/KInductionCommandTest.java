@@ -11,6 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** Proofs by k-induction from the C file to the confirmed certificate, and edited ones. */
@@ -57,6 +59,7 @@ class KInductionCommandTest extends CertifyFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void aSmallerWindowIsNotEnoughForTheChecker() throws IOException {
     generated();
     assertThat(questions("whole")).isNotEmpty().noneMatch(name -> name.contains("consecution"));

@@ -3,7 +3,8 @@ package org.farkas.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import org.farkas.testing.Sampled;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,7 +36,7 @@ class LookupTablesTest extends CommandLineFixture {
 
   @ParameterizedTest
   @CsvSource({"int,bounded", "float,portfolio", "double,bounded"})
-  @Sampled(every = 3)
+  @InTier(Tier.ALL)
   void theStepOfATableIsPositiveWhereAValueLiesWithin(String number, String strategy)
       throws IOException {
     boolean integer = number.equals("int");

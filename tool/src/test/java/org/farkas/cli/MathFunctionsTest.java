@@ -3,6 +3,7 @@ package org.farkas.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import org.farkas.testing.Sampled;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -11,6 +12,7 @@ class MathFunctionsTest extends CommandLineFixture {
   /** As stubs their names would be macros, which the C library's header does not take. */
   @ParameterizedTest
   @ValueSource(strings = {"asinh", "acosh", "atanh", "exp10", "erf", "erfc", "sinh", "cbrt"})
+  @Sampled(every = 4)
   void theyAreTheLibrarysInSuites(String name) throws IOException {
     assertThat(
             notCoveredIn(

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** What programs hold that a file with one function under test has to link and to spell. */
@@ -217,6 +219,7 @@ class OddUnitsTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void whatGoesWrongBehindWhatIsFollowedIsNoFinding() throws IOException {
     generate(
         """
@@ -262,6 +265,7 @@ class OddUnitsTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void whatMainReturnsAtItsClosingBraceIsNotRead() throws IOException {
     String open = "int main(int c, char **v) { if (c > 1) return 7; }";
     assertThat(generate(open, "--function", "main")).as(said()).isZero();

@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -124,6 +126,7 @@ class OtherFilesTest extends CommandLineFixture {
 
   /** Handles: what they lead to has no form here, so nothing can be said of what lies there. */
   @Test
+  @InTier(Tier.ALL)
   void whatOnlyTheyKnowOfATypeIsNamed() throws IOException {
     file(
         "app.c",

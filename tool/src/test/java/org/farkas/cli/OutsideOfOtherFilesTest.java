@@ -7,7 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.farkas.model.Assumption;
+import org.farkas.testing.InTier;
 import org.farkas.testing.Sampled;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -72,7 +74,7 @@ class OutsideOfOtherFilesTest extends CommandLineFixture {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "#include <stdio.h>\n#include <signal.h>\n#include <stdlib.h>\n"})
-  @Sampled(every = 2)
+  @InTier(Tier.ALL)
   void testsSetItWhateverTheTestedFileIncludes(String headers) throws IOException {
     StringBuilder text = new StringBuilder(headers);
     FUNCTIONS.forEach(
@@ -118,6 +120,7 @@ class OutsideOfOtherFilesTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void aFileWhoseTestsAreAllLeftOutLinksNone() throws IOException {
     String other = other("wait.c", "int outside(void); int other(void) { return outside(); }");
     assertThat(

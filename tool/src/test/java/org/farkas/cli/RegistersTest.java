@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -264,6 +266,7 @@ class RegistersTest extends CommandLineFixture {
         "void raw(void *); N(raw((void *)0x40002000u))",
         "void four(uint32_t to[4]); N(four((uint32_t *)0x40002000u))"
       })
+  @InTier(Tier.ALL)
   void whatAStubWritesBehindARegisterMayBeTheNextOne(String stub) throws IOException {
     int end = stub.indexOf(';') + 1;
     String text =

@@ -3,7 +3,9 @@ package org.farkas.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import org.farkas.testing.InTier;
 import org.farkas.testing.Sampled;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -104,7 +106,7 @@ class ReturnedMemoryTest extends CommandLineFixture {
   /** They would be a million objects otherwise. */
   @ParameterizedTest
   @ValueSource(strings = {"explore", "bounded", "portfolio"})
-  @Sampled(every = 3)
+  @InTier(Tier.ALL)
   void ofTreesThatAreReturnedTheNearestObjectsAreTried(String strategy) throws IOException {
     assertThat(
             notCoveredIn(

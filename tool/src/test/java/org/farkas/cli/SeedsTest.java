@@ -10,6 +10,8 @@ import java.util.List;
 import org.farkas.replay.store.StoredTest;
 import org.farkas.replay.store.SuiteStore;
 import org.farkas.testcase.InputVector;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** Tests of an earlier run are kept as they are, and only gaps are filled. */
@@ -105,6 +107,7 @@ class SeedsTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void aTestThatNoLongerFitsIsLeftOutWithTheReason() throws IOException {
     assertThat(generateInto("old", BEFORE, "--criterion=branch")).isZero();
     String[] changes = {

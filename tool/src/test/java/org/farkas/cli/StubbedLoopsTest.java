@@ -3,7 +3,9 @@ package org.farkas.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import org.farkas.testing.InTier;
 import org.farkas.testing.Sampled;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -33,7 +35,7 @@ class StubbedLoopsTest extends CommandLineFixture {
   /** Each pass asks twice; what is asked behind the plan says zero for ever. */
   @ParameterizedTest
   @ValueSource(strings = {"explore", "bounded", "portfolio"})
-  @Sampled(every = 3)
+  @InTier(Tier.ALL)
   void runsThatNeverEndAreSeenToRepeatThemselves(String strategy) throws IOException {
     String program =
         """

@@ -3,7 +3,9 @@ package org.farkas.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import org.farkas.testing.InTier;
 import org.farkas.testing.Sampled;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -162,6 +164,7 @@ class UnionInputsTest extends CommandLineFixture {
   /** Two numbers may be equal as well, which no layout says. */
   @ParameterizedTest
   @ValueSource(strings = {"explore", "bounded", "portfolio"})
+  @InTier(Tier.ALL)
   void equalPointersAreNoNumbersAndProveNothingOfThem(String strategy) throws IOException {
     assertThat(
             notCoveredIn(

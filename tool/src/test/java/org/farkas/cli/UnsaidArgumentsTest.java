@@ -2,7 +2,9 @@ package org.farkas.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.farkas.testing.InTier;
 import org.farkas.testing.Sampled;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -70,6 +72,7 @@ class UnsaidArgumentsTest extends SequenceFixture {
 
   @ParameterizedTest
   @CsvSource({"--calls=2", "--volatile-reads=2"})
+  @InTier(Tier.ALL)
   void severalCallsGetNoneEither(String option) throws Exception {
     String text =
         """

@@ -3,6 +3,8 @@ package org.farkas.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** Parameters that are arrays of arrays whose length is another parameter's. */
@@ -39,6 +41,7 @@ class VariableRowsTest extends CommandLineFixture {
 
   /** The call gets flat memory, and a loop over all rows sees just that. */
   @Test
+  @InTier(Tier.ALL)
   void whatNoElementsReachIsInfeasible() throws IOException {
     assertThat(
             notCoveredIn(

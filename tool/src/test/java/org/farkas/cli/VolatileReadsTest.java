@@ -303,6 +303,7 @@ class VolatileReadsTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void statesOfSeveralCallsAndReadsGoTogether() throws IOException {
     String text =
         """

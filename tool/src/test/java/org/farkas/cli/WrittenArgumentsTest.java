@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** What functions without source write through {@code void *}, by what they are given. */
@@ -68,6 +70,7 @@ class WrittenArgumentsTest extends CommandLineFixture {
 
   /** Nothing is said of what lies behind, nor where a unit passes different things. */
   @Test
+  @InTier(Tier.ALL)
   void whatElseMayBeWrittenStaysOpen() throws IOException {
     assertThat(
             notCoveredIn(

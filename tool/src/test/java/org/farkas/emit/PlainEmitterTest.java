@@ -12,6 +12,8 @@ import org.farkas.emit.request.EmittedFile;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ShapeGuess;
 import org.farkas.testcase.ShapeOptions;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -424,6 +426,7 @@ class PlainEmitterTest {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void largeInputs() {
     String source =
         """

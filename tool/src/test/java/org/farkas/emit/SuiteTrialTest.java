@@ -11,6 +11,8 @@ import org.farkas.emit.request.EmittedFile;
 import org.farkas.emit.request.QuietWarnings;
 import org.farkas.replay.trial.SuiteTrial;
 import org.farkas.testcase.InputVector;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +20,7 @@ class SuiteTrialTest {
   @TempDir Path folder;
 
   @Test
+  @InTier(Tier.ALL)
   void aTestThatHangsIsStoppedSoonAndNotTriedWithTheNextCompiler() throws IOException {
     String source = "int half(int x) { return x / 2; }\n";
     try (EmissionTrial trial = new EmissionTrial(folder, source)) {

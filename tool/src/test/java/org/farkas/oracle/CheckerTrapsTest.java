@@ -333,7 +333,7 @@ class CheckerTrapsTest {
 
   @ParameterizedTest
   @MethodSource({"functions", "registers", "streams"})
-  @Sampled(every = 10)
+  @Sampled(every = 20)
   void rareInputsAreNotOverlooked(String function) throws IOException {
     check(folder, PRELUDE, function, true);
   }

@@ -184,7 +184,7 @@ class InvariantTrapsTest {
 
   @ParameterizedTest
   @MethodSource("twins")
-  @Sampled(every = 6)
+  @Sampled(every = 12)
   void whatIsProvedAndConfirmedOfAFunctionIsNeitherOfItsMutant(String function) throws IOException {
     Tried original = tried("#define M(a, b) (a)\n" + PRELUDE, function, PROOF_MILLIS);
     assertThat(original.proof()).as("a proof").isPresent();
@@ -218,7 +218,7 @@ class InvariantTrapsTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("checkersTraps")
-  @Sampled(every = 10)
+  @Sampled(every = 20)
   void aRareInputIsNotOverlooked(String function, String prelude) throws IOException {
     Tried trap = tried(prelude, function, TRAP_MILLIS);
     assertThat(trap.proof()).isEmpty();

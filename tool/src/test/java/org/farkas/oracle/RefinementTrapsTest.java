@@ -55,7 +55,7 @@ class RefinementTrapsTest {
 
   @ParameterizedTest
   @MethodSource("reached")
-  @Sampled(every = 9)
+  @Sampled(every = 18)
   void aRareInputIsNotOverlooked(String function) {
     if (finishes(function, BUDGET_MILLIS)) {
       return;

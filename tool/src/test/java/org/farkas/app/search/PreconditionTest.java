@@ -13,7 +13,8 @@ import org.farkas.model.Assumption;
 import org.farkas.search.Candidate;
 import org.farkas.search.SearchedUnit;
 import org.farkas.testcase.InputObject;
-import org.farkas.testing.Sampled;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -94,7 +95,7 @@ class PreconditionTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"explore", "bounded"})
-  @Sampled(every = 2)
+  @InTier(Tier.ALL)
   void whatItAsksOfMemoryIsKnownOnlyAsFarAsTheGuessGoes(String strategy) {
     SearchedUnit unit =
         search(

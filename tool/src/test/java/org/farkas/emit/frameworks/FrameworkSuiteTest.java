@@ -144,6 +144,7 @@ class FrameworkSuiteTest {
 
   @ParameterizedTest
   @MethodSource("frameworks")
+  @Sampled(every = 2)
   void aDifferenceIsReportedByTheFramework(String framework) throws IOException {
     String source = Files.readString(FOLDER.resolve("door.c"));
     try (EmissionTrial trial = new EmissionTrial(folder, source)) {

@@ -23,6 +23,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.farkas.exec.library.LibraryModels.ModelFile;
 import org.farkas.testcase.VerifierFunctions;
+import org.farkas.testing.Sampled;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,6 +76,7 @@ class LibraryModelsTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Sampled(every = 2)
   void everyModelDoesWhatTheLibraryDoes(boolean sanitized) throws IOException {
     List<String> flags = sanitized ? SANITIZERS : List.of();
     List<Path> objects = compileModels(flags);

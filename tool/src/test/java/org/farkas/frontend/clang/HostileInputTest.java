@@ -143,6 +143,7 @@ class HostileInputTest {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void anElseIfChainOfThreeThousandIsRead() {
     String chain =
         IntStream.range(0, 3000)
@@ -155,6 +156,7 @@ class HostileInputTest {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void aDecisionOfTwoThousandConditionsIsRead() {
     String conditions =
         IntStream.range(0, 2000).mapToObj(i -> "x != " + i).collect(Collectors.joining(" && "));

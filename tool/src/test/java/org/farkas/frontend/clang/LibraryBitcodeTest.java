@@ -17,6 +17,8 @@ import org.farkas.ir.Function;
 import org.farkas.ir.Instruction;
 import org.farkas.ir.Module;
 import org.farkas.ir.Terminator;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -87,6 +89,7 @@ class LibraryBitcodeTest {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void whatWasDamagedInTheCacheIsMadeAgain() throws IOException {
     Path file = files(List.of()).getFirst();
     byte[] whole = Files.readAllBytes(file);

@@ -9,6 +9,8 @@ import org.farkas.criteria.BranchCriterion;
 import org.farkas.model.Assumption;
 import org.farkas.search.SearchedUnit;
 import org.farkas.search.portfolio.Portfolio;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -118,6 +120,7 @@ class VerdictAssumptionsTest {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void theOrderOfEvaluationIsNamedWhereItMatters() {
     String text =
         """

@@ -188,6 +188,7 @@ class ConfirmerTest {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void whatEndsLateIsATimeoutOnlyAfterAllItsTime() {
     SearchedUnit unit = confirm(HANGS, false, 20);
     assertThat(unit.result().candidates())
@@ -207,6 +208,7 @@ class ConfirmerTest {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void aRunThatIsOnlyTooLongToFollowIsNotSaidToBeWrong() {
     SearchedUnit unit =
         confirm(
@@ -231,6 +233,7 @@ class ConfirmerTest {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void afterAFewInputsWithoutAnEndOthersAreNotTried() {
     searched(
         "int unit(unsigned n) { while (n | 1) n += 2; return n == 77; }",

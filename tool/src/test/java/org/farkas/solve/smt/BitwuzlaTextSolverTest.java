@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.farkas.solve.TextSolver.Answer;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 class BitwuzlaTextSolverTest {
@@ -23,6 +25,7 @@ class BitwuzlaTextSolverTest {
 
   /** What the native solver polls and works with is in use as long as it works. */
   @Test
+  @InTier(Tier.ALL)
   void collectionsLeaveASolverAtWorkAlone() throws InterruptedException {
     for (int i = 0; i < 1_000; i++) { // until it is compiled: an interpreter keeps everything
       new BitwuzlaTextSolver().check("(assert false)(check-sat)", 10_000);

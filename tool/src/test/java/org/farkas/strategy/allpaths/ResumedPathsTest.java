@@ -6,7 +6,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import org.farkas.testing.InTier;
 import org.farkas.testing.Sampled;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,7 +58,7 @@ class ResumedPathsTest {
 
   @ParameterizedTest
   @CsvSource({"1", "3", "4"})
-  @Sampled(every = 3)
+  @InTier(Tier.ALL)
   void goOnBehindForksOfManyKinds(int paths) {
     check(SWITCHES, "k-paths=2", paths);
   }

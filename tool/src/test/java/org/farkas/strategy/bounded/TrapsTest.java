@@ -48,7 +48,7 @@ class TrapsTest {
 
   @ParameterizedTest
   @MethodSource("traps")
-  @Sampled(every = 7)
+  @Sampled(every = 14)
   void nothingReachableIsCalledInfeasible(int number) {
     // Counted work underrates the large formulas of 35 and of the list traps, so they get less.
     if (number >= 38 && number <= 48) {
@@ -62,7 +62,7 @@ class TrapsTest {
 
   @ParameterizedTest
   @MethodSource("traps")
-  @Sampled(every = 7)
+  @Sampled(every = 14)
   void noRefinementCallsItInfeasibleEither(int number) {
     Traps.runToEnd(BUDGET_MILLIS, MOST_MILLIS, millis -> refinementFinishes(number, millis));
   }

@@ -16,6 +16,8 @@ import org.farkas.frontend.clang.Program;
 import org.farkas.ir.Module;
 import org.farkas.ir.verify.IrVerifier;
 import org.farkas.testing.CountedWork;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -91,6 +93,7 @@ class DiamondMergingTest {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void everyBenchmarkStaysWellFormedWhicheverConditionIsObserved() throws Exception {
     Path subjects = Path.of("..", "benchmarks", "subjects");
     List<Path> files;

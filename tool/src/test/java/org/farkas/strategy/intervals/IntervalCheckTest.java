@@ -28,6 +28,8 @@ import org.farkas.solve.smt.BitwuzlaTextSolver;
 import org.farkas.testcase.ShapeOptions;
 import org.farkas.testing.CompleteSolver;
 import org.farkas.testing.CountedWork;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.farkas.testing.Traps;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,6 +50,7 @@ class IntervalCheckTest {
 
   @ParameterizedTest
   @MethodSource("org.farkas.strategy.intervals.IntervalSearchTest#dead")
+  @InTier(Tier.ALL)
   void whatRangesShowIsConfirmed(String function) throws IOException {
     try (UnitEngine engine = open("D", function)) {
       List<Target> dead = MarkedConditions.whenTrue(targets(engine), function, "D(");

@@ -417,7 +417,7 @@ class RefineSearchTest {
         }
         """
       })
-  @Sampled(every = 3)
+  @InTier(Tier.ALL)
   void aFactThatNearlyHoldsProvesNothing(String text) {
     assertThat(notCovered(text)).doesNotContainValue("infeasible");
   }
