@@ -44,7 +44,9 @@ class NumberTextsTest extends CommandLineFixture {
                   if (n == 9) return 1;
                   return b[0] == '(' ? 2 : 3;
                 }
-                """))
+                """,
+                // Counted work underrates the formatting of doubles: 10 s of it take many minutes.
+                "--budget", "500ms"))
         .containsExactly(
             "fixed: strcmp(b, \"  2.2|1.234568e+04|0.0001  |+1E-07\") != 0 true infeasible",
             "report: length > 38 true open");

@@ -248,7 +248,9 @@ public abstract class SolverContract {
       boolean expected =
           random.allAssignments().stream()
               .anyMatch(assignment -> new Evaluator(assignment).holdAll(constraints));
-      switch (solver().check(new Query(constraints, CountedWork.limit(SHORT_TIMEOUT_MILLIS)))) {
+      // Real time, because counted work does not bound the memory of some float queries. A
+      // time-out is an accepted answer.
+      switch (solver().check(new Query(constraints, WorkLimit.ofMillis(SHORT_TIMEOUT_MILLIS)))) {
         case Answer.Sat(Assignment model) -> {
           assertThat(new Evaluator(model).holdAll(constraints)).isTrue();
           sat++;
