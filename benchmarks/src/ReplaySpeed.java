@@ -22,8 +22,10 @@ import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.ShapeGuess;
 import org.farkas.testcase.ShapeOptions;
+import org.jspecify.annotations.NullMarked;
 
 /** Prints native runs per second; the aim is 1,000. Run through {@code benchmarks/replay}. */
+@NullMarked
 public final class ReplaySpeed {
   private static final int WARM_UP_RUNS = 500;
   private static final int RUNS = 3_000;
