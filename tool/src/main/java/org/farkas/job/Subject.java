@@ -1,5 +1,6 @@
 package org.farkas.job;
 
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +18,11 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public interface Subject extends AutoCloseable {
   DecisionModel model();
+
+  /** The folder from which the model's relative paths start. */
+  default Path root() {
+    return Path.of("");
+  }
 
   /** The names of the functions that a function may call, also indirectly. */
   Collection<String> callees(String function);

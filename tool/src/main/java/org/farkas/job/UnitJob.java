@@ -21,6 +21,7 @@ import org.farkas.job.output.OutputFolder;
 import org.farkas.model.DecisionModel;
 import org.farkas.model.OpenReason;
 import org.farkas.model.RunEnd;
+import org.farkas.report.Outline;
 import org.farkas.report.Remark;
 import org.farkas.report.Report;
 import org.farkas.report.ReportBuilder;
@@ -81,7 +82,8 @@ final class UnitJob {
             .filter(e -> !Interruption.explains(e, unit.whole()))
             .map(e -> user.failed(unit.function(), e))
             .orElse(ExitStatus.DECIDED);
-    List<Path> shown = write(new UnitResult(report, delivered.files(), outcome.certificates()));
+    List<Path> shown =
+        write(new UnitResult(report, outline(), delivered.files(), outcome.certificates()));
     shown.addAll(outcome.streamedFiles());
     user.unitDone(report, shown);
     outcome.advice(report).ifPresent(user::note);
@@ -187,6 +189,15 @@ final class UnitJob {
             new VerdictExplanation(unit.ledger()),
             outcome.found().effort().measured(millis, PeakMemory.bytes()));
     return outcome.complete(report, plan);
+  }
+
+  private Outline outline() {
+    Set<String> functions =
+        subject
+            .options(unit.function())
+            .scope()
+            .functions(subject.model(), unit.function(), subject::callees);
+    return Outline.of(subject.model(), functions, subject.root(), unit.folder().path());
   }
 
   /** Stores the files of all writers, and returns the paths that are of interest to the user. */

@@ -33,4 +33,9 @@ public interface DecisionModel {
   default EdgeModel edges() {
     return EdgeModel.NONE;
   }
+
+  /** The control-flow graph of one function, for display. */
+  default Optional<ControlFlow> controlFlow(String function) {
+    return edges().controlFlow(function);
+  }
 }

@@ -1,5 +1,6 @@
 package org.farkas.model;
 
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
@@ -11,6 +12,11 @@ public interface EdgeModel {
 
   /** Analyses one function. A function without a graph has no edges. */
   Summary of(String function);
+
+  /** The graph of one function, for display. */
+  default Optional<ControlFlow> controlFlow(String function) {
+    return Optional.empty();
+  }
 
   /**
    * The edges of one function.

@@ -173,6 +173,11 @@ final class ClassSubject implements Subject, JobOptions {
   }
 
   @Override
+  public Path root() {
+    return Files.exists(code.root().resolve(file())) ? code.root() : Path.of("");
+  }
+
+  @Override
   public Collection<String> callees(String function) {
     return function.equals(subject.unit().name()) ? subject.functions() : List.of();
   }

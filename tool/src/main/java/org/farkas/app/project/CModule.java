@@ -32,6 +32,7 @@ import org.farkas.job.ExitStatus;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.project.Project;
 import org.farkas.report.ModuleReport;
+import org.farkas.report.Outline;
 import org.farkas.report.json.ResultJson;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
@@ -248,9 +249,10 @@ final class CModule implements Project.Source {
     build = result.build().stream().toList();
     String folder = ProjectLayout.module(source.name());
     Set<String> kept = new HashSet<>(functions);
-    kept.addAll(List.of(ModuleState.FILE_NAME, ResultJson.FILE_NAME));
+    kept.addAll(List.of(ModuleState.FILE_NAME, ResultJson.FILE_NAME, Outline.FILE_NAME));
     layout.out().retain(folder, kept);
     layout.store(folder + "/" + ResultJson.FILE_NAME, result.result());
+    layout.store(folder + "/" + Outline.FILE_NAME, result.outline());
     boolean complete = result.complete() && written == ExitStatus.DECIDED;
     layout.store(
         folder + "/" + ModuleState.FILE_NAME,

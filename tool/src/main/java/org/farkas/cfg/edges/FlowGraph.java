@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.farkas.cfg.DepthFirstOrder;
 import org.farkas.cfg.DirectedGraph;
+import org.farkas.model.ControlFlow;
 import org.farkas.model.EdgeLabel;
 import org.jspecify.annotations.NullMarked;
 
@@ -15,17 +16,27 @@ import org.jspecify.annotations.NullMarked;
  * node. Edges may be parallel.
  *
  * @param edges the first one is the only edge that leaves {@link #START}
+ * @param nodes by their numbers, what they stand for in the source
  */
 @NullMarked
-public record FlowGraph(List<Edge> edges) {
-  public static final int START = 0;
-  public static final int STOP = 1;
+public record FlowGraph(List<Edge> edges, List<ControlFlow.Node> nodes) {
+  public static final int START = ControlFlow.START;
+  public static final int STOP = ControlFlow.STOP;
 
   /** The index of the entry edge. */
   static final int ENTRY = 0;
 
   public FlowGraph {
     edges = List.copyOf(edges);
+    nodes = List.copyOf(nodes);
+  }
+
+  ControlFlow controlFlow() {
+    return new ControlFlow(
+        nodes,
+        edges.stream()
+            .map(each -> new ControlFlow.Edge(each.from(), each.to(), each.label(), false))
+            .toList());
   }
 
   /**

@@ -1,6 +1,8 @@
 package org.farkas.cfg.edges;
 
 import java.util.Map;
+import java.util.Optional;
+import org.farkas.model.ControlFlow;
 import org.farkas.model.EdgeModel;
 import org.farkas.report.console.Summary;
 import org.jspecify.annotations.NullMarked;
@@ -16,5 +18,10 @@ public record FlowGraphs(Map<String, FlowGraph> graphs) implements EdgeModel {
   public Summary of(String function) {
     FlowGraph graph = graphs.get(function);
     return graph == null ? NONE.of(function) : UnconstrainedEdges.of(graph).summary();
+  }
+
+  @Override
+  public Optional<ControlFlow> controlFlow(String function) {
+    return Optional.ofNullable(graphs.get(function)).map(FlowGraph::controlFlow);
   }
 }

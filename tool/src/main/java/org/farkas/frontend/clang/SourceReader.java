@@ -259,7 +259,7 @@ final class SourceReader {
     Set<String> evaluationOrder = new LinkedHashSet<>();
     Set<String> openEnds = new LinkedHashSet<>();
     UnorderedEffects effects = new UnorderedEffects();
-    FlowGraphReader flow = new FlowGraphReader(text);
+    FlowGraphReader flow = new FlowGraphReader(text, original);
     PaddedInitialisers padded = new PaddedInitialisers(types);
     for (AstNode node : unit.topLevel()) {
       if (node.usersText()) {

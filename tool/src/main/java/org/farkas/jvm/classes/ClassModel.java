@@ -15,9 +15,11 @@ import org.farkas.base.SourceSpan;
 import org.farkas.criteria.Label;
 import org.farkas.criteria.Target;
 import org.farkas.model.Condition;
+import org.farkas.model.ControlFlow;
 import org.farkas.model.Decision;
 import org.farkas.model.DecisionModel;
 import org.farkas.model.DecisionTree;
+import org.farkas.model.EdgeLabel;
 import org.farkas.model.SourceFunction;
 import org.farkas.model.SwitchInfo;
 import org.farkas.trace.Trace;
@@ -31,6 +33,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class ClassModel implements DecisionModel {
   private final Path file;
+  private final ClassUnit unit;
   private final SequencedMap<String, Member> functions = new LinkedHashMap<>();
   private final List<Decision> decisions = new ArrayList<>();
   private final List<Condition> conditions = new ArrayList<>();
@@ -40,6 +43,9 @@ public final class ClassModel implements DecisionModel {
   private final Map<Integer, int[]> words = new HashMap<>();
 
   private final Map<Label, Integer> goals = new HashMap<>();
+
+  /** By the number of an edge, its branch. */
+  private final Map<Integer, MethodFlow.Branch> branches = new HashMap<>();
 
   private record Member(
       String name, SourceSpan where, boolean fileLocal, boolean defined, boolean fromSystemHeader)
@@ -52,6 +58,7 @@ public final class ClassModel implements DecisionModel {
    */
   public ClassModel(ClassUnit unit, Path file) {
     this.file = file;
+    this.unit = unit;
     functions.put(unit.name(), new Member(unit.name(), at(0), false, true, false));
     List<Goal> all = unit.goals();
     for (int i = 0; i < all.size(); i++) {
@@ -67,6 +74,7 @@ public final class ClassModel implements DecisionModel {
           }
           words.put(i, new int[] {TraceWord.condition(decisions.size() - 1, first)});
           goals.put(new Label.DecisionOutcome(decisions.size() - 1, first), i);
+          addBranch(goal, new EdgeLabel.Outcome(decisions.size() - 1, first), goal.text());
         }
         case THROW, ESCAPE -> {
           addDecision(goal, Decision.Kind.EXCEPTION);
@@ -81,6 +89,10 @@ public final class ClassModel implements DecisionModel {
         case RETURN -> {}
       }
     }
+  }
+
+  private void addBranch(Goal goal, EdgeLabel label, String text) {
+    goal.edges().forEach(edge -> branches.put(edge, new MethodFlow.Branch(label, text)));
   }
 
   private void addDecision(Goal goal, Decision.Kind kind) {
@@ -109,6 +121,10 @@ public final class ClassModel implements DecisionModel {
           new SwitchInfo.CaseLabel(at(all.get(i).line()), text, false, false, position, position));
       words.put(i, new int[] {TraceWord.switchOn(switches.size()), position, 0});
       goals.put(new Label.SwitchCase(switches.size(), position), i);
+      addBranch(
+          all.get(i),
+          new EdgeLabel.Case(switches.size(), position),
+          "switch (" + head.text() + ")");
     }
     switches.add(
         new SwitchInfo(
@@ -167,5 +183,10 @@ public final class ClassModel implements DecisionModel {
   @Override
   public List<SwitchInfo> switches() {
     return switches;
+  }
+
+  @Override
+  public Optional<ControlFlow> controlFlow(String function) {
+    return unit.flow(function).map(flow -> flow.graph(branches));
   }
 }

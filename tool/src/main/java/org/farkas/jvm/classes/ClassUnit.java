@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.stream.Stream;
@@ -46,6 +47,7 @@ public final class ClassUnit {
   private final ClassNode top;
   private final SequencedMap<String, Part> parts = new LinkedHashMap<>();
   private final List<MethodFacts> methods = new ArrayList<>();
+  private final Map<String, MethodFlow> flows = new HashMap<>();
   private final List<Goal> goals = new ArrayList<>();
   private final List<Messages.SwitchKeys> switches = new ArrayList<>();
   private final List<Object> fieldConstants = new ArrayList<>();
@@ -153,6 +155,9 @@ public final class ClassUnit {
     Expressions expressions = new Expressions(owner.replace('.', '/'), code);
     MethodFacts facts = new MethodFacts(owner, code, expressions);
     methods.add(facts);
+    if ((code.access & Opcodes.ACC_BRIDGE) == 0) {
+      flows.putIfAbsent(facts.title(), new MethodFlow(code, firstEdges));
+    }
     goals.addAll(new GoalFinder(code, facts, flow, expressions, probes, firstEdges).goals());
     return sites;
   }
@@ -190,6 +195,10 @@ public final class ClassUnit {
 
   public List<MethodFacts> methods() {
     return methods;
+  }
+
+  Optional<MethodFlow> flow(String title) {
+    return Optional.ofNullable(flows.get(title));
   }
 
   public List<Goal> goals() {

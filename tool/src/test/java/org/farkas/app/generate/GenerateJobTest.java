@@ -98,7 +98,8 @@ class GenerateJobTest {
     engine.runs("f", "c0+", "c0-");
     assertThat(generate("f")).isEqualTo(ExitStatus.DECIDED);
     assertThat(files())
-        .containsExactly("f/.farkas-manifest.json", "f/result.json", "f/tests/test_f.c");
+        .containsExactly(
+            "f/.farkas-manifest.json", "f/outline.json", "f/result.json", "f/tests/test_f.c");
     assertThat(user.written)
         .extracting(path -> path.getFileName().toString())
         .containsExactly("test_f.c", "result.json");

@@ -23,7 +23,7 @@ class UnconstrainedEdgesTest {
       String[] ends = name.split("-", -1);
       graph.add(new FlowGraph.Edge(node(ends[0]), node(ends[1]), Optional.empty()));
     }
-    return UnconstrainedEdges.of(new FlowGraph(graph)).blocks().stream()
+    return UnconstrainedEdges.of(new FlowGraph(graph, List.of())).blocks().stream()
         .map(block -> block.stream().map(names::get).collect(Collectors.joining(" ")))
         .toList();
   }
@@ -109,7 +109,7 @@ class UnconstrainedEdgesTest {
               : Optional.empty();
       edges.add(new FlowGraph.Edge(each[0], each[1], label));
     }
-    return new FlowGraph(edges);
+    return new FlowGraph(edges, List.of());
   }
 
   /** Whether every complete path through one edge also takes another. */

@@ -9,7 +9,9 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.farkas.app.c.ClangEngine;
+import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.app.project.store.SuiteBuild;
+import org.farkas.base.json.RecordJson;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.Suggestions;
 import org.farkas.job.output.OutputFile;
@@ -17,6 +19,7 @@ import org.farkas.job.project.ProjectOptions;
 import org.farkas.job.project.SearchPasses;
 import org.farkas.job.project.SearchTime;
 import org.farkas.report.ModuleReport;
+import org.farkas.report.Outline;
 import org.farkas.report.json.ResultJson;
 import org.farkas.search.Candidate;
 import org.farkas.testcase.InputVector;
@@ -38,6 +41,7 @@ public final class ModuleRun {
    *
    * @param files of its suite; empty if they must not be written, because behaviour has changed
    * @param result the text of its {@code result.json}
+   * @param outline the text of its {@code outline.json}
    * @param complete whether a second run would have nothing to do
    */
   public record Result(
@@ -45,6 +49,7 @@ public final class ModuleRun {
       Optional<List<OutputFile>> files,
       Optional<SuiteBuild> build,
       String result,
+      String outline,
       boolean complete,
       ExitStatus status) {}
 
@@ -140,8 +145,17 @@ public final class ModuleRun {
         blocked ? Optional.empty() : Optional.of(suite.delivered().files()),
         suite.build(),
         module.layout.portableJson(ResultJson.write(suite.report())),
+        module.layout.portableJson(RecordJson.write(outline())),
         complete && status == ExitStatus.DECIDED,
         status);
+  }
+
+  private Outline outline() {
+    return Outline.of(
+        module.engine.source(),
+        Set.copyOf(module.functions),
+        module.layout.root(),
+        module.layout.resolve(ProjectLayout.module(module.name)));
   }
 
   /** A helper that is proved infeasible from its callers depends on them. */

@@ -10,12 +10,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.farkas.cfg.edges.FlowGraph;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.Expressions;
 import org.farkas.frontend.clang.ast.ForHeader;
+import org.farkas.frontend.clang.ast.OriginalText;
 import org.farkas.frontend.clang.flow.GraphDraft.Exit;
+import org.farkas.model.ControlFlow;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +29,10 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class BodyFlow {
+  private static final int MAX_TEXT = 120;
+
   private final String text;
+  private final OriginalText original;
   private final NoReturnFunctions noReturn;
   private final GraphDraft graph = new GraphDraft();
   private final Map<Integer, Integer> labels = new LinkedHashMap<>();
@@ -46,14 +53,16 @@ final class BodyFlow {
     }
   }
 
-  private BodyFlow(String text, NoReturnFunctions noReturn) {
+  private BodyFlow(String text, OriginalText original, NoReturnFunctions noReturn) {
+    this.original = original;
     this.text = text;
     this.noReturn = noReturn;
   }
 
   /** The graph of a body in a preprocessed text. */
-  static GraphDraft of(AstNode body, String text, NoReturnFunctions noReturn) {
-    BodyFlow flow = new BodyFlow(text, noReturn);
+  static GraphDraft of(
+      AstNode body, String text, OriginalText original, NoReturnFunctions noReturn) {
+    BodyFlow flow = new BodyFlow(text, original, noReturn);
     flow.statement(body);
     flow.graph.jumpTo(FlowGraph.STOP);
     flow.labels.forEach(
@@ -94,8 +103,18 @@ final class BodyFlow {
     }
   }
 
+  private void describe(int node, AstNode source, UnaryOperator<String> wording) {
+    String all = wording.apply(original.text(source));
+    String start =
+        all.codePoints()
+            .limit(MAX_TEXT)
+            .mapToObj(Character::toString)
+            .collect(Collectors.joining());
+    graph.describe(node, new ControlFlow.Node(original.where(source).line(), start));
+  }
+
   private void simpleStatement(AstNode node) {
-    graph.node();
+    describe(graph.node(), node, UnaryOperator.identity());
     expression(node);
     switch (node.kind()) {
       case CXCursor_ReturnStmt -> graph.jumpTo(FlowGraph.STOP);
@@ -131,7 +150,7 @@ final class BodyFlow {
     if (node.kind() == CXCursor_VarDecl
         && clang_Cursor_hasVarDeclGlobalStorage(node.cursor()) == 0
         && clang_Cursor_isNull(clang_Cursor_getVarDeclInitializer(node.cursor())) == 0) {
-      graph.node();
+      describe(graph.node(), node, UnaryOperator.identity());
       expression(node.lastChild());
     }
   }
@@ -183,6 +202,7 @@ final class BodyFlow {
     graph.node();
     expression(node.child(0));
     OpenSwitch open = new OpenSwitch(graph.currentNode(), extent(node.child(0)), new ArrayList<>());
+    describe(open.node(), node.child(0), "switch (%s)"::formatted);
     graph.take();
     switches.push(open);
     breaks.push(new ArrayList<>());
@@ -208,6 +228,7 @@ final class BodyFlow {
   private Sides test(AstNode condition) {
     expression(condition);
     int node = graph.currentNode();
+    describe(node, condition, UnaryOperator.identity());
     List<Exit> plain = graph.take();
     AstNode first = Expressions.seenThrough(condition);
     Optional<Boolean> constant = Expressions.constantTruth(first);

@@ -13,6 +13,7 @@ import java.util.function.Function;
 import org.farkas.cfg.edges.FlowGraph;
 import org.farkas.cfg.edges.FlowGraphs;
 import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.OriginalText;
 import org.farkas.frontend.clang.instrument.DecisionFinder;
 import org.farkas.frontend.clang.instrument.Site;
 import org.farkas.model.EdgeLabel;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class FlowGraphReader {
   private final String text;
+  private final OriginalText original;
   private final NoReturnFunctions noReturn = new NoReturnFunctions();
   private final List<Body> bodies = new ArrayList<>();
 
@@ -34,7 +36,8 @@ public final class FlowGraphReader {
   private record Body(String name, String spelling, GraphDraft draft) {}
 
   /** Creates a reader for a preprocessed text. */
-  public FlowGraphReader(String text) {
+  public FlowGraphReader(String text, OriginalText original) {
+    this.original = original;
     this.text = text;
   }
 
@@ -42,7 +45,8 @@ public final class FlowGraphReader {
   public void add(String name, AstNode definition) {
     for (AstNode child : definition.children()) {
       if (child.kind() == CXCursor_CompoundStmt) {
-        bodies.add(new Body(name, definition.spelling(), BodyFlow.of(child, text, noReturn)));
+        bodies.add(
+            new Body(name, definition.spelling(), BodyFlow.of(child, text, original, noReturn)));
       }
     }
   }

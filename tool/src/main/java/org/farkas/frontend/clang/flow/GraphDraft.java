@@ -1,16 +1,20 @@
 package org.farkas.frontend.clang.flow;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.cfg.edges.FlowGraph;
+import org.farkas.model.ControlFlow;
 import org.farkas.model.EdgeLabel;
 import org.jspecify.annotations.NullMarked;
 
@@ -25,6 +29,7 @@ final class GraphDraft {
 
   private final List<Edge> edges = new ArrayList<>();
   private final SortedMap<Integer, Set<String>> calls = new TreeMap<>();
+  private final Map<Integer, ControlFlow.Node> descriptions = new HashMap<>();
   private int nodes = FlowGraph.STOP + 1;
   private boolean terminates;
 
@@ -68,6 +73,11 @@ final class GraphDraft {
   /** The node at which control stands; a new one after a branch or a join. */
   int currentNode() {
     return current.isPresent() ? current.getAsInt() : node();
+  }
+
+  /** Says what a node stands for in the source, unless that was said before. */
+  void describe(int node, ControlFlow.Node description) {
+    descriptions.putIfAbsent(node, description);
   }
 
   /** Removes the frontier and returns it. */
@@ -132,6 +142,10 @@ final class GraphDraft {
             all.add(new FlowGraph.Edge(node, FlowGraph.STOP, Optional.empty()));
           }
         });
-    return new FlowGraph(all);
+    return new FlowGraph(
+        all,
+        IntStream.range(0, nodes)
+            .mapToObj(node -> descriptions.getOrDefault(node, ControlFlow.Node.UNNAMED))
+            .toList());
   }
 }
