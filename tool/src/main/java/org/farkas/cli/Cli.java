@@ -52,6 +52,8 @@ final class Cli {
     CommandLine program = new CommandLine(new FarkasCommand());
     program.addSubcommand(new GenerateCommand(session));
     program.addSubcommand(new ListCommand(session));
+    program.addSubcommand(new ReportCommand(session));
+    program.addSubcommand(new ExplainCommand(session));
     program.addSubcommand(new ReplayCommand(session));
     program.addSubcommand(new CertifyCommand(session));
     program.addSubcommand(new DoctorCommand(session));
@@ -77,7 +79,9 @@ final class Cli {
       }
       Platform.current().requireSupported();
       return switch (chosen.getCommandSpec().userObject()) {
-        case GenerateCommand generate -> generate.call();
+        case GenerateCommand generate -> generate.reports.after(generate, session.console());
+        case ReportCommand report -> report.call();
+        case ExplainCommand explain -> explain.call();
         case ListCommand list -> list.call();
         case ReplayCommand replay -> replay.call();
         case CertifyCommand certify -> certify.call();

@@ -143,6 +143,8 @@ final class GenerateCommand implements Callable<ExitStatus> {
               + " alone, as XML; file-scope variables keep their initial values then).")
   String framework = "plain";
 
+  @Mixin FormatArguments reports = new FormatArguments();
+
   @Mixin ProjectArguments project = new ProjectArguments();
 
   @Mixin WorkerArguments work = new WorkerArguments();

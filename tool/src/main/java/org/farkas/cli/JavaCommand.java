@@ -40,6 +40,7 @@ final class JavaCommand {
           "--seed",
           "--out",
           "--force",
+          "--format",
           "--config",
           "--jobs",
           "--allow-uncontained");

@@ -47,6 +47,7 @@ final class ProjectCommand {
           "--workers",
           "--config",
           "--framework",
+          "--format",
           "--include",
           "--exclude",
           "--require",

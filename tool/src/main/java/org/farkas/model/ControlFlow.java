@@ -16,7 +16,7 @@ public record ControlFlow(List<Node> nodes, List<Edge> edges) {
   /**
    * A statement, a condition or an instruction.
    *
-   * @param line 0 if the node only joins paths
+   * @param line 0 if it is unknown, or if the node only joins paths
    * @param text empty if the front end does not know the source text
    */
   public record Node(int line, String text) {

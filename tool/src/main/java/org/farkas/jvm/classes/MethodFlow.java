@@ -63,6 +63,7 @@ record MethodFlow(MethodNode code, Map<AbstractInsnNode, Integer> firstEdges) {
     Set<LabelNode> handlers = new HashSet<>();
     for (TryCatchBlockNode each : code.tryCatchBlocks) {
       if (handlers.add(each.handler)) {
+        nodes.set(node(each.start), new ControlFlow.Node(0, "try"));
         edges.add(
             new ControlFlow.Edge(node(each.start), node(each.handler), Optional.empty(), true));
       }

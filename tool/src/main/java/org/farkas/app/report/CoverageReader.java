@@ -1,0 +1,197 @@
+package org.farkas.app.report;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.farkas.job.Version;
+import org.farkas.report.coverage.Coverage;
+import org.farkas.report.coverage.FileCoverage;
+import org.jspecify.annotations.NullMarked;
+
+/** Merges the results of an output folder by source file. */
+@NullMarked
+final class CoverageReader {
+  private final JsonNode project;
+  private final SourceFiles sources;
+  private final Map<Path, FileMerge> files = new HashMap<>();
+  private final Map<String, JsonNode> ranked = new HashMap<>();
+  private final List<Coverage.Run> runs = new ArrayList<>();
+  private final SequencedSet<String> warnings = new LinkedHashSet<>();
+  private final SequencedSet<String> preconditions = new LinkedHashSet<>();
+
+  /** The site of a decision, and the ids of its conditions in one result. */
+  private record Owner(SiteMerge site, List<String> conditions) {}
+
+  private CoverageReader(JsonNode project, SourceFiles sources) {
+    this.project = project;
+    this.sources = sources;
+    project.path("findings").forEach(each -> ranked.put(findingKey(each), each));
+  }
+
+  /**
+   * Reads a folder.
+   *
+   * @throws DiagnosticException if it has no results, or damaged ones
+   */
+  static Coverage read(ResultFolder folder, Optional<Path> sourceRoot, Proofs proofs) {
+    JsonNode project = folder.project();
+    List<StoredUnit> units = folder.read(project);
+    CoverageReader reader =
+        new CoverageReader(project, new SourceFiles(units, sourceRoot, folder.path()));
+    units.forEach(reader::add);
+    return reader.coverage(proofs);
+  }
+
+  private void add(StoredUnit unit) {
+    Optional<Path> outdated = sources.outdatedIn(unit);
+    if (outdated.isPresent()) {
+      warnings.add(
+          "The result of %s is left out, because it is about another version of %s."
+              .formatted(unit.name(), sources.name(outdated.get())));
+      return;
+    }
+    runs.add(unit.run(sources.name(sources.find(unit, unit.file()))));
+    unit.bodies().forEach(body -> file(unit, body.file()).addGraph(unit, body));
+    Map<String, Owner> owners = addDecisions(unit);
+    for (JsonNode item : unit.get("items")) {
+      Owner owner = owners.get(item.path("id").asText().replaceFirst("\\..*", ""));
+      if (owner == null) {
+        file(unit, item).addItem(unit, item, function(unit, item));
+      } else {
+        owner.site().add(unit, item, owner.conditions());
+      }
+    }
+    for (JsonNode each : unit.get("findings")) {
+      JsonNode rank = ranked.getOrDefault(findingKey(each), MissingNode.getInstance());
+      file(unit, each).addFinding(unit, each, rank);
+    }
+    for (JsonNode each : unit.get("requiredPreconditions")) {
+      preconditions.add(
+          "%s:%d: %s: %s"
+              .formatted(
+                  sources.name(sources.find(unit, each.path("file").asText())),
+                  each.path("line").asInt(),
+                  each.path("parameter").asText(),
+                  each.path("message").asText()));
+    }
+    addWarnings(unit);
+  }
+
+  /** Returns the decisions by their own ids and by those of their conditions. */
+  private Map<String, Owner> addDecisions(StoredUnit unit) {
+    Map<String, JsonNode> conditions = new HashMap<>();
+    unit.get("conditions").forEach(each -> conditions.put(each.path("id").asText(), each));
+    Map<String, Owner> owners = new HashMap<>();
+    for (JsonNode decision : unit.get("decisions")) {
+      List<String> ids = decision.path("conditions").valueStream().map(JsonNode::asText).toList();
+      List<JsonNode> own =
+          ids.stream().map(id -> conditions.getOrDefault(id, MissingNode.getInstance())).toList();
+      Owner owner = new Owner(file(unit, decision).addDecision(unit, decision, own), ids);
+      owners.put(decision.path("id").asText(), owner);
+      ids.forEach(id -> owners.put(id, owner));
+    }
+    return owners;
+  }
+
+  /** Release 0.1.0 names the function only of decisions; what lies between two is in it too. */
+  private static String function(StoredUnit unit, JsonNode item) {
+    if (item.has("function")) {
+      return item.path("function").asText();
+    }
+    int line = item.path("line").asInt();
+    Set<String> before = new HashSet<>();
+    Set<String> after = new HashSet<>();
+    for (JsonNode each : unit.get("decisions")) {
+      if (each.path("file").equals(item.path("file"))) {
+        (each.path("line").asInt() <= line ? before : after).add(each.path("function").asText());
+      }
+    }
+    return before.stream()
+        .filter(after::contains)
+        .findFirst()
+        .orElse(unit.function() + " or its callees");
+  }
+
+  private void addWarnings(StoredUnit unit) {
+    for (JsonNode each : unit.get("replayMismatches")) {
+      warnings.add("%s: replay mismatch: %s".formatted(unit.name(), each.path("message").asText()));
+    }
+    long unlisted = unit.get("targets").path("total").asLong() - unit.get("items").size();
+    if (unlisted > 0) {
+      warnings.add(
+          "%s: %d more paths are only in paths.jsonl, and are not counted here."
+              .formatted(unit.name(), unlisted));
+    }
+    for (JsonNode each : unit.get("paths").path("incompleteBecause")) {
+      warnings.add("%s may have more paths: %s".formatted(unit.name(), each.asText()));
+    }
+  }
+
+  private FileMerge file(StoredUnit unit, JsonNode placed) {
+    return file(unit, placed.path("file").asText());
+  }
+
+  private FileMerge file(StoredUnit unit, String name) {
+    Path file = sources.find(unit, name.isEmpty() ? unit.file() : name);
+    return files.computeIfAbsent(file, _ -> new FileMerge());
+  }
+
+  private static String findingKey(JsonNode finding) {
+    return Stream.of("kind", "file", "line", "column")
+        .map(member -> finding.path(member).asText())
+        .collect(Collectors.joining(":"));
+  }
+
+  private Coverage coverage(Proofs proofs) {
+    Map<String, String> justified = ProjectChecks.justifications(project);
+    List<FileCoverage> all =
+        files.entrySet().stream()
+            .sorted(Comparator.comparing(each -> sources.name(each.getKey())))
+            .map(
+                each ->
+                    each.getValue()
+                        .coverage(
+                            sources.name(each.getKey()),
+                            sources.read(each.getKey()),
+                            justified,
+                            proofs))
+            .toList();
+    if (project.path("interrupted").asBoolean()) {
+      warnings.add("The run was interrupted, so files may be missing.");
+    }
+    all.forEach(this::addWarnings);
+    return new Coverage(
+        Version.text(),
+        sources.root(),
+        all,
+        runs,
+        List.copyOf(warnings),
+        List.copyOf(preconditions),
+        ProjectChecks.of(project));
+  }
+
+  private void addWarnings(FileCoverage file) {
+    if (!file.source().problem().isEmpty()) {
+      warnings.add(file.name() + ": " + file.source().problem());
+    }
+    file.targets()
+        .flatMap(each -> each.explanation().proofs().stream())
+        .filter(proof -> proof.check().failed())
+        .forEach(
+            proof ->
+                warnings.add(
+                    "%s: certify: %s".formatted(proof.certificate(), proof.check().text())));
+  }
+}

@@ -1,0 +1,127 @@
+package org.farkas.app.report;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.farkas.app.certify.CertifyResult;
+import org.farkas.job.UserInterface;
+import org.farkas.job.output.OutputFile;
+import org.farkas.job.output.OutputFolder;
+import org.farkas.report.coverage.Coverage;
+import org.farkas.report.coverage.LineExplanation;
+import org.farkas.report.coverage.Printable;
+import org.farkas.report.html.HtmlReport;
+import org.jspecify.annotations.NullMarked;
+
+/** Writes the reports of an output folder, or explains one line of it. */
+@NullMarked
+public final class ReportJob {
+  private static final String FOLDER = "report";
+
+  /** Holds the fingerprint of the results from which the reports were made. */
+  private static final String STAMP = ".farkas-results";
+
+  private final ResultFolder results;
+  private final Optional<Path> sourceRoot;
+  private final UserInterface user;
+
+  /**
+   * Creates a job.
+   *
+   * @param sourceRoot where to look for source files first
+   */
+  public ReportJob(Path out, Optional<Path> sourceRoot, UserInterface user) {
+    this.results = new ResultFolder(out);
+    this.sourceRoot = sourceRoot;
+    this.user = user;
+  }
+
+  /**
+   * Writes the HTML report, the formats that are asked for, and those that the folder has already.
+   *
+   * @param certify checks the certificates of a result's folder; empty if it does not
+   * @return the main file of each format
+   */
+  public List<Path> write(
+      Set<ReportFormat> asked, Function<Path, Optional<CertifyResult>> certify) {
+    String fingerprint = results.fingerprint();
+    Coverage coverage = read(certify);
+    coverage.warnings().forEach(each -> user.note(Printable.line(each)));
+    OutputFolder folder = new OutputFolder(results.path().resolve(FOLDER), "", true);
+    List<ReportFormat> formats = formats(asked);
+    Set<String> written = new HashSet<>();
+    for (ReportFormat format : formats) {
+      format.render(
+          coverage,
+          (path, text) -> {
+            folder.store(OutputFile.text(path, text, false));
+            written.add(path.substring(path.lastIndexOf('/') + 1));
+          });
+    }
+    folder.retain(HtmlReport.SOURCES, written);
+    folder.store(OutputFile.text(STAMP, fingerprint, false));
+    return formats.stream().map(this::file).toList();
+  }
+
+  /**
+   * What {@code generate} does: writes reports for a project, on request, or where older ones would
+   * be outdated. It checks no certificates, and keeps reports whose results are unchanged.
+   */
+  public List<Path> update(Set<ReportFormat> asked) {
+    boolean wanted =
+        !asked.isEmpty() || results.isProject() || Files.exists(file(ReportFormat.HTML));
+    if (!wanted || results.isEmpty()) {
+      return List.of();
+    }
+    // The CI formats hold absolute paths, so they are never kept.
+    boolean current =
+        formats(asked).equals(List.of(ReportFormat.HTML))
+            && Files.exists(file(ReportFormat.HTML))
+            && ResultFolder.text(results.path().resolve(FOLDER).resolve(STAMP))
+                .equals(results.fingerprint());
+    return current ? List.of(file(ReportFormat.HTML)) : write(asked, _ -> Optional.empty());
+  }
+
+  /** What the results say of one line. Only the certificates that it may need are checked. */
+  public LineExplanation explain(
+      String file, int line, Function<Path, Optional<CertifyResult>> certify) {
+    LineExplanation unchecked = LineQuery.find(read(_ -> Optional.empty()), file, line);
+    List<Path> certificates =
+        unchecked.sites().stream()
+            .flatMap(site -> site.targets().stream())
+            .flatMap(target -> target.explanation().proofs().stream())
+            .map(proof -> results.path().resolve(proof.certificate()))
+            .toList();
+    if (certificates.isEmpty()) {
+      return unchecked;
+    }
+    return LineQuery.find(
+        read(
+            unit ->
+                certificates.stream().anyMatch(each -> each.startsWith(unit))
+                    ? certify.apply(unit)
+                    : Optional.empty()),
+        file,
+        line);
+  }
+
+  private Coverage read(Function<Path, Optional<CertifyResult>> certify) {
+    return CoverageReader.read(results, sourceRoot, new Proofs(results.path(), certify));
+  }
+
+  private List<ReportFormat> formats(Set<ReportFormat> asked) {
+    return Stream.of(ReportFormat.values())
+        .filter(
+            each -> each == ReportFormat.HTML || asked.contains(each) || Files.exists(file(each)))
+        .toList();
+  }
+
+  private Path file(ReportFormat format) {
+    return results.path().resolve(FOLDER).resolve(format.file());
+  }
+}

@@ -1,0 +1,154 @@
+package org.farkas.app.report;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.farkas.report.coverage.Explanation;
+import org.farkas.report.coverage.Status;
+import org.farkas.report.coverage.TargetResult;
+import org.farkas.report.coverage.TestCase;
+import org.farkas.report.coverage.TestList;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * One target as several results see it. Covered wins. A proof wins over an open verdict only if it
+ * is for a direct call, because a proof for one caller says nothing about another.
+ */
+@NullMarked
+final class TargetMerge {
+  private static final Pattern DECIDING = Pattern.compile("c\\d+\\.(true|false)");
+
+  private final List<Entry> entries = new ArrayList<>();
+  private final String condition;
+  private final boolean compound;
+
+  private record Entry(StoredUnit unit, JsonNode item) {
+    boolean is(String verdict) {
+      return item.path("verdict").asText().equals(verdict);
+    }
+
+    Stream<TestCase> tests() {
+      return unit.tests(item.path("tests"));
+    }
+
+    /** Release 0.1.0 wrote no {@code notInSuite}, but its tests tell. */
+    boolean inSuite() {
+      return is("covered")
+          && !item.path("notInSuite").asBoolean()
+          && (unit.get("format").asInt() > 0 || tests().anyMatch(TestCase::inSuite));
+    }
+  }
+
+  /**
+   * Starts a target.
+   *
+   * @param condition the letter of its condition; or empty
+   * @param compound whether its decision has several conditions
+   */
+  TargetMerge(String condition, boolean compound) {
+    this.condition = condition;
+    this.compound = compound;
+  }
+
+  void add(StoredUnit unit, JsonNode item) {
+    entries.add(new Entry(unit, item));
+  }
+
+  /**
+   * The merged target.
+   *
+   * @param function whose body holds it
+   * @param justified by key, the user's reasons
+   */
+  TargetResult result(String function, Map<String, String> justified, Proofs proofs) {
+    JsonNode first = entries.getFirst().item();
+    String key = first.path("key").asText();
+    TestList tests = TestList.of(entries.stream().flatMap(Entry::tests));
+    Status status = status(function);
+    String justification =
+        status == Status.OPEN || status == Status.NOT_IN_SUITE
+            ? justified.getOrDefault(key, "")
+            : "";
+    Explanation explanation =
+        switch (status) {
+          case INFEASIBLE -> infeasible(proofs);
+          case NOT_IN_SUITE -> notInSuite(tests, justification);
+          case OPEN -> open(justification);
+          case COVERED, JUSTIFIED, NOT_REQUIRED -> Explanation.NONE;
+        };
+    String kind = first.path("kind").asText();
+    return new TargetResult(
+        key,
+        kind,
+        first.path("line").asInt(),
+        first.path("column").asInt(),
+        first.path("text").asText(),
+        first.path("outcome").asText(),
+        condition,
+        compound && DECIDING.matcher(first.path("id").asText()).matches(),
+        entries.stream()
+            .flatMap(each -> each.unit().criteriaOf(each.item()).stream())
+            .collect(Collectors.toSet()),
+        justification.isEmpty() ? status : Status.JUSTIFIED,
+        tests,
+        explanation);
+  }
+
+  private Status status(String function) {
+    if (entries.stream().anyMatch(each -> each.is("covered"))) {
+      return entries.stream().anyMatch(Entry::inSuite) ? Status.COVERED : Status.NOT_IN_SUITE;
+    }
+    return entries.stream().allMatch(each -> each.is("infeasible"))
+            || entries.stream()
+                .anyMatch(each -> each.is("infeasible") && each.unit().function().equals(function))
+        ? Status.INFEASIBLE
+        : Status.OPEN;
+  }
+
+  private Explanation infeasible(Proofs proofs) {
+    List<Entry> proved = entries.stream().filter(each -> each.is("infeasible")).toList();
+    return new Explanation(
+        "",
+        "",
+        "",
+        proved.stream().flatMap(each -> proofs.of(each.unit(), each.item())).toList(),
+        proved.stream()
+            .flatMap(each -> each.item().path("assumptions").valueStream())
+            .map(JsonNode::asText)
+            .distinct()
+            .toList());
+  }
+
+  private Explanation notInSuite(TestList tests, String justification) {
+    String reason =
+        tests.all().stream()
+            .filter(each -> !each.inSuite())
+            .map(
+                each ->
+                    "only tests outside the suite reach it (%s: %s)"
+                        .formatted(each.name(), each.note()))
+            .findFirst()
+            .orElse("no test of the suite shows it");
+    String advice =
+        entries.getFirst().unit().isJava()
+            ? "a longer --budget to find another test; or fix the fault"
+            : "a longer --budget to find another test; or fix the fault, or exclude its inputs with"
+                  + " --range, --length or --not-null";
+    return new Explanation(
+        reason, justification.isEmpty() ? advice : "", justification, List.of(), List.of());
+  }
+
+  private Explanation open(String justification) {
+    Entry open = entries.stream().filter(each -> !each.is("infeasible")).findFirst().orElseThrow();
+    return new Explanation(
+        open.item().path("reason").asText("no reason was recorded"),
+        justification.isEmpty() ? OpenAdvice.of(open.unit(), open.item()) : "",
+        justification,
+        List.of(),
+        List.of());
+  }
+}

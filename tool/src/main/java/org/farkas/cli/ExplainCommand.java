@@ -1,0 +1,59 @@
+package org.farkas.cli;
+
+import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.farkas.base.DiagnosticException;
+import org.farkas.job.ExitStatus;
+import org.farkas.report.console.LineText;
+import org.farkas.report.coverage.LineExplanation;
+import org.jspecify.annotations.NullMarked;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code farkas explain}. */
+@Command(
+    name = "explain",
+    description = "Shows the targets, truth tables, tests and proofs of one source line.",
+    customSynopsis = "farkas explain [OPTION]... OUT FILE:LINE",
+    sortOptions = false,
+    mixinStandardHelpOptions = true,
+    versionProvider = VersionText.class)
+@NullMarked
+final class ExplainCommand implements Callable<ExitStatus> {
+  /** A column is allowed, so that a place can be copied from a message. */
+  private static final Pattern PLACE = Pattern.compile("(.+?):(\\d{1,9})(?::\\d+)?:?");
+
+  private final Session session;
+
+  @Mixin ResultArguments results = new ResultArguments();
+
+  @Parameters(
+      index = "1",
+      paramLabel = "FILE:LINE",
+      description = "Such as src/pump.c:58. The end of the path is enough if it is unique.")
+  String place = "";
+
+  ExplainCommand(Session session) {
+    this.session = session;
+  }
+
+  @Override
+  public ExitStatus call() {
+    Matcher parts = PLACE.matcher(place);
+    if (!parts.matches()) {
+      throw DiagnosticException.user(
+          "bad-option", "'" + place + "' is not FILE:LINE", "write it like src/pump.c:58");
+    }
+    LineExplanation line =
+        results
+            .job(session)
+            .explain(
+                FileArguments.path(parts.group(1)).toString(),
+                Integer.parseInt(parts.group(2)),
+                results.certify(session));
+    session.console().print(LineText.of(line, session.console().style()));
+    return session.budget().cancelled() ? ExitStatus.INTERRUPTED : ExitStatus.DECIDED;
+  }
+}

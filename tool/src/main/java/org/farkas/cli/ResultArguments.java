@@ -1,0 +1,60 @@
+package org.farkas.cli;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Function;
+import org.farkas.app.certify.CertifyJob;
+import org.farkas.app.certify.CertifyOptions;
+import org.farkas.app.certify.CertifyResult;
+import org.farkas.app.report.ReportJob;
+import org.farkas.base.DiagnosticException;
+import org.jspecify.annotations.NullMarked;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The arguments that {@code report} and {@code explain} share. */
+@NullMarked
+final class ResultArguments {
+  private static final long CERTIFY_MILLIS = 120_000;
+
+  @Parameters(
+      index = "0",
+      paramLabel = "OUT",
+      description = "The folder that generate wrote, such as farkas-out.")
+  String folder = "";
+
+  @Option(
+      names = "--source-root",
+      paramLabel = "FOLDER",
+      description = "Where the sources are, if they have moved or the classes came from a jar.")
+  Optional<String> sourceRoot = Optional.empty();
+
+  @Option(
+      names = "--no-certify",
+      description = "Do not check the certificates of infeasible targets.")
+  boolean noCertify;
+
+  ReportJob job(Session session) {
+    Optional<Path> sources = sourceRoot.map(FileArguments::path);
+    if (sources.filter(each -> !Files.isDirectory(each)).isPresent()) {
+      throw DiagnosticException.user(
+          "file-missing", "there is no folder " + sources.get(), "correct --source-root");
+    }
+    return new ReportJob(FileArguments.path(folder), sources, session.console());
+  }
+
+  /** Runs {@code certify} with its defaults on the folder of one result. */
+  Function<Path, Optional<CertifyResult>> certify(Session session) {
+    return unit -> {
+      if (noCertify || session.budget().cancelled()) {
+        return Optional.empty();
+      }
+      CertifyOptions options =
+          new CertifyOptions(unit, Optional.empty(), Optional.empty(), CERTIFY_MILLIS, false);
+      return Optional.of(
+              new CertifyJob(options, session.engines(), session.console(), session.budget()).run())
+          .filter(_ -> !session.budget().cancelled());
+    };
+  }
+}

@@ -1,0 +1,52 @@
+package org.farkas.report.coverage;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Everything that an output folder holds.
+ *
+ * @param root the absolute folder from which the files are named
+ * @param runs how each result was made
+ * @param warnings what makes the figures incomplete or doubtful
+ * @param preconditions what callers must ensure, each with its place
+ * @param checks the requirements of a project run, and its failures
+ */
+@NullMarked
+public record Coverage(
+    String toolVersion,
+    Path root,
+    List<FileCoverage> files,
+    List<Run> runs,
+    List<String> warnings,
+    List<String> preconditions,
+    List<Check> checks) {
+
+  /**
+   * How one result was made.
+   *
+   * @param unit the function, file or class
+   * @param options of Farkas, as far as the result records them
+   * @param flags of the compiler, or the class path
+   */
+  public record Run(
+      String unit, String file, String version, String options, String flags, int tests) {}
+
+  /** A requirement, a file that could not be tested, or a test whose result has changed. */
+  public record Check(String name, boolean passed, String message) {}
+
+  public Stream<TargetResult> targets() {
+    return files.stream().flatMap(FileCoverage::targets);
+  }
+
+  public Counts counts() {
+    return Counts.of(targets());
+  }
+
+  /** The names of the criteria that have targets. */
+  public List<String> criteria() {
+    return targets().flatMap(each -> each.criteria().stream()).distinct().sorted().toList();
+  }
+}

@@ -1,0 +1,54 @@
+package org.farkas.report.coverage;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Why the suite does not cover a target. Parts that do not apply are empty.
+ *
+ * @param reason why it is open, or not in the suite
+ * @param advice what to try next
+ * @param justification the user's reason for leaving it uncovered
+ */
+@NullMarked
+public record Explanation(
+    String reason,
+    String advice,
+    String justification,
+    List<Proof> proofs,
+    List<String> assumptions) {
+  public static final Explanation NONE = new Explanation("", "", "", List.of(), List.of());
+
+  /** One line, for tables and messages. */
+  public String summary() {
+    if (!proofs.isEmpty()) {
+      return proofs.stream()
+          .map(each -> "%s (certify: %s)".formatted(each.certificate(), each.check().text()))
+          .collect(Collectors.joining(", "));
+    }
+    return justification.isEmpty() ? reason : justification;
+  }
+
+  /** Everything, as plain paragraphs. */
+  public List<String> paragraphs() {
+    List<String> all = new ArrayList<>();
+    add(all, "Justification: ", justification);
+    add(all, "Reason: ", reason);
+    add(all, "Try: ", advice);
+    for (Proof proof : proofs) {
+      add(all, "Proof: ", proof.argument());
+      add(all, "Certificate: ", proof.certificate());
+      add(all, "certify: ", proof.check().text());
+    }
+    assumptions.forEach(each -> add(all, "Assumes: ", each));
+    return all;
+  }
+
+  private static void add(List<String> all, String heading, String text) {
+    if (!text.isEmpty()) {
+      all.add(heading + text);
+    }
+  }
+}

@@ -1,0 +1,9 @@
+package org.farkas.report.coverage;
+
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/** The sites and findings of one source line. */
+@NullMarked
+public record LineExplanation(
+    FileCoverage file, int line, List<Site> sites, List<Fault> findings) {}

@@ -1,0 +1,37 @@
+package org.farkas.report.coverage;
+
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * A target with one verdict from all results that have it.
+ *
+ * @param key as in {@code result.json}; empty in results of release 0.1.0
+ * @param kind as in {@code result.json}; any word is allowed
+ * @param condition the letter of its condition in the truth table; or empty
+ * @param deciding whether the outcome counts only where it decides the decision, as in MC/DC
+ */
+@NullMarked
+public record TargetResult(
+    String key,
+    String kind,
+    int line,
+    int column,
+    String text,
+    String outcome,
+    String condition,
+    boolean deciding,
+    Set<String> criteria,
+    Status status,
+    TestList tests,
+    Explanation explanation) {
+
+  /** What a test must show, such as {@code true and decides}. */
+  public String goal() {
+    return deciding ? outcome + " and decides" : outcome;
+  }
+
+  public String title() {
+    return ("`" + text + "` " + goal()).strip();
+  }
+}

@@ -1,0 +1,83 @@
+package org.farkas.report.html;
+
+import com.samskivert.mustache.DefaultCollector;
+import com.samskivert.mustache.Mustache;
+import com.samskivert.mustache.Template;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.StringReader;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import org.farkas.base.ContentHash;
+import org.farkas.report.coverage.Coverage;
+import org.farkas.report.coverage.FileCoverage;
+import org.farkas.report.coverage.Printable;
+import org.jspecify.annotations.NullMarked;
+
+/** Renders static pages. All text goes through the templates, which escape it. */
+@NullMarked
+public final class HtmlReport {
+  public static final String INDEX = "index.html";
+
+  /** The folder of the source pages. */
+  public static final String SOURCES = "source";
+
+  private static final int MAX_NAME = 60;
+
+  private HtmlReport() {}
+
+  /** Passes the path and the text of each file to a consumer. */
+  public static void render(Coverage coverage, BiConsumer<String, String> files) {
+    Mustache.Compiler compiler =
+        Mustache.compiler()
+            .emptyStringIsFalse(true)
+            .zeroIsFalse(true)
+            .withFormatter(value -> Printable.of(String.valueOf(value)))
+            .withCollector(new OptionalCollector())
+            .withLoader(name -> new StringReader(resource(name + ".mustache")));
+    for (String name : List.of("report.css", "report.js")) {
+      files.accept(name, resource(name));
+    }
+    Template source = compiler.compile(resource("source.mustache"));
+    for (FileCoverage file : coverage.files()) {
+      files.accept(page(file), source.execute(SourcePage.of(coverage, file)));
+    }
+    files.accept(
+        INDEX, compiler.compile(resource("index.mustache")).execute(ProjectPage.of(coverage)));
+  }
+
+  /** The path of a file's page. It needs no quoting, whatever the file's name. */
+  static String page(FileCoverage file) {
+    String name = file.name().substring(file.name().lastIndexOf('/') + 1);
+    String plain = name.replaceAll("[^\\w.-]|^\\.", "_");
+    return "%s/%s.%s.html"
+        .formatted(
+            SOURCES,
+            plain.substring(0, Math.min(MAX_NAME, plain.length())),
+            new ContentHash().add(file.name()).toString().substring(0, 10));
+  }
+
+  private static String resource(String name) {
+    try (InputStream stream = HtmlReport.class.getResourceAsStream(name)) {
+      return new String(
+          Objects.requireNonNull(stream, name).readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Lets a section stand for an {@link Optional}. */
+  private static final class OptionalCollector extends DefaultCollector {
+    @Override
+    public Iterator<?> toIterator(Object value) {
+      return value instanceof Optional<?> optional
+          ? optional.stream().iterator()
+          : super.toIterator(value);
+    }
+  }
+}

@@ -1,0 +1,89 @@
+package org.farkas.report.html;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.farkas.report.coverage.Counts;
+import org.farkas.report.coverage.Coverage;
+import org.farkas.report.coverage.Fault;
+import org.farkas.report.coverage.FileCoverage;
+import org.farkas.report.coverage.FunctionCoverage;
+import org.farkas.report.coverage.Site;
+import org.farkas.report.coverage.Status;
+import org.farkas.report.coverage.TargetResult;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The data of {@code index.mustache}.
+ *
+ * @param criteria the totals of each criterion, if there are several
+ * @param findings the most likely faults first
+ * @param gaps the most urgent first
+ */
+@NullMarked
+record ProjectPage(
+    Coverage coverage,
+    String criterion,
+    Counts counts,
+    int testCount,
+    List<Row> criteria,
+    List<Row> files,
+    List<Row> functions,
+    List<InFile<Fault>> findings,
+    List<InFile<TargetResult>> gaps) {
+
+  /**
+   * A row of a table of totals.
+   *
+   * @param place of a function; else empty
+   */
+  record Row(String name, String place, String link, Counts counts) {}
+
+  /** Something in a file, with the link to its details. */
+  record InFile<T>(String file, String function, String link, T item) {}
+
+  static ProjectPage of(Coverage coverage) {
+    List<Row> files = new ArrayList<>();
+    List<Row> functions = new ArrayList<>();
+    List<InFile<Fault>> findings = new ArrayList<>();
+    List<InFile<TargetResult>> gaps = new ArrayList<>();
+    for (FileCoverage file : coverage.files()) {
+      String page = HtmlReport.page(file);
+      files.add(new Row(file.name(), "", page, file.counts()));
+      for (FunctionCoverage each : file.functions()) {
+        String place = file.name() + ":" + each.line();
+        functions.add(new Row(each.name(), place, page + "#" + each.id(), each.counts()));
+      }
+      for (Fault each : file.findings()) {
+        findings.add(new InFile<>(file.name(), "", page + "#" + each.id(), each));
+      }
+      for (Site site : file.sites()) {
+        String link = page + "#" + site.id();
+        site.targets().stream()
+            .filter(each -> each.status() != Status.COVERED)
+            .forEach(each -> gaps.add(new InFile<>(file.name(), site.function(), link, each)));
+      }
+    }
+    findings.sort(
+        Comparator.comparingInt(
+            each -> each.item().rank() == 0 ? Integer.MAX_VALUE : each.item().rank()));
+    gaps.sort(Comparator.comparing(each -> each.item().status()));
+    List<String> names = coverage.criteria();
+    return new ProjectPage(
+        coverage,
+        String.join(", ", names),
+        coverage.counts(),
+        coverage.runs().stream().mapToInt(Coverage.Run::tests).sum(),
+        names.size() < 2 ? List.of() : names.stream().map(name -> row(coverage, name)).toList(),
+        files,
+        functions,
+        findings,
+        gaps);
+  }
+
+  private static Row row(Coverage coverage, String criterion) {
+    Counts counts =
+        Counts.of(coverage.targets().filter(each -> each.criteria().contains(criterion)));
+    return new Row(criterion, "", "", counts);
+  }
+}
