@@ -36,6 +36,7 @@
     <choco.version>6.0.2</choco.version>
     <picocli.version>4.7.7</picocli.version>
     <jackson.version>2.23.0</jackson.version>
+    <jmustache.version>1.16</jmustache.version>
     <jspecify.version>1.0.1</jspecify.version>
 
     <asm.version>9.11.1</asm.version>
@@ -44,6 +45,9 @@
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <slf4j.version>2.0.17</slf4j.version>
+    <selenium.version>4.53.0</selenium.version>
+    <json-schema-validator.version>2.0.8</json-schema-validator.version>
+    <java-sarif.version>2.0</java-sarif.version>
 
     <google-java-format.version>1.37.0</google-java-format.version>
     <error-prone.version>2.53.0</error-prone.version>

@@ -1,0 +1,33 @@
+package org.farkas.app.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class CiPageTest {
+  private static List<String> all(String regex, String text) {
+    return Pattern.compile(regex).matcher(text).results().map(each -> each.group(1)).toList();
+  }
+
+  @Test
+  void eachJobIsYamlAndPublishesOnlyFilesThatItsFormatsWrite() throws IOException {
+    List<String> jobs = all("(?s)```yaml\n(.*?)```", Files.readString(Path.of("../docs/ci.md")));
+    assertThat(jobs).hasSize(2);
+    for (String job : jobs) {
+      assertThat(new YAMLMapper().readTree(job).findValue("farkas")).isNotEmpty();
+      List<String> written =
+          Stream.of(all("--format (\\S+)", job).getFirst().split(",", -1))
+              .map(name -> ReportFormat.valueOf(name.toUpperCase(Locale.ROOT)).file())
+              .toList();
+      assertThat(all("farkas-out/report/(\\S+)", job)).isNotEmpty().isSubsetOf(written);
+    }
+  }
+}

@@ -1,0 +1,102 @@
+package org.farkas.app.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.farkas.report.coverage.Coverage;
+import org.farkas.report.coverage.Status;
+import org.farkas.report.coverage.TargetResult;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** How the results of several units are merged. */
+class CoverageReaderTest {
+  @TempDir Path out;
+
+  /** A result with one target in the function {@code helper}. */
+  private void result(String unit, String kind, String verdict, String more) throws IOException {
+    Files.writeString(
+        Files.createDirectories(out.resolve(unit)).resolve("result.json"),
+        """
+        {"format": 1, "language": "c", "criterion": "x", "unit": {"file": "u.c", "function": "%s"},
+         "items": [{"id": "z4.first", "function": "helper", "kind": "%s", "file": "u.c", "line": 3,
+                    "column": 5, "text": "n", "outcome": "used", "verdict": "%s" %s}]}
+        """
+            .formatted(unit, kind, verdict, more));
+  }
+
+  private Coverage read() {
+    return CoverageReader.read(
+        new ResultFolder(out), Optional.empty(), new Proofs(out, _ -> Optional.empty()));
+  }
+
+  private TargetResult target() {
+    List<TargetResult> all = read().targets().toList();
+    assertThat(all).hasSize(1);
+    return all.getFirst();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "caller, infeasible, infeasible, INFEASIBLE",
+    "caller, infeasible, open, OPEN",
+    "helper, infeasible, open, INFEASIBLE",
+    "helper, infeasible, covered, COVERED",
+    "caller, open, covered, COVERED"
+  })
+  void aProofForOneCallerDecidesNothingForAnother(
+      String unit, String first, String second, Status merged) throws IOException {
+    result(unit, "case", first, "");
+    result("other", "case", second, "");
+    assertThat(target().status()).isEqualTo(merged);
+  }
+
+  @Test
+  void aProofWithoutItsCertificateIsFlagged() throws IOException {
+    result("f", "case", "infeasible", ", \"certificate\": \"gone\"");
+    assertThat(read().warnings())
+        .anyMatch(each -> each.contains("gone.json") && each.contains("missing"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "bound | bound: capacity of *p: at most 8 elements | --length p=N",
+        "bound | bound: string capacity of *name: at most 8 | --string name=N",
+        "bound | bound: initial state of n: one call | --calls N",
+        "budget | budget: time ran out | a longer --budget",
+        "newer kind | something | a justification"
+      })
+  void anOpenTargetNamesAnOption(String kind, String reason, String advice) throws IOException {
+    result(
+        "f",
+        "case",
+        "open",
+        ", \"reasonKind\": \"%s\", \"reason\": \"%s\"".formatted(kind, reason));
+    assertThat(target().explanation().advice()).contains(advice);
+  }
+
+  @ParameterizedTest
+  @EnumSource(ReportFormat.class)
+  void anItemOfAnUnknownKindIsRendered(ReportFormat format) throws IOException {
+    result("f", "newer-kind", "open", ", \"variable\": \"n\", \"defLine\": 1");
+    StringBuilder text = new StringBuilder();
+    format.render(read(), (_, content) -> text.append(content));
+    assertThat(text)
+        .contains(
+            switch (format) {
+              case HTML -> "newer-kind at line 3 in helper";
+              case LCOV -> "BRDA:3,0,0,-";
+              case COBERTURA -> "0% (0/1)";
+              case SARIF, JUNIT -> "`n` used";
+            });
+  }
+}

@@ -1,0 +1,48 @@
+package org.farkas.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The report of a Java project. */
+class JavaReportTest extends JavaFixture {
+  @Test
+  void aProjectRunWritesPagesWithMarksGraphsAndTestSources() throws IOException {
+    java(
+        "shop.Price",
+        """
+        package shop;
+        public class Price {
+          private static final int BULK = 10;
+          public static int of(int count, boolean member) {
+            if (count >= BULK && member) {
+              return 1;
+            }
+            return 2;
+          }
+        }
+        """);
+    assertThat(generateFor(folder.resolve("src"), "--budget", "2s", "--format", "lcov"))
+        .as(said())
+        .isZero();
+
+    Path report = results().resolve("report");
+    try (Stream<Path> pages = Files.list(report.resolve("source"))) {
+      assertThat(pages.toList().getFirst())
+          .content()
+          .containsPattern("<a class=\"mark covered\"[^>]*>count &gt;&#x3D; BULK</a>")
+          .containsPattern("<a class=\"mark covered\"[^>]*>member</a>")
+          .containsPattern("<g class=\"block covered\"><title>6: return 1;")
+          .contains("✓ true", "✓ false");
+    }
+    assertThat(report.resolve("coverage.info"))
+        .content()
+        .contains("SF:" + folder.toRealPath().resolve("src/shop/Price.java"), "BRF:4\nBRH:4");
+    assertThat(farkas("explain", results().toString(), "Price.java:5")).as(said()).isZero();
+    assertThat(out.toString()).contains("`count >= 10` true", "`member` false", "Price.of(");
+  }
+}
