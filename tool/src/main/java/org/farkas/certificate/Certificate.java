@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.SequencedMap;
+import java.util.Set;
 import org.farkas.base.SourceSpan;
 import org.farkas.criteria.Target;
 import org.farkas.ir.CodePoint;
@@ -33,6 +34,12 @@ public record Certificate(
   /** The same under another name. */
   public Certificate withId(String other) {
     return new Certificate(other, file, function, claims, argument, assumptions);
+  }
+
+  /** The same without the claims about some targets. */
+  public Certificate without(Set<String> targets) {
+    List<Claim> rest = claims.stream().filter(each -> !targets.contains(each.target())).toList();
+    return new Certificate(id, file, function, rest, argument, assumptions);
   }
 
   /** No input within the assumptions satisfies this target's label. */

@@ -135,7 +135,17 @@ record Configured(GenerateOptions options, FunctionSections sections) {
         onRequest,
         new CallCounts(options.calls(), calls, preconditions)
             .with(new FurtherArguments(options.contract().variadic(), variadic))
-            .withVolatileReads(source.calls().volatileReads()),
+            .withVolatileReads(source.calls().volatileReads())
+            .with(
+                options.functions().stream()
+                    .findFirst()
+                    .flatMap(
+                        unit ->
+                            byFunction
+                                .getOrDefault(unit, options)
+                                .source()
+                                .calls()
+                                .postcondition())),
         source.wrap(),
         source.allowUncontained());
   }

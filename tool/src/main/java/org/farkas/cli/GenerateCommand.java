@@ -19,6 +19,7 @@ import org.farkas.app.generate.CSubject;
 import org.farkas.app.project.sources.ProjectSources;
 import org.farkas.base.DiagnosticException;
 import org.farkas.criteria.Criterion;
+import org.farkas.criteria.ProbeCriterion;
 import org.farkas.criteria.Scope;
 import org.farkas.emit.frameworks.SuiteFormat;
 import org.farkas.emit.frameworks.TestComp;
@@ -29,6 +30,7 @@ import org.farkas.job.Work;
 import org.farkas.model.Decision;
 import org.farkas.source.CallCounts;
 import org.farkas.source.FurtherArguments;
+import org.farkas.source.Postcondition;
 import org.farkas.testcase.Aliases;
 import org.farkas.testcase.ShapeOptions;
 import picocli.CommandLine.Command;
@@ -171,6 +173,15 @@ final class GenerateCommand implements Callable<ExitStatus> {
   String precondition = "";
 
   @Option(
+      names = "--postcondition",
+      paramLabel = "FUNCTION",
+      description =
+          "A function of the file that returns 0 if a call has a wrong result. Farkas finds an"
+              + " input that violates it, or proves that none does. Its parameters are those of"
+              + " --oracle.")
+  String postcondition = "";
+
+  @Option(
       names = "--seeds",
       paramLabel = "FOLDER",
       description =
@@ -261,7 +272,8 @@ final class GenerateCommand implements Callable<ExitStatus> {
             new CallCounts(
                     calls.calls, Map.of(), precondition.isEmpty() ? Set.of() : Set.of(precondition))
                 .with(FurtherArguments.general(calls.variadic()))
-                .withVolatileReads(calls.volatileReads),
+                .withVolatileReads(calls.volatileReads)
+                .with(postcondition()),
             wrap,
             allowUncontained),
         functions,
@@ -295,36 +307,16 @@ final class GenerateCommand implements Callable<ExitStatus> {
   }
 
   private Criterion criterion() {
-    String criterion = this.criterion.orElse("mcdc");
-    return Criterion.named(criterion)
-        .orElseThrow(
-            () -> {
-              List<String> parts = List.of(criterion.split(",", -1));
-              if (parts.size() > 1 && parts.stream().anyMatch(GenerateCommand::ofPaths)) {
-                return DiagnosticException.user(
-                    "bad-option",
-                    "in --criterion '%s': paths and k-paths=K stand alone".formatted(criterion),
-                    "give the other criteria in a run of their own");
-              }
-              if (ofPaths(criterion) && !criterion.equals("paths")) {
-                return DiagnosticException.user(
-                    "bad-option",
-                    "--criterion '%s': the K of k-paths=K is a whole number from 1 to 999999"
-                        .formatted(criterion),
-                    "such as k-paths=2; paths has no limit");
-              }
-              if (parts.stream().allMatch(part -> Criterion.named(part).isPresent())) {
-                return DiagnosticException.user(
-                    "bad-option",
-                    "--criterion '%s' names one twice".formatted(criterion),
-                    "name each once");
-              }
-              String known =
-                  Criterion.ALL.stream().map(Criterion::name).collect(Collectors.joining(", "))
-                      + ", paths, k-paths=K";
-              return DiagnosticException.user(
-                  "bad-option", "there is no criterion '" + criterion + "'", "there are " + known);
-            });
+    return CriterionArgument.parse(criterion.orElse("mcdc"), postcondition);
+  }
+
+  private Optional<Postcondition> postcondition() {
+    Optional<String> name = ProbeCriterion.postcondition(criterion());
+    if (name.isPresent() && functions.size() != 1) {
+      throw DiagnosticException.user(
+          "bad-option", "--postcondition belongs to one function", "name it with --function");
+    }
+    return name.map(each -> shapes().postcondition(functions.getFirst(), each));
   }
 
   private ShapeOptions shapes() {
@@ -342,7 +334,7 @@ final class GenerateCommand implements Callable<ExitStatus> {
 
   /** Says so if tests can't call functions as they should. */
   private void checkCalls() {
-    calls.check(functions, ofPaths(criterion.orElse("")), countPaths, testComp());
+    calls.check(functions, CriterionArgument.ofPaths(criterion.orElse("")), countPaths, testComp());
   }
 
   private boolean testComp() {
@@ -359,7 +351,7 @@ final class GenerateCommand implements Callable<ExitStatus> {
   }
 
   private Optional<Path> seeds() {
-    if (!seeds.isEmpty() && ofPaths(criterion.orElse(""))) {
+    if (!seeds.isEmpty() && CriterionArgument.ofPaths(criterion.orElse(""))) {
       throw DiagnosticException.user(
           "bad-option", "--seeds needs a criterion with targets, not paths", "leave it out");
     }
@@ -375,10 +367,6 @@ final class GenerateCommand implements Callable<ExitStatus> {
           "bad-option", "there is no framework '" + framework + "'", "there are plain, " + known);
     }
     return found;
-  }
-
-  private static boolean ofPaths(String name) {
-    return name.equals("paths") || name.startsWith("k-paths");
   }
 
   private Scope scope() {

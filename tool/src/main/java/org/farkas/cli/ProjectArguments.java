@@ -9,7 +9,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.base.DiagnosticException;
-import org.farkas.criteria.Criterion;
 import org.farkas.criteria.ExceptionsCriterion;
 import org.farkas.report.ProjectReport;
 import org.jspecify.annotations.NullMarked;
@@ -84,9 +83,7 @@ final class ProjectArguments {
   private static ProjectReport.Requirement requirement(String text) {
     Matcher parts = REQUIREMENT.matcher(text);
     List<String> known =
-        Stream.concat(
-                Criterion.ALL.stream().map(Criterion::name), Stream.of(ExceptionsCriterion.NAME))
-            .toList();
+        Stream.concat(CriterionArgument.names(), Stream.of(ExceptionsCriterion.NAME)).toList();
     if (!parts.matches()
         || !known.contains(parts.group(1))
         || Double.parseDouble(parts.group(2)) > 100) {

@@ -26,7 +26,7 @@ record CriteriaUnion(List<Criterion> parts) implements Criterion {
   static Optional<Criterion> parse(String names) {
     List<Optional<Criterion>> parts =
         Arrays.stream(names.split(",", -1))
-            .map(name -> ALL.stream().filter(each -> each.name().equals(name.strip())).findFirst())
+            .map(name -> Criterion.withTargets(name.strip()))
             .toList();
     boolean known = parts.stream().allMatch(Optional::isPresent);
     if (!known || new LinkedHashSet<>(parts).size() < parts.size()) {

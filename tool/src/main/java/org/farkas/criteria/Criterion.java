@@ -8,7 +8,7 @@ import org.farkas.model.DecisionModel;
 
 /** Turns a unit into targets. */
 public interface Criterion {
-  /** All criteria with targets, in the order in which they are shown. */
+  /** The control-flow criteria with targets, in the order in which they are shown. */
   List<Criterion> ALL =
       List.of(
           new StatementCriterion(),
@@ -58,10 +58,16 @@ public interface Criterion {
 
   /** The criterion of this name, or the union of several whose names are parted by commas. */
   static Optional<Criterion> named(String name) {
+    return withTargets(name)
+        .or(() -> PathsCriterion.parse(name))
+        .or(() -> CriteriaUnion.parse(name));
+  }
+
+  /** The single criterion of this name, unless it is about paths. */
+  static Optional<Criterion> withTargets(String name) {
     return ALL.stream()
         .filter(criterion -> criterion.name().equals(name))
         .findFirst()
-        .or(() -> PathsCriterion.parse(name))
-        .or(() -> CriteriaUnion.parse(name));
+        .or(() -> ProbeCriterion.parse(name));
   }
 }

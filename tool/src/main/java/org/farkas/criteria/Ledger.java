@@ -17,6 +17,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.DiagnosticException;
@@ -54,6 +55,7 @@ public final class Ledger {
   private final SequencedMap<DecisionRow, TreeSet<Integer>> rows = new LinkedHashMap<>();
   private final SortedMap<Integer, Observations> tests = new TreeMap<>();
   private final Map<Integer, Coupling> couplings = new HashMap<>();
+  private final Map<Target, Set<Integer>> preferred = new HashMap<>();
 
   /** Ids of pairs that were found covered, which they stay. */
   private final Set<String> coveredPairs = new HashSet<>();
@@ -312,11 +314,11 @@ public final class Ledger {
     }
   }
 
-  /** Makes all infeasible targets open again, for a reason. */
-  public synchronized void withdrawProofs(OpenReason reason) {
+  /** Makes infeasible targets open again, for a reason. */
+  public synchronized void withdrawProofs(Predicate<Target> which, OpenReason reason) {
     verdicts.replaceAll(
-        (_, verdict) ->
-            verdict instanceof Verdict.Infeasible
+        (target, verdict) ->
+            verdict instanceof Verdict.Infeasible && which.test(target)
                 ? new Verdict.Open(reason, SourceSpan.UNKNOWN)
                 : verdict);
     undecided = Optional.empty();
@@ -327,6 +329,24 @@ public final class Ledger {
     if (open(target)) {
       verdicts.put(target, new Verdict.Open(reason, where));
     }
+  }
+
+  /** Says that a suite should cover the target by this test, or by another preferred one. */
+  public synchronized void prefer(Target target, int test) {
+    preferred.computeIfAbsent(target, _ -> new HashSet<>()).add(test);
+  }
+
+  /** The items that a test covers, without those for which only other tests are preferred. */
+  public synchronized List<Target> servedBy(int test) {
+    return coveredBy(test).stream().filter(target -> serves(test, target)).toList();
+  }
+
+  synchronized boolean serves(int test, Target target) {
+    return !preferred.containsKey(target) || prefers(target, test);
+  }
+
+  public synchronized boolean prefers(Target target, int test) {
+    return preferred.getOrDefault(target, Set.of()).contains(test);
   }
 
   /** Records why a condition has no unique-cause pair. */

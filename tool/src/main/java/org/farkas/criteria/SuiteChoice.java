@@ -93,7 +93,7 @@ final class SuiteChoice {
         .forEach(
             (test, seen) -> {
               if (some.test(test)) {
-                Set<Object> own = new LinkedHashSet<>(ledger.coveredBy(test));
+                Set<Object> own = new LinkedHashSet<>(ledger.servedBy(test));
                 own.removeAll(done);
                 seen.rows().stream().filter(rows::contains).forEach(own::add);
                 if (sets.kept().contains(test)) {
@@ -110,7 +110,7 @@ final class SuiteChoice {
     SequencedMap<Integer, Set<Object>> duties = new LinkedHashMap<>();
     for (int test : ledger.tests().keySet()) {
       if (!clean(test)) {
-        Set<Object> own = new LinkedHashSet<>(ledger.coveredBy(test));
+        Set<Object> own = new LinkedHashSet<>(ledger.servedBy(test));
         own.removeAll(done);
         duties.put(test, own);
       }

@@ -150,12 +150,15 @@ public record SuitePlan(List<PlannedTest> tests, List<String> findings, boolean 
         continue;
       }
       // From target to tests: to ask each test for all that it covers is cubic in large units.
-      Optional<Integer> first = ledger.testsOf(target).stream().filter(rest::contains).findFirst();
+      Optional<Integer> first =
+          ledger.testsOf(target).stream()
+              .filter(test -> rest.contains(test) && ledger.serves(test, target))
+              .findFirst();
       if (first.isEmpty()) {
         continue;
       }
       int test = first.get();
-      List<Target> covered = ledger.coveredBy(test);
+      List<Target> covered = ledger.servedBy(test);
       List<Target> reasons = covered.stream().filter(t -> !done.contains(t)).toList();
       String subject = reasons.getFirst().text() + " " + reasons.getFirst().outcome();
       tests.add(new PlannedTest(test, names.next(subject), reasons, clean, kept.contains(test)));

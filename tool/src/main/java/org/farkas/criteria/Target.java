@@ -36,6 +36,9 @@ public record Target(
     VALUE,
     STATEMENT,
     ENTRY,
-    EXCEPTION
+    EXCEPTION,
+    DEF_USE,
+    BOUNDARY,
+    POSTCONDITION
   }
 }

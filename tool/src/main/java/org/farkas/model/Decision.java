@@ -1,6 +1,7 @@
 package org.farkas.model;
 
 import java.util.List;
+import java.util.Optional;
 import org.farkas.base.SourceSpan;
 
 /**
@@ -20,7 +21,20 @@ public record Decision(
     String text,
     DecisionTree tree,
     List<Integer> conditions,
-    boolean constant) {
+    boolean constant,
+    Optional<Probe> probe) {
+  /** A decision that is no probe. */
+  public Decision(
+      int id,
+      String function,
+      Kind kind,
+      SourceSpan where,
+      String text,
+      DecisionTree tree,
+      List<Integer> conditions,
+      boolean constant) {
+    this(id, function, kind, where, text, tree, conditions, constant, Optional.empty());
+  }
 
   /** Whether criteria about decisions have targets in it. */
   public boolean counts() {
@@ -44,7 +58,34 @@ public record Decision(
     /** The entry of a function: its one condition is true when the body begins. */
     ENTRY,
     /** An exceptional exit: its one condition is true when it is taken. */
-    EXCEPTION;
+    EXCEPTION,
+    /** A {@link Probe}: the operands of a comparison are at or next to its boundary. */
+    BOUNDARY,
+    /** A probe: a definition reaches any use. */
+    DEFINITION,
+    /** A probe: a definition reaches one use. */
+    DEF_USE,
+    /** A probe: it does so along one path, with at most one iteration of each loop. */
+    DU_PATH_1,
+    /** The same with two iterations. */
+    DU_PATH_2,
+    /** The same with three iterations. */
+    DU_PATH_3,
+    /** A probe: the unit violates its post-condition. */
+    POSTCONDITION;
+
+    /** The kinds of du-paths, by their number of iterations. */
+    public static final List<Kind> DU_PATHS = List.of(DU_PATH_1, DU_PATH_2, DU_PATH_3);
+
+    /** The number of iterations of a du-path; 0 for other kinds. */
+    public int iterations() {
+      return DU_PATHS.indexOf(this) + 1;
+    }
+
+    /** Whether it is a probe of a data-flow criterion. */
+    public boolean dataFlow() {
+      return this == DEFINITION || this == DEF_USE || iterations() > 0;
+    }
 
     /** Whether the outcome steers control flow by itself. */
     public boolean controlling() {
@@ -53,7 +94,7 @@ public record Decision(
 
     /** Whether it is no decision proper: marked only for the criterion that asks for it. */
     public boolean onRequest() {
-      return this == VALUE || this == STATEMENT || this == ENTRY || this == EXCEPTION;
+      return compareTo(EXPRESSION) > 0;
     }
   }
 }

@@ -10,6 +10,7 @@ import org.farkas.criteria.Verdict;
 import org.farkas.criteria.pairs.Coupling;
 import org.farkas.model.Assumption;
 import org.farkas.model.OracleVerdict;
+import org.farkas.model.Probe;
 import org.farkas.model.RunEnd;
 import org.farkas.schedule.RefinementCounts;
 
@@ -96,7 +97,36 @@ public record Report(
       Verdict verdict,
       List<String> tests,
       boolean notInSuite,
-      List<String> criteria) {
+      List<String> criteria,
+      Optional<Probe.DefUse> defUse) {
+    /** An item that is not about data flow. */
+    public Item(
+        String id,
+        String key,
+        String function,
+        Kind kind,
+        SourceSpan where,
+        String text,
+        String outcome,
+        Verdict verdict,
+        List<String> tests,
+        boolean notInSuite,
+        List<String> criteria) {
+      this(
+          id,
+          key,
+          function,
+          kind,
+          where,
+          text,
+          outcome,
+          verdict,
+          tests,
+          notInSuite,
+          criteria,
+          Optional.empty());
+    }
+
     public Item {
       tests = List.copyOf(tests);
       criteria = List.copyOf(criteria);
@@ -113,6 +143,9 @@ public record Report(
     STATEMENT("statement"),
     ENTRY("entry"),
     EXCEPTION("exception"),
+    DEF_USE("def-use"),
+    BOUNDARY("boundary"),
+    POSTCONDITION("postcondition"),
     PAIR("pair"),
     PATH("path");
 

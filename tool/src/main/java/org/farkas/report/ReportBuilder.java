@@ -20,12 +20,14 @@ import org.farkas.criteria.Ledger;
 import org.farkas.criteria.MissingRowExplanation;
 import org.farkas.criteria.PairTarget;
 import org.farkas.criteria.PairVerdicts;
+import org.farkas.criteria.ProbeCriterion;
 import org.farkas.criteria.RowPair;
 import org.farkas.criteria.SuitePlan;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
 import org.farkas.model.Condition;
 import org.farkas.model.Decision;
+import org.farkas.model.Probe;
 import org.farkas.trace.DecisionRow;
 
 /**
@@ -130,7 +132,8 @@ public final class ReportBuilder {
               testsOf(verdict),
               verdict instanceof Verdict.Covered covered
                   && Collections.disjoint(covered.tests(), suite),
-              ledger.criteriaOf(target.id())));
+              ledger.criteriaOf(target.id()),
+              ProbeCriterion.probeOf(ledger.source(), target).flatMap(Probe::defUse)));
     }
     for (PairTarget pair : ledger.pairs()) {
       Verdict verdict = PairVerdicts.verdict(ledger, pair, names.keySet());
@@ -169,6 +172,9 @@ public final class ReportBuilder {
       case STATEMENT -> Report.Kind.STATEMENT;
       case ENTRY -> Report.Kind.ENTRY;
       case EXCEPTION -> Report.Kind.EXCEPTION;
+      case DEF_USE -> Report.Kind.DEF_USE;
+      case BOUNDARY -> Report.Kind.BOUNDARY;
+      case POSTCONDITION -> Report.Kind.POSTCONDITION;
     };
   }
 

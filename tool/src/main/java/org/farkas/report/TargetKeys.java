@@ -9,6 +9,7 @@ import java.util.Map;
 import org.farkas.base.ProjectFiles;
 import org.farkas.criteria.Label;
 import org.farkas.criteria.PairTarget;
+import org.farkas.criteria.ProbeCriterion;
 import org.farkas.criteria.Target;
 import org.farkas.model.Decision;
 import org.farkas.model.DecisionModel;
@@ -60,7 +61,9 @@ public final class TargetKeys {
           case Label.SwitchCase label ->
               switchNames.get(label.switchId()) + ".case" + label.caseIndex();
           case Label.ConditionOutcome label
-              when target.kind() == Target.Kind.STATEMENT || target.kind() == Target.Kind.ENTRY ->
+              when target.kind() == Target.Kind.STATEMENT
+                  || target.kind() == Target.Kind.ENTRY
+                  || ProbeCriterion.probeOf(model, target).isPresent() ->
               decisionNames.get(model.conditions().get(label.condition()).decision());
           case Label.ConditionOutcome label ->
               conditionName(label.condition())

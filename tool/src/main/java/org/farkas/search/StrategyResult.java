@@ -2,8 +2,12 @@ package org.farkas.search;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.farkas.certificate.Certificate;
 import org.farkas.criteria.Ledger;
+import org.farkas.criteria.ProbeCriterion;
+import org.farkas.criteria.Target;
 import org.farkas.model.OpenReason;
 import org.farkas.schedule.RefinementCounts;
 
@@ -80,17 +84,43 @@ public record StrategyResult(
    */
   public StrategyResult withoutDoubtfulProofs(Ledger ledger) {
     if (mismatches.isEmpty()) {
+      return withoutHiddenWrites(ledger);
+    }
+    ledger.withdrawProofs(
+        _ -> true,
+        new OpenReason.NativeMismatch(
+            "its proof does not count: the real program did what the machine did not predict"));
+    return withCertificates(List.of());
+  }
+
+  /** A def-use pair whose probe may miss a run is not infeasible because the probe is. */
+  private StrategyResult withoutHiddenWrites(Ledger ledger) {
+    Set<String> doubtful =
+        ledger.targets().stream()
+            .filter(each -> !ProbeCriterion.provable(ledger.source(), each))
+            .map(Target::id)
+            .collect(Collectors.toSet());
+    if (doubtful.isEmpty()) {
       return this;
     }
     ledger.withdrawProofs(
-        new OpenReason.NativeMismatch(
-            "its proof does not count: the real program did what the machine did not predict"));
+        each -> doubtful.contains(each.id()),
+        new OpenReason.Unsupported(
+            "a call or a write through a pointer may change the variable before the use"));
+    return withCertificates(
+        certificates.stream()
+            .map(each -> each.without(doubtful))
+            .filter(each -> !each.claims().isEmpty())
+            .toList());
+  }
+
+  private StrategyResult withCertificates(List<Certificate> others) {
     return new StrategyResult(
         candidates,
         findings,
         requiredPreconditions,
         mismatches,
-        List.of(),
+        others,
         paths,
         refinement,
         complete,

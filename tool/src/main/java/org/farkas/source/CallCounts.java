@@ -1,6 +1,7 @@
 package org.farkas.source;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -19,7 +20,9 @@ public record CallCounts(
     Map<String, Integer> own,
     Set<String> preconditions,
     FurtherArguments further,
-    int volatileReads) {
+    int volatileReads,
+    Optional<Postcondition> postcondition) {
+
   /** One call, whatever the function. */
   public static final CallCounts ONE = new CallCounts(1, Map.of(), Set.of());
 
@@ -30,17 +33,22 @@ public record CallCounts(
 
   /** Without further arguments. */
   public CallCounts(int general, Map<String, Integer> own, Set<String> preconditions) {
-    this(general, own, preconditions, FurtherArguments.NONE, 0);
+    this(general, own, preconditions, FurtherArguments.NONE, 0, Optional.empty());
   }
 
   /** The same with other arguments for variadic functions. */
   public CallCounts with(FurtherArguments others) {
-    return new CallCounts(general, own, preconditions, others, volatileReads);
+    return new CallCounts(general, own, preconditions, others, volatileReads, postcondition);
   }
 
   /** The same with values for so many reads of volatile objects. */
   public CallCounts withVolatileReads(int reads) {
-    return new CallCounts(general, own, preconditions, further, reads);
+    return new CallCounts(general, own, preconditions, further, reads, postcondition);
+  }
+
+  /** The same with a check after each call of one function. */
+  public CallCounts with(Optional<Postcondition> check) {
+    return new CallCounts(general, own, preconditions, further, volatileReads, check);
   }
 
   /** How often tests may call a function. A program's {@code main} is called once. */

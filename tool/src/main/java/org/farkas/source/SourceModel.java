@@ -106,6 +106,28 @@ public record SourceModel(
     return with(others, otherFunctions, hiddenVariables, sequences);
   }
 
+  /** The same with other decisions and conditions. */
+  public SourceModel withMarks(List<Decision> allDecisions, List<Condition> allConditions) {
+    return new SourceModel(
+        file,
+        functions,
+        variables,
+        allDecisions,
+        allConditions,
+        switches,
+        dataModel,
+        effectiveTypes,
+        compilerChoices,
+        weakDefinitions,
+        pointees,
+        fixedMemory,
+        otherFunctions,
+        hiddenVariables,
+        sequences,
+        imports,
+        edges);
+  }
+
   /** The same with one variable more. */
   SourceModel withVariable(VariableInfo variable) {
     List<VariableInfo> all = new ArrayList<>(variables);

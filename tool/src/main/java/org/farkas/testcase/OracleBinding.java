@@ -76,6 +76,16 @@ public record OracleBinding(FunctionInfo function, List<Argument> arguments) {
     return new OracleBinding(function, arguments);
   }
 
+  /** The same for a post-condition, whose errors have a code of their own. */
+  public static OracleBinding ofPostcondition(SourceModel source, FunctionInfo unit, String name) {
+    try {
+      return of(source, unit, name);
+    } catch (DiagnosticException e) {
+      throw DiagnosticException.user(
+          "bad-postcondition", e.diagnostic().message(), e.diagnostic().advice());
+    }
+  }
+
   private static Optional<Argument> argument(
       SourceModel source, FunctionInfo unit, String name, CType type) {
     int plain = parameter(unit, name);

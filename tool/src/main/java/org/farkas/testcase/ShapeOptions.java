@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.Postcondition;
 
 /**
  * What the user fixes about the inputs. Keys are paths as in {@link InputPath}: {@code
@@ -54,6 +55,13 @@ public record ShapeOptions(
   /** The same where file-scope variables keep their initialisers. */
   public ShapeOptions withInitialGlobals() {
     return new ShapeOptions(ranges, lengths, strings, buffers, notNull, false, aliases);
+  }
+
+  /** A post-condition with the numbers of elements that these options fix. */
+  public Postcondition postcondition(String unit, String function) {
+    Map<String, Long> elements = new TreeMap<>(lengths);
+    strings.forEach((path, capacity) -> elements.put(path, capacity + 1));
+    return new Postcondition(unit, function, elements);
   }
 
   /** The same where more pointers are never NULL. */

@@ -25,6 +25,7 @@ import org.farkas.certificate.CertificateBasis;
 import org.farkas.certificate.json.CertificateDigest;
 import org.farkas.certificate.json.CertificateReader;
 import org.farkas.criteria.Criterion;
+import org.farkas.criteria.ProbeCriterion;
 import org.farkas.frontend.clang.driver.HarmlessFlags;
 import org.farkas.job.UserInterface;
 import org.farkas.job.output.ResultFolders;
@@ -242,7 +243,16 @@ public final class CertifyJob {
                 files.subList(1, files.size()),
                 there.flags(basis.flags(), Path.of(basis.file())),
                 marked,
-                calls(stored.certificate().function(), basis),
+                calls(stored.certificate().function(), basis)
+                    .with(
+                        ProbeCriterion.postcondition(criterion.get())
+                            .map(
+                                name ->
+                                    basis
+                                        .shapes()
+                                        .postcondition(
+                                            CallSequence.unitOf(stored.certificate().function()),
+                                            name))),
                 basis.wrap(),
                 false)));
   }

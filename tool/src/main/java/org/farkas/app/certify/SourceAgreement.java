@@ -15,6 +15,7 @@ import org.farkas.certificate.Certificate;
 import org.farkas.certificate.CertificateBasis;
 import org.farkas.certificate.json.CertificateReader;
 import org.farkas.criteria.Criterion;
+import org.farkas.criteria.ProbeCriterion;
 import org.farkas.criteria.Target;
 import org.farkas.model.Assumption;
 import org.farkas.source.FunctionInfo;
@@ -44,6 +45,7 @@ final class SourceAgreement {
         source.functions().stream().map(FunctionInfo::name).collect(Collectors.toSet());
     criterion.targets(source, functions).forEach(target -> targets.put(target.id(), target));
     criterion.auxiliary(source, functions).forEach(target -> targets.put(target.id(), target));
+    targets.values().removeIf(target -> !ProbeCriterion.provable(source, target));
   }
 
   /** The first statement of the certificate that the source does not support. */

@@ -8,9 +8,14 @@ import org.farkas.app.GeneratedFrom;
 import org.farkas.app.UnitEngine;
 import org.farkas.criteria.SuitePlan;
 import org.farkas.emit.request.EmissionTest;
+import org.farkas.emit.request.OracleCheck;
 import org.farkas.frontend.clang.Program;
+import org.farkas.model.OracleVerdict;
 import org.farkas.search.StrategyResult;
 import org.farkas.source.CallSequence;
+import org.farkas.source.Postcondition;
+import org.farkas.source.SourceModel;
+import org.farkas.testcase.OracleBinding;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -38,10 +43,29 @@ public record SuiteOrder(
         delivery.function(),
         delivery.function(),
         folder,
-        EmissionTests.of(delivery),
+        EmissionTests.of(delivery).stream().map(test -> checking(test, delivery, program)).toList(),
         delivery.plan(),
         program.clangFlags(),
         Path.of(""));
+  }
+
+  /** The unchanged source does not check its post-condition, so a test that violates it must. */
+  private static EmissionTest checking(
+      EmissionTest test, UnitEngine.Delivery delivery, Program program) {
+    SourceModel source = program.source();
+    boolean violates = test.finding().isPresent() && test.title().contains(Postcondition.VIOLATED);
+    return delivery
+        .options()
+        .source()
+        .calls()
+        .postcondition()
+        .filter(_ -> violates)
+        .map(
+            each ->
+                OracleBinding.of(
+                    source, source.function(each.unit()).orElseThrow(), each.function()))
+        .map(binding -> test.judged(new OracleCheck(binding, OracleVerdict.FAIL)))
+        .orElse(test);
   }
 
   /** The suite of a module whose program was opened by {@link GeneratedFrom#anchored}. */

@@ -18,6 +18,7 @@ import org.farkas.search.confirm.Confirmer;
 import org.farkas.solve.chain.SolverStatistics;
 import org.farkas.strategy.allpaths.AllPathsOptions;
 import org.farkas.strategy.allpaths.AllPathsSearch;
+import org.farkas.strategy.boundary.ObservableBoundaries;
 import org.farkas.strategy.compaction.SuiteCompaction;
 import org.farkas.strategy.constraints.ConstraintPaths;
 import org.farkas.strategy.constraints.ConstraintSearch;
@@ -35,6 +36,7 @@ public final class UnitSearches {
   public static final long TEST_TIMEOUT_MILLIS = 1_000;
 
   private static final long COUPLING_MILLIS = 500;
+  private static final long BOUNDARY_MILLIS = 3_000;
 
   private final Program program;
   private final RunUnits units;
@@ -156,7 +158,10 @@ public final class UnitSearches {
         options.strategy(),
         unit,
         options.work().workers(),
-        (confirmer, statistics) -> compact(unit, confirmer, statistics));
+        (confirmer, statistics) -> {
+          compact(unit, confirmer, statistics);
+          observeBoundaries(unit, confirmer);
+        });
   }
 
   /** Searches with a ledger of their own find only a part of the suite, so they are left out. */
@@ -166,6 +171,14 @@ public final class UnitSearches {
       Budget budget = task.simplification().budget().slice(minimisation.compactionMillis());
       SuiteCompaction.run(unit.with(budget), confirmer, statistics);
     }
+  }
+
+  private void observeBoundaries(UnitTask unit, Confirmer confirmer) {
+    Budget budget =
+        unit.budget().exhausted()
+            ? task.simplification().budget().slice(BOUNDARY_MILLIS / 4)
+            : unit.budget().slice(BOUNDARY_MILLIS);
+    ObservableBoundaries.run(unit.with(budget), confirmer);
   }
 
   private void explainMissingPairs(StrategyResult found) {

@@ -69,13 +69,19 @@ final class OracleCall {
 
   /** The statement that compares the verdict. */
   String statement(String result) {
-    return OwnNames.mark("expect_int(%s(%s), %d);")
-        .formatted(
-            SourceInclude.nameOf(check.oracle().function().name()),
-            arguments.stream()
-                .map(a -> a.replace(RESULT, result))
-                .collect(Collectors.joining(", ")),
-            check.verdict().number());
+    return OwnNames.mark("expect_int(%s, %d);").formatted(call(result), check.verdict().number());
+  }
+
+  /** The statement that aborts if the verdict is "fail". */
+  String assertion(String result) {
+    return "if (%s == 0) __builtin_abort();".formatted(call(result));
+  }
+
+  private String call(String result) {
+    return SourceInclude.nameOf(check.oracle().function().name())
+        + arguments.stream()
+            .map(a -> a.replace(RESULT, result))
+            .collect(Collectors.joining(", ", "(", ")"));
   }
 
   private String before(int parameter, String given) {

@@ -269,7 +269,9 @@ public final class TestBody {
       out.blank();
     }
     Optional<OracleCall> oracle =
-        returns ? test.oracle().map(check -> oracle(check, calls)) : Optional.empty();
+        test.oracle()
+            .filter(_ -> returns || test.finding().isPresent())
+            .map(check -> oracle(check, calls));
     oracle.ifPresent(call -> out.lines(call.copies()));
     if (mayReturnImplicitZero()) {
       calls.writeWithImplicitZero(out);
@@ -285,6 +287,7 @@ public final class TestBody {
       }
     } else {
       calls.results().forEach(each -> out.line("(void)" + each + ";"));
+      oracle.ifPresent(call -> out.line(call.assertion(calls.lastResult())));
     }
   }
 

@@ -1,6 +1,7 @@
 package org.farkas.frontend.clang;
 
 import static org.bytedeco.llvm.global.clang.*;
+import static org.bytedeco.llvm.global.clang.CXCursor_FunctionDecl;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -43,6 +44,7 @@ import org.farkas.frontend.clang.instrument.DecisionFinder;
 import org.farkas.frontend.clang.instrument.Instrumenter;
 import org.farkas.frontend.clang.instrument.Site;
 import org.farkas.frontend.clang.instrument.VolatileAccesses;
+import org.farkas.frontend.clang.probes.Probes;
 import org.farkas.frontend.clang.text.Columns;
 import org.farkas.frontend.clang.text.PreprocessedText;
 import org.farkas.model.Decision;
@@ -51,6 +53,7 @@ import org.farkas.source.CompilerChoices;
 import org.farkas.source.DataModel;
 import org.farkas.source.FurtherArguments;
 import org.farkas.source.Imports;
+import org.farkas.source.Postcondition;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
 import org.farkas.source.VolatileReads;
@@ -75,6 +78,7 @@ final class SourceReader {
   private final boolean whole;
   private final FurtherArguments further;
   private final int volatileReads;
+  private final Optional<Postcondition> postcondition;
 
   private SourceReader(
       ClangTools tools,
@@ -85,6 +89,7 @@ final class SourceReader {
       boolean whole,
       CallCounts calls) {
     this.further = calls.further();
+    this.postcondition = calls.postcondition();
     this.volatileReads = calls.volatileReads();
     this.onRequest = Set.copyOf(onRequest);
     this.marks = marks;
@@ -253,6 +258,8 @@ final class SourceReader {
     FixedAddresses addresses = new FixedAddresses(types);
     DeclarationReader reader = new DeclarationReader(unit, describer);
     DecisionFinder finder = new DecisionFinder(original, text, onRequest, volatileReads > 0);
+    Probes probes = new Probes(original, text, onRequest, postcondition);
+    finder.observe(probes::look);
     List<Instrumenter.Definition> definitions = new ArrayList<>();
     Set<String> wideBitFields = new LinkedHashSet<>();
     Set<String> wideEnumerators = new LinkedHashSet<>();
@@ -265,9 +272,11 @@ final class SourceReader {
       if (node.usersText()) {
         try (PointerScope _ = new PointerScope()) {
           reader.add(node);
+          probes.declaration(node);
           addresses.add(node, DeclarationDescriber.irName(node));
           if (node.kind() == CXCursor_FunctionDecl && DeclarationDescriber.definition(node)) {
             finder.function(DeclarationDescriber.irName(node), node);
+            probes.function(DeclarationDescriber.irName(node), node, finder);
             definitions.add(Instrumenter.Definition.of(node));
             flow.add(DeclarationDescriber.irName(node), node);
             pointees.add(node);
@@ -313,9 +322,11 @@ final class SourceReader {
             List.of(),
             Imports.NONE,
             flow.graphs(finder));
+    Probes.Text probed = probes.finish(finder, model, whole);
+    SourceModel marked = model.withMarks(finder.decisions(), finder.conditions());
     List<Site> sites =
         marks
-            ? finder.sites()
+            ? probed.sites()
             : finder.sites().stream()
                 .filter(each -> each instanceof Site.Operand || VolatileAccesses.ofVolatile(each))
                 .toList();
@@ -326,12 +337,13 @@ final class SourceReader {
             declarations.namesOfMain(),
             definitions,
             volatileReads,
-            VolatileReads.declarations(volatileReads, marks)
+            probed.before()
+                + VolatileReads.declarations(volatileReads, marks)
                 + (marks ? "" : yielding(definitions)));
     return new ReadSource(
-        furtherTypes.map(each -> each.added(model, unit, types)).orElse(model),
+        furtherTypes.map(each -> each.added(marked, unit, types)).orElse(marked),
         declarations.staticLocalLines(),
-        instrumented.text(),
+        instrumented.text() + probed.after(),
         instrumented.columns());
   }
 }

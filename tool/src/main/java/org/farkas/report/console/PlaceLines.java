@@ -64,8 +64,9 @@ final class PlaceLines {
 
   private static String subject(Report.Item item) {
     return switch (item.kind()) {
-      case CONDITION, DECISION, CASE, ROW, PAIR, VALUE, STATEMENT, EXCEPTION ->
+      case CONDITION, DECISION, CASE, ROW, PAIR, VALUE, STATEMENT, EXCEPTION, DEF_USE, BOUNDARY ->
           "`" + item.text() + "`";
+      case POSTCONDITION -> "post-condition `" + item.text() + "`";
       case ENTRY -> "function `" + item.text() + "`";
       case PATH -> "path " + item.text();
     };
@@ -95,7 +96,15 @@ final class PlaceLines {
 
   private static Outcome outcome(Report.Item item) {
     return switch (item.kind()) {
-      case CONDITION, DECISION, VALUE, STATEMENT, ENTRY, EXCEPTION ->
+      case CONDITION,
+          DECISION,
+          VALUE,
+          STATEMENT,
+          ENTRY,
+          EXCEPTION,
+          DEF_USE,
+          BOUNDARY,
+          POSTCONDITION ->
           new Outcome(" ", item.outcome());
       case CASE -> new Outcome(" ", "taken");
       case ROW -> new Outcome(" evaluated as ", item.outcome());

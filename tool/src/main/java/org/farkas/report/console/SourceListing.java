@@ -150,7 +150,7 @@ public final class SourceListing {
       case IF, WHILE, DO, FOR -> decision.kind().name().toLowerCase(Locale.ROOT);
       case CONDITIONAL_OPERATOR -> "?:";
       case EXPRESSION -> "expression";
-      case VALUE, STATEMENT, ENTRY, EXCEPTION -> throw new IllegalArgumentException("not listed");
+      default -> throw new IllegalArgumentException("not listed");
     };
   }
 

@@ -117,6 +117,11 @@ public final class ResultJson {
     place(item.where());
     json.writeStringField("text", item.text());
     json.writeStringField("outcome", item.outcome());
+    if (item.defUse().isPresent()) {
+      json.writeStringField("variable", item.defUse().get().variable());
+      json.writeNumberField("defLine", item.defUse().get().definitionLine());
+      json.writeStringField("use", item.defUse().get().use().label());
+    }
     switch (item.verdict()) {
       case Verdict.Covered _ -> verdict("covered", item, null, null);
       case Verdict.Infeasible infeasible -> verdict("infeasible", item, infeasible, null);

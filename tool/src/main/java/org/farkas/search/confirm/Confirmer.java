@@ -198,7 +198,7 @@ public final class Confirmer {
   /** Whether what both runs agree on covers a target that was open. */
   private boolean credited(InputVector inputs, NativeRun run, ConcreteRun concrete, boolean keep) {
     Ledger ledger = task.ledger();
-    Trace usable = agreed(inputs, run, concrete);
+    Trace usable = AliasedVariables.trusted(task.source(), inputs, agreed(inputs, run, concrete));
     boolean clean =
         RunComparison.isClean(concrete.end()) && RunComparison.agree(concrete.end(), run.end())
             || neverReturns && hangs(concrete.end(), run.end());

@@ -18,6 +18,7 @@ import org.farkas.search.RequiredPrecondition;
 import org.farkas.search.SuspectPointers;
 import org.farkas.search.UnitTask;
 import org.farkas.source.CallSequence;
+import org.farkas.source.Postcondition;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
 
@@ -64,7 +65,14 @@ public final class Faults {
       }
       case PathEnd.Aborted aborted -> {
         if (aborted.failedAssertion()) {
-          find(FAILING_ASSERTION, aborted.where(), aborted.message(), inputs, run);
+          Optional<String> violated = Postcondition.violatedIn(aborted.message());
+          String kind = violated.isPresent() ? Postcondition.VIOLATED : FAILING_ASSERTION;
+          find(
+              kind,
+              aborted.where(),
+              violated.map(name -> name + "() returns 0").orElse(aborted.message()),
+              inputs,
+              run);
         }
       }
       case PathEnd.Bound bound -> {

@@ -4,6 +4,7 @@ import java.util.Set;
 import org.farkas.base.SourceSpan;
 import org.farkas.exec.machine.PathEnd;
 import org.farkas.model.RunEnd;
+import org.farkas.source.Postcondition;
 
 /** How the ends of a run in the machine and of one of the real program relate. */
 public final class RunComparison {
@@ -53,7 +54,10 @@ public final class RunComparison {
     return switch (end) {
       case PathEnd.Undefined undefined -> undefined.message() + at(undefined.where());
       case PathEnd.Aborted aborted when aborted.failedAssertion() ->
-          Faults.FAILING_ASSERTION + ": " + aborted.message() + at(aborted.where());
+          Postcondition.violatedIn(aborted.message())
+                  .map(name -> Postcondition.VIOLATED + ": " + name)
+                  .orElse(Faults.FAILING_ASSERTION + ": " + aborted.message())
+              + at(aborted.where());
       case PathEnd.Bound bound ->
           "an access beyond what is assumed of the inputs: " + bound.assumption();
       case PathEnd.Unsupported unsupported ->

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.farkas.base.Budget;
+import org.farkas.criteria.Target;
 import org.farkas.exec.machine.ConcreteRun;
 import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.MachineOptions;
@@ -20,6 +21,7 @@ import org.farkas.search.ReplayMismatch;
 import org.farkas.search.StrategyResult;
 import org.farkas.search.UnitTask;
 import org.farkas.search.UnknownBytes;
+import org.farkas.search.confirm.BoundaryMutants;
 import org.farkas.search.confirm.RunComparison;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
@@ -64,6 +66,7 @@ public final class SuiteSimplifier {
   private final Machine machine;
   private final TraceReader reader;
   private final PlainValues plain;
+  private final BoundaryMutants mutants;
   private final List<ReplayMismatch> mismatches;
   private final int trialsPerTest;
   private long tracedWords;
@@ -78,6 +81,7 @@ public final class SuiteSimplifier {
             Simplifications.newContext(),
             MachineOptions.DEFAULT.withWrap(task.wrap()));
     this.reader = new TraceReader(task.source());
+    this.mutants = new BoundaryMutants(task.with(this.budget));
     this.plain = new PlainValues(task.options());
     this.mismatches = new ArrayList<>(found.mismatches());
     this.trialsPerTest = Math.min(MAX_TRIALS_PER_TEST, MAX_TRIALS / Math.max(1, tests));
@@ -105,8 +109,9 @@ public final class SuiteSimplifier {
    * What of a run must stay as it was.
    *
    * @param shown empty where only the end matters
+   * @param mutants the boundaries whose mutants it kills
    */
-  private record Essence(PathEnd end, Optional<Observations> shown) {
+  private record Essence(PathEnd end, Optional<Observations> shown, List<Target> mutants) {
     boolean isIn(PathEnd other, Observations seen) {
       return sameEnd(end, other)
           && shown
@@ -138,7 +143,13 @@ public final class SuiteSimplifier {
       return before;
     }
     ConcreteRun old = machine.runConcretely(before.inputs(), MAX_INSTRUCTIONS);
-    Essence essence = new Essence(old.end(), Optional.of(reader.read(before.usable())));
+    Essence essence =
+        new Essence(
+            old.end(),
+            Optional.of(reader.read(before.usable())),
+            task.ledger().items().stream()
+                .filter(each -> task.ledger().prefers(each, before.number()))
+                .toList());
     InputVector simpler = shrink(before.inputs(), essence);
     if (simpler == before.inputs()) {
       return before;
@@ -163,7 +174,7 @@ public final class SuiteSimplifier {
       return before;
     }
     ConcreteRun old = machine.runConcretely(before.inputs(), MAX_INSTRUCTIONS);
-    Essence essence = new Essence(old.end(), Optional.empty());
+    Essence essence = new Essence(old.end(), Optional.empty(), List.of());
     InputVector simpler = shrink(before.inputs(), essence);
     if (simpler == before.inputs()) {
       return before;
@@ -230,7 +241,13 @@ public final class SuiteSimplifier {
     tracedWords += run.trace().size();
     return run.vouchedWords() >= run.trace().size()
         && run.stubsWriteOutputs()
-        && essence.isIn(run.end(), reader.read(run.trace()));
+        && essence.isIn(run.end(), reader.read(run.trace()))
+        && (essence.mutants().isEmpty() || kills(inputs, essence.mutants()));
+  }
+
+  private boolean kills(InputVector inputs, List<Target> boundaries) {
+    ConcreteRun run = machine.runConcretely(inputs, MAX_INSTRUCTIONS);
+    return boundaries.stream().allMatch(each -> mutants.killed(each, inputs, run));
   }
 
   /** The trace to be credited, if the real program does what the machine says. */

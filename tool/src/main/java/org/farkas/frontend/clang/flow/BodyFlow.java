@@ -1,6 +1,38 @@
 package org.farkas.frontend.clang.flow;
 
 import static org.bytedeco.llvm.global.clang.*;
+import static org.bytedeco.llvm.global.clang.CXCursor_BreakStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_CStyleCastExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_CallExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_CaseStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_CompoundLiteralExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_CompoundStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_ConditionalOperator;
+import static org.bytedeco.llvm.global.clang.CXCursor_ContinueStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_DeclStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_DefaultStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_DoStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_ForStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_FunctionDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_GCCAsmStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_GenericSelectionExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_GotoStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_IfStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_IndirectGotoStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_LabelStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_NullStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_ReturnStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_StmtExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_SwitchStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_UnaryExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_UnexposedExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_UnexposedStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_VarDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_WhileStmt;
+import static org.bytedeco.llvm.global.clang.clang_Cursor_getVarDeclInitializer;
+import static org.bytedeco.llvm.global.clang.clang_Cursor_hasVarDeclGlobalStorage;
+import static org.bytedeco.llvm.global.clang.clang_Cursor_isNull;
+import static org.bytedeco.llvm.global.clang.clang_getCursorLocation;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -27,6 +59,7 @@ import org.jspecify.annotations.Nullable;
 final class BodyFlow {
   private final String text;
   private final NoReturnFunctions noReturn;
+  private final Optional<Observer> observer;
   private final GraphDraft graph = new GraphDraft();
   private final Map<Integer, Integer> labels = new LinkedHashMap<>();
   private final Map<Integer, List<Exit>> gotos = new HashMap<>();
@@ -34,6 +67,11 @@ final class BodyFlow {
   private final Deque<List<Exit>> breaks = new ArrayDeque<>();
   private final Deque<List<Exit>> continues = new ArrayDeque<>();
   private final Deque<OpenSwitch> switches = new ArrayDeque<>();
+
+  /** Sees each expression and declaration after its operands, and may add a node for it. */
+  interface Observer {
+    void passed(AstNode node, GraphDraft graph);
+  }
 
   /** The edges that leave a condition. */
   private record Sides(List<Exit> whenTrue, List<Exit> whenFalse) {}
@@ -46,14 +84,24 @@ final class BodyFlow {
     }
   }
 
-  private BodyFlow(String text, NoReturnFunctions noReturn) {
+  private BodyFlow(String text, NoReturnFunctions noReturn, Optional<Observer> observer) {
+    this.observer = observer;
     this.text = text;
     this.noReturn = noReturn;
   }
 
   /** The graph of a body in a preprocessed text. */
   static GraphDraft of(AstNode body, String text, NoReturnFunctions noReturn) {
-    BodyFlow flow = new BodyFlow(text, noReturn);
+    return of(body, new BodyFlow(text, noReturn, Optional.empty()));
+  }
+
+  /** The same for an observer; every operand that may be skipped gets its own path. */
+  static GraphDraft observed(
+      AstNode body, String text, NoReturnFunctions noReturn, Observer observer) {
+    return of(body, new BodyFlow(text, noReturn, Optional.of(observer)));
+  }
+
+  private static GraphDraft of(AstNode body, BodyFlow flow) {
     flow.statement(body);
     flow.graph.jumpTo(FlowGraph.STOP);
     flow.labels.forEach(
@@ -134,6 +182,7 @@ final class BodyFlow {
       graph.node();
       expression(node.lastChild());
     }
+    observer.ifPresent(each -> each.passed(node, graph));
   }
 
   private void forLoop(AstNode node) {
@@ -243,6 +292,7 @@ final class BodyFlow {
         default -> node.children().forEach(this::expression);
       }
     }
+    observer.ifPresent(each -> each.passed(node, graph));
   }
 
   private void call(AstNode node) {
@@ -262,7 +312,7 @@ final class BodyFlow {
 
   /** An operand that may be skipped. Calls that are not known to end the run need no own path. */
   private void perhaps(AstNode operand) {
-    if (!branches(operand)) {
+    if (observer.isEmpty() && !branches(operand)) {
       expression(operand);
       return;
     }

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.ObjIntConsumer;
 import java.util.stream.Stream;
 import org.farkas.cfg.edges.FlowGraph;
 import org.farkas.model.EdgeLabel;
@@ -83,6 +84,10 @@ final class GraphDraft {
     if (!exits.isEmpty()) {
       frontier = Stream.concat(take().stream(), exits.stream()).toList();
     }
+  }
+
+  void forEachEdge(ObjIntConsumer<Exit> action) {
+    edges.forEach(edge -> action.accept(edge.exit(), edge.to()));
   }
 
   /** Ends the frontier at a node. */

@@ -1,12 +1,51 @@
 package org.farkas.frontend.clang.instrument;
 
 import static org.bytedeco.llvm.global.clang.*;
+import static org.bytedeco.llvm.global.clang.CXCursor_BinaryOperator;
+import static org.bytedeco.llvm.global.clang.CXCursor_CStyleCastExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_CallExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_CaseStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_CompoundLiteralExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_CompoundStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_ConditionalOperator;
+import static org.bytedeco.llvm.global.clang.CXCursor_DoStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_EnumDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_ForStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_FunctionDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_GCCAsmStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_GenericSelectionExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_IfStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_MSAsmStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_StaticAssert;
+import static org.bytedeco.llvm.global.clang.CXCursor_StructDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_SwitchStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_TypedefDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_UnaryExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_UnaryOperator;
+import static org.bytedeco.llvm.global.clang.CXCursor_UnexposedExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_UnionDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_VarDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_WhileStmt;
+import static org.bytedeco.llvm.global.clang.CXType_ConstantArray;
+import static org.bytedeco.llvm.global.clang.CXType_IncompleteArray;
+import static org.bytedeco.llvm.global.clang.CXType_Pointer;
+import static org.bytedeco.llvm.global.clang.CXType_VariableArray;
+import static org.bytedeco.llvm.global.clang.clang_Cursor_getVarDeclInitializer;
+import static org.bytedeco.llvm.global.clang.clang_Cursor_hasVarDeclGlobalStorage;
+import static org.bytedeco.llvm.global.clang.clang_equalCursors;
+import static org.bytedeco.llvm.global.clang.clang_getArrayElementType;
+import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
+import static org.bytedeco.llvm.global.clang.clang_getPointeeType;
+import static org.bytedeco.llvm.global.clang.clang_getTypedefDeclUnderlyingType;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
@@ -34,6 +73,7 @@ public final class DecisionFinder {
   private final List<Decision> decisions = new ArrayList<>();
   private final List<Condition> conditions = new ArrayList<>();
   private final List<SwitchInfo> switches = new ArrayList<>();
+  private final Map<Integer, SwitchInfo> switchesByOperand = new HashMap<>();
   private final List<Site> sites = new ArrayList<>();
   private final FoldedOperations foldedOperations = new FoldedOperations(sites);
   private final Optional<VolatileAccesses> volatileAccesses;
@@ -41,6 +81,7 @@ public final class DecisionFinder {
   private final Set<Extent> conditionsDone = new HashSet<>();
   private final Set<Extent> statementsDone = new HashSet<>();
   private final RequestedMarks requested = new RequestedMarks(decisions, conditions, sites);
+  private Consumer<AstNode> observer = _ -> {};
   private String function = "";
 
   private record Extent(int start, int end) {}
@@ -79,6 +120,16 @@ public final class DecisionFinder {
     return volatileAccesses.isEmpty() ? sites : VolatileAccesses.nested(sites);
   }
 
+  /** Shows each node that may be evaluated to an observer. */
+  public void observe(Consumer<AstNode> evaluated) {
+    observer = evaluated;
+  }
+
+  /** The switches so far, by the offsets of their operands. */
+  public Map<Integer, SwitchInfo> switchesByOperand() {
+    return switchesByOperand;
+  }
+
   /** Looks through a function's body, if {@code declaration} has one. */
   public void function(String name, AstNode declaration) {
     function = name;
@@ -106,6 +157,7 @@ public final class DecisionFinder {
   }
 
   private void visit(AstNode node) {
+    observer.accept(node);
     foldedOperations.look(node);
     volatileAccesses.ifPresent(each -> each.look(node));
     if (onRequest.contains(Decision.Kind.STATEMENT)) {
@@ -181,6 +233,7 @@ public final class DecisionFinder {
     if (!original.spelledInSystemHeader(node) && !Expressions.constant(operand)) {
       sites.add(new Site.Switch(switches.size(), operand.start(), operand.end()));
       switches.add(switchReader.read(switches.size(), function, node));
+      switchesByOperand.put(operand.start(), switches.getLast());
     }
     visitFrom(node, 0);
   }

@@ -1,6 +1,12 @@
 package org.farkas.frontend.clang.instrument;
 
 import static org.bytedeco.llvm.global.clang.*;
+import static org.bytedeco.llvm.global.clang.CXLinkage_Internal;
+import static org.bytedeco.llvm.global.clang.CXType_Int;
+import static org.bytedeco.llvm.global.clang.clang_Cursor_isFunctionInlined;
+import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
+import static org.bytedeco.llvm.global.clang.clang_getCursorLinkage;
+import static org.bytedeco.llvm.global.clang.clang_getResultType;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -149,6 +155,8 @@ public final class Instrumenter {
             "({ __auto_type " + value + " = +(",
             "); __farkas_switch(" + id + ", (long long)" + value + "); " + value + "; })");
       }
+      case Site.Text(int _, int _, String before, String after) ->
+          around(site, order, before, after);
       case Site.Operand(int number, int _, int _) -> {
         String value = "__farkas_v" + number;
         around(site, order, "({ __auto_type " + value + " = +(", "); " + value + "; })");

@@ -33,6 +33,9 @@ public sealed interface Site {
   /** An operand whose value is to be kept from the compiler; it is arithmetic and promoted. */
   record Operand(int number, int start, int end) implements Site {}
 
+  /** Any other text around a stretch; it keeps what the program needs of the stretch. */
+  record Text(int start, int end, String before, String after) implements Site {}
+
   /** How the value of a volatile object is made of 64 bits. */
   sealed interface VolatileValue {
     /** An integer: its lowest bits. */

@@ -1,6 +1,46 @@
 package org.farkas.frontend.clang.instrument;
 
 import static org.bytedeco.llvm.global.clang.*;
+import static org.bytedeco.llvm.global.clang.CXCursor_ArraySubscriptExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_CompoundAssignOperator;
+import static org.bytedeco.llvm.global.clang.CXCursor_DeclRefExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_MemberRefExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_ParenExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_ParmDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_UnaryOperator;
+import static org.bytedeco.llvm.global.clang.CXCursor_UnexposedExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_VarDecl;
+import static org.bytedeco.llvm.global.clang.CXLinkage_NoLinkage;
+import static org.bytedeco.llvm.global.clang.CXType_Bool;
+import static org.bytedeco.llvm.global.clang.CXType_Char_U;
+import static org.bytedeco.llvm.global.clang.CXType_ConstantArray;
+import static org.bytedeco.llvm.global.clang.CXType_Double;
+import static org.bytedeco.llvm.global.clang.CXType_Enum;
+import static org.bytedeco.llvm.global.clang.CXType_Float;
+import static org.bytedeco.llvm.global.clang.CXType_IncompleteArray;
+import static org.bytedeco.llvm.global.clang.CXType_Pointer;
+import static org.bytedeco.llvm.global.clang.CXType_UChar;
+import static org.bytedeco.llvm.global.clang.CXType_UInt;
+import static org.bytedeco.llvm.global.clang.CXType_ULong;
+import static org.bytedeco.llvm.global.clang.CXType_ULongLong;
+import static org.bytedeco.llvm.global.clang.CXType_UShort;
+import static org.bytedeco.llvm.global.clang.CXType_VariableArray;
+import static org.bytedeco.llvm.global.clang.CXUnaryOperator_AddrOf;
+import static org.bytedeco.llvm.global.clang.CXUnaryOperator_Deref;
+import static org.bytedeco.llvm.global.clang.CXUnaryOperator_PostDec;
+import static org.bytedeco.llvm.global.clang.CXUnaryOperator_PostInc;
+import static org.bytedeco.llvm.global.clang.CXUnaryOperator_PreDec;
+import static org.bytedeco.llvm.global.clang.CXUnaryOperator_PreInc;
+import static org.bytedeco.llvm.global.clang.clang_Cursor_isBitField;
+import static org.bytedeco.llvm.global.clang.clang_Type_getSizeOf;
+import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
+import static org.bytedeco.llvm.global.clang.clang_getCursorLinkage;
+import static org.bytedeco.llvm.global.clang.clang_getCursorUnaryOperatorKind;
+import static org.bytedeco.llvm.global.clang.clang_getEnumDeclIntegerType;
+import static org.bytedeco.llvm.global.clang.clang_getFieldDeclBitWidth;
+import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
+import static org.bytedeco.llvm.global.clang.clang_hashCursor;
+import static org.bytedeco.llvm.global.clang.clang_isVolatileQualifiedType;
 
 import java.util.Comparator;
 import java.util.HashSet;
@@ -43,7 +83,7 @@ public final class VolatileAccesses {
    * Sites in the order in which their texts nest: where several are about one expression, a read is
    * the innermost one, for what the others tell of is what it gives.
    */
-  static List<Site> nested(List<Site> sites) {
+  public static List<Site> nested(List<Site> sites) {
     return sites.stream()
         .sorted(
             Comparator.comparingInt(Site::start)

@@ -1,0 +1,116 @@
+package org.farkas.frontend.clang.probes;
+
+import static org.bytedeco.llvm.global.clang.CXCursor_VarDecl;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.OriginalText;
+import org.farkas.frontend.clang.flow.EventGraph;
+import org.farkas.frontend.clang.instrument.DecisionFinder;
+import org.farkas.frontend.clang.instrument.Site;
+import org.farkas.frontend.clang.instrument.VolatileAccesses;
+import org.farkas.model.Decision;
+import org.farkas.source.Postcondition;
+import org.farkas.source.SourceModel;
+import org.jspecify.annotations.NullMarked;
+
+/** Adds the {@link Probe}s that were asked for to one file. Not thread-safe. */
+@NullMarked
+public final class Probes {
+  private final ProbeMarks marks = new ProbeMarks();
+  private final OriginalText original;
+  private final String text;
+  private final Set<Decision.Kind> kinds;
+  private final boolean dataFlow;
+  private final Optional<PostconditionProbe> postcondition;
+  private final EventGraph.Reader graphs;
+  private final Map<EventReader.Anchor, AstNode> evaluated = new LinkedHashMap<>();
+  private final List<FunctionEvents> functions = new ArrayList<>();
+  private final Set<Variable> escaped = new HashSet<>();
+
+  /**
+   * The instrumentation.
+   *
+   * @param sites those of the decisions too, outer ones before inner ones
+   * @param before declarations for the start of the text
+   * @param after definitions for its end
+   */
+  public record Text(List<Site> sites, String before, String after) {}
+
+  /** Creates the probes of a preprocessed text. */
+  public Probes(
+      OriginalText original,
+      String text,
+      Set<Decision.Kind> kinds,
+      Optional<Postcondition> postcondition) {
+    this.original = original;
+    this.text = text;
+    this.kinds = kinds;
+    this.dataFlow = kinds.stream().anyMatch(Decision.Kind::dataFlow);
+    this.postcondition = postcondition.map(each -> new PostconditionProbe(each, marks, text));
+    this.graphs = new EventGraph.Reader(text);
+  }
+
+  /** Takes a node that the current function evaluates. */
+  public void look(AstNode node) {
+    if (dataFlow || kinds.contains(Decision.Kind.BOUNDARY) || postcondition.isPresent()) {
+      evaluated.putIfAbsent(EventReader.Anchor.of(node), node);
+    }
+  }
+
+  /** Takes a declaration at file scope, whose initialiser may hold the addresses of variables. */
+  public void declaration(AstNode node) {
+    if (dataFlow && node.kind() == CXCursor_VarDecl) {
+      escaped.addAll(EventReader.namedIn(node));
+    }
+  }
+
+  /** Ends a function that the finder has just looked through. */
+  public void function(String name, AstNode definition, DecisionFinder finder) {
+    List<AstNode> nodes = List.copyOf(evaluated.values());
+    evaluated.clear();
+    postcondition.ifPresent(each -> each.add(definition, nodes));
+    if (kinds.contains(Decision.Kind.BOUNDARY)) {
+      new BoundaryProbes(marks, original, text).add(name, nodes);
+    }
+    if (dataFlow) {
+      functions.add(
+          new EventReader(original, text, escaped)
+              .read(name, definition, nodes, finder.switchesByOperand(), graphs));
+    }
+  }
+
+  /**
+   * Adds the data-flow probes, which need the whole file.
+   *
+   * @param whole whether the program has no other files
+   */
+  private void addDataFlow(boolean whole) {
+    DataFlowProbes.Context context =
+        new DataFlowProbes.Context(
+            marks, kinds, new HiddenWrites(functions, escaped, whole), new AtomicInteger());
+    functions.forEach(each -> DataFlowProbes.add(context, each));
+  }
+
+  /**
+   * Appends the probes to the decisions and conditions of a finder that has finished.
+   *
+   * @param source the file's functions and variables
+   * @param whole whether the program has no other files
+   */
+  public Text finish(DecisionFinder finder, SourceModel source, boolean whole) {
+    addDataFlow(whole);
+    String after = postcondition.map(each -> each.finish(source)).orElse("");
+    String before = marks.number(finder.decisions(), finder.conditions());
+    List<Site> all = Stream.concat(finder.sites().stream(), marks.sites().stream()).toList();
+    return new Text(marks.sites().isEmpty() ? all : VolatileAccesses.nested(all), before, after);
+  }
+}

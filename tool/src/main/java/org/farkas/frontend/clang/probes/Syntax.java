@@ -1,0 +1,119 @@
+package org.farkas.frontend.clang.probes;
+
+import static org.bytedeco.llvm.global.clang.CXBinaryOperator_Assign;
+import static org.bytedeco.llvm.global.clang.CXCursor_CompoundAssignOperator;
+import static org.bytedeco.llvm.global.clang.CXCursor_CompoundStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_ConditionalOperator;
+import static org.bytedeco.llvm.global.clang.CXCursor_DeclRefExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_DoStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_ForStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_IfStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_ParenExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_ParmDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_VarDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_WhileStmt;
+import static org.bytedeco.llvm.global.clang.CXType_ConstantArray;
+import static org.bytedeco.llvm.global.clang.CXType_IncompleteArray;
+import static org.bytedeco.llvm.global.clang.CXType_Pointer;
+import static org.bytedeco.llvm.global.clang.CXType_VariableArray;
+import static org.bytedeco.llvm.global.clang.CXUnaryOperator_PostDec;
+import static org.bytedeco.llvm.global.clang.CXUnaryOperator_PostInc;
+import static org.bytedeco.llvm.global.clang.CXUnaryOperator_PreDec;
+import static org.bytedeco.llvm.global.clang.CXUnaryOperator_PreInc;
+import static org.bytedeco.llvm.global.clang.clang_Type_getSizeOf;
+
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.Expressions;
+import org.farkas.frontend.clang.ast.ForHeader;
+import org.jspecify.annotations.NullMarked;
+
+/** Queries on the syntax tree that several probes need. */
+@NullMarked
+final class Syntax {
+  private Syntax() {}
+
+  /** The node with the parentheses around it. */
+  static AstNode parenthesised(AstNode node) {
+    return node.parent().kind() == CXCursor_ParenExpr ? parenthesised(node.parent()) : node;
+  }
+
+  /** The node with the parentheses and implicit conversions around it. */
+  static AstNode converted(AstNode node) {
+    AstNode parent = node.parent();
+    return parent.kind() == CXCursor_ParenExpr || Expressions.implicitCast(parent)
+        ? converted(parent)
+        : node;
+  }
+
+  static void forEach(AstNode node, Consumer<AstNode> action) {
+    action.accept(node);
+    node.children().forEach(child -> forEach(child, action));
+  }
+
+  /** Whether it assigns to, increments or decrements its first operand. */
+  static boolean writes(AstNode node) {
+    return node.binary(CXBinaryOperator_Assign)
+        || node.kind() == CXCursor_CompoundAssignOperator
+        || node.unary(CXUnaryOperator_PreInc)
+        || node.unary(CXUnaryOperator_PreDec)
+        || node.unary(CXUnaryOperator_PostInc)
+        || node.unary(CXUnaryOperator_PostDec);
+  }
+
+  static boolean namesVariable(AstNode node) {
+    return node.kind() == CXCursor_DeclRefExpr
+        && (node.referenced().kind() == CXCursor_VarDecl || namesParameter(node));
+  }
+
+  static boolean namesParameter(AstNode node) {
+    return node.kind() == CXCursor_DeclRefExpr && node.referenced().kind() == CXCursor_ParmDecl;
+  }
+
+  /**
+   * Whether an lvalue is an array. libclang shows array parameters so too, but they are pointers.
+   */
+  static boolean array(AstNode node) {
+    return arrayType(node) && !namesParameter(Expressions.withoutParentheses(node));
+  }
+
+  static boolean pointerOrArray(AstNode node) {
+    return node.canonicalTypeKind() == CXType_Pointer || arrayType(node);
+  }
+
+  private static boolean arrayType(AstNode node) {
+    int kind = node.canonicalTypeKind();
+    return kind == CXType_ConstantArray
+        || kind == CXType_IncompleteArray
+        || kind == CXType_VariableArray;
+  }
+
+  /** The size of a scalar of at most 8 bytes; 0 for every other type. */
+  static int scalarBytes(AstNode node) {
+    boolean scalar =
+        Expressions.integer(node)
+            || Expressions.floating(node)
+            || node.canonicalTypeKind() == CXType_Pointer;
+    long size = scalar ? clang_Type_getSizeOf(node.type()) : 0;
+    return size > 0 && size <= Long.BYTES ? (int) size : 0;
+  }
+
+  /** The condition of an {@code if}, a loop or a conditional operator. */
+  static Optional<AstNode> condition(AstNode node, String text) {
+    return switch (node.kind()) {
+      case CXCursor_IfStmt, CXCursor_WhileStmt, CXCursor_ConditionalOperator ->
+          Optional.of(node.child(0));
+      case CXCursor_DoStmt -> Optional.of(node.child(1));
+      case CXCursor_ForStmt -> Optional.ofNullable(ForHeader.condition(node, text));
+      default -> Optional.empty();
+    };
+  }
+
+  static AstNode body(AstNode function) {
+    return function.children().stream()
+        .filter(child -> child.kind() == CXCursor_CompoundStmt)
+        .findFirst()
+        .orElseThrow();
+  }
+}

@@ -1,0 +1,46 @@
+package org.farkas.model;
+
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * What a probe stands for. A probe is a mark that the instrumented program passes only when a test
+ * objective is met, so a search treats it like a statement.
+ *
+ * @param outcome the objective in words, such as {@code at the boundary}
+ * @param provable false if the program may meet the objective without passing the mark; a proof
+ *     that the mark is unreachable then says nothing
+ */
+@NullMarked
+public record Probe(String outcome, Optional<DefUse> defUse, boolean provable) {
+  public static Probe of(String outcome) {
+    return new Probe(outcome, Optional.empty(), true);
+  }
+
+  /**
+   * The definition of a data-flow objective, and its kind of use.
+   *
+   * @param definition a number that is unique in the file
+   * @param staticStorage whether the variable outlives the call
+   */
+  public record DefUse(
+      String variable, int definition, int definitionLine, Use use, boolean staticStorage) {}
+
+  /** The kinds of use of Rapps and Weyuker (1985). */
+  public enum Use {
+    COMPUTATION("c-use"),
+    PREDICATE("p-use"),
+    ANY("any");
+
+    private final String label;
+
+    Use(String label) {
+      this.label = label;
+    }
+
+    /** The name in results. */
+    public String label() {
+      return label;
+    }
+  }
+}
