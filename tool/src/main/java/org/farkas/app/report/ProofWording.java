@@ -3,7 +3,6 @@ package org.farkas.app.report;
 import java.util.List;
 import org.farkas.certificate.Certificate;
 import org.farkas.certificate.ExplorationTree;
-import org.farkas.job.Suggestions;
 import org.farkas.source.CallSequence;
 import org.jspecify.annotations.NullMarked;
 
@@ -32,9 +31,9 @@ final class ProofWording {
       case Certificate.KInduction each ->
           "The proof is by k-induction with k = %d. The first iterations of the loops do not reach the target. If k iterations in a row do not reach it, the next one does not either.%s"
               .formatted(each.window(), invariants(each.loopFacts()));
-      case Certificate.Intervals each ->
-          "Farkas computed a range for each integer that decides it%s. No statement leaves these ranges, and they exclude the target."
-              .formatted(variables(each));
+      case Certificate.Intervals _ ->
+          "Farkas computed a range for each integer on the paths to it. No statement leaves these"
+              + " ranges, and they exclude the target.";
       case Certificate.Invariant each when each.facts().isEmpty() ->
           "The conditions on each path to it contradict each other, whatever the loops before it"
               + " compute.";
@@ -52,17 +51,5 @@ final class ProofWording {
     return facts.isEmpty()
         ? ""
         : " Loop invariants hold for the later iterations; the certificate lists them.";
-  }
-
-  private static String variables(Certificate.Intervals intervals) {
-    List<String> names =
-        intervals.ranges().stream()
-            .flatMap(each -> each.rows().stream())
-            .flatMap(List::stream)
-            .map(Certificate.RegisterRange::variable)
-            .filter(name -> !name.isEmpty())
-            .distinct()
-            .toList();
-    return names.isEmpty() ? "" : " (" + Suggestions.listing(names) + ")";
   }
 }

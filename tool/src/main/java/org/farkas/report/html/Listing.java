@@ -22,6 +22,8 @@ import org.jspecify.annotations.NullMarked;
 /** Cuts source lines into highlighted pieces, with a link on each condition and target. */
 @NullMarked
 final class Listing {
+  private static final int MAX_TAG_TEXT = 12;
+
   private final FileCoverage file;
   private final List<String> classes;
   private final SortedMap<Integer, List<Mark>> marks = new TreeMap<>();
@@ -104,7 +106,10 @@ final class Listing {
 
   private void addSite(Site site) {
     boolean hasSource = !file.source().line(site.line()).isEmpty();
-    String label = hasSource && !site.kind().equals("case") ? site.kind() : site.text();
+    String label =
+        !hasSource || site.kind().equals("case")
+            ? site.text()
+            : site.kind() + (site.text().length() <= MAX_TAG_TEXT ? " " + site.text() : "");
     // Without a column, only the kind is certain to describe the place.
     add(
         site.line(),
