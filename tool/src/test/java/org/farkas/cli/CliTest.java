@@ -150,7 +150,7 @@ class CliTest {
         "generate sketch.c --function g|has no function 'g'",
         "generate ../examples/greenhouse --count-paths|choose with --function NAME",
         "generate sketch.c --function f --not-null q|'q' names no parameter of f",
-        "explain|this is not understood: explain",
+        "forget|this is not understood: forget",
         "|which command?"
       })
   void aMistakeOfTheUserGetsOneMessageAndExitCodeTwo(String line, String message) {
