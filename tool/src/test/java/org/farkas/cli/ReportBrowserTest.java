@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.base.ContentHash;
 import org.farkas.job.Version;
@@ -63,6 +66,7 @@ class ReportBrowserTest extends ReportFixture {
     theGraphShowsVerdictsWithoutColour();
     darkModeFollowsTheSystemAndTheButton();
     printShowsAllEvidence();
+    aLargeReportShowsItsPartsOnDemand();
     // A failed request for a file or a host is logged, like an error in the script.
     assertThat(browser.manage().logs().get(LogType.BROWSER).getAll()).isEmpty();
   }
@@ -165,6 +169,32 @@ class ReportBrowserTest extends ReportFixture {
     assertThat(one("body").getText()).contains(evidence).contains("--calls N", "test_gate_");
     browser.get(report("index.html").toUri().toString());
     assertThat(one("body").getText()).contains(evidence);
+  }
+
+  private void aLargeReportShowsItsPartsOnDemand() throws IOException {
+    String items =
+        IntStream.rangeClosed(1, 1_001)
+            .mapToObj(
+                line ->
+                    """
+                    {"id": "s%1$d", "function": "f", "kind": "case", "file": "gone.c", "line": %1$d,
+                     "text": "</noscript><b>%1$d", "verdict": "open", "reason": "why %1$d."}
+                    """
+                        .formatted(line))
+            .collect(Collectors.joining(","));
+    Path large = Files.createDirectories(folder.resolve("large"));
+    Files.writeString(large.resolve("result.json"), "{\"format\": 1, \"items\": [" + items + "]}");
+    assertThat(farkas("report", large.toString())).as(said()).isZero();
+    emulate("screen", "light");
+    browser.get(large.resolve("report/index.html").toUri().toString());
+    assertThat(one("#gaps ~ div tr:nth-child(51)").getCssValue("display")).isEqualTo("none");
+    one("#gaps + input").sendKeys("why 700.");
+    one("#gaps ~ div tbody tr:not([hidden]) a").click();
+    assertThat(one(":target h2").getText()).isEqualTo("</noscript><b>700");
+    assertThat(browser.findElements(By.cssSelector(".gap"))).hasSize(1);
+    browser.executeScript("dispatchEvent(new Event('beforeprint'))");
+    assertThat(browser.executeScript("return document.querySelectorAll('.gap').length"))
+        .isEqualTo(1_001L);
   }
 
   /** Waits for the next frame, because the page reacts to a new address after the key event. */

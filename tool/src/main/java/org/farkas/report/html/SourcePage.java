@@ -35,9 +35,18 @@ record SourcePage(
     List<Status> legend) {
 
   private static final int CHUNK_LINES = 100;
+  private static final int MAX_EAGER_TARGETS = 1_000;
 
   /** A function, and its graph unless the result has none or it is too large. */
   record FunctionPanel(FunctionCoverage function, Counts counts, Optional<GraphPicture> graph) {}
+
+  /**
+   * Whether the panels stand in {@code noscript} elements. A browser with scripts skips those
+   * quickly, and the script unpacks a panel when it is needed.
+   */
+  boolean lazy() {
+    return counts.total() > MAX_EAGER_TARGETS;
+  }
 
   static SourcePage of(Coverage coverage, FileCoverage file) {
     SortedMap<Integer, TestCase> tests = new TreeMap<>();

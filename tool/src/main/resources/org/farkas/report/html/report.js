@@ -1,6 +1,9 @@
 // Sorting, filtering, keys and the theme. Without this script, the pages still show everything.
 'use strict';
 
+/** Long tables start with this many rows; report.css has the same number. */
+const FIRST_ROWS = 50;
+
 const root = document.documentElement;
 const all = (selector, within = document) => Array.from(within.querySelectorAll(selector));
 
@@ -15,6 +18,7 @@ function storedTheme(theme) {
 }
 
 root.dataset.theme = storedTheme() || '';
+root.classList.add('scripted');
 
 function button(id, action) {
   const element = document.getElementById(id);
@@ -58,16 +62,36 @@ function setUpTable(table) {
     control.addEventListener('click', () => sortBy(table, head));
     head.append(control);
   }
-  if (table.dataset.filter && table.tBodies[0].rows.length > 10) {
+  const count = table.tBodies[0].rows.length;
+  const more = document.createElement('button');
+  const showAll = () => {
+    table.classList.add('whole');
+    more.remove();
+  };
+  if (table.dataset.filter && count > FIRST_ROWS) {
+    more.className = 'button more';
+    more.textContent = `Show all ${count} rows`;
+    more.addEventListener('click', showAll);
+    table.parentElement.after(more);
+  }
+  if (table.dataset.filter && count > 10) {
     const input = document.createElement('input');
     input.type = 'search';
     input.placeholder = input.ariaLabel = table.dataset.filter;
     input.addEventListener('input', () => {
+      showAll();
       const wanted = input.value.toLowerCase();
       for (const row of table.tBodies[0].rows) row.hidden = !row.textContent.toLowerCase().includes(wanted);
     });
     table.parentElement.before(input);
   }
+}
+
+/** On a large page, a panel's markup stands in a noscript element, which the browser keeps as text. */
+function unpacked(panel) {
+  const packed = panel?.querySelector(':scope > noscript');
+  if (packed) panel.innerHTML = packed.textContent;
+  return panel;
 }
 
 /** Copies the tests that a panel names to its end. */
@@ -78,7 +102,7 @@ function addTests(panel) {
   copies.className = 'copies';
   copies.appendChild(document.createElement('h3')).textContent = 'Tests and their inputs';
   for (const id of Array.from(ids).sort((a, b) => a.slice(1) - b.slice(1))) {
-    const copy = copies.appendChild(document.getElementById(id).cloneNode(true));
+    const copy = copies.appendChild(unpacked(document.getElementById(id)).cloneNode(true));
     copy.removeAttribute('id');
     copy.className = 'test';
     copy.dataset.test = id;
@@ -98,7 +122,7 @@ function setUpSource() {
   let current = null;
 
   function show() {
-    const panel = document.getElementById(location.hash.slice(1));
+    const panel = unpacked(document.getElementById(location.hash.slice(1)));
     const own = marks.filter((each) => each.getAttribute('href') === location.hash);
     all('.current').forEach((each) => each.classList.remove('current'));
     own.forEach((each) => each.classList.add('current'));
@@ -142,7 +166,10 @@ function setUpSource() {
   show();
 }
 
-addEventListener('beforeprint', () => all('details').forEach((each) => (each.open = true)));
+addEventListener('beforeprint', () => {
+  all('details').forEach((each) => (each.open = true));
+  all('.panel').forEach(unpacked);
+});
 
 document.addEventListener('DOMContentLoaded', () => {
   setUpTheme();
