@@ -38,7 +38,7 @@ public final class HtmlReport {
             .emptyStringIsFalse(true)
             .zeroIsFalse(true)
             .withFormatter(value -> Printable.of(String.valueOf(value)))
-            .withCollector(new OptionalCollector())
+            .withCollector(new SectionCollector())
             .withLoader(name -> new StringReader(resource(name + ".mustache")));
     for (String name : List.of("report.css", "report.js")) {
       files.accept(name, resource(name));
@@ -71,13 +71,18 @@ public final class HtmlReport {
     }
   }
 
-  /** Lets a section stand for an {@link Optional}. */
-  private static final class OptionalCollector extends DefaultCollector {
+  /**
+   * Lets a section stand for an {@link Optional}. A record is a list of one; otherwise the engine
+   * would call its {@code toString} to see whether it is empty.
+   */
+  private static final class SectionCollector extends DefaultCollector {
     @Override
     public Iterator<?> toIterator(Object value) {
-      return value instanceof Optional<?> optional
-          ? optional.stream().iterator()
-          : super.toIterator(value);
+      return switch (value) {
+        case Optional<?> optional -> optional.stream().iterator();
+        case Record one -> List.of(one).iterator();
+        default -> super.toIterator(value);
+      };
     }
   }
 }
