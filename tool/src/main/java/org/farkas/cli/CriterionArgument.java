@@ -23,7 +23,7 @@ final class CriterionArgument {
     return name.equals("paths") || name.startsWith("k-paths");
   }
 
-  /** The criteria that are named, and the post-condition unless that is empty. */
+  /** The criteria that are named, and the postcondition unless that is empty. */
   static Criterion parse(String names, String postcondition) {
     Criterion named = Criterion.named(names).orElseThrow(() -> unknown(names));
     if (postcondition.isEmpty()) {

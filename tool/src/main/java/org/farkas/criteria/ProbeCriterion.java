@@ -15,7 +15,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * The criteria whose targets are {@link Probe}s: the data-flow family of Rapps and Weyuker (1985),
- * boundary values, and the violation of a post-condition.
+ * boundary values, and the violation of a postcondition.
  *
  * @param kind of the probes that are targets
  * @param uses that count, if the probes are pairs of a definition and a use
@@ -44,12 +44,12 @@ public record ProbeCriterion(
     return new ProbeCriterion(name, Decision.Kind.DEF_USE, Set.of(use), everyDefinition);
   }
 
-  /** The name of the criterion whose only target violates this post-condition. */
+  /** The name of the criterion whose only target violates this postcondition. */
   public static String ofPostcondition(String function) {
     return POSTCONDITION + function;
   }
 
-  /** The post-condition that a criterion checks. */
+  /** The postcondition that a criterion checks. */
   public static Optional<String> postcondition(Criterion criterion) {
     return criterion.parts().stream()
         .map(Criterion::name)

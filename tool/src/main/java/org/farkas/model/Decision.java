@@ -71,7 +71,7 @@ public record Decision(
     DU_PATH_2,
     /** The same with three iterations. */
     DU_PATH_3,
-    /** A probe: the unit violates its post-condition. */
+    /** A probe: the unit violates its postcondition. */
     POSTCONDITION;
 
     /** The kinds of du-paths, by their number of iterations. */

@@ -17,9 +17,9 @@ public record Postcondition(String unit, String function, Map<String, Long> leng
   public static final String ASSERTION = "__farkas_postcondition ";
 
   /** The kind of the finding. */
-  public static final String VIOLATED = "post-condition violated";
+  public static final String VIOLATED = "postcondition violated";
 
-  /** The post-condition that has failed, given the message of a failed assertion. */
+  /** The postcondition that has failed, given the message of a failed assertion. */
   public static Optional<String> violatedIn(String message) {
     Matcher name = Pattern.compile(ASSERTION + "([\\w$]+)").matcher(message);
     return name.find() ? Optional.of(name.group(1)) : Optional.empty();

@@ -76,7 +76,7 @@ public record OracleBinding(FunctionInfo function, List<Argument> arguments) {
     return new OracleBinding(function, arguments);
   }
 
-  /** The same for a post-condition, whose errors have a code of their own. */
+  /** The same for a postcondition, whose errors have a code of their own. */
   public static OracleBinding ofPostcondition(SourceModel source, FunctionInfo unit, String name) {
     try {
       return of(source, unit, name);

@@ -57,7 +57,7 @@ public record ShapeOptions(
     return new ShapeOptions(ranges, lengths, strings, buffers, notNull, false, aliases);
   }
 
-  /** A post-condition with the numbers of elements that these options fix. */
+  /** A postcondition with the numbers of elements that these options fix. */
   public Postcondition postcondition(String unit, String function) {
     Map<String, Long> elements = new TreeMap<>(lengths);
     strings.forEach((path, capacity) -> elements.put(path, capacity + 1));

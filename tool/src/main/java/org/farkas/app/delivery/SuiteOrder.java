@@ -49,7 +49,7 @@ public record SuiteOrder(
         Path.of(""));
   }
 
-  /** The unchanged source does not check its post-condition, so a test that violates it must. */
+  /** The unchanged source does not check its postcondition, so a test that violates it must. */
   private static EmissionTest checking(
       EmissionTest test, UnitEngine.Delivery delivery, Program program) {
     SourceModel source = program.source();

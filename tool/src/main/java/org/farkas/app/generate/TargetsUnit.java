@@ -17,6 +17,7 @@ import org.farkas.base.Budget;
 import org.farkas.certificate.CertificateBasis;
 import org.farkas.certificate.json.CertificateJson;
 import org.farkas.criteria.SuitePlan;
+import org.farkas.criteria.Verdict;
 import org.farkas.job.Delivered;
 import org.farkas.job.Subject;
 import org.farkas.job.UnitOutcome;
@@ -197,7 +198,23 @@ final class TargetsUnit implements UnitOutcome {
         report.items().stream().allMatch(item -> item.kind() == Report.Kind.ENTRY)
             && !options.criterion().onRequest().contains(Decision.Kind.VALUE)
             && engine.compares(unit.function());
-    return onlyValues ? report.withHint(VALUES_HINT) : report;
+    if (onlyValues) {
+      return report.withHint(VALUES_HINT);
+    }
+    return report.items().stream()
+        .filter(item -> item.kind() == Report.Kind.POSTCONDITION)
+        .findFirst()
+        .map(item -> report.withHint(postcondition(item)))
+        .orElse(report);
+  }
+
+  private static String postcondition(Report.Item violation) {
+    return "postcondition `%s` ".formatted(violation.text())
+        + switch (violation.verdict()) {
+          case Verdict.Covered _ -> "is violated";
+          case Verdict.Infeasible proof -> "holds: certificate " + proof.certificate();
+          case Verdict.Open open -> "is not decided: " + open.text();
+        };
   }
 
   @Override

@@ -66,7 +66,7 @@ final class PlaceLines {
     return switch (item.kind()) {
       case CONDITION, DECISION, CASE, ROW, PAIR, VALUE, STATEMENT, EXCEPTION, DEF_USE, BOUNDARY ->
           "`" + item.text() + "`";
-      case POSTCONDITION -> "post-condition `" + item.text() + "`";
+      case POSTCONDITION -> "postcondition `" + item.text() + "`";
       case ENTRY -> "function `" + item.text() + "`";
       case PATH -> "path " + item.text();
     };

@@ -3,18 +3,24 @@ package org.farkas.search.confirm;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.farkas.base.Budget;
 import org.farkas.criteria.Label;
+import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
 import org.farkas.exec.machine.ConcreteRun;
 import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.MachineOptions;
 import org.farkas.exec.machine.PathEnd;
 import org.farkas.expr.simplify.Simplifications;
+import org.farkas.ir.Module;
 import org.farkas.ir.MutantSwitch;
+import org.farkas.search.Candidate;
 import org.farkas.search.Effort;
 import org.farkas.search.UnitTask;
+import org.farkas.source.SourceModel;
 import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tells whether a test of a boundary would notice a wrong result of the comparison. It runs the
@@ -24,11 +30,52 @@ import org.jspecify.annotations.NullMarked;
 public final class BoundaryMutants {
   private static final long MAX_INSTRUCTIONS = 200_000;
 
-  private final UnitTask task;
+  private final Module module;
+  private final SourceModel source;
+  private final boolean wrap;
+  private final Budget budget;
   private final Map<Target, Machine> machines = new HashMap<>();
+  private @Nullable Machine unchanged;
 
   public BoundaryMutants(UnitTask task) {
-    this.task = task;
+    this(task.module(), task.source(), task.wrap(), task.budget());
+  }
+
+  public BoundaryMutants(Module module, SourceModel source, boolean wrap, Budget budget) {
+    this.module = module;
+    this.source = source;
+    this.wrap = wrap;
+    this.budget = budget;
+  }
+
+  /** Tells a ledger which of its tests kill the mutants of its boundaries. */
+  public void prefer(Ledger ledger, List<Candidate> tests) {
+    for (Candidate test : tests) {
+      List<Target> boundaries =
+          ledger.coveredBy(test.number()).stream()
+              .filter(each -> each.kind() == Target.Kind.BOUNDARY)
+              .toList();
+      if (test.clean() && !boundaries.isEmpty()) {
+        ConcreteRun run = run(test.inputs());
+        boundaries.stream()
+            .filter(each -> killed(each, test.inputs(), run))
+            .forEach(each -> ledger.prefer(each, test.number()));
+      }
+    }
+  }
+
+  /** Runs inputs on the unchanged program. */
+  public ConcreteRun run(InputVector inputs) {
+    if (unchanged == null) {
+      unchanged = machine(module);
+    }
+    return run(unchanged, inputs);
+  }
+
+  private ConcreteRun run(Machine machine, InputVector inputs) {
+    ConcreteRun run = machine.runConcretely(inputs, MAX_INSTRUCTIONS);
+    budget.spend(run.instructions() * Effort.CONCRETE_INSTRUCTION_NANOS);
+    return run;
   }
 
   /**
@@ -38,9 +85,7 @@ public final class BoundaryMutants {
    * @param run of the inputs on the unchanged program
    */
   public boolean killed(Target target, InputVector inputs, ConcreteRun run) {
-    ConcreteRun mutant =
-        machines.computeIfAbsent(target, this::machine).runConcretely(inputs, MAX_INSTRUCTIONS);
-    task.budget().spend(mutant.instructions() * Effort.CONCRETE_INSTRUCTION_NANOS);
+    ConcreteRun mutant = run(machines.computeIfAbsent(target, this::mutant), inputs);
     // What a compiler makes of undefined behaviour is unknown, so no test may rely on it.
     boolean ends = RunComparison.isClean(mutant.end()) || mutant.end() instanceof PathEnd.Aborted;
     return ends && !results(mutant).equals(results(run));
@@ -50,12 +95,13 @@ public final class BoundaryMutants {
     return List.of(run.end(), run.returned(), run.after(), run.variables(), run.stubCalls());
   }
 
-  private Machine machine(Target target) {
+  private Machine mutant(Target target) {
     int probe = ((Label.ConditionOutcome) target.label()).condition();
+    return machine(MutantSwitch.mutant(module, target.function(), probe));
+  }
+
+  private Machine machine(Module program) {
     return new Machine(
-        MutantSwitch.mutant(task.module(), target.function(), probe),
-        task.source(),
-        Simplifications.newContext(),
-        MachineOptions.DEFAULT.withWrap(task.wrap()));
+        program, source, Simplifications.newContext(), MachineOptions.DEFAULT.withWrap(wrap));
   }
 }

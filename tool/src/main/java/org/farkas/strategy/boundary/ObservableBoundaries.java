@@ -9,11 +9,7 @@ import java.util.SplittableRandom;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
 import org.farkas.exec.machine.ConcreteRun;
-import org.farkas.exec.machine.Machine;
-import org.farkas.exec.machine.MachineOptions;
-import org.farkas.expr.simplify.Simplifications;
 import org.farkas.search.Candidate;
-import org.farkas.search.Effort;
 import org.farkas.search.UnitTask;
 import org.farkas.search.confirm.BoundaryMutants;
 import org.farkas.search.confirm.Confirmer;
@@ -34,7 +30,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class ObservableBoundaries {
-  private static final long MAX_INSTRUCTIONS = 200_000;
+
   private static final int MAX_JUDGED = 40;
   private static final int TRIALS_PER_ROUND = 40;
   private static final int ROUNDS = 15;
@@ -42,7 +38,7 @@ public final class ObservableBoundaries {
   private final UnitTask task;
   private final Confirmer confirmer;
   private final Ledger ledger;
-  private final Machine machine;
+
   private final BoundaryMutants mutants;
   private final TraceReader reader;
   private final SplittableRandom random;
@@ -53,12 +49,7 @@ public final class ObservableBoundaries {
     this.task = task;
     this.confirmer = confirmer;
     this.ledger = task.ledger();
-    this.machine =
-        new Machine(
-            task.module(),
-            task.source(),
-            Simplifications.newContext(),
-            MachineOptions.DEFAULT.withWrap(task.wrap()));
+
     this.mutants = new BoundaryMutants(task);
     this.reader = new TraceReader(task.source());
     this.random = new SplittableRandom(task.seed());
@@ -101,17 +92,11 @@ public final class ObservableBoundaries {
   }
 
   private void judge(Target target, Candidate test) {
-    ConcreteRun run = runs.computeIfAbsent(test.number(), _ -> concretely(test.inputs()));
+    ConcreteRun run = runs.computeIfAbsent(test.number(), _ -> mutants.run(test.inputs()));
     if (test.clean() && mutants.killed(target, test.inputs(), run)) {
       ledger.prefer(target, test.number());
       parents.remove(target);
     }
-  }
-
-  private ConcreteRun concretely(InputVector inputs) {
-    ConcreteRun run = machine.runConcretely(inputs, MAX_INSTRUCTIONS);
-    task.budget().spend(run.instructions() * Effort.CONCRETE_INSTRUCTION_NANOS);
-    return run;
   }
 
   private void vary(Target target) {
@@ -125,7 +110,7 @@ public final class ObservableBoundaries {
     if (!ContractWalk.keeps(child, task.options()) || !confirmer.meant(child)) {
       return;
     }
-    ConcreteRun run = concretely(child);
+    ConcreteRun run = mutants.run(child);
     if (!RunComparison.isClean(run.end())
         || !ledger.satisfiedBy(reader.read(run.trace())).contains(target)) {
       return;
@@ -133,12 +118,9 @@ public final class ObservableBoundaries {
     own.add(child);
     if (mutants.killed(target, child, run)) {
       confirmer.keep(child);
-      for (Candidate test :
-          confirmer.candidates().subList(all.size(), confirmer.candidates().size())) {
-        ledger.coveredBy(test.number()).stream()
-            .filter(each -> each.kind() == Target.Kind.BOUNDARY)
-            .forEach(each -> judge(each, test));
-      }
+      List<Candidate> now = confirmer.candidates();
+      mutants.prefer(ledger, now.subList(all.size(), now.size()));
+      parents.keySet().removeIf(each -> ledger.prefers(each, all.size()));
     }
   }
 

@@ -22,6 +22,9 @@ import org.farkas.search.reach.TargetReach;
 final class TargetGuide {
   private static final int FIRST_CAP = 48;
 
+  /** Each target needs its own distances; with more leaders, an attempt is charged to all. */
+  private static final int MAX_TOLD_APART = 256;
+
   private final TargetReach reach;
   private final Ledger ledger;
   private final Predicate<Target> interest;
@@ -99,7 +102,7 @@ final class TargetGuide {
     visits.merge(stack.getLast(), 1, Integer::sum);
     // The attempt is charged to all leaders alike near enough: those reachable from here.
     for (Target target : new ArrayList<>(leading)) {
-      if (reach.canSatisfy(stack, target)) {
+      if (leading.size() > MAX_TOLD_APART || reach.canSatisfy(stack, target)) {
         effort.merge(target, 1, Integer::sum);
       }
     }

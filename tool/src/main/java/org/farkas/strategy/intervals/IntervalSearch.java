@@ -98,9 +98,17 @@ public final class IntervalSearch implements Search {
 
   /** What is known of a function whose instructions are all run one after the other. */
   private Optional<FunctionRanges> known(Function function) {
-    return task.source().compilerChoices().ofTypes(function.name()) || ReturnsTwice.mayIn(function)
+    return task.source().compilerChoices().ofTypes(function.name())
+            || ReturnsTwice.mayIn(function)
+            || (function.blocks().size() > MOST_BLOCKS_AT_FIRST && hasProbes(function))
         ? Optional.empty()
         : RangeAnalysis.of(function).filter(FunctionRanges::supported);
+  }
+
+  /** Probes add many variables that keep rows apart, so the analysis would outlast the budget. */
+  private boolean hasProbes(Function function) {
+    return task.source().decisions().stream()
+        .anyMatch(each -> each.probe().isPresent() && each.function().equals(function.name()));
   }
 
   @Override

@@ -38,7 +38,9 @@ final class RelevantRegisters {
       List<Integer> ways = block.terminator().successors();
       boolean someNever = ways.stream().anyMatch(way -> ranges.at(way).isEmpty());
       boolean stops = !ranges.passes(block.index());
-      if (!ranges.at(block.index()).isEmpty() && (someNever || stops)) {
+      // One row may exclude a side that another allows.
+      boolean byRow = ways.size() > 1 && ranges.at(block.index()).size() > 1;
+      if (!ranges.at(block.index()).isEmpty() && (someNever || stops || byRow)) {
         integers(Operands.of(block.terminator())).forEach(open::add);
         block.instructions().forEach(i -> integers(Operands.of(i)).forEach(open::add));
       }

@@ -2,7 +2,6 @@ package org.farkas.app.project.module;
 
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -239,8 +238,10 @@ final class FunctionSearch implements SearchPasses.Unit {
             .filter(test -> refused.contains(test.inputs()))
             .map(Candidate::number)
             .collect(Collectors.toSet());
-    Optional<Budget> exact = options.work().coverBudget(time.whole());
-    return SuiteSelection.plan(tests, credited(tests), leftOut, exact).tests().stream()
+    return SuiteSelection.plan(
+            module, tests, credited(tests), leftOut, time.whole(), options.work())
+        .tests()
+        .stream()
         .map(planned -> tests.get(planned.test()))
         .toList();
   }

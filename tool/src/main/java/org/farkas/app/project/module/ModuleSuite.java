@@ -62,7 +62,7 @@ record ModuleSuite(
             .collect(Collectors.toSet());
     GenerateOptions options = module.options.general();
     List<Integer> chosen =
-        SuiteSelection.plan(tests, ledger, lastResort, options.work().coverBudget(whole))
+        SuiteSelection.plan(module, tests, ledger, lastResort, whole, options.work())
             .tests()
             .stream()
             .map(SuitePlan.PlannedTest::test)

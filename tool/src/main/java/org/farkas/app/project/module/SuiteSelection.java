@@ -13,12 +13,14 @@ import org.farkas.criteria.Ledger;
 import org.farkas.criteria.SuitePlan;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.TestNames;
+import org.farkas.job.Work;
 import org.farkas.model.Decision;
 import org.farkas.report.ReportBuilder;
 import org.farkas.search.Candidate;
 import org.farkas.search.Effort;
 import org.farkas.search.Finding;
 import org.farkas.search.StrategyResult;
+import org.farkas.search.confirm.BoundaryMutants;
 import org.farkas.source.CallSequence;
 import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
@@ -33,10 +35,17 @@ final class SuiteSelection {
    *
    * @param tests numbered from 0, and credited to the ledger
    * @param leftOut tests that are chosen only for what no other one covers
-   * @param exact the budget for a minimum cover; empty for a greedy one
    */
   static SuitePlan plan(
-      List<Candidate> tests, Ledger ledger, Set<Integer> leftOut, Optional<Budget> exact) {
+      OpenModule module,
+      List<Candidate> tests,
+      Ledger ledger,
+      Set<Integer> leftOut,
+      Budget whole,
+      Work work) {
+    boolean wrap = module.options.general().source().wrap();
+    new BoundaryMutants(module.engine.program().module(), module.engine.source(), wrap, whole)
+        .prefer(ledger, tests);
     StrategyResult result =
         new StrategyResult(
             tests,
@@ -48,7 +57,7 @@ final class SuiteSelection {
             false,
             new Effort(0, 0, 0, 0, 0));
     return SearchResults.of(result, Set.of(), Optional.empty())
-        .plan(ledger, decisions(ledger), leftOut, exact);
+        .plan(ledger, decisions(ledger), leftOut, work.coverBudget(whole));
   }
 
   /** The decisions of the functions that a ledger is about. */

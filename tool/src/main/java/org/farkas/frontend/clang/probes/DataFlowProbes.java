@@ -1,6 +1,7 @@
 package org.farkas.frontend.clang.probes;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,6 +32,8 @@ final class DataFlowProbes {
   private final DefClearPaths paths;
   private final List<Decision.Kind> pathKinds;
   private final Map<Event.Access, Counterparts> captured = new HashMap<>();
+
+  private final List<Integer> lines = new ArrayList<>();
 
   /** What all variables of a file share. */
   record Context(
@@ -70,6 +73,7 @@ final class DataFlowProbes {
     if (definitions.isEmpty()) {
       return;
     }
+    definitions.forEach(each -> lines.add(each.where().line()));
     Counterparts now = counterparts();
     Map<Event, String> updates = new HashMap<>();
     String address = "";
@@ -223,13 +227,20 @@ final class DataFlowProbes {
     Optional<Branch> decision = pair.use().decision();
     String outcome =
         "used from line "
-            + pair.definition().where().line()
+            + place(pair.definition())
             + path
             + decision.map(each -> ", then " + each.outcome(pair.outcome())).orElse("");
     Probe.Use use = decision.isPresent() ? Probe.Use.PREDICATE : Probe.Use.COMPUTATION;
     boolean provable = !pair.definition().reach().doubtful().contains(pair.use());
     return mark(
         kind, pair.use().where(), probe(pair.definition(), pair.id(), use, outcome, provable));
+  }
+
+  /** The line of a definition, and its column if the line has several. */
+  private String place(Definition definition) {
+    SourceSpan where = definition.where();
+    return where.line()
+        + (Collections.frequency(lines, where.line()) > 1 ? ":" + where.column() : "");
   }
 
   private String mark(Decision.Kind kind, SourceSpan where, Probe probe) {

@@ -15,7 +15,7 @@ import org.farkas.frontend.clang.ast.Expressions;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * How much a post-condition reads of a value from before the call.
+ * How much a postcondition reads of a value from before the call.
  *
  * @param elements how many it reads through the parameter, if it is a pointer; empty if an index
  *     varies or the pointer is passed on

@@ -24,8 +24,8 @@ import org.farkas.testcase.OracleBinding;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Makes a unit check its post-condition at each return. A violation passes a probe and then fails
- * like an assertion. What the post-condition sees as {@code old_x} is copied at the unit's entry.
+ * Makes a unit check its postcondition at each return. A violation passes a probe and then fails
+ * like an assertion. What the postcondition sees as {@code old_x} is copied at the unit's entry.
  */
 @NullMarked
 final class PostconditionProbe {
@@ -70,7 +70,7 @@ final class PostconditionProbe {
   /**
    * Adds the probe, and returns the text to append to the file.
    *
-   * @throws DiagnosticException if the post-condition does not fit the unit
+   * @throws DiagnosticException if the postcondition does not fit the unit
    */
   String finish(SourceModel source) {
     if (body.isEmpty()) {
@@ -81,7 +81,7 @@ final class PostconditionProbe {
     if (unit.name().equals("main") || binding.function().equals(unit)) {
       throw refused(
           unit,
-          "'%s' cannot have this post-condition".formatted(unit.name()),
+          "'%s' cannot have this postcondition".formatted(unit.name()),
           "name another function");
     }
     List<String> arguments = new ArrayList<>();
@@ -125,7 +125,7 @@ final class PostconditionProbe {
     marks.wrap(
         body.orElseThrow(),
         ("{ extern %s; extern void __farkas_fail(const char *, const char *, unsigned, const char"
-             + " *) __asm__(\"__assert_fail\") __attribute__((__noreturn__)); %s")
+                + " *) __asm__(\"__assert_fail\") __attribute__((__noreturn__)); %s")
             .formatted(signature, entry),
         nothing ? " " + check + "}" : " }");
     plainReturns.forEach(each -> marks.wrap(each, "if (({ %s0; })) {} else ".formatted(check), ""));
@@ -234,7 +234,7 @@ final class PostconditionProbe {
           judge,
           "'%s' holds pointers, and what they point to is not copied before the call"
               .formatted(own.name()),
-          "read only its numbers in the post-condition");
+          "read only its numbers in the postcondition");
     }
   }
 

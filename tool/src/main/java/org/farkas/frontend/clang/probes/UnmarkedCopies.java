@@ -18,7 +18,7 @@ import org.farkas.frontend.clang.ast.OriginalText;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Copies of functions without marks. A post-condition runs these, so that a function that it shares
+ * Copies of functions without marks. A postcondition runs these, so that a function that it shares
  * with the unit gets no coverage from it.
  */
 @NullMarked
