@@ -52,8 +52,10 @@ class ReleaseArchiveTest {
     run(folder, "chmod", "-R", "a-w", "my tools");
   }
 
+  /** JUnit would log a warning for each link that leaves the temporary folder. */
   @AfterAll
-  static void allowDeletion() throws Exception {
+  static void prepareDeletion() throws Exception {
+    run(folder, "rm", "-rf", "bin");
     run(folder, "chmod", "-R", "u+w", ".");
   }
 
