@@ -44,9 +44,9 @@ public final class AllPaths {
         """
         ## All paths
 
-        By `benchmarks/allpaths --write` on %s, %d processors. Tests are run by gcc's program too, which knows
-        nothing of ours: *native* is the number of different sequences of basic blocks that they take, *all inputs*
-        that of all inputs of a small domain. Times of the engine are without native runs.
+        By `benchmarks/allpaths --write` on %s, %d processors. An independent gcc build also runs the tests.
+        *Native* counts the distinct sequences of basic blocks that the tests take, and *all inputs* those that
+        all inputs of a small domain take. *Printed* is the published figure. Engine times exclude native runs.
 
         | program | printed | tests | paths | infeasible | cut | complete | confirmed | native | all inputs | engine s | native runs s | whole s |
         |---|---|---|---|---|---|---|---|---|---|---|---|---|

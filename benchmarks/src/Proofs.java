@@ -81,7 +81,7 @@ public final class Proofs {
     text.append(
         """
         By `benchmarks/proofs` on %s, strategy %s, at most %s of search each; seconds are those of the whole run.
-        *Paper* is what Baluda, Braione, Denaro and Pezzè (2011) print: covered, infeasible, open. The programs here
+        *Paper* gives the covered, infeasible and open branches in Baluda, Braione, Denaro and Pezzè (2011). The programs here
         are our own, so their numbers of branches differ.
         """
             .formatted(LocalDate.now(), strategy, budget));

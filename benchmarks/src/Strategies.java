@@ -145,7 +145,7 @@ public final class Strategies {
         comparison.settings.subList(comparison.parts, comparison.settings.size());
     text.append(
         "\n"
-            + "Loops whose rounds depend on data (`workloads/loops.c`), each beside a 15-line"
+            + "Data-dependent loops (`workloads/loops.c`), in seconds beyond those of a 15-line"
             + " function:\n\n");
     Results.header(
         text, "function | 15 lines | beyond that, one worker | open | two workers | open");

@@ -244,8 +244,8 @@ public final class Width {
     text.append(
         """
         By `benchmarks/width --budget %s --write` on %s, %d processors: %d functions of %d repositories, MC/DC
-        (masking), nothing said of their inputs. *Compared* and *not* count the tests of the delivered program
-        by whether their results are compared there, *faults* the tests that show undefined behaviour or run into it.
+        (masking), with no input options. *Compared* and *not* count the delivered tests that do and do not
+        check their results. *Faults* counts the tests that reach undefined behaviour.
         Seconds are those of the whole run on a shared machine; the budget is wall time.
 
         | repository | function | targets | covered | infeasible | open | decided %% | compared | not | faults | seconds | crash |
