@@ -64,6 +64,7 @@ final class StrategyArguments {
   @Mixin LevellingArguments levelling = new LevellingArguments();
 
   @Mixin TreeArguments trees = new TreeArguments();
+  @Mixin EvolutionArguments evolution = new EvolutionArguments();
 
   Minimisation minimisation(long budgetMillis) {
     return switch (minimise) {

@@ -1,0 +1,12 @@
+package org.farkas.evolve.fitness;
+
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/** The user's choices for {@code --strategy evolve}; what is empty is left to the search. */
+@NullMarked
+public record EvolutionOptions(
+    Optional<String> algorithm, Optional<FitnessFunction> fitness, Optional<Hybrid> hybrid) {
+  public static final EvolutionOptions DEFAULT =
+      new EvolutionOptions(Optional.empty(), Optional.empty(), Optional.empty());
+}

@@ -1,0 +1,86 @@
+package org.farkas.evolve.fitness;
+
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Turns the branch distances of a run into one number to minimise; 0 means that the target is hit.
+ */
+@NullMarked
+public enum FitnessFunction {
+  /** f_AL: the approach level and the distance of the first branch that fails. */
+  APPROACH_LEVEL("al"),
+  /** f_SE: the sum of all distances, executed or not (Baars et al., 2011). */
+  SYMBOLICALLY_ENHANCED("se"),
+  /** f_SEL: the same, weighted by the branches' levels. */
+  SYMBOLIC_WITH_LEVELS("sel"),
+  /** f_DC: the same, weighted by their difficulty coefficients. */
+  DIFFICULTY_COEFFICIENT("dc"),
+  /** f_DL as printed: each failing branch adds its difficulty level. */
+  DIFFICULTY_LEVEL("dl"),
+  /** f_DL with levels so far apart that a harder branch outweighs all easier ones. */
+  LEXICOGRAPHIC("dl-lexicographic"),
+  /** f_RR: difficulty levels, and distances that are scaled before they are normalised. */
+  ROYAL_ROAD("rr");
+
+  private final String label;
+
+  FitnessFunction(String label) {
+    this.label = label;
+  }
+
+  /** The value of {@code --fitness}. */
+  public String label() {
+    return label;
+  }
+
+  /** This function for the branches of a target. */
+  public BranchFitness of(List<Branch> branches) {
+    int count = branches.size();
+    double[] difficulty = branches.stream().mapToDouble(Branch::difficulty).toArray();
+    double[] levels = levels(branches, this == LEXICOGRAPHIC);
+    return (distances, i) -> {
+      if (distances[i] == 0) {
+        return 0;
+      }
+      double near = normalised(distances[i]);
+      return switch (this) {
+        case APPROACH_LEVEL ->
+            Arrays.stream(distances, 0, i).anyMatch(each -> each > 0) ? 0 : count - i + near;
+        case SYMBOLICALLY_ENHANCED -> near;
+        case SYMBOLIC_WITH_LEVELS -> (count - i) * near;
+        case DIFFICULTY_COEFFICIENT -> difficulty[i] * near;
+        case DIFFICULTY_LEVEL, LEXICOGRAPHIC -> levels[i] + near;
+        case ROYAL_ROAD -> levels[i] + normalised(distances[i] * difficulty[i]);
+      };
+    };
+  }
+
+  /** Maps a distance into [0, 1] (Arcuri, 2010). */
+  public static double normalised(double distance) {
+    return Double.isFinite(distance) ? distance / (distance + 1) : 1;
+  }
+
+  /** The difficulty level DL of each branch; of equally hard ones the outer ranks higher. */
+  public static double[] levels(List<Branch> branches, boolean lexicographic) {
+    int count = branches.size();
+    List<Integer> easiestFirst =
+        IntStream.range(0, count)
+            .boxed()
+            .sorted(
+                Comparator.comparingDouble((Integer i) -> branches.get(i).difficulty())
+                    .thenComparing(Comparator.reverseOrder()))
+            .toList();
+    double[] levels = new double[count];
+    for (int rank = 0; rank < count; rank++) {
+      levels[easiestFirst.get(rank)] =
+          lexicographic
+              ? Math.scalb(count + 1.0, rank) - 1
+              : rank == 0 ? count : Math.scalb(count + 1.0, rank - 1);
+    }
+    return levels;
+  }
+}
