@@ -137,7 +137,7 @@ final class TargetMerge {
         entries.getFirst().unit().isJava()
             ? "a longer --budget to find another test; or fix the fault"
             : "a longer --budget to find another test; or fix the fault, or exclude its inputs with"
-                  + " --range, --length or --not-null";
+                + " --range, --length or --not-null";
     return new Explanation(
         reason, justification.isEmpty() ? advice : "", justification, List.of(), List.of());
   }
