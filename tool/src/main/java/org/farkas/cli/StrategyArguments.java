@@ -111,7 +111,7 @@ final class StrategyArguments {
                 Strategies.plain(),
                 levelling.strategies(name),
                 trees.strategies(name),
-                List.of(ConstraintSearch.STRATEGY))
+                List.of(ConstraintSearch.STRATEGY, EvolveSearch.strategy(evolution.parse(name))))
             .flatMap(List::stream)
             .toList();
     for (Strategy each : known) {

@@ -82,6 +82,11 @@ final class Turns<T> {
     }
   }
 
+  /** Removes the contenders if all that are left only assist others. */
+  synchronized void dropIfAll(Predicate<T> assists) {
+    if (contenders.stream().allMatch(each -> assists.test(each.who))) { contenders.removeIf(each -> !each.working); }
+  }
+
   synchronized boolean isEmpty() {
     return contenders.isEmpty();
   }

@@ -13,6 +13,8 @@ public interface NativeRunner extends AutoCloseable {
    */
   NativeRun run(InputVector inputs, long timeoutMillis);
 
-  @Override
-  void close();
+  /** Starts a runner for searches, which the caller closes; empty if there can be none. */
+  default Optional<DistanceRunner> distances() { return Optional.empty(); }
+
+  @Override void close();
 }

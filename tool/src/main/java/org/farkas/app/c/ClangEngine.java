@@ -103,7 +103,8 @@ public final class ClangEngine implements UnitEngine {
   private final AtomicReference<SuiteCompilers> compilers =
       new AtomicReference<>(SuiteCompilers.BOTH);
   private final AtomicReference<QuietWarnings> warnings = new AtomicReference<>(QuietWarnings.NONE);
-  private NativeProgram built;
+  private Optional<NativeProgram> builtForSearches;
+private NativeProgram built;
   private String othersHash;
   private List<String> missingProtection;
 
@@ -188,7 +189,7 @@ public final class ClangEngine implements UnitEngine {
   @Override
   public NativeReplay runner() {
     ReplayOptions limits = ReplayOptions.DEFAULT.withAllowUncontained(request.allowUncontained());
-    return NativeReplay.start(built(), limits, scratch.path());
+    return NativeReplay.start(built(), limits, scratch.path()).measuringWith(this::buildForSearches);
   }
 
   @Override
@@ -330,6 +331,11 @@ public final class ClangEngine implements UnitEngine {
   private static Solver solver(TermContext terms, SolverStatistics statistics) {
     return SolverChain.standard(
         terms, new CadicalSolver(), new BitwuzlaSolver(), new Z3Solver(), statistics);
+  }
+
+  private synchronized Optional<NativeProgram> buildForSearches() {
+    if (builtForSearches == null) { builtForSearches = NativeBuild.buildForSearches(replaySource, scratch.path()); }
+    return builtForSearches;
   }
 
   private synchronized NativeProgram built() {

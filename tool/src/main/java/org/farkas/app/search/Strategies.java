@@ -60,7 +60,7 @@ public final class Strategies {
                   LateSearch.after(1_500, RefineSearch::new),
                   PairSearch::new,
                   NumeralSearch::new,
-                  TextSearch::new)));
+                  TextSearch::new, EvolveSearch::assisting)));
 
   private Strategies() {}
 

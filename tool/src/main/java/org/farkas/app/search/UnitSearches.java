@@ -194,7 +194,7 @@ public final class UnitSearches {
     RunUnits.RunUnit run =
         units.of(task.function(), calls, withValues, options.shapes(), options.precondition());
     return new UnitTask(
-        units.module(run),
+        options.paths().isPresent() ? units.module(run) : MathRanges.applied(units.module(run)),
         program.source(),
         run.entry(),
         run.functions(),

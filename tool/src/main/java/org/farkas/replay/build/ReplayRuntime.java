@@ -40,7 +40,7 @@ public final class ReplayRuntime {
           FRAMEWORK_TRIAL_FILE,
           "kernel.h",
           "shared.h",
-          "trace.h",
+          "trace.h", "distances.h", "batch.h",
           "container.h",
           "child.h",
           "library.h",

@@ -26,6 +26,7 @@ public final class NativeReplay implements NativeRunner {
   private final ProgramAddresses symbols;
   private ReplayServer server;
   private InitialVariables initial;
+ private Supplier<Optional<NativeProgram>> forSearches = Optional::empty;
 
   private NativeReplay(NativeProgram program, ReplayOptions options, Path scratch) {
     this.program = program;
@@ -73,6 +74,11 @@ public final class NativeReplay implements NativeRunner {
           "run on Linux 5.13 or newer with Landlock, or allow it with --allow-uncontained");
     }
   }
+
+  /** Says how to get the build that measures branch distances, and returns this runner. */
+  public NativeReplay measuringWith(Supplier<Optional<NativeProgram>> build) { forSearches = build; return this; }
+
+  @Override public Optional<DistanceRunner> distances() { return forSearches.get().map(build -> new NativeDistances(build, options, scratch)); }
 
   /** What stands around each run. */
   public ContainerReport container() {

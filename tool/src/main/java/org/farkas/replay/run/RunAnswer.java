@@ -19,6 +19,7 @@ import org.farkas.trace.TraceWord;
 /** Reads what a run left behind; the layout is in {@code shared.h}. */
 final class RunAnswer {
   private static final long NOTHING_RETURNED = -1;
+ static final int TIMED_OUT = 5;
 
   private final NativeProgram program;
   private final ProgramAddresses symbols;
@@ -73,7 +74,7 @@ final class RunAnswer {
       case 2 -> new RunEnd(RunEnd.Kind.EXITED, code);
       case 3 -> new RunEnd(RunEnd.Kind.ABORTED, code);
       case 4 -> new RunEnd(RunEnd.Kind.CRASHED, code);
-      case 5 -> RunEnd.TIMEOUT;
+      case TIMED_OUT -> RunEnd.TIMEOUT;
       case 6 -> OVERWRITTEN;
       case 7 ->
           throw DiagnosticException.resources(

@@ -33,7 +33,9 @@ final class RunRequest {
     this.addresses = addresses;
   }
 
-  byte[] message(long timeoutMillis) {
+  byte[] message(long timeoutMillis) { return writer(timeoutMillis).message(); }
+
+ MessageWriter writer(long timeoutMillis) {
     MessageWriter message = new MessageWriter();
     message.number(timeoutMillis).number(wrapper()).number(resultBytes());
     message.number(addresses.areaBytes());
@@ -48,8 +50,7 @@ final class RunRequest {
     message.number(inputs.failingAllocations().size());
     inputs.failingAllocations().forEach(message::number);
     writeStreams(message);
-    writeEnvironment(message);
-    return message.message();
+    writeEnvironment(message); return message;
   }
 
   private long wrapper() {

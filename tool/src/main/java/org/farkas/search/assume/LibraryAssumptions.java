@@ -56,7 +56,8 @@ final class LibraryAssumptions {
         result);
     found.results.forEach((what, names) -> found.name(names, what.text(), result));
 
-    if (!found.locale.isEmpty()) {
+    MathRanges.assumption(unit.module(), unit.functions()).ifPresent(result::add);
+ if (!found.locale.isEmpty()) {
       String subject = String.join(", ", found.locale);
       result.add(new Assumption(Assumption.Kind.LOCALE, subject, "the locale is C's", false));
     }

@@ -10,6 +10,7 @@ static uint64_t farkas_argument_count;
 static void **farkas_arguments;
 static uint64_t farkas_input_size;
 static unsigned char *farkas_input;
+static uint64_t *farkas_writes;
 static uint64_t *farkas_reads;
 static uint64_t farkas_read_count;
 static uint64_t *farkas_stub_calls; /* six numbers each */
@@ -77,6 +78,11 @@ static void farkas_put_state(void) {
 }
 
 static __attribute__((noreturn)) void farkas_finish(enum farkas_end end, int code) {
+#ifdef FARKAS_SEARCH
+  if (farkas_distances != 0) {
+    farkas_end_run();
+  }
+#endif
   if (end == farkas_end_returned || end == farkas_end_exited) {
     farkas_put_state();
     farkas_recorder.shared->result_size = farkas_result_used;
@@ -109,6 +115,7 @@ static void farkas_build(void) {
       farkas_die(farkas_end_memory);
     }
   }
+  farkas_writes = farkas_cursor;
   for (uint64_t count = farkas_next(); count > 0; count--) {
     uint64_t address = farkas_next();
     uint64_t size = farkas_next();
@@ -177,6 +184,10 @@ static void farkas_forget_calls(void) {
   farkas_allocation_count = 0;
 }
 
+#ifdef FARKAS_SEARCH
+#include "batch.h"
+#endif
+
 /* Every start file's reference to main comes here (--wrap=main); only children get so far. */
 int __wrap_main(void) {
   farkas_protect();
@@ -184,6 +195,9 @@ int __wrap_main(void) {
   farkas_parse_rest();
   farkas_forget_calls();
   farkas_clear_stack();
+#ifdef FARKAS_SEARCH
+  farkas_run_batch();
+#endif
   farkas_recorder.shared->word_count = 0;
   farkas_recorder.shared->truncated = 0;
   farkas_log_word(farkas_kind_enter, 0);

@@ -13,7 +13,11 @@
 
 #include "shared.h"
 
+#ifdef FARKAS_SEARCH
+#include "distances.h"
+#else
 #include "trace.h"
+#endif
 
 #include "container.h"
 

@@ -1,0 +1,183 @@
+package org.farkas.strategy.evolve;
+
+/**
+ * Takes the open targets in turn. Each attempt draws a chain of outcomes and a test to start from,
+ * and runs a metaheuristic with more evaluations than the last. Only a hit is confirmed.
+ */
+@NullMarked
+public final class EvolveSearch implements Search {
+  /** The value of {@code --strategy}. */
+  public static final String NAME = "evolve";
+
+  private static final long FIRST_EVALUATIONS = 6_000;
+  private static final int MAX_DOUBLINGS = 5;
+  private static final long ATTEMPT_MILLIS = 400;
+  private static final long JOINS_AFTER_MILLIS = 1_500;
+  private static final long JOINS_WITH_FLOATS_AFTER_MILLIS = 100;
+
+  private final UnitTask task;
+  private final Confirmer confirmer;
+  private final SolverStatistics statistics;
+  private final EvolutionOptions options;
+  private final boolean alone;
+  private final SplittableRandom random;
+  private final Map<Label, Integer> attempts = new HashMap<>();
+  private Predicate<Target> wanted = _ -> true;
+  private @Nullable Tools tools;
+  private boolean unavailable;
+
+  /** What is prepared in the first time slice; most units never need it. */
+  private record Tools(DistanceRunner runner, BranchChains chains, ProgramConstants constants, StartingTests starts) {}
+
+  private EvolveSearch(UnitTask task, Confirmer confirmer, SolverStatistics statistics, EvolutionOptions options, boolean alone) {
+    this.task = task;
+    this.confirmer = confirmer;
+    this.statistics = statistics;
+    this.options = options;
+    this.alone = alone;
+    this.random = new SplittableRandom(task.seed());
+  }
+
+  /** The strategy. It uses no other search, and no random inputs of the portfolio. */
+  public static Strategy strategy(EvolutionOptions options) {
+    Search.Factory search = (task, confirmer, statistics) -> new EvolveSearch(task, confirmer, statistics, options, true);
+    return new Strategy(NAME, List.of(search), Strategy.RandomUse.NEVER);
+  }
+
+  /** The search as a member of the portfolio. */
+  public static Search assisting(UnitTask task, Confirmer confirmer, SolverStatistics statistics) {
+    return new EvolveSearch(task, confirmer, statistics, EvolutionOptions.DEFAULT, false);
+  }
+
+  @Override
+  public boolean onlyAssists() {
+    return !alone;
+  }
+
+  @Override
+  public long joinsAfterMillis() {
+    boolean floats =
+        task.functions().stream()
+            .flatMap(name -> Stream.ofNullable(task.module().functions().get(name)))
+            .flatMap(function -> function.blocks().stream())
+            .flatMap(block -> block.instructions().stream())
+            .anyMatch(Instruction.FloatCompare.class::isInstance);
+    return alone ? 0 : floats ? JOINS_WITH_FLOATS_AFTER_MILLIS : JOINS_AFTER_MILLIS;
+  }
+
+  @Override
+  public void continueWith(Predicate<Target> targets, Budget budget) {
+    wanted = targets; advance(budget);
+  }
+
+  @Override
+  public boolean advance(Budget budget) {
+    while (!budget.exhausted()) {
+      Optional<Label> next = goals().min(Comparator.comparingInt(each -> attempts.getOrDefault(each, 0)));
+      Optional<Tools> ready = next.flatMap(_ -> tools());
+      if (ready.isEmpty()) {
+        return false;
+      }
+      attempt(ready.get(), next.get(), attempts.merge(next.get(), 1, Integer::sum) - 1);
+    }
+    return true;
+  }
+
+  private Optional<Tools> tools() {
+    if (tools == null && !unavailable) {
+      tools = task.runner().distances()
+              .map(runner -> new Tools(runner, new BranchChains(task, random), ProgramConstants.of(task.module(), task.functions()), new StartingTests(task, confirmer, random)))
+              .orElse(null);
+      unavailable = tools == null;
+    }
+    return Optional.ofNullable(tools);
+  }
+
+  /** The open targets, and the missing outcomes in callees, which often decide what they return. */
+  private Stream<Label> goals() {
+    List<Target> open = task.ledger().undecided().stream().filter(wanted).toList();
+    if (open.isEmpty()) {
+      return Stream.empty();
+    }
+    Set<String> inScope = task.ledger().targets().stream().map(Target::function).collect(Collectors.toSet());
+    Set<Label> seen = new LinkedHashSet<>();
+    task.ledger().rows().keySet().forEach(row -> seen.add(new Label.DecisionOutcome(row.decision(), row.outcome())));
+    Stream<Label> ofCallees =
+        seen.stream()
+            .map(Label.DecisionOutcome.class::cast)
+            .filter(each -> task.source().decisions().get(each.decision()).counts() && !inScope.contains(task.source().decisions().get(each.decision()).function()))
+            .<Label>map(each -> new Label.DecisionOutcome(each.decision(), !each.outcome()))
+            .filter(each -> !seen.contains(each));
+    return Stream.concat(open.stream().map(Target::label), ofCallees);
+  }
+
+  private void attempt(Tools ready, Label goal, int number) {
+    Budget budget = task.budget().slice(ATTEMPT_MILLIS << Math.min(number / 2, MAX_DOUBLINGS));
+    Genome genome = new Genome(ready.starts().next(goal, number), task.options());
+    List<DistanceRunner.Outcome> chain = ready.chains().to(goal);
+    if (confirmer.candidates().isEmpty() || chain.isEmpty() || genome.genes().isEmpty()) {
+      confirmer.confirm(genome.base());
+      return;
+    }
+    NativeProblem problem = new NativeProblem(ready.runner(), genome, chain, task.precondition().map(Precondition::name), budget);
+    RandomBreeder breeder = new RandomBreeder(genome, ready.constants());
+    problem.measure(breeder, random);
+    if (options.algorithm().isEmpty()) {
+      Sampling sampling = new Sampling(problem, breeder.start());
+      boolean enumerated = sampling.enumerate();
+      if (!enumerated) {
+        sampling.climb(breeder, random);
+      }
+      if (sampling.hit()) {
+        confirm(genome.test(sampling.best()));
+      }
+      if (sampling.hit() || enumerated) {
+        return;
+      }
+    }
+    Hybrid hybrid = options.hybrid().orElse(Hybrid.NONE);
+    Optional<Target> target = task.ledger().undecided().stream().filter(each -> each.label().equals(goal)).findFirst();
+    if (hybrid == Hybrid.NONE || target.isEmpty()) {
+      optimise(problem, genome, breeder, number);
+      return;
+    }
+    try (ConstraintBreeder solving = new ConstraintBreeder(task, target.get(), genome, breeder, hybrid, statistics)) {
+      optimise(problem, genome, solving, number);
+    }
+  }
+
+  private void optimise(Problem problem, Genome genome, Breeder breeder, int number) {
+    Algorithm algorithm =
+        Stream.of(Algorithm.values()).filter(each -> options.algorithm().equals(Optional.of(each.label()))).findFirst()
+            .orElse(number % 3 == 2 ? Algorithm.EGAF : Algorithm.AVM);
+    FitnessFunction fitness = options.fitness().orElse(algorithm == Algorithm.AVM ? FitnessFunction.SYMBOLICALLY_ENHANCED : algorithm == Algorithm.ANNEALING ? FitnessFunction.DIFFICULTY_LEVEL : FitnessFunction.ROYAL_ROAD);
+    long evaluations = FIRST_EVALUATIONS << Math.min(number, MAX_DOUBLINGS);
+    Optimiser.Result result = algorithm.optimiser().search(problem, fitness.of(problem.branches()), breeder, evaluations, random);
+    if (result.hit()) {
+      confirm(genome.test(result.best()));
+    }
+  }
+
+  private void confirm(InputVector test) {
+    if (ContractWalk.keeps(test, task.options())) {
+      confirmer.confirm(test);
+    }
+  }
+
+  @Override
+  public void explainOpenTargets() {
+    for (Target target : alone ? task.ledger().undecided() : List.<Target>of()) {
+      task.ledger().markOpen(target,
+              unavailable ? new OpenReason.Unsupported("the program could not be built with branch distances")
+                  : new OpenReason.OutOfBudget("the search found no test, which proves nothing; try the default strategy"),
+              SourceSpan.UNKNOWN);
+    }
+  }
+
+  @Override
+  public void close() {
+    if (tools != null) {
+      tools.runner().close();
+    }
+  }
+}

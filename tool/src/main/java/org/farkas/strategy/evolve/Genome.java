@@ -1,0 +1,107 @@
+package org.farkas.strategy.evolve;
+
+/** The numbers and characters of one test as genes; its pointers and stub calls stay as they are. */
+@NullMarked
+final class Genome {
+  private static final int MAX_GENES = 400;
+  private static final int MAX_GENES_PER_OBJECT = 96;
+
+  private final InputVector base;
+  private final List<DistanceRunner.Cell> cells = new ArrayList<>();
+  private final List<ScalarCell> scalars = new ArrayList<>();
+  private final List<Gene> genes = new ArrayList<>();
+
+  Genome(InputVector base, ShapeOptions options) {
+    this.base = base;
+    for (int id = 0; id < base.objectCount(); id++) {
+      InputObject object = base.object(id);
+      ObjectValue value = base.values().get(id);
+      if (object.origin() instanceof InputObject.InitialVariable || object.holdsInput()) {
+        continue;
+      }
+      List<ScalarCell> all = ScalarCell.of(object);
+      all.stream()
+          .limit(Math.clamp(all.size() - (object.terminated() ? 1L : 0L), 0, MAX_GENES_PER_OBJECT))
+          .filter(cell -> cell.bitOffset() % Byte.SIZE == 0 && cell.bitWidth() % Byte.SIZE == 0 && cell.bitWidth() <= Long.SIZE)
+          .filter(cell -> object.slots().stream().noneMatch(slot -> slot.hides(cell, value)))
+          .takeWhile(_ -> genes.size() < MAX_GENES)
+          .forEachOrdered(
+              cell -> {
+                cells.add(new DistanceRunner.Cell(object.id(), cell.bitOffset() / Byte.SIZE, cell.bitWidth() / Byte.SIZE));
+                scalars.add(cell);
+                genes.add(gene(cell, options.rangeAt(cell.path())));
+              });
+    }
+  }
+
+  private static Gene gene(ScalarCell cell, Optional<ShapeOptions.Range> range) {
+    if (cell.type() instanceof CType.Floating) {
+      boolean single = cell.bitWidth() == Float.SIZE;
+      double most = single ? Float.MAX_VALUE : Double.MAX_VALUE;
+      return Gene.floating(
+          single ? Gene.Kind.FLOAT : Gene.Kind.DOUBLE,
+          Math.max(-most, range.map(each -> Double.parseDouble(each.low())).orElse(-most)),
+          Math.min(most, range.map(each -> Double.parseDouble(each.high())).orElse(most)));
+    }
+    BigInteger most = cell.greatest().min(BigInteger.valueOf(Long.MAX_VALUE));
+    long low = range.map(ShapeOptions.Range::lowInteger).orElse(cell.least()).max(cell.least()).min(most).longValue();
+    return Gene.integer(low, Math.max(low, range.map(ShapeOptions.Range::highInteger).orElse(most).min(most).longValue()));
+  }
+
+  InputVector base() {
+    return base;
+  }
+
+  List<Gene> genes() {
+    return genes;
+  }
+
+  List<DistanceRunner.Cell> cells() {
+    return cells;
+  }
+
+  /** The candidate that is nearest to a test; where that has other objects, the base counts. */
+  long[] read(InputVector test) {
+    long[] candidate = new long[genes.size()];
+    for (int i = 0; i < candidate.length; i++) {
+      int id = cells.get(i).object();
+      boolean alike = id < test.objectCount() && test.object(id).equals(base.object(id));
+      candidate[i] = fromBits(i, scalars.get(i).get((alike ? test : base).values().get(id)));
+    }
+    return candidate;
+  }
+
+  /** The value of a gene that is nearest to these bits of its cell. */
+  long fromBits(int index, long bits) {
+    Gene gene = genes.get(index);
+    if (gene.kind() == Gene.Kind.INTEGER) {
+      int unused = Long.SIZE - scalars.get(index).valueBits();
+      long value = scalars.get(index).signed() ? bits << unused >> unused : bits << unused >>> unused;
+      return Math.clamp(value, gene.least(), gene.greatest());
+    }
+    double number = gene.kind() == Gene.Kind.FLOAT ? Float.intBitsToFloat((int) bits) : Double.longBitsToDouble(bits);
+    return gene.nearest(Double.isNaN(number) ? 0 : number);
+  }
+
+  /** The bits of each cell. */
+  long[] bits(long[] candidate) {
+    long[] bits = candidate.clone();
+    for (int i = 0; i < bits.length; i++) {
+      if (genes.get(i).kind() == Gene.Kind.FLOAT) {
+        bits[i] = Float.floatToRawIntBits((float) Double.longBitsToDouble(bits[i]));
+      }
+    }
+    return bits;
+  }
+
+  InputVector test(long[] candidate) {
+    long[] bits = bits(candidate);
+    List<ObjectValue> values = new ArrayList<>(base.values());
+    for (int i = 0; i < bits.length; i++) {
+      ScalarCell cell = scalars.get(i);
+      int id = cells.get(i).object();
+      values.set(id, values.get(id).withBits(cell.bitOffset(), cell.bitWidth(), bits[i]));
+    }
+    return new InputVector(base.layout(), base.dynamicObjects(), values, base.stubCalls(), base.failingAllocations());
+  }
+}

@@ -1,0 +1,48 @@
+package org.farkas.strategy.evolve;
+
+import org.farkas.search.Candidate;
+
+/** Chooses the test whose pointers, sizes and stub calls an attempt keeps. */
+@NullMarked
+final class StartingTests {
+  private final UnitTask task;
+  private final Confirmer confirmer;
+  private final RandomGenerator random;
+  private final Map<ShapeGuess, SeedVectors> seeds = new HashMap<>();
+
+  StartingTests(UnitTask task, Confirmer confirmer, RandomGenerator random) {
+    this.task = task;
+    this.confirmer = confirmer;
+    this.random = random;
+  }
+
+  /** In turn: a test that reaches the goal's decision, a random one with larger inputs, any other. */
+  InputVector next(Label goal, int attempt) {
+    List<Candidate> tests = confirmer.candidates();
+    List<Candidate> near = tests.stream().filter(test -> reaches(task.ledger().observations(test.number()), goal)).toList();
+    List<Candidate> choices = near.isEmpty() ? tests : near;
+    if (attempt % 2 == 0 && !choices.isEmpty()) {
+      return choices.get(random.nextInt(choices.size())).inputs();
+    }
+    ShapeGuess guess = attempt % 4 == 1 ? ShapeGuess.ROOMY.withSharing(false) : ShapeGuess.FIRST;
+    SeedVectors vectors = seeds.computeIfAbsent(guess, _ -> SeedVectors.of(task, FirstGuess.enlarged(task, guess), task.seed()));
+    return Stream.generate(vectors::next).limit(4).min(Comparator.comparingLong(StartingTests::nulls)).orElseThrow();
+  }
+
+  private static long nulls(InputVector test) {
+    return test.values().stream().flatMap(value -> value.pointers().values().stream()).filter(PointerTarget.Null.class::isInstance).count();
+  }
+
+  private boolean reaches(Observations seen, Label goal) {
+    return switch (goal) {
+      case Label.SwitchCase each -> seen.selections().stream().anyMatch(other -> other.switchId() == each.switchId());
+      case Label.Row each -> evaluates(seen, each.row().decision());
+      case Label.DecisionOutcome each -> evaluates(seen, each.decision());
+      case Label.ConditionOutcome each -> evaluates(seen, task.source().conditions().get(each.condition()).decision());
+    };
+  }
+
+  private static boolean evaluates(Observations seen, int decision) {
+    return seen.rows().stream().anyMatch(row -> row.decision() == decision);
+  }
+}
