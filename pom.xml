@@ -34,6 +34,7 @@
     <ortools.version>9.15.6755</ortools.version>
     <protobuf.version>4.37.1</protobuf.version>
     <choco.version>6.0.2</choco.version>
+    <jenetics.version>9.0.0</jenetics.version>
     <picocli.version>4.7.7</picocli.version>
     <jackson.version>2.23.0</jackson.version>
     <jspecify.version>1.0.1</jspecify.version>

@@ -99,6 +99,13 @@
       </exclusions>
     </dependency>
 
+    <!-- The engine and the selectors of the plain evolutionary algorithm -->
+    <dependency>
+      <groupId>io.jenetics</groupId>
+      <artifactId>jenetics</artifactId>
+      <version>${jenetics.version}</version>
+    </dependency>
+
     <!-- Java subjects: bytecode, coverage, and the API that their tests compile against -->
     <dependency>
       <groupId>org.ow2.asm</groupId>

@@ -87,28 +87,26 @@ final class LayerRules {
    * Whatever is neither here nor part of the JDK may be used nowhere.
    */
   static final Map<String, Set<String>> VENDORS =
-      Map.of(
-          "org.bytedeco",
-          Set.of("frontend.clang"),
-          "org.sosy_lab",
-          Set.of("solve.smt"),
-          "com.microsoft.z3",
-          Set.of("solve.smt"),
-          "com.google.ortools",
-          Set.of("solve.milp"),
-          "com.google.protobuf",
-          Set.of("solve.milp"),
-          "org.chocosolver",
-          Set.of("solve.cp"),
-          "org.objectweb.asm",
-          Set.of("jvm", "app.jvm"),
-          "org.jacoco",
-          Set.of("jvm.classes"),
-          "picocli",
-          Set.of("cli"),
-          "com.fasterxml.jackson",
-          Set.of(
-              "base.json", "certificate.json", "report.json", "replay.store", "job.output", "app"));
+      Map.ofEntries(
+          Map.entry("org.bytedeco", Set.of("frontend.clang")),
+          Map.entry("org.sosy_lab", Set.of("solve.smt")),
+          Map.entry("com.microsoft.z3", Set.of("solve.smt")),
+          Map.entry("com.google.ortools", Set.of("solve.milp")),
+          Map.entry("com.google.protobuf", Set.of("solve.milp")),
+          Map.entry("org.chocosolver", Set.of("solve.cp")),
+          Map.entry("io.jenetics", Set.of("evolve.algorithms")),
+          Map.entry("org.objectweb.asm", Set.of("jvm", "app.jvm")),
+          Map.entry("org.jacoco", Set.of("jvm.classes")),
+          Map.entry("picocli", Set.of("cli")),
+          Map.entry(
+              "com.fasterxml.jackson",
+              Set.of(
+                  "base.json",
+                  "certificate.json",
+                  "report.json",
+                  "replay.store",
+                  "job.output",
+                  "app")));
 
   /** The only package that writes to the console and ends the process. */
   static final String CONSOLE_OWNER = "cli";
