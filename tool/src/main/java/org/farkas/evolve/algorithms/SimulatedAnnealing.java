@@ -1,0 +1,74 @@
+package org.farkas.evolve.algorithms;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.random.RandomGenerator;
+import org.farkas.evolve.fitness.BranchFitness;
+import org.farkas.evolve.fitness.Breeder;
+import org.farkas.evolve.fitness.Optimiser;
+import org.farkas.evolve.fitness.Problem;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Simulated annealing with geometric cooling and restarts. It runs a batch of neighbours of the
+ * current candidate at once, and applies the Metropolis rule to one after the other.
+ */
+@NullMarked
+public final class SimulatedAnnealing implements Optimiser {
+  private static final int BATCH = 20;
+  private static final int COOLING_BATCHES = 1_000;
+  private static final double FIRST_TEMPERATURE = 1;
+  private static final double LAST_TEMPERATURE = 1e-9;
+
+  /** After cooling, only neighbours that are no worse are accepted, until so many batches fail. */
+  private static final int IDLE_BATCHES = 250;
+
+  private static final double COOLING =
+      StrictMath.pow(LAST_TEMPERATURE / FIRST_TEMPERATURE, 1.0 / COOLING_BATCHES);
+
+  private final Neighbourhood neighbourhood;
+
+  public SimulatedAnnealing(Neighbourhood neighbourhood) {
+    this.neighbourhood = neighbourhood;
+  }
+
+  @Override
+  public Result search(
+      Problem problem,
+      BranchFitness fitness,
+      Breeder breeder,
+      long maxEvaluations,
+      RandomGenerator random) {
+    SearchRun run = new SearchRun(problem, fitness, breeder, maxEvaluations, random);
+    return run.repeat(() -> anneal(run));
+  }
+
+  private void anneal(SearchRun run) {
+    Individual current = Collections.min(run.evaluate(run.freshCandidates(BATCH)));
+    double temperature = FIRST_TEMPERATURE;
+    int idle = 0;
+    while (idle < IDLE_BATCHES && !run.isOver()) {
+      Individual before = current;
+      for (Individual next : run.evaluate(neighbours(current, run))) {
+        if (!current.isFitterThan(next)
+            || next.fitness() - current.fitness() < temperature * run.random().nextExponential()) {
+          current = next;
+        }
+      }
+      temperature = temperature > LAST_TEMPERATURE ? temperature * COOLING : 0;
+      idle = temperature > 0 || current.advancesOn(before, 0.99) ? 0 : idle + 1;
+    }
+  }
+
+  private List<long[]> neighbours(Individual current, SearchRun run) {
+    List<long[]> neighbours = new ArrayList<>(BATCH);
+    run.solved(current).ifPresent(neighbours::add);
+    while (neighbours.size() < BATCH) {
+      long[] values = current.values().clone();
+      neighbourhood.mutate(values, run);
+      neighbours.add(values);
+    }
+    return neighbours;
+  }
+}
