@@ -100,6 +100,7 @@ final class LayerRules {
           Map.entry("com.google.ortools", Set.of("solve.milp")),
           Map.entry("com.google.protobuf", Set.of("solve.milp")),
           Map.entry("org.chocosolver", Set.of("solve.cp")),
+          Map.entry("io.jenetics", Set.of("evolve.algorithms")),
           Map.entry("org.objectweb.asm", Set.of("jvm", "app.jvm")),
           Map.entry("org.jacoco", Set.of("jvm.classes")),
           Map.entry("com.samskivert.mustache", Set.of("report.html")),
