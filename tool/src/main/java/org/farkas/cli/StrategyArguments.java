@@ -12,6 +12,7 @@ import org.farkas.jvm.generate.Component;
 import org.farkas.jvm.search.JavaStrategy;
 import org.farkas.search.portfolio.Strategy;
 import org.farkas.strategy.constraints.ConstraintSearch;
+import org.farkas.strategy.evolve.EvolveSearch;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

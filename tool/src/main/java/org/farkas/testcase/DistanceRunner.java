@@ -1,5 +1,9 @@
 package org.farkas.testcase;
 
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
 /**
  * Runs many variants of one test natively, in one process, and measures how near each comes to some
  * branches. The runs are no evidence: a candidate must still be confirmed. One thread at a time.

@@ -1,5 +1,7 @@
 package org.farkas.testcase;
 
+import java.util.Optional;
+
 /**
  * Runs input vectors on the natively compiled, instrumented program, each in a process of its own
  * that is thrown away. One thread at a time.

@@ -57,6 +57,7 @@ import org.farkas.ir.Instruction;
 import org.farkas.job.Delivered;
 import org.farkas.job.output.OutputFile;
 import org.farkas.model.Assumption;
+import org.farkas.proof.query.Outcome;
 import org.farkas.proof.query.Unit;
 import org.farkas.replay.build.NarrowTarget;
 import org.farkas.replay.build.NativeBuild;

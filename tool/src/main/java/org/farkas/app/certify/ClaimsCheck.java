@@ -6,6 +6,7 @@ import org.farkas.base.Budget;
 import org.farkas.certificate.Certificate;
 import org.farkas.certificate.CertificateBasis;
 import org.farkas.criteria.Target;
+import org.farkas.exec.library.MathRanges;
 import org.farkas.proof.ProofCheck;
 import org.farkas.proof.query.Outcome;
 import org.farkas.proof.query.Unit;

@@ -17,6 +17,7 @@ import org.farkas.certificate.json.CertificateReader;
 import org.farkas.criteria.Criterion;
 import org.farkas.criteria.ProbeCriterion;
 import org.farkas.criteria.Target;
+import org.farkas.exec.library.MathRanges;
 import org.farkas.model.Assumption;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;

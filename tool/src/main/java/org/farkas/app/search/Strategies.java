@@ -17,6 +17,7 @@ import org.farkas.search.spi.Search;
 import org.farkas.solve.chain.SolverStatistics;
 import org.farkas.strategy.bounded.BoundedSearch;
 import org.farkas.strategy.bounded.PairSearch;
+import org.farkas.strategy.evolve.EvolveSearch;
 import org.farkas.strategy.explore.ExploreSearch;
 import org.farkas.strategy.intervals.IntervalSearch;
 import org.farkas.strategy.refine.InvariantSearch;

@@ -9,6 +9,7 @@ import org.farkas.app.UnitEngine;
 import org.farkas.base.Budget;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.cover.Minimisation;
+import org.farkas.exec.library.MathRanges;
 import org.farkas.frontend.clang.Program;
 import org.farkas.report.Report;
 import org.farkas.search.SolverFactory;

@@ -1,9 +1,24 @@
 package org.farkas.exec.library;
 
+import java.math.BigInteger;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.farkas.base.SourceSpan;
+import org.farkas.ir.Block;
 import org.farkas.ir.Function;
+import org.farkas.ir.Instruction;
 import org.farkas.ir.Module;
 import org.farkas.ir.Type;
 import org.farkas.ir.Value;
+import org.farkas.model.Assumption;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * What is known of the results of mathematical functions that Farkas does not compute exactly. The

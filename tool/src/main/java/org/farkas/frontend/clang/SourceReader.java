@@ -1,6 +1,5 @@
 package org.farkas.frontend.clang;
 
-import static org.bytedeco.llvm.global.clang.*;
 import static org.bytedeco.llvm.global.clang.CXCursor_FunctionDecl;
 
 import java.io.IOException;
@@ -58,6 +57,9 @@ import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
 import org.farkas.source.VolatileReads;
 import org.farkas.source.WeakDefinitions;
+
+import static org.bytedeco.llvm.global.clang.*;
+
 
 /**
  * Reads a C file with libclang: its source model and its instrumented copy. One file at a time in a

@@ -1,5 +1,10 @@
 package org.farkas.replay.build;
 
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+
 /**
  * Makes a program tell the run-time the operands of each comparison that a branch tests, and of
  * {@code strcmp}, {@code strncmp} and {@code memcmp}. It edits the LLVM assembly that clang writes

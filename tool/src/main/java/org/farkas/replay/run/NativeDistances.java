@@ -1,5 +1,17 @@
 package org.farkas.replay.run;
 
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import org.farkas.exec.memory.Cell;
+import org.farkas.jvm.agent.Distances;
+import org.farkas.proof.query.Outcome;
+import org.farkas.replay.build.NativeProgram;
+import org.farkas.testcase.DistanceRunner;
+import org.jspecify.annotations.NullMarked;
+
 /** Runs batches on a build for searches; the protocol is in {@code batch.h}. */
 @NullMarked
 final class NativeDistances implements DistanceRunner {

@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.exec.library.LeftOpen;
 import org.farkas.exec.library.LibraryNames;
+import org.farkas.exec.library.MathRanges;
 import org.farkas.ir.Block;
 import org.farkas.ir.Function;
 import org.farkas.ir.Instruction;

@@ -2,7 +2,10 @@ package org.farkas.search.spi;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import org.farkas.base.Budget;
 import org.farkas.certificate.Certificate;
+import org.farkas.criteria.Target;
 import org.farkas.schedule.RefinementCounts;
 import org.farkas.schedule.Schedulable;
 import org.farkas.search.StrategyResult;

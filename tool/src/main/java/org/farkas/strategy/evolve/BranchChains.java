@@ -1,11 +1,33 @@
 package org.farkas.strategy.evolve;
 
-import org.farkas.ir.Function;
-import org.farkas.ir.Value;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.farkas.criteria.Label;
-import org.farkas.testcase.DistanceRunner.Outcome;
+import org.farkas.criteria.Masking;
+import org.farkas.ir.Block;
+import org.farkas.ir.Function;
+import org.farkas.ir.Instruction;
+import org.farkas.ir.MarkCall;
+import org.farkas.ir.Value;
+import org.farkas.model.Decision;
+import org.farkas.model.SwitchInfo;
+import org.farkas.search.UnitTask;
+import org.farkas.testcase.DistanceRunner;
 import org.farkas.testcase.DistanceRunner.OfCondition;
 import org.farkas.testcase.DistanceRunner.OfSwitch;
+import org.farkas.testcase.DistanceRunner.Outcome;
+import org.farkas.trace.ConditionValue;
+import org.farkas.trace.DecisionRow;
+import org.farkas.trace.EvaluationTree;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Finds the outcomes that lead to a label: those of the decisions that dominate it, in its function

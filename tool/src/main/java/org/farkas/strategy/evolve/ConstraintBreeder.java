@@ -1,5 +1,27 @@
 package org.farkas.strategy.evolve;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+import org.farkas.base.WorkLimit;
+import org.farkas.criteria.Target;
+import org.farkas.evolve.fitness.Breeder;
+import org.farkas.evolve.fitness.Gene;
+import org.farkas.evolve.fitness.Hybrid;
+import org.farkas.exec.machine.InputModels;
+import org.farkas.expr.Rewriting;
+import org.farkas.expr.eval.Assignment;
+import org.farkas.search.UnitTask;
+import org.farkas.search.unrolled.DecisionGraphs;
+import org.farkas.search.unrolled.UnrolledUnit;
+import org.farkas.solve.chain.SolverStatistics;
+import org.farkas.solve.cp.ConstraintModel;
+import org.farkas.solve.cp.DecisionGraph;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The hybrids of CSB-STDG: solutions of the relaxed constraint model become candidates (CPG), and
  * the model chooses one gene while the others are fixed (CEO).

@@ -1,11 +1,23 @@
 package org.farkas.strategy.evolve;
 
-import org.farkas.ir.Function;
-import org.farkas.ir.Value;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.farkas.cfg.DirectedGraph;
+import org.farkas.cfg.Dominators;
+import org.farkas.cfg.FunctionGraph;
 import org.farkas.criteria.Label;
-import org.farkas.testcase.DistanceRunner.Outcome;
-import org.farkas.testcase.DistanceRunner.OfCondition;
-import org.farkas.testcase.DistanceRunner.OfSwitch;
+import org.farkas.ir.Block;
+import org.farkas.ir.Function;
+import org.farkas.ir.Instruction;
+import org.farkas.ir.MarkCall;
+import org.farkas.ir.Terminator;
+import org.farkas.ir.Value;
+import org.farkas.source.SourceModel;
+import org.jspecify.annotations.NullMarked;
 
 /** The outcomes of decisions and switches that every path to a block of one function has. */
 @NullMarked

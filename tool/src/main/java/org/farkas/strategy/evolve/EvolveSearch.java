@@ -1,5 +1,41 @@
 package org.farkas.strategy.evolve;
 
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.farkas.base.Budget;
+import org.farkas.base.SourceSpan;
+import org.farkas.criteria.Label;
+import org.farkas.criteria.Target;
+import org.farkas.evolve.algorithms.Algorithm;
+import org.farkas.evolve.fitness.Breeder;
+import org.farkas.evolve.fitness.EvolutionOptions;
+import org.farkas.evolve.fitness.FitnessFunction;
+import org.farkas.evolve.fitness.Hybrid;
+import org.farkas.evolve.fitness.Problem;
+import org.farkas.ir.Instruction;
+import org.farkas.model.OpenReason;
+import org.farkas.search.Precondition;
+import org.farkas.search.UnitTask;
+import org.farkas.search.confirm.Confirmer;
+import org.farkas.search.portfolio.Strategy;
+import org.farkas.search.random.ProgramConstants;
+import org.farkas.search.spi.Search;
+import org.farkas.solve.chain.SolverStatistics;
+import org.farkas.testcase.ContractWalk;
+import org.farkas.testcase.DistanceRunner;
+import org.farkas.testcase.InputVector;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Takes the open targets in turn. Each attempt draws a chain of outcomes and a test to start from,
  * and runs a metaheuristic with more evaluations than the last. Only a hit is confirmed.

@@ -1,5 +1,19 @@
 package org.farkas.strategy.evolve;
 
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.farkas.evolve.fitness.Gene;
+import org.farkas.source.CType;
+import org.farkas.testcase.DistanceRunner;
+import org.farkas.testcase.InputObject;
+import org.farkas.testcase.InputVector;
+import org.farkas.testcase.ObjectValue;
+import org.farkas.testcase.ScalarCell;
+import org.farkas.testcase.ShapeOptions;
+import org.jspecify.annotations.NullMarked;
+
 /** The numbers and characters of one test as genes; its pointers and stub calls stay as they are. */
 @NullMarked
 final class Genome {

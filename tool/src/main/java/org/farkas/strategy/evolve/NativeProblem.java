@@ -1,6 +1,22 @@
 package org.farkas.strategy.evolve;
 
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.farkas.base.Budget;
 import org.farkas.evolve.fitness.Branch;
+import org.farkas.evolve.fitness.Gene;
+import org.farkas.evolve.fitness.Problem;
+import org.farkas.testcase.DistanceRunner;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * The search for one chain of outcomes over the genes of one test. The influence of genes and the

@@ -1,5 +1,15 @@
 package org.farkas.strategy.evolve;
 
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+import org.farkas.evolve.fitness.Breeder;
+import org.farkas.evolve.fitness.Gene;
+import org.farkas.search.random.ProgramConstants;
+import org.jspecify.annotations.NullMarked;
+
 /** Draws values of all magnitudes, and the program's own constants. */
 @NullMarked
 final class RandomBreeder implements Breeder {

@@ -1,5 +1,15 @@
 package org.farkas.strategy.evolve;
 
+import java.util.List;
+import java.util.random.RandomGenerator;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.farkas.evolve.fitness.BranchFitness;
+import org.farkas.evolve.fitness.FitnessFunction;
+import org.farkas.evolve.fitness.Gene;
+import org.farkas.evolve.fitness.Problem;
+import org.jspecify.annotations.NullMarked;
+
 /** Two searches without a gradient, which come before the metaheuristics. */
 @NullMarked
 final class Sampling {

@@ -1,6 +1,22 @@
 package org.farkas.strategy.evolve;
 
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+import org.farkas.criteria.Label;
 import org.farkas.search.Candidate;
+import org.farkas.search.UnitTask;
+import org.farkas.search.confirm.Confirmer;
+import org.farkas.search.entry.FirstGuess;
+import org.farkas.search.random.SeedVectors;
+import org.farkas.testcase.InputVector;
+import org.farkas.testcase.PointerTarget;
+import org.farkas.testcase.ShapeGuess;
+import org.farkas.trace.Observations;
+import org.jspecify.annotations.NullMarked;
 
 /** Chooses the test whose pointers, sizes and stub calls an attempt keeps. */
 @NullMarked
