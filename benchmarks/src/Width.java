@@ -171,7 +171,7 @@ public final class Width {
     if (!result.get("replayMismatches").isEmpty()) {
       trouble.add("replay mismatch");
     }
-    if (measured.output().contains("this is a bug of Farkas")) {
+    if (measured.output().contains("this is a bug in Farkas")) {
       trouble.add("says that it has a bug");
     }
     int compared = programs.getOrDefault("compared", 0);

@@ -1,18 +1,18 @@
 /*
  * Findings in average() in unit.c, written by Farkas.
  *
- * Each run below does what its comment says. Undefined behaviour need not show
- * by itself: -fsanitize=address,undefined makes it speak.
+ * Each test below triggers the fault named in its comment. Undefined behaviour may
+ * go unnoticed: compile with -fsanitize=address,undefined to detect it.
  *
- * Build and run in this file's folder; clang takes the same flags as gcc:
+ * Build and run in this folder; clang takes the same flags as gcc:
  *     gcc -O0 -ffp-contract=off -o findings_average findings_average.c -lm
- *     ./findings_average      runs all, each in a process of its own
- *     ./findings_average 3    runs the third alone, in this process: for a debugger
+ *     ./findings_average      runs all tests, each in its own process
+ *     ./findings_average 3    runs only test 3, without fork(), for debugging
  *
- * No run sees what another left behind, and each may exit, abort or hang, where
- * there is fork(). Elsewhere, or with -DFARKAS_ONE_PROCESS, all run in one process:
- * each sets the file-scope variables that the function uses, but static locals stay
- * as they are, and tests that end their process are skipped.
+ * Where fork() is available, tests are isolated and may exit, abort or hang.
+ * Without fork(), or with -DFARKAS_ONE_PROCESS, all tests run in one process. Each test
+ * then sets the file-scope variables that the function uses, static locals keep their
+ * values, and tests that end the process are skipped.
  */
 
 /* The source under test. */
@@ -51,7 +51,7 @@ struct farkas_finding {
     void (*run)(void);
 };
 
-/* Forgets what the run before has set; file-scope variables are set by each itself. */
+/* Resets the state of the previous test. Each test sets the file-scope variables itself. */
 static void farkas_reset(void)
 {
 }
@@ -87,16 +87,14 @@ static const struct farkas_finding farkas_findings[] = {
     {"vector 3", findings_average_3},
 };
 
-/* Seconds that one run may take. */
+/* Time limit for one run, in seconds. */
 #ifndef FARKAS_SECONDS
 #define FARKAS_SECONDS 60
 #endif
 
 #if FARKAS_PROCESSES
-/*
- * How far the process of a test came, in memory that it shares with this one: its exit status says
- * nothing of it, since the source may exit with any.
- */
+/* The progress of the child process, in shared memory. The exit status is not enough,
+ * because the source under test may exit with any status. */
 #if !defined(__linux__)
 #define FARKAS_SHARED 0x1001 /* MAP_SHARED | MAP_ANONYMOUS */
 #elif defined(__mips__) || defined(__xtensa__)
@@ -123,14 +121,14 @@ static int farkas_share_progress(void)
     return 1;
 }
 
-/* Runs one finding in a process of its own and tells how that ended; returns whether it ran. */
+/* Runs one finding in a child process and prints how it ended. Returns whether it ran. */
 static int farkas_run(const struct farkas_finding *finding)
 {
     int status = 0;
     int child = farkas_share_progress() ? fork() : -1;
 
     if (child == 0) {
-        dup2(2, 1); /* what the source prints is no result */
+        dup2(2, 1); /* keep the output of the source apart from the results */
         alarm(FARKAS_SECONDS);
         farkas_reset();
         finding->run();
@@ -138,7 +136,7 @@ static int farkas_run(const struct farkas_finding *finding)
         exit(0);
     }
     if (child < 0 || waitpid(child, &status, 0) != child) {
-        farkas_print("# no process could be made for this run\n");
+        farkas_print("# could not start a process for this run\n");
         return 0;
     }
     if ((status & 0x7f) != 0) {
@@ -146,7 +144,7 @@ static int farkas_run(const struct farkas_finding *finding)
     } else if (*farkas_progress == FARKAS_RUNNING) {
         farkas_print("# exited with status %d\n", status >> 8 & 0xff);
     } else {
-        farkas_print("# returned; a sanitizer tells whether the behaviour was undefined\n");
+        farkas_print("# returned; use a sanitizer to detect the undefined behaviour\n");
     }
     return 1;
 }

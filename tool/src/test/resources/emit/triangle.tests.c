@@ -1,18 +1,18 @@
 /*
  * Tests of classify() in unit.c, written by Farkas.
  *
- * The expected values are a snapshot of what the code did when this file was
- * written. A difference says that the behaviour has changed, not which is right.
+ * The expected values record what the code did when this file was generated.
+ * A failing test means that the behaviour has changed, not that it is wrong.
  *
- * Build and run in this file's folder; clang takes the same flags as gcc:
+ * Build and run in this folder; clang takes the same flags as gcc:
  *     gcc -O0 -ffp-contract=off -o test_classify test_classify.c -lm
- *     ./test_classify      runs all, each in a process of its own
- *     ./test_classify 3    runs the third alone, in this process: for a debugger
+ *     ./test_classify      runs all tests, each in its own process
+ *     ./test_classify 3    runs only test 3, without fork(), for debugging
  *
- * No run sees what another left behind, and each may exit, abort or hang, where
- * there is fork(). Elsewhere, or with -DFARKAS_ONE_PROCESS, all run in one process:
- * each sets the file-scope variables that the function uses, but static locals stay
- * as they are, and tests that end their process are skipped.
+ * Where fork() is available, tests are isolated and may exit, abort or hang.
+ * Without fork(), or with -DFARKAS_ONE_PROCESS, all tests run in one process. Each test
+ * then sets the file-scope variables that the function uses, static locals keep their
+ * values, and tests that end the process are skipped.
  */
 
 /* The source under test. */
@@ -47,10 +47,10 @@ extern int (printf)(const char *format, ...);
 #endif
 
 static int farkas_differences; /* in the running test */
-static int farkas_index = -1;  /* of the array's element that is being compared, if in a loop */
-static int farkas_line;        /* of the expectation that is being compared */
+static int farkas_index = -1;  /* index of the array element being compared, if in a loop */
+static int farkas_line;        /* line of the current expectation */
 
-/* Tells of a difference. */
+/* Reports a difference. */
 #define farkas_differs(what, ...) \
     (farkas_difference(what), farkas_print(__VA_ARGS__), farkas_print("\n"))
 
@@ -85,7 +85,7 @@ struct farkas_test {
     int code;
 };
 
-/* Forgets what the run before has set; file-scope variables are set by each itself. */
+/* Resets the state of the previous test. Each test sets the file-scope variables itself. */
 static void farkas_reset(void)
 {
     farkas_differences = 0;
@@ -131,16 +131,14 @@ static const struct farkas_test farkas_tests[] = {
     {"vector 3", test_classify_3, FARKAS_RETURNS, 0},
 };
 
-/* Seconds that one test may take. */
+/* Time limit for one test, in seconds. */
 #ifndef FARKAS_SECONDS
 #define FARKAS_SECONDS 60
 #endif
 
 #if FARKAS_PROCESSES
-/*
- * How far the process of a test came, in memory that it shares with this one: its exit status says
- * nothing of it, since the source may exit with any.
- */
+/* The progress of the child process, in shared memory. The exit status is not enough,
+ * because the source under test may exit with any status. */
 #if !defined(__linux__)
 #define FARKAS_SHARED 0x1001 /* MAP_SHARED | MAP_ANONYMOUS */
 #elif defined(__mips__) || defined(__xtensa__)
@@ -167,7 +165,7 @@ static int farkas_share_progress(void)
     return 1;
 }
 
-/* Runs one test in a process of its own; returns whether all was as expected. */
+/* Runs one test in a child process. Returns whether it passed. */
 static int farkas_run(const struct farkas_test *test)
 {
     int status = 0;
@@ -176,7 +174,7 @@ static int farkas_run(const struct farkas_test *test)
     int ended;
 
     if (child == 0) {
-        dup2(2, 1); /* what the source prints is no result */
+        dup2(2, 1); /* keep the output of the source apart from the results */
         alarm(FARKAS_SECONDS);
         farkas_reset();
         test->run();
@@ -184,7 +182,7 @@ static int farkas_run(const struct farkas_test *test)
         exit(0);
     }
     if (child < 0 || waitpid(child, &status, 0) != child) {
-        farkas_print("# no process could be made for this test\n");
+        farkas_print("# could not start a process for this test\n");
         return 0;
     }
     signal = status & 0x7f;
@@ -194,7 +192,7 @@ static int farkas_run(const struct farkas_test *test)
         return 1;
     }
     if (signal != 0) {
-        farkas_print("# killed by signal %d%s\n", signal, signal == 14 ? ": took too long" : "");
+        farkas_print("# killed by signal %d%s\n", signal, signal == 14 ? ": timed out" : "");
         return 0;
     }
     if (test->ending == FARKAS_EXITS && status == test->code && !ended) {
@@ -205,14 +203,14 @@ static int farkas_run(const struct farkas_test *test)
         return 0;
     }
     if (test->ending != FARKAS_RETURNS) {
-        farkas_print("# returned, but should not\n");
+        farkas_print("# returned unexpectedly\n");
         return 0;
     }
     return *farkas_progress == FARKAS_ALL_EQUAL;
 }
 #endif
 
-/* Runs one test in this process; returns whether all was as expected. */
+/* Runs one test in this process. Returns whether it passed. */
 static int farkas_run_here(const struct farkas_test *test)
 {
     farkas_reset();

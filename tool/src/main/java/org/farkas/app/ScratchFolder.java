@@ -27,7 +27,7 @@ import org.farkas.base.FullDisk;
  */
 public final class ScratchFolder implements AutoCloseable {
   private static final String ELSEWHERE =
-      "set TMPDIR and FARKAS_JAVA_OPTS=-Djava.io.tmpdir=... to one that can be written";
+      "set TMPDIR and FARKAS_JAVA_OPTS=-Djava.io.tmpdir=... to a writable folder";
 
   private static final String PREFIX = "farkas";
   private static final String LOCK = "farkas.lock";

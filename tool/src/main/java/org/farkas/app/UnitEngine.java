@@ -274,7 +274,7 @@ public interface UnitEngine extends AutoCloseable {
     }
 
     public List<String> comments() {
-      List<String> comments = new ArrayList<>(List.of("There for this path: " + path));
+      List<String> comments = new ArrayList<>(List.of("Covers this path: " + path));
       oracle.ifPresent(check -> comments.add("oracle: " + check.verdict().label()));
       return comments;
     }

@@ -34,6 +34,7 @@ public final class DiagnosticException extends RuntimeException {
   /** A broken invariant of ours. */
   public static DiagnosticException internal(String code, String message) {
     return new DiagnosticException(
-        Diagnostic.of(Category.INTERNAL, code, message, "please report this with the input"));
+        Diagnostic.of(
+            Category.INTERNAL, code, message, "please report this bug and include the input"));
   }
 }

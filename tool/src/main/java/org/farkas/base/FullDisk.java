@@ -75,6 +75,6 @@ public final class FullDisk {
 
   private static Diagnostic diagnostic(Path where, String advice) {
     return Diagnostic.of(
-        Category.RESOURCES, CODE, "no space is left where " + where + " is", advice);
+        Category.RESOURCES, CODE, "no space is left on the device of " + where, advice);
   }
 }

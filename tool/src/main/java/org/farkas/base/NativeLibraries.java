@@ -102,7 +102,7 @@ public final class NativeLibraries {
           Diagnostic.of(
               Category.USER,
               "cache-not-a-folder",
-              "the cache folder's name is not a path: " + e.getMessage(),
+              "the name of the cache folder is not a valid path: " + e.getMessage(),
               "correct FARKAS_CACHE or XDG_CACHE_HOME"),
           e);
     }
@@ -132,14 +132,15 @@ public final class NativeLibraries {
 
   private static DiagnosticException notUnpacked(String fileName, Path folder, IOException e) {
     if (FullDisk.caused(e, folder)) {
-      return FullDisk.failure(folder, "free some, or set FARKAS_CACHE to where there is room", e);
+      return FullDisk.failure(
+          folder, "free some disk space, or set FARKAS_CACHE to a folder on another disk", e);
     }
     return new DiagnosticException(
         Diagnostic.of(
             Category.RESOURCES,
             "cache-not-writable",
             "can't unpack %s into %s: %s".formatted(fileName, folder, e),
-            "set FARKAS_CACHE to a folder that can be written and has room"),
+            "set FARKAS_CACHE to a writable folder with enough free space"),
         e);
   }
 

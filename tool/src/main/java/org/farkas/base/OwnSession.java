@@ -30,7 +30,7 @@ public final class OwnSession {
   public static List<String> of(List<String> command) throws IOException {
     String program = command.getFirst();
     if (!canStart(program)) {
-      throw new IOException(program + " is no program that can be executed");
+      throw new IOException(program + " is not an executable program");
     }
     if (LAUNCHER.isEmpty()) {
       return command;

@@ -14,9 +14,9 @@ final class CallArguments {
       paramLabel = "N",
       defaultValue = "1",
       description =
-          "Let tests call the function up to N times, one call after the other: what it keeps"
-              + " between calls (static locals above all) is reached so. More calls are tried only"
-              + " for what fewer do not decide (default: 1).")
+          "Let a test call the function up to N times, to reach state that is kept between calls,"
+              + " such as static locals. Longer sequences are tried only for targets that shorter"
+              + " ones leave undecided (default: 1).")
   int calls = 1;
 
   @Option(
@@ -24,17 +24,17 @@ final class CallArguments {
       paramLabel = "N",
       defaultValue = "0",
       description =
-          "Let each of the first N reads of volatile objects in a run give a value of its own, as"
-              + " hardware and interrupts do. Only what memory that keeps its value does not reach"
-              + " is tested so; such tests need 'farkas replay' (default: 0).")
+          "Let each of the first N volatile reads of a run return a new value, as hardware and"
+              + " interrupts do. Used only for targets that constant values do not reach. Such"
+              + " tests run only with 'farkas replay' (default: 0).")
   int volatileReads;
 
   @Option(
       names = "--variadic",
       paramLabel = "TYPE[,TYPE...]",
       description =
-          "Types of the arguments that variadic functions get behind their parameters ('int,char"
-              + " *'); these are inputs, called variadic_1, variadic_2...")
+          "Types of the arguments passed for '...', such as 'int,char *'. They become the inputs"
+              + " variadic_1, variadic_2 and so on.")
   String variadic = "";
 
   /** The types of arguments behind those of the parameters. */
@@ -60,17 +60,18 @@ final class CallArguments {
     }
     if (calls > 1 && ofPaths) {
       throw bad(
-          "--calls needs a criterion with targets, not paths",
-          "leave it out: paths are those of one call");
+          "--calls cannot be used with a path criterion",
+          "remove it: a path belongs to a single call");
     }
     if (calls > 1 && testComp) {
-      throw bad("--framework test-comp has no tests of several calls", "leave one out");
+      throw bad(
+          "--framework test-comp cannot be used with --calls", "remove one of the two options");
     }
     if (calls > 1 && functions.contains("main")) {
-      throw bad("a program's main is called once", "leave --calls out for it");
+      throw bad("main is called only once", "remove --calls for this function");
     }
     if (calls > 1 && countPaths) {
-      throw bad("--count-paths counts the paths of one call", "leave --calls out");
+      throw bad("--count-paths counts the paths of one call", "remove --calls");
     }
   }
 
@@ -78,17 +79,15 @@ final class CallArguments {
     if (volatileReads < 0 || volatileReads > VolatileReads.MOST_READS) {
       throw bad(
           "--volatile-reads must be between 0 and " + VolatileReads.MOST_READS,
-          "it is how many reads of a run give values of their own");
+          "it is the number of reads in a run that return new values");
     }
     if (volatileReads > 0 && ofPaths) {
       throw bad(
-          "--volatile-reads needs a criterion with targets, not paths",
-          "leave it out: on paths volatile objects keep what they hold");
+          "--volatile-reads cannot be used with a path criterion",
+          "remove it: path enumeration assumes constant volatile objects");
     }
     if (volatileReads > 0 && countPaths) {
-      throw bad(
-          "--count-paths counts paths on which volatile objects keep what they hold",
-          "leave --volatile-reads out");
+      throw bad("--count-paths assumes constant volatile objects", "remove --volatile-reads");
     }
   }
 

@@ -1,14 +1,17 @@
 package org.farkas.cli;
 
-import java.util.LinkedHashSet;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
-import java.util.SequencedSet;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import org.farkas.app.certify.CertifyJob;
 import org.farkas.app.certify.CertifyOptions;
 import org.farkas.app.certify.CertifyResult;
 import org.farkas.certificate.Certificate;
 import org.farkas.job.ExitStatus;
+import org.farkas.model.Assumption;
+import org.farkas.report.AssumptionText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -17,8 +20,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "certify",
     description = {
-      "Shows the claims of certificates again: rebuilds every question from the source, and asks a"
-          + " solver of your choice."
+      "Checks the certificates of infeasible targets: rebuilds every query from the source and runs"
+          + " a solver on it."
     },
     customSynopsis = "farkas certify [OPTION]... FOLDER",
     sortOptions = false,
@@ -29,22 +32,21 @@ final class CertifyCommand implements Callable<ExitStatus> {
 
   @Parameters(
       paramLabel = "FOLDER",
-      description = "The folder of one function's results, or the folder of all: farkas-out.")
+      description = "The output folder (farkas-out), or the folder of one function in it.")
   String folder;
 
   @Option(
       names = "--solver",
       paramLabel = "SOLVER",
       description =
-          "z3 or bitwuzla; or a program that is given the path of an SMT-LIB 2 script and answers"
-              + " sat, unsat or unknown (default: z3, and bitwuzla too where z3 helped to find the"
-              + " proof).")
+          "z3, bitwuzla, or a program that takes the path of an SMT-LIB 2 script and prints sat,"
+              + " unsat or unknown (default: z3, plus bitwuzla if z3 helped to find the proof).")
   String solver;
 
   @Option(
       names = "--export",
       paramLabel = "FOLDER",
-      description = "Also write the refuted questions there, as SMT-LIB 2 scripts.")
+      description = "Also write the unsatisfiable queries to FOLDER as SMT-LIB 2 scripts.")
   String export;
 
   @Option(
@@ -52,14 +54,14 @@ final class CertifyCommand implements Callable<ExitStatus> {
       paramLabel = "TIME",
       defaultValue = "2m",
       converter = Durations.class,
-      description = "For each certificate (default: 2m).")
+      description = "Time limit for each certificate (default: 2m).")
   long timeoutMillis;
 
   @Option(
       names = "--trust-flags",
       description =
-          "Give clang all flags that certificates name, also those that may load code or write"
-              + " files (-Xclang, -fplugin, @FILE).")
+          "Pass all flags recorded in the certificates to clang, including those that can load code"
+              + " or write files (-Xclang, -fplugin, @FILE).")
   boolean trustFlags;
 
   CertifyCommand(Session session) {
@@ -93,17 +95,21 @@ final class CertifyCommand implements Callable<ExitStatus> {
 
   private String text(CertifyResult result) {
     StringBuilder text = new StringBuilder();
+    List<Assumption> shared = sharedAssumptions(result);
     for (CertifyResult.Item item : result.items()) {
       String name = item.unit() + "/" + item.id();
       switch (item.verdict()) {
         case CertifyResult.Confirmed confirmed -> {
           text.append(
               "%s: confirmed by %s, %s\n"
-                  .formatted(name, confirmed.solver(), counted(confirmed.questions(), "question")));
+                  .formatted(name, confirmed.solver(), queries(confirmed.questions())));
           confirmed.claims().forEach(claim -> text.append(line(claim)));
-          SequencedSet<String> assuming = new LinkedHashSet<>();
-          confirmed.assumptions().forEach(each -> assuming.add(each.toString()));
-          assuming.forEach(each -> text.append("  assuming ").append(each).append('\n'));
+          text.append(
+              assumptionLines(
+                  "  also assumes ",
+                  confirmed.assumptions().stream()
+                      .filter(each -> !shared.contains(each))
+                      .toList()));
         }
         case CertifyResult.NotConfirmed not -> {
           text.append(name).append(": not confirmed\n");
@@ -119,16 +125,40 @@ final class CertifyCommand implements Callable<ExitStatus> {
             text.append(name).append(": refused: ").append(refused.why()).append('\n');
       }
     }
+    if (!shared.isEmpty()) {
+      text.append("All confirmed certificates assume:\n").append(assumptionLines("  ", shared));
+    }
     result
         .uncertified()
         .forEach(
             each ->
                 text.append(each)
-                    .append(" is called infeasible without a certificate for its assumptions\n"));
+                    .append(" is marked infeasible, but no certificate matches its assumptions\n"));
     text.append(
         "%d of %s confirmed\n"
             .formatted(result.confirmed(), counted(result.items().size(), "certificate")));
     return text.toString();
+  }
+
+  private static List<Assumption> sharedAssumptions(CertifyResult result) {
+    List<List<Assumption>> proofs = new ArrayList<>();
+    for (CertifyResult.Item item : result.items()) {
+      if (item.verdict() instanceof CertifyResult.Confirmed confirmed) {
+        proofs.add(confirmed.assumptions());
+      }
+    }
+    return AssumptionText.shared(proofs);
+  }
+
+  private static String assumptionLines(String prefix, List<Assumption> assumptions) {
+    return assumptions.stream()
+        .map(each -> prefix + AssumptionText.of(each) + "\n")
+        .distinct()
+        .collect(Collectors.joining());
+  }
+
+  private static String queries(int count) {
+    return count + (count == 1 ? " query" : " queries");
   }
 
   private static String line(Certificate.Claim claim) {

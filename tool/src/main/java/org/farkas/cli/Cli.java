@@ -68,7 +68,7 @@ final class Cli {
       CommandLine chosen = parsed.commandSpec().commandLine();
       Ansi ansi = session.console().style().ansi() ? Ansi.ON : Ansi.OFF;
       if (parsed.isUsageHelpRequested()) {
-        session.console().print(chosen.getUsageMessage(ansi));
+        session.console().print(help(chosen, arguments, ansi));
         return ExitStatus.DECIDED;
       }
       if (parsed.isVersionHelpRequested()) {
@@ -90,15 +90,24 @@ final class Cli {
     }
   }
 
+  private static String help(CommandLine command, List<String> arguments, Ansi ansi) {
+    if (!(command.getCommandSpec().userObject() instanceof GenerateCommand)) {
+      return command.getUsageMessage(ansi);
+    }
+    return arguments.contains("-h")
+        ? GenerateHelp.brief(command, ansi)
+        : GenerateHelp.full(command, ansi);
+  }
+
   private static String message(CommandLine.ParameterException e) {
     if (e instanceof CommandLine.UnmatchedArgumentException unmatched) {
-      return "this is not understood: " + String.join(" ", unmatched.getUnmatched());
+      return "unknown option or extra argument: " + String.join(" ", unmatched.getUnmatched());
     }
     return e.getMessage().lines().findFirst().orElse("bad arguments");
   }
 
   private static String advice(CommandLine.ParameterException e) {
     String name = e.getCommandLine().getCommandSpec().qualifiedName();
-    return "see " + name + " --help; flags for clang stand after --";
+    return "see " + name + " --help; flags for clang go after --";
   }
 }

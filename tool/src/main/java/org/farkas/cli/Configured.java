@@ -50,7 +50,9 @@ record Configured(GenerateOptions options, FunctionSections sections) {
     Path file = FileArguments.path(named);
     if (!Files.isRegularFile(file)) {
       throw DiagnosticException.user(
-          "file-missing", "there is no file " + file, "--config none does without");
+          "file-missing",
+          "there is no file " + file,
+          "use --config none to run without a configuration file");
     }
     return Optional.of(ConfigurationFile.read(file));
   }

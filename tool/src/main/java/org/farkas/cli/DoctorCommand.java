@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 /** {@code farkas doctor}. */
 @Command(
     name = "doctor",
-    description = "Tries what Farkas needs of this machine: what works here.",
+    description = "Checks that this machine has everything that Farkas needs.",
     customSynopsis = "farkas doctor",
     mixinStandardHelpOptions = true,
     versionProvider = VersionText.class)

@@ -15,7 +15,7 @@ final class Durations implements ITypeConverter<Long> {
     Matcher matcher = FORM.matcher(text);
     if (!matcher.matches()) {
       throw new TypeConversionException(
-          "'" + text + "' is no duration; write 500ms, 60s, 2m or 1h");
+          "'" + text + "' is not a duration; write 500ms, 60s, 2m or 1h");
     }
     long unitMillis =
         switch (matcher.group(2)) {

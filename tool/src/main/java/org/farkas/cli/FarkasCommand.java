@@ -10,8 +10,8 @@ import picocli.CommandLine.Command;
     name = "farkas",
     customSynopsis = "farkas COMMAND [OPTION]... [-- CLANG-FLAG...]",
     description =
-        "Generates unit tests for C that reach every coverage target, and proves which targets no"
-            + " input can reach.",
+        "Generates unit tests for C and Java that reach every reachable coverage target. For C, it"
+            + " also proves which targets no input can reach.",
     sortOptions = false,
     mixinStandardHelpOptions = true,
     versionProvider = VersionText.class)
@@ -20,7 +20,7 @@ final class FarkasCommand implements Callable<ExitStatus> {
   public ExitStatus call() {
     throw DiagnosticException.user(
         "no-command",
-        "which command?",
-        "generate, list, replay, certify or doctor; see farkas --help");
+        "no command given",
+        "use generate, list, replay, certify or doctor; see farkas --help");
   }
 }

@@ -31,7 +31,7 @@ final class FileArguments {
       }
       return Path.of(name);
     } catch (InvalidPathException e) {
-      throw DiagnosticException.user("bad-path", "this is no file name: " + e.getMessage(), "");
+      throw DiagnosticException.user("bad-path", "invalid file name: " + e.getMessage(), "");
     }
   }
 }

@@ -42,10 +42,9 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "generate",
     description = {
-      "Generates tests for C and Java code, and proves what no test can reach.",
-      "PATH is a compile_commands.json, a folder or a C file: each file gets one suite. With"
-          + " --function or --all, each function of one file gets its own.",
-      "For Java, PATH is a source file, a jar, a folder or a Maven project; or use --class.",
+      "Generates tests for C and Java code. For C, also proves which targets no test can reach.",
+      "C: PATH is a file, a folder or a compile_commands.json. Each file gets one suite.",
+      "Java: PATH is a source file, a jar, a folder or a Maven project.",
       "Everything after -- goes to clang: -- -I include -D NDEBUG -std=c11"
     },
     customSynopsis = "farkas generate [OPTION]... PATH [-- CLANG-FLAG...]",
@@ -64,39 +63,36 @@ final class GenerateCommand implements Callable<ExitStatus> {
   @Option(
       names = "--function",
       paramLabel = "NAME",
-      description = "A function to generate tests for; may be given several times.")
+      description = "Test only this function, in its own suite (repeatable).")
   List<String> functions = new ArrayList<>();
 
-  @Option(names = "--all", description = "Every function that the file defines.")
+  @Option(names = "--all", description = "Test every function of one file, each in its own suite.")
   boolean all;
 
   @Option(
       names = "--with",
       paramLabel = "FILE",
       description =
-          "Another C file of the program, with the same flags: what it defines runs as it is,"
-              + " instead of being an input. May be given several times. Its decisions are no"
-              + " targets.")
+          "Link another C file of the program, compiled with the same flags (repeatable). Its"
+              + " functions and variables replace stubs and inputs. Its decisions are not targets.")
   List<String> others = List.of();
 
   @Option(
       names = "--criterion",
-      paramLabel = "NAME[,NAME...]",
+      paramLabel = "NAMES",
       description =
-          "What to cover: statement, branch, condition, condition-decision, multiple-condition,"
-              + " mcdc (masking MC/DC, the default), mcdc-unique-cause, values,"
-              + " unconstrained-edges; several in one run parted by commas. Alone: paths, one test"
-              + " for every feasible path, or k-paths=K, one for each with at most K iterations of"
-              + " each loop. Java: branch (default) or exceptions.")
+          "What to cover; separate several with commas. C: mcdc (default), mcdc-unique-cause,"
+              + " statement, branch, condition, condition-decision, multiple-condition, values,"
+              + " unconstrained-edges; or alone: paths, k-paths=K. Java: branch (default),"
+              + " exceptions.")
   Optional<String> criterion = Optional.empty();
 
   @Option(
       names = "--scope",
       paramLabel = "function|static|all",
       description =
-          "Whose decisions are targets: the function's own; also those of static functions of the"
-              + " file that it calls (default); or of everything with source that it calls (default"
-              + " for test-comp).")
+          "Which functions have targets: only the tested function; also the static functions that"
+              + " it calls (default); or all called functions with source (default for test-comp).")
   Optional<String> scope = Optional.empty();
 
   @Mixin StrategyArguments strategy = new StrategyArguments();
@@ -106,31 +102,29 @@ final class GenerateCommand implements Callable<ExitStatus> {
       paramLabel = "TIME",
       defaultValue = "30s",
       converter = Durations.class,
-      description =
-          "Time to search each function, such as 500ms, 60s, 2m (default: 30s). Reading and"
-              + " building the file come before, writing comes behind.")
+      description = "Search time per function, such as 500ms or 2m (default: 30s).")
   long budgetMillis = 30_000;
 
   @Option(
       names = "--deterministic",
       description =
-          "Let --budget limit counted work instead of time: the same command then does the same"
-              + " again, on any machine at any load. The work that takes a fast machine a second"
-              + " counts as about one.")
+          "Measure --budget in counted work instead of time, so that a command gives the same"
+              + " result on any machine under any load. One second of work takes about one second"
+              + " on a fast machine.")
   boolean deterministic;
 
   @Option(
       names = "--seed",
       paramLabel = "N",
       defaultValue = "1",
-      description = "Seed of the random choices (default: 1).")
+      description = "Seed for random choices (default: 1).")
   long seed = 1;
 
   @Option(
       names = "--out",
       paramLabel = "FOLDER",
       defaultValue = "farkas-out",
-      description = "Where results go, in a folder per function (default: farkas-out).")
+      description = "Output folder (default: farkas-out).")
   String out = "farkas-out";
 
   @Option(
@@ -138,9 +132,8 @@ final class GenerateCommand implements Callable<ExitStatus> {
       paramLabel = "NAME",
       defaultValue = "plain",
       description =
-          "What the suites are written for: plain (default: C programs of their own), cmocka,"
-              + " check, unity (also for Ceedling), googletest, cpputest, or test-comp (inputs"
-              + " alone, as XML; file-scope variables keep their initial values then).")
+          "C test framework: plain (default, needs none), cmocka, check, unity (also Ceedling),"
+              + " googletest, cpputest or test-comp.")
   String framework = "plain";
 
   @Mixin ProjectArguments project = new ProjectArguments();
@@ -158,43 +151,44 @@ final class GenerateCommand implements Callable<ExitStatus> {
       names = "--config",
       paramLabel = "FILE|none",
       description =
-          "A file of options for source files and functions (default: farkas.yaml beside the"
-              + " source, if there is one). The command line wins over it.")
+          "Read options from FILE (default: farkas.yaml next to the source, if it exists). Options"
+              + " on the command line take precedence.")
   String config = "";
 
   @Option(
       names = "--precondition",
       paramLabel = "FUNCTION",
       description =
-          "A function of the file with the same parameters that returns 0 for inputs that are not"
-              + " meant. It has no targets and adds no paths; proofs that rest on it name it.")
+          "A function in the file that has the same parameters and returns 0 for invalid inputs. It"
+              + " adds no targets or paths. Proofs list it as an assumption.")
   String precondition = "";
 
   @Option(
       names = "--seeds",
       paramLabel = "FOLDER",
       description =
-          "Tests that there are already, as an earlier run stored them (its --out folder, a unit's"
-              + " folder, or one with inputs.json files). They are kept, and only gaps are filled.")
+          "Keep the tests of an earlier run and add tests only for the gaps. FOLDER is its --out"
+              + " folder, the folder of one function, or any folder with inputs.json files.")
   String seeds = "";
 
   @Mixin CallArguments calls = new CallArguments();
 
   @Option(
       names = "--count-paths",
-      description = "Follow every path, even when all targets are decided, and report how many.")
+      description =
+          "Explore every path, even after all targets are decided, and report the number of paths.")
   boolean countPaths;
 
   @Mixin PathArguments paths = new PathArguments();
 
   @Option(
       names = "--wrap",
-      description = "Signed overflow wraps around (-fwrapv) instead of being a finding.")
+      description = "Let signed overflow wrap around (-fwrapv) instead of reporting it as a fault.")
   boolean wrap;
 
   @Option(
       names = "--allow-uncontained",
-      description = "Run the code under test even if this system can't contain it fully.")
+      description = "Run the code under test even if this system cannot sandbox it fully.")
   boolean allowUncontained;
 
   GenerateCommand(Session session) {
@@ -214,7 +208,8 @@ final class GenerateCommand implements Callable<ExitStatus> {
             : Configured.find(config, file.path());
     if (!named && configuration.filter(each -> !each.functions(file.path()).isEmpty()).isEmpty()) {
       configuration = Configured.findOfProject(config, file.path());
-      configuration.ifPresent(each -> session.console().note("with the options of " + each.file()));
+      configuration.ifPresent(
+          each -> session.console().note("using the options in " + each.file()));
       return new ProjectCommand(session, given, configuration, this).call();
     }
     for (String option : ProjectArguments.NAMES) {
@@ -222,12 +217,12 @@ final class GenerateCommand implements Callable<ExitStatus> {
         throw DiagnosticException.user(
             "bad-option",
             option + " is for project runs",
-            "name no function, neither here nor in farkas.yaml, and leave --all out");
+            "remove --function, --all and the function names in farkas.yaml");
       }
     }
     Configured configured = new Configured(options(), FunctionSections.NONE);
     if (configuration.isPresent()) {
-      session.console().note("with the options of " + configuration.get().file());
+      session.console().note("using the options in " + configuration.get().file());
       configured =
           Configured.of(configuration.get(), session, given, session.ownArguments(), file.path());
     }
@@ -247,7 +242,7 @@ final class GenerateCommand implements Callable<ExitStatus> {
   GenerateOptions options() {
     if (all && !functions.isEmpty()) {
       throw DiagnosticException.user(
-          "bad-option", "--all and --function exclude each other", "take one of them");
+          "bad-option", "--all and --function cannot be used together", "use only one of them");
     }
     work.check(deterministic);
     checkCalls();
@@ -303,27 +298,30 @@ final class GenerateCommand implements Callable<ExitStatus> {
               if (parts.size() > 1 && parts.stream().anyMatch(GenerateCommand::ofPaths)) {
                 return DiagnosticException.user(
                     "bad-option",
-                    "in --criterion '%s': paths and k-paths=K stand alone".formatted(criterion),
-                    "give the other criteria in a run of their own");
+                    "in --criterion '%s': paths and k-paths=K cannot be combined with other criteria"
+                        .formatted(criterion),
+                    "use a separate run for the other criteria");
               }
               if (ofPaths(criterion) && !criterion.equals("paths")) {
                 return DiagnosticException.user(
                     "bad-option",
-                    "--criterion '%s': the K of k-paths=K is a whole number from 1 to 999999"
+                    "--criterion '%s': K in k-paths=K must be an integer from 1 to 999999"
                         .formatted(criterion),
                     "such as k-paths=2; paths has no limit");
               }
               if (parts.stream().allMatch(part -> Criterion.named(part).isPresent())) {
                 return DiagnosticException.user(
                     "bad-option",
-                    "--criterion '%s' names one twice".formatted(criterion),
-                    "name each once");
+                    "--criterion '%s' names a criterion twice".formatted(criterion),
+                    "name each criterion once");
               }
               String known =
                   Criterion.ALL.stream().map(Criterion::name).collect(Collectors.joining(", "))
                       + ", paths, k-paths=K";
               return DiagnosticException.user(
-                  "bad-option", "there is no criterion '" + criterion + "'", "there are " + known);
+                  "bad-option",
+                  "there is no criterion '" + criterion + "'",
+                  "the choices are " + known);
             });
   }
 
@@ -335,7 +333,7 @@ final class GenerateCommand implements Callable<ExitStatus> {
       throw DiagnosticException.user(
           "bad-option",
           "--alias '%s' names one pointer twice".formatted(twice.get()),
-          "with --calls it speaks of the pointers that different calls get");
+          "that is valid only with --calls, where it relates the pointers of different calls");
     }
     return testComp() ? given.withInitialGlobals() : given;
   }
@@ -361,7 +359,7 @@ final class GenerateCommand implements Callable<ExitStatus> {
   private Optional<Path> seeds() {
     if (!seeds.isEmpty() && ofPaths(criterion.orElse(""))) {
       throw DiagnosticException.user(
-          "bad-option", "--seeds needs a criterion with targets, not paths", "leave it out");
+          "bad-option", "--seeds cannot be used with a path criterion", "remove the option");
     }
     return seeds.isEmpty() ? Optional.empty() : Optional.of(FileArguments.path(seeds));
   }
@@ -372,7 +370,9 @@ final class GenerateCommand implements Callable<ExitStatus> {
       String known =
           SuiteFormat.all().stream().map(SuiteFormat::name).collect(Collectors.joining(", "));
       throw DiagnosticException.user(
-          "bad-option", "there is no framework '" + framework + "'", "there are plain, " + known);
+          "bad-option",
+          "there is no framework '" + framework + "'",
+          "the choices are plain, " + known);
     }
     return found;
   }
@@ -389,6 +389,6 @@ final class GenerateCommand implements Callable<ExitStatus> {
       }
     }
     throw DiagnosticException.user(
-        "bad-option", "there is no scope '" + scope + "'", "there are function, static, all");
+        "bad-option", "there is no scope '" + scope + "'", "the choices are function, static, all");
   }
 }

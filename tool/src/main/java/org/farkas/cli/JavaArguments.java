@@ -22,7 +22,7 @@ final class JavaArguments {
   @Option(
       names = {"--class-path", "--classpath", "-cp"},
       paramLabel = "PATH[:PATH...]",
-      description = "Java: the jars and class folders of the code and its dependencies.")
+      description = "Java: jars and class folders of the code and its dependencies.")
   List<String> classPath = new ArrayList<>();
 
   /** The Java code that the command names; empty if it names C. */

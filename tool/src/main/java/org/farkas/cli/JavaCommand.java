@@ -57,7 +57,7 @@ final class JavaCommand {
         asTyped.config.isEmpty()
             ? configurationFor(path.orElse(Path.of("")))
             : Configured.find(asTyped.config, Path.of(""));
-    configuration.ifPresent(each -> session.console().note("with the options of " + each.file()));
+    configuration.ifPresent(each -> session.console().note("using the options in " + each.file()));
     this.command =
         configuration.map(file -> Configured.ofProject(file, session, given)).orElse(asTyped);
   }
@@ -116,10 +116,10 @@ final class JavaCommand {
             console,
             session.budget());
     console.print(
-        ProjectSummary.of(
+        ProjectSummary.ofJava(
             outcome.report(), (System.nanoTime() - startNanos) / 1_000_000, console.style()));
     console.print(
-        "\nThe suites: %s\nAll results: %s\n"
+        "\nSuites: %s\nAll results: %s\n"
             .formatted(
                 options.out().resolve("*/tests"), options.out().resolve(ProjectJson.FILE_NAME)));
     return outcome.status();
@@ -140,7 +140,7 @@ final class JavaCommand {
                     DiagnosticException.user(
                         "bad-option",
                         "Java has no criterion '" + criteria.replaceFirst("^branch,", "") + "'",
-                        "there are branch and exceptions")),
+                        "the choices are branch and exceptions")),
         command.strategy.forJava(),
         new Work(command.budgetMillis, command.deterministic, command.seed, 1, 1),
         FileArguments.path(command.out),

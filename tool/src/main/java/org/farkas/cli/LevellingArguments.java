@@ -19,16 +19,16 @@ final class LevellingArguments {
       names = "--top-paths",
       paramLabel = "K",
       description =
-          "For --strategy cdg (paths chosen by control dependence and MaxSAT) and levelling-cdg"
-              + " (levelling, then cdg): how many paths compete for each test (default: 5).")
+          "With --strategy cdg or levelling-cdg: the number of candidate paths for each test"
+              + " (default: 5).")
   Optional<Integer> topPaths = Optional.empty();
 
   @Option(
       names = "--retries",
       paramLabel = "N",
       description =
-          "For --strategy levelling (flips the conditions of one nesting level together), cdg and"
-              + " levelling-cdg: stop after N tries in a row that bring nothing (default: 10).")
+          "With --strategy levelling, cdg or levelling-cdg: stop after N attempts in a row without"
+              + " new coverage (default: 10).")
   Optional<Integer> retries = Optional.empty();
 
   /**
@@ -54,7 +54,7 @@ final class LevellingArguments {
       throw DiagnosticException.user(
           "bad-option",
           "%s does not apply to --strategy %s".formatted(option, chosen),
-          "leave it out, or take one of " + String.join(", ", strategies));
+          "remove the option, or use one of " + String.join(", ", strategies));
     }
     if (value.get() < 1 || value.get() > MOST) {
       throw DiagnosticException.user(

@@ -21,8 +21,9 @@ import picocli.CommandLine.Option;
 @Command(
     name = "list",
     description = {
-      "Lists a C file's functions, decisions, conditions and numbers of targets.",
-      "For Java, lists the methods of a class, or the classes of a project, with their targets.",
+      "Lists the functions, decisions, conditions and targets of a C file, or the methods of a Java"
+          + " class.",
+      "For a Java project, lists its classes with their targets.",
       "Everything after -- goes to clang."
     },
     customSynopsis = "farkas list [OPTION]... FILE [-- CLANG-FLAG...]",
@@ -39,7 +40,7 @@ final class ListCommand implements Callable<ExitStatus> {
   @Option(
       names = "--function",
       paramLabel = "NAME",
-      description = "Only this function; may be given several times.")
+      description = "List only this function (repeatable).")
   List<String> functions = new ArrayList<>();
 
   /** What any criterion asks for, to be counted. */
@@ -51,7 +52,8 @@ final class ListCommand implements Callable<ExitStatus> {
   @Option(
       names = "--config",
       paramLabel = "FILE|none",
-      description = "Where flags for clang are taken from too (default: farkas.yaml beside FILE).")
+      description =
+          "Also read flags for clang from this file (default: farkas.yaml next to the source).")
   String config = "";
 
   ListCommand(Session session) {

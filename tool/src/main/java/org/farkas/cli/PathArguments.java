@@ -22,48 +22,48 @@ final class PathArguments {
       names = "--aliases",
       paramLabel = "late|theory|eager",
       description =
-          "With paths: how accesses at unknown places are treated. As relations whose indexes are"
-              + " labelled late (default), by the SMT solver (theory), or by trying every index"
-              + " where it is met (eager: several tests for one path).")
+          "How to handle memory accesses with a symbolic index: as relations whose indexes are"
+              + " chosen late (late, the default), in the SMT solver (theory), or by trying every"
+              + " index at once (eager, which gives several tests per path).")
   String aliases = "";
 
   @Option(
       names = "--oracle",
       paramLabel = "FUNCTION",
       description =
-          "With paths: a function of the file that judges each test: 1 pass, 0 fail, -1"
-              + " inconclusive. Its parameters are called like those of the unit (as after the"
-              + " call), old_ and such a name or a variable's (as before the call), or result.")
+          "A function in the file that judges each test: it returns 1 (pass), 0 (fail) or -1"
+              + " (inconclusive). Name each of its parameters NAME (a parameter after the call),"
+              + " old_NAME (a parameter or variable before the call) or result.")
   String oracle = "";
 
   @Option(
       names = "--external-aliases",
       paramLabel = "forbidden|tried",
       description =
-          "With paths: pointers among the inputs never lead to the same memory (forbidden), or all"
-              + " ways in which they can are tried. Otherwise they don't, and where it would matter"
-              + " the enumeration is called incomplete.")
+          "Whether input pointers never alias (forbidden), or all aliasing is explored (tried). By"
+              + " default they do not alias, and the enumeration is reported as incomplete if"
+              + " aliasing could matter.")
   String externalAliases = "";
 
   @Option(
       names = "--measure",
       paramLabel = "instructions|calls|loop-iterations|conditions",
-      description = "With paths: report the path with the largest count; may be given repeatedly.")
+      description = "Report the path with the highest count of this measure (repeatable).")
   List<String> measures = new ArrayList<>();
 
   @Option(
       names = "--kept-tests",
       paramLabel = "N",
       description =
-          "With paths: how many tests the emitted program holds at most (default: 1000);"
-              + " paths.jsonl has all of them.")
+          "The maximum number of tests in the generated program (default: 1000). paths.jsonl has"
+              + " all tests.")
   Integer keptTests;
 
   @Option(
       names = "--resume",
       description =
-          "With paths: go on with the enumeration that was interrupted in the same folder, without"
-              + " losing or repeating a path.")
+          "Continue an interrupted enumeration in the same output folder. No path is lost or"
+              + " repeated.")
   boolean resume;
 
   /** What was asked, if the criterion is about paths. */
@@ -77,8 +77,8 @@ final class PathArguments {
           || resume) {
         throw DiagnosticException.user(
             "bad-option",
-            "--aliases, --oracle, --external-aliases, --measure, --kept-tests and"
-                + " --resume need paths as criterion",
+            "--aliases, --oracle, --external-aliases, --measure, --kept-tests and --resume need a"
+                + " path criterion",
             "add --criterion paths");
       }
       return Optional.empty();
@@ -87,7 +87,7 @@ final class PathArguments {
       throw DiagnosticException.user(
           "bad-option",
           "--resume and --aliases do not work with --strategy " + strategy,
-          "leave them out, or use the default strategy");
+          "remove them, or use the default strategy");
     }
     if (keptTests != null && keptTests < 0) {
       throw DiagnosticException.user("bad-option", "--kept-tests must not be negative", "");
@@ -132,6 +132,6 @@ final class PathArguments {
 
   private static DiagnosticException unknown(String option, String given, String known) {
     return DiagnosticException.user(
-        "bad-option", option + " has no value '" + given + "'", "there are " + known);
+        "bad-option", option + " has no value '" + given + "'", "the choices are " + known);
   }
 }

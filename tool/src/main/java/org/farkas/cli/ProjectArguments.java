@@ -27,49 +27,47 @@ final class ProjectArguments {
   @Option(
       names = "--include",
       paramLabel = "GLOB",
-      description = "Project runs: test only the files that match; may be given several times.")
+      description = "Test only the files that match (repeatable).")
   List<String> includes = new ArrayList<>();
 
   @Option(
       names = "--exclude",
       paramLabel = "GLOB",
-      description =
-          "Project runs: leave out the files and headers that match; may be given several times.")
+      description = "Skip the files and headers that match (repeatable).")
   List<String> excludes = new ArrayList<>();
 
   @Option(
       names = "--callees",
       paramLabel = "stub|real",
       description =
-          "Project runs: functions of the project's other files are stubs (default), or are"
-              + " linked.")
+          "Replace functions from other files of the project with stubs (default), or link the real"
+              + " ones.")
   String callees = "stub";
 
   @Option(
       names = "--total-budget",
       paramLabel = "TIME",
       converter = Durations.class,
-      description = "Project runs: the time for all files (default: 3s per function).")
+      description = "Time for the whole project (default: 3s per function).")
   Optional<Long> totalMillis = Optional.empty();
 
   @Option(
       names = "--require",
       paramLabel = "CRITERION=PERCENT[,...]",
       description =
-          "Project runs: exit with 1 unless the suites cover this share of the feasible targets,"
-              + " such as mcdc=100,branch=95.")
+          "Exit with 1 unless the suites cover this percentage of the feasible targets, such as"
+              + " mcdc=100,branch=95.")
   List<String> require = new ArrayList<>();
 
   @Option(
       names = "--accept",
-      description =
-          "Project runs: rewrite the expectations of stored tests whose results have changed.")
+      description = "Update the expected values of stored tests whose results have changed.")
   boolean accept;
 
   boolean realCallees() {
     if (!Set.of("stub", "stubs", "real").contains(callees)) {
       throw DiagnosticException.user(
-          "bad-option", "--callees is stub or real, not '" + callees + "'", "");
+          "bad-option", "--callees must be stub or real, not '" + callees + "'", "");
     }
     return callees.equals("real");
   }

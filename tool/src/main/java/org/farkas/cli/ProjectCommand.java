@@ -149,7 +149,7 @@ final class ProjectCommand {
     return DiagnosticException.user(
         "no-function-chosen",
         what + " for single functions, not for a project",
-        "choose with --function NAME, or take --all");
+        "use --function NAME or --all");
   }
 
   /** A criterion that is required is searched for too. */
@@ -162,7 +162,7 @@ final class ProjectCommand {
         .orElseThrow(
             () ->
                 DiagnosticException.user(
-                    "bad-option", "--require exceptions is for Java", "leave it out"));
+                    "bad-option", "--require exceptions is for Java", "remove the option"));
   }
 
   private ModuleOptions optionsOf(Path file) {

@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
 /** {@code farkas replay}. */
 @Command(
     name = "replay",
-    description = "Runs a stored suite again, without any search, and reports what it covers.",
+    description = "Runs a stored suite again without searching, and reports its coverage.",
     customSynopsis = "farkas replay [OPTION]... FOLDER",
     sortOptions = false,
     mixinStandardHelpOptions = true,
@@ -39,7 +39,7 @@ final class ReplayCommand implements Callable<ExitStatus> {
 
   @Option(
       names = "--allow-uncontained",
-      description = "Run the code under test even if this system can't contain it fully.")
+      description = "Run the code under test even if this system cannot sandbox it fully.")
   boolean allowUncontained;
 
   ReplayCommand(Session session) {
@@ -122,7 +122,7 @@ final class ReplayCommand implements Callable<ExitStatus> {
                 .formatted(
                     tests,
                     units.size(),
-                    others == 0 ? "all as before" : others + " of the functions not as before"));
+                    others == 0 ? "all unchanged" : others + " of the functions changed"));
     return status;
   }
 
@@ -134,8 +134,8 @@ final class ReplayCommand implements Callable<ExitStatus> {
                 result.function(),
                 result.tests(),
                 result.deviations().isEmpty()
-                    ? (result.lost().isEmpty() ? "all as before" : "with the same results")
-                    : result.deviations().size() + " not as before",
+                    ? (result.lost().isEmpty() ? "all unchanged" : "with the same results")
+                    : result.deviations().size() + " changed",
                 result.targets().size() - result.notCovered().size(),
                 result.targets().size(),
                 result.criterion()));

@@ -27,7 +27,7 @@ final class ShapeArguments {
       names = "--range",
       paramLabel = "X=LOW..HIGH",
       description =
-          "The scalar X is between LOW and HIGH, inclusive (x=0..100, list->next.level=-5..5,"
+          "Limit the scalar X to LOW..HIGH, inclusive (x=0..100, list->next.level=-5..5,"
               + " table[*].id=1..9, table[2].id=7..7).")
   List<String> ranges = new ArrayList<>();
 
@@ -41,8 +41,8 @@ final class ShapeArguments {
       names = "--string",
       paramLabel = "S=N",
       description =
-          "The string S has room for N characters, its NUL not counted (s=16, cfg.name=12); S is a"
-              + " pointer to char or an array of char.")
+          "The string S has room for N characters plus the NUL (s=16, cfg.name=12). S is a pointer"
+              + " to char or an array of char.")
   List<String> strings = new ArrayList<>();
 
   @Option(
@@ -58,8 +58,8 @@ final class ShapeArguments {
       names = "--alias",
       paramLabel = "P,Q|P=Q",
       description =
-          "P,Q: the pointers P and Q may lead into the same memory, which is tried at once (Q may"
-              + " be a file-scope variable, too). P=Q: they are the same pointer.")
+          "P,Q: the pointers P and Q may alias, and this is tried from the start. Q may also be a"
+              + " file-scope variable. P=Q: the pointers are equal.")
   List<String> aliases = new ArrayList<>();
 
   @Option(
@@ -67,7 +67,7 @@ final class ShapeArguments {
       paramLabel = "input|initial",
       defaultValue = "input",
       description =
-          "File-scope variables are inputs, or start with their initialisers (default: input).")
+          "Treat file-scope variables as inputs, or keep their initial values (default: input).")
   String globals = "input";
 
   /** The options, checked. */
@@ -92,7 +92,7 @@ final class ShapeArguments {
       if (parsedLengths.containsKey(name)) {
         throw wrong(
             "'%s' has both --length and --string".formatted(name),
-            "--length for a buffer, --string for a string");
+            "use --length for a buffer and --string for a string");
       }
       if (plain.contains(name)) {
         throw wrong("'%s' is both a --string and a --buffer".formatted(name), "");
@@ -109,7 +109,7 @@ final class ShapeArguments {
     if (sides.length != 2 || sides[0].isBlank() || sides[1].isBlank()) {
       throw wrong(
           "--alias '%s' does not name two pointers".formatted(text),
-          "such as p,q if they may share memory, or p=q if they are the same");
+          "write p,q if they may alias, or p=q if they are equal");
     }
     return new Aliases.Alias(sides[0].strip(), sides[1].strip(), equal);
   }
@@ -118,14 +118,15 @@ final class ShapeArguments {
     return switch (globals) {
       case "input" -> true;
       case "initial" -> false;
-      default -> throw wrong("--globals is 'input' or 'initial', not '" + globals + "'", "");
+      default -> throw wrong("--globals must be 'input' or 'initial', not '" + globals + "'", "");
     };
   }
 
   private static String[] split(String option, String text, String example) {
     int equals = text.indexOf('=');
     if (equals <= 0 || equals == text.length() - 1) {
-      throw wrong("%s '%s' has no name and value".formatted(option, text), "such as " + example);
+      throw wrong(
+          "%s '%s' is not of the form NAME=VALUE".formatted(option, text), "such as " + example);
     }
     return new String[] {text.substring(0, equals).strip(), text.substring(equals + 1).strip()};
   }
@@ -167,11 +168,11 @@ final class ShapeArguments {
       }
       BigDecimal value = new BigDecimal(trimmed);
       if (Math.abs((long) value.scale()) > 400) {
-        throw new NumberFormatException("beyond every C type");
+        throw new NumberFormatException("outside the range of every C type");
       }
       return value;
     } catch (NumberFormatException e) {
-      throw wrong("--range '%s': '%s' is no number".formatted(text, number), "");
+      throw wrong("--range '%s': '%s' is not a number".formatted(text, number), "");
     }
   }
 

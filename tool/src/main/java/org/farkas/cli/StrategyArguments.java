@@ -24,12 +24,11 @@ final class StrategyArguments {
       paramLabel = "NAME",
       defaultValue = Strategies.DEFAULT,
       description =
-          "How to search: path by path (explore), the whole unit as one formula (bounded), by"
-              + " refining a model of it where tests get stuck (refine), only for what invariants"
-              + " of loops or intervals of numbers exclude (invariants, intervals), or all of these"
-              + " in time slices (default: portfolio). For tests without proofs: levelling, cdg,"
-              + " levelling-cdg, trees, constraints (constraint programming; also for paths)."
-              + " Java: portfolio (default) or jtexpert.")
+          "The search strategy. portfolio (default) runs these in time slices: explore (symbolic"
+              + " execution), bounded (bounded model checking), refine (abstraction refinement),"
+              + " invariants and intervals (proofs only). Tests without proofs: levelling, cdg,"
+              + " levelling-cdg, trees, constraints (also for paths). Java: portfolio (default) or"
+              + " jtexpert.")
   String name = Strategies.DEFAULT;
 
   @Option(
@@ -37,8 +36,8 @@ final class StrategyArguments {
       paramLabel = "on|off",
       defaultValue = "on",
       description =
-          "Whether --strategy refine undoes refinements once what they were made for is decided"
-              + " (default: on; off is for comparison).")
+          "Whether --strategy refine undoes a refinement after its target is decided (default: on;"
+              + " off is for comparisons).")
   String coarsening = "on";
 
   @Option(
@@ -46,10 +45,9 @@ final class StrategyArguments {
       paramLabel = "auto|exact|greedy",
       defaultValue = "auto",
       description =
-          "How to make the suite small. exact: ask the solver for tests that cover several targets"
-              + " at once, then take the fewest tests; may take as long again as --budget. greedy:"
-              + " a quick choice among the tests found. auto (default): exact, but for at most a"
-              + " second.")
+          "How to minimise the suite. exact: search for tests that cover several targets, then"
+              + " choose the fewest; can take as long as --budget again. greedy: choose quickly"
+              + " among the tests found. auto (default): exact, limited to one second.")
   String minimise = "auto";
 
   @Option(
@@ -57,7 +55,7 @@ final class StrategyArguments {
       paramLabel = "PART",
       split = ",",
       description =
-          "Parts of --strategy jtexpert to switch off, for comparison: sequences, seeding,"
+          "Parts of --strategy jtexpert to switch off, for comparisons: sequences, seeding,"
               + " seeding-rate, diversification, anonymous.")
   List<String> without = List.of();
 
@@ -74,14 +72,14 @@ final class StrategyArguments {
           throw DiagnosticException.user(
               "bad-option",
               "there is no --minimise '" + minimise + "'",
-              "take one of auto, exact, greedy");
+              "use auto, exact or greedy");
     };
   }
 
   JavaStrategy forJava() {
     if (!List.of(JavaStrategy.PORTFOLIO, JavaStrategy.JTEXPERT).contains(name)) {
       throw DiagnosticException.user(
-          "bad-option", "Java has no strategy '" + name + "'", "take portfolio or jtexpert");
+          "bad-option", "Java has no strategy '" + name + "'", "use portfolio or jtexpert");
     }
     Set<Component> components = EnumSet.allOf(Component.class);
     for (String part : without) {
@@ -103,7 +101,7 @@ final class StrategyArguments {
   Strategy parse() {
     if (!without.isEmpty()) {
       throw DiagnosticException.user(
-          "bad-option", "--without is for Java's --strategy jtexpert", "leave it out");
+          "bad-option", "--without is for Java's --strategy jtexpert", "remove the option");
     }
     List<Strategy> known =
         Stream.of(
@@ -125,6 +123,6 @@ final class StrategyArguments {
     throw DiagnosticException.user(
         "bad-option",
         "there is no strategy '" + name + "'",
-        "take one of " + known.stream().map(Strategy::name).collect(Collectors.joining(", ")));
+        "use one of " + known.stream().map(Strategy::name).collect(Collectors.joining(", ")));
   }
 }

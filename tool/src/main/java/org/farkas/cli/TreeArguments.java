@@ -26,9 +26,8 @@ final class TreeArguments {
       names = "--tree-solver",
       paramLabel = "milp|smt",
       description =
-          "--strategy trees solves all paths to a target at once, as one execution tree. It finds"
-              + " tests and proves nothing. This option chooses its solver: integer linear"
-              + " programming (milp, the default) or the SMT solvers (smt).")
+          "With --strategy trees: solve the execution trees by integer linear programming (milp,"
+              + " the default) or with the SMT solvers (smt).")
   @Nullable String solver;
 
   @Option(
@@ -44,7 +43,7 @@ final class TreeArguments {
       paramLabel = "LINE=N",
       description =
           "With --strategy trees: the loop whose condition starts on LINE runs N times, and its"
-              + " iterations do not count as repeats. May be given several times.")
+              + " iterations do not count as repeats (repeatable).")
   List<String> loopCounts = List.of();
 
   @Option(
@@ -76,15 +75,15 @@ final class TreeArguments {
     }
     if (exportFolder != null && backend() == TreeOptions.Backend.SMT) {
       throw bad(
-          "--tree-solver smt has no integer programs for --export-lp", "leave one of them out");
+          "--tree-solver smt has no integer programs for --export-lp",
+          "remove one of the two options");
     }
     return List.of(trees);
   }
 
   private static void refuseIf(boolean given, String option) {
     if (given) {
-      throw bad(
-          option + " needs --strategy trees", "add --strategy trees, or leave the option out");
+      throw bad(option + " needs --strategy trees", "add --strategy trees, or remove the option");
     }
   }
 

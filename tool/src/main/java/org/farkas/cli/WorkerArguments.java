@@ -12,15 +12,15 @@ final class WorkerArguments {
       names = "--jobs",
       paramLabel = "N",
       defaultValue = "1",
-      description = "Functions that are worked on at the same time (default: 1).")
+      description = "The number of functions to process in parallel (default: 1).")
   int jobs = 1;
 
   @Option(
       names = "--workers",
       paramLabel = "N",
       description =
-          "Searches of one function that work at the same time (default: 2 if each job has two"
-              + " processors, else 1).")
+          "The number of parallel searches per function (default: 2 if each job has two processors,"
+              + " otherwise 1).")
   Optional<Integer> given = Optional.empty();
 
   /** How many searches of a function work at the same time. */
@@ -41,8 +41,8 @@ final class WorkerArguments {
     if (workers > 1 && deterministic) {
       throw DiagnosticException.user(
           "bad-option",
-          "--deterministic is for one worker: two never meet at the same moment",
-          "leave one of --workers and --deterministic out");
+          "--deterministic needs a single worker",
+          "remove --workers or --deterministic");
     }
   }
 }

@@ -20,17 +20,18 @@ final class ProgramUsage {
   static List<String> of(SuiteTests suite) {
     String name = CharacterText.shellWord(suite.name());
     List<String> lines =
-        new ArrayList<>(
-            suite.request().compilers().introduction("Build and run in this file's folder"));
+        new ArrayList<>(suite.request().compilers().introduction("Build and run in this folder"));
     SuiteHeader.preparations(suite.request()).forEach(each -> lines.add("    " + each));
     lines.add("    " + SuiteHeader.command(suite.request(), name));
-    lines.add("    ./" + name + "      runs all, each in a process of its own");
-    lines.add("    ./" + name + " 3    runs the third alone, in this process: for a debugger");
+    lines.add("    ./" + name + "      runs all tests, each in its own process");
+    lines.add("    ./" + name + " 3    runs only test 3, without fork(), for debugging");
     lines.add("");
-    lines.add("No run sees what another left behind, and each may exit, abort or hang, where");
-    lines.add("there is fork(). Elsewhere, or with -DFARKAS_ONE_PROCESS, all run in one process:");
-    lines.add("each sets the file-scope variables that the function uses, but static locals stay");
-    lines.add("as they are, and tests that end their process are skipped.");
+    lines.add("Where fork() is available, tests are isolated and may exit, abort or hang.");
+    lines.add(
+        "Without fork(), or with -DFARKAS_ONE_PROCESS, all tests run in one process. Each test");
+    lines.add(
+        "then sets the file-scope variables that the function uses, static locals keep their");
+    lines.add("values, and tests that end the process are skipped.");
     return lines;
   }
 

@@ -151,7 +151,7 @@ public final class SuiteFile {
     }
     List<String> padding = watches.definitions(tests);
     if (!padding.isEmpty()) {
-      body.line("/* Where the watched types have padding; see farkas_watch_padded(). */");
+      body.line("/* Padding of the watched types; see farkas_watch_padded(). */");
       body.lines(padding).blank();
     }
     reset(body, Helper.WATCH.usedBy(tests));
@@ -215,7 +215,8 @@ public final class SuiteFile {
 
   private void reset(CodeText out, boolean watching) {
     out.line(
-        "/* Forgets what the run before has set; file-scope variables are set by each itself. */");
+        "/* Resets the state of the previous test. Each test sets the file-scope variables itself."
+            + " */");
     out.line("static void " + OwnNames.mark("farkas_reset(void)")).open("{");
     style.resets().forEach(each -> out.line(OwnNames.markAll(each)));
     out.lines(StubDefinitions.resets(stubs));

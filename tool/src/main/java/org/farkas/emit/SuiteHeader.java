@@ -20,12 +20,12 @@ public final class SuiteHeader {
     comment(out, (findings ? "Findings in " : "Tests of ") + subject + ", written by Farkas.");
     out.line(" *");
     if (findings) {
-      comment(out, "Each run below does what its comment says. Undefined behaviour need not show");
-      comment(out, "by itself: -fsanitize=address,undefined makes it speak.");
-    } else {
-      comment(out, "The expected values are a snapshot of what the code did when this file was");
       comment(
-          out, "written. A difference says that the behaviour has changed, not which is right.");
+          out, "Each test below triggers the fault named in its comment. Undefined behaviour may");
+      comment(out, "go unnoticed: compile with -fsanitize=address,undefined to detect it.");
+    } else {
+      comment(out, "The expected values record what the code did when this file was generated.");
+      comment(out, "A failing test means that the behaviour has changed, not that it is wrong.");
     }
     out.line(" *");
     style.usage(suite).forEach(line -> comment(out, line));

@@ -107,7 +107,9 @@ public record SuiteTests(
   String oneProcess(Set<String> library) {
     CodeText out = new CodeText();
     if (definesOneOf(library)) {
-      out.line("/* The source defines a function that processes would need. */");
+      out.line(
+          "/* The source redefines a function that is needed to run tests in separate processes."
+              + " */");
       out.line("#define FARKAS_ONE_PROCESS").blank();
     }
     return out.toString();

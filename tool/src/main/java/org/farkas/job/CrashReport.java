@@ -32,7 +32,7 @@ public final class CrashReport {
               Category.RESOURCES,
               "out-of-memory",
               "Farkas ran out of memory",
-              "give it more, such as FARKAS_JAVA_OPTS=-Xmx2g, or less to do: smaller --length");
+              "increase the heap, such as FARKAS_JAVA_OPTS=-Xmx2g, or use a smaller --length");
       case DiagnosticException e -> internal(e.diagnostic().message(), failure, arguments);
       default -> internal("Farkas failed: " + summary(failure), failure, arguments);
     };
@@ -41,8 +41,8 @@ public final class CrashReport {
   private static Diagnostic internal(String message, Throwable failure, List<String> arguments) {
     String advice =
         write(failure, arguments)
-            .map(file -> "this is a bug of Farkas; please report it with " + file)
-            .orElse("this is a bug of Farkas; please report it");
+            .map(file -> "this is a bug in Farkas; please report it and attach " + file)
+            .orElse("this is a bug in Farkas; please report it");
     String code =
         failure instanceof DiagnosticException e ? e.diagnostic().code() : "internal-error";
     return Diagnostic.of(Category.INTERNAL, code, message, advice);

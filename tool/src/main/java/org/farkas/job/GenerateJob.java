@@ -94,7 +94,7 @@ public final class GenerateJob {
             .toList();
     if (!skipped.isEmpty()) {
       user.note(
-          "--all skips the functions that headers define (%s); name them with --function, or leave --all out for a project run"
+          "--all skips functions defined in headers (%s); name them with --function, or remove --all for a project run"
               .formatted(Suggestions.listing(skipped)));
     }
   }

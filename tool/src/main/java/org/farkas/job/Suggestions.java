@@ -20,7 +20,7 @@ public final class Suggestions {
         .orElse(
             switch (named.size()) {
               case 0 -> "";
-              case 1 -> "there is only '" + named.getFirst() + "'";
+              case 1 -> "the only choice is '" + named.getFirst() + "'";
               default -> "there are " + listing(named);
             });
   }

@@ -25,8 +25,8 @@ public final class UnitSelection {
     if (names.isEmpty()) {
       throw DiagnosticException.user(
           "no-function-chosen",
-          "which function? %s defines %s".formatted(source.file(), Suggestions.listing(own)),
-          "choose with --function NAME, or take --all");
+          "no function chosen; %s defines %s".formatted(source.file(), Suggestions.listing(own)),
+          "use --function NAME or --all");
     }
     for (String name : names) {
       Optional<? extends SourceFunction> function = source.function(name);
@@ -40,7 +40,7 @@ public final class UnitSelection {
         throw DiagnosticException.user(
             "function-without-body",
             "'%s' is only declared in %s".formatted(name, source.file()),
-            "give the file that holds its body");
+            "give the file that defines it");
       }
     }
     return List.copyOf(new LinkedHashSet<>(names));

@@ -35,8 +35,7 @@ public record Assumption(
 
   /** The guess that inputs lie apart. */
   public static final Assumption NO_SHARING =
-      new Assumption(
-          Kind.NO_SHARING, "", "pointers of the inputs do not lead into the same objects", false);
+      new Assumption(Kind.NO_SHARING, "", "input pointers do not alias", false);
 
   public Assumption(Kind kind, String subject, String detail, boolean fixedByUser) {
     this(kind, subject, detail, fixedByUser, OptionalLong.empty(), Optional.empty());
@@ -63,12 +62,12 @@ public record Assumption(
 
   /** The guess that nothing lies before an object to which a pointer leads. */
   public static Assumption objectStart(String object) {
-    return new Assumption(Kind.OBJECT_START, object, "nothing lies before it", false);
+    return new Assumption(Kind.OBJECT_START, object, "it starts where the pointer points", false);
   }
 
   /** The same where it is known how far before the start something would have to lie. */
   public static Assumption objectStart(String object, long bytesBefore) {
-    String detail = "nothing lies %d bytes before it".formatted(bytesBefore);
+    String detail = "no element exists %d bytes before it".formatted(bytesBefore);
     return new Assumption(
         Kind.OBJECT_START, object, detail, false, OptionalLong.of(bytesBefore), Optional.empty());
   }

@@ -43,7 +43,7 @@ public sealed interface OpenReason {
   record LoopBound(int iterations) implements OpenReason {
     @Override
     public String text() {
-      return "a loop was followed for " + iterations + " iterations";
+      return "a loop was explored for " + iterations + " iterations";
     }
   }
 
@@ -51,7 +51,7 @@ public sealed interface OpenReason {
   record RecursionBound(int calls) implements OpenReason {
     @Override
     public String text() {
-      return "recursion was followed for " + calls + " calls";
+      return "recursion was explored to a depth of " + calls + " calls";
     }
   }
 
@@ -59,7 +59,7 @@ public sealed interface OpenReason {
   record EndlessRun() implements OpenReason {
     @Override
     public String text() {
-      return "it comes back to a state in which it was before";
+      return "the run repeats an earlier state";
     }
   }
 

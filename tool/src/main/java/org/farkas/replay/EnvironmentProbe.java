@@ -80,7 +80,7 @@ public final class EnvironmentProbe {
   }
 
   private boolean checkScratch() {
-    String advice = "choose a folder that can be written with --out";
+    String advice = "choose a writable folder with --out";
     try {
       Files.createDirectories(scratch);
       Files.delete(Files.createTempFile(scratch, "probe", ".txt"));
@@ -161,7 +161,7 @@ public final class EnvironmentProbe {
   }
 
   private void checkContainer(ContainerReport container) {
-    String advice = "user code runs uncontained only with --allow-uncontained";
+    String advice = "the code under test runs without a sandbox only with --allow-uncontained";
     checks.add(
         container.landlock()
             ? EnvironmentCheck.ok("Landlock", "version " + container.landlockVersion())
@@ -177,18 +177,18 @@ public final class EnvironmentProbe {
   }
 
   private void checkFramework(TestFramework framework) {
-    String name = framework.title() + " for emitted tests";
+    String name = framework.title() + " for generated tests";
     Optional<FrameworkLibrary> found =
         FrameworkLibrary.find(framework, List.of(), scratch, scratch);
     checks.add(
         found.isPresent()
             ? EnvironmentCheck.ok(name, found.get().version())
             : EnvironmentCheck.optional(
-                name, "not found", "suites for it are not tried with it; " + framework.howToGet()));
+                name, "not found", "its suites are not checked with it; " + framework.howToGet()));
   }
 
   private void checkCompiler(String compiler, String install) {
-    String name = compiler + " for emitted tests";
+    String name = compiler + " for generated tests";
     String path = System.getenv().getOrDefault("PATH", "");
     try {
       String command = compilerIn(path, compiler).map(Path::toString).orElse(compiler);
@@ -202,7 +202,7 @@ public final class EnvironmentProbe {
     } catch (DiagnosticException _) {
       checks.add(
           EnvironmentCheck.optional(
-              name, "not found", "emitted tests are not tried with it; Debian: " + install));
+              name, "not found", "generated tests are not checked with it; Debian: " + install));
     }
   }
 

@@ -11,7 +11,7 @@ public sealed interface Remark {
   record Instrumented() implements Remark {
     @Override
     public String reason() {
-      return "volatile objects change between its reads, which 'farkas replay' sees to";
+      return "it needs volatile objects that change between reads; run it with 'farkas replay'";
     }
   }
 

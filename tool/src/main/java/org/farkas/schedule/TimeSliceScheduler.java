@@ -213,7 +213,7 @@ public final class TimeSliceScheduler<S extends Schedulable> implements AutoClos
       if (!advancing.contains(search)) {
         released.add(search);
         if (search.release()) {
-          losses.add(new OpenReason.OutOfBudget("memory ran short"));
+          losses.add(new OpenReason.OutOfBudget("memory ran out"));
           return;
         }
       }

@@ -30,7 +30,7 @@ public record Blocker(
       new Blocker(
           List.of(),
           new OpenReason.UndefinedBehaviour(
-              "reached only by runs with undefined behaviour, or that the native run did not"
+              "reached only after undefined behaviour, or by a run that the real program did not"
                   + " confirm"),
           SourceSpan.UNKNOWN,
           Optional.empty());

@@ -44,12 +44,12 @@ public record Precondition(FunctionInfo function) {
     if (!alike(function.type().parameters(), CallSequence.parameterTypes(unit))) {
       throw refused(
           "'%s' does not have the parameters of '%s'".formatted(name, unit.name()),
-          "give it the same parameters, of the same types (pointers may lead to const)");
+          "give it the same parameters with the same types (pointers may point to const)");
     }
     if (!(function.type().result() instanceof CType.Int)) {
       throw refused(
           "'%s' does not return an integer".formatted(name),
-          "let it return 0 for inputs that are not meant, and anything else for those that are");
+          "return 0 for invalid inputs and non-zero for valid inputs");
     }
     if (function.name().equals(unit.name())) {
       throw refused("'%s' can't be its own precondition".formatted(name), "name another function");
@@ -91,8 +91,8 @@ public record Precondition(FunctionInfo function) {
             .orElseThrow(
                 () ->
                     refused(
-                        "'%s' can't be asked for several calls".formatted(name()),
-                        "leave --calls out")));
+                        "'%s' can't be used with several calls".formatted(name()),
+                        "remove --calls")));
   }
 
   /** The name of the function that is run. */

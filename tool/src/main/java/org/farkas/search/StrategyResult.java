@@ -84,7 +84,7 @@ public record StrategyResult(
     }
     ledger.withdrawProofs(
         new OpenReason.NativeMismatch(
-            "its proof does not count: the real program did what the machine did not predict"));
+            "its proof was discarded, because a native run differed from the predicted run"));
     return new StrategyResult(
         candidates,
         findings,

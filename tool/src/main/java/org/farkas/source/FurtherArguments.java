@@ -46,8 +46,8 @@ public record FurtherArguments(List<String> general, SortedMap<String, List<Stri
         throw noType(
             type,
             type.contains("(") || type.contains("[")
-                ? "name pointers to functions and to arrays by a typedef of the file"
-                : "types are parted by commas: --variadic 'int,double,char *'");
+                ? "use a typedef of the file for pointers to functions and to arrays"
+                : "separate the types with commas: --variadic 'int,double,char *'");
       }
       types.add(type);
     }
@@ -61,7 +61,7 @@ public record FurtherArguments(List<String> general, SortedMap<String, List<Stri
   /** A text that names no type of which arguments can be. */
   public static DiagnosticException noType(String text, String advice) {
     return DiagnosticException.user(
-        "variadic-type", "--variadic: '%s' is no type of an argument".formatted(text), advice);
+        "variadic-type", "--variadic: '%s' is not a valid argument type".formatted(text), advice);
   }
 
   /** The types for a function, if it is variadic. */

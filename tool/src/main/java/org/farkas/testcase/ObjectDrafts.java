@@ -76,7 +76,7 @@ final class ObjectDrafts {
       throw DiagnosticException.user(
           "inputs-too-large",
           "the inputs take more than " + (MAX_TOTAL_BYTES >> 10) + " KiB with '" + name + "'",
-          "give a smaller --length or --string for it");
+          "give a smaller --length or --string for this input");
     }
     ObjectDraft draft = new ObjectDraft(all.size(), origin, name, element, count, sizing, depth);
     all.add(draft);

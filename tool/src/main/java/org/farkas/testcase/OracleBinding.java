@@ -57,7 +57,9 @@ public record OracleBinding(FunctionInfo function, List<Argument> arguments) {
                             .formatted(name, source.file()),
                         "define it in the file"));
     if (!(function.type().result() instanceof CType.Int)) {
-      throw refused("'" + name + "' returns no integer", "let it return 1, 0 or -1");
+      throw refused(
+          "'" + name + "' does not return an integer",
+          "return 1 (pass), 0 (fail) or -1 (inconclusive)");
     }
     List<Argument> arguments = new ArrayList<>();
     for (int i = 0; i < function.parameters().size(); i++) {
@@ -68,10 +70,10 @@ public record OracleBinding(FunctionInfo function, List<Argument> arguments) {
               .orElseThrow(
                   () ->
                       refused(
-                          "parameter '%s' of '%s' is nothing of '%s' of that type"
+                          "parameter '%s' of '%s' matches nothing in '%s' by name and type"
                               .formatted(parameter, name, unit.name()),
-                          "call it result, or like a parameter of the unit, or old_ and the name"
-                              + " of a parameter or variable, and give it the same type")));
+                          "name it result, NAME (a parameter) or old_NAME (a parameter or"
+                              + " variable), and give it the same type")));
     }
     return new OracleBinding(function, arguments);
   }

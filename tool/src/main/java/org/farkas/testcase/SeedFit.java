@@ -131,8 +131,7 @@ public final class SeedFit {
   /** Behind a pointer without a type anything may lie; but structures are known by their names. */
   private CType untyped(InputObject object) throws Misfit {
     if (holdsRecord(object.elementType())) {
-      throw new Misfit(
-          "'" + object.name() + "' lies behind a pointer that does not say its type", false);
+      throw new Misfit("'" + object.name() + "' is pointed to by a pointer of unknown type", false);
     }
     return object.elementType();
   }
@@ -160,7 +159,7 @@ public final class SeedFit {
         return array ? ((CType.Array) type).element() : type;
       }
     }
-    throw new Misfit("there is no variable '" + irName + "' any more");
+    throw new Misfit("the variable '" + irName + "' no longer exists");
   }
 
   private CType fixed(InputObject object, long address) throws Misfit {
@@ -173,7 +172,7 @@ public final class SeedFit {
         return memory.type();
       }
     }
-    throw new Misfit("nothing names the address of '" + object.name() + "' any more");
+    throw new Misfit("the address of '" + object.name() + "' no longer has a name");
   }
 
   private CType result(InputObject object, String name) throws Misfit {
@@ -202,7 +201,7 @@ public final class SeedFit {
     }
     Optional<FunctionInfo> known = source.function(name).filter(each -> !each.defined());
     if (known.isEmpty()) {
-      throw new Misfit("'" + name + "' is no function without source any more");
+      throw new Misfit("'" + name + "' is no longer a stub");
     }
     return known.get();
   }
@@ -292,11 +291,11 @@ public final class SeedFit {
     if (target instanceof PointerTarget.Function(String name)
         && !StubNames.isPointerStub(name)
         && source.function(name).isEmpty()) {
-      throw new Misfit("there is no function '" + name + "' any more");
+      throw new Misfit("the function '" + name + "' no longer exists");
     }
     if (target instanceof PointerTarget.Variable variable
         && source.variables().stream().noneMatch(v -> v.irName().equals(variable.irName()))) {
-      throw new Misfit("there is no variable '" + variable.irName() + "' any more");
+      throw new Misfit("the variable '" + variable.irName() + "' no longer exists");
     }
   }
 

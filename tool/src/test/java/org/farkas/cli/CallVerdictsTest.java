@@ -21,7 +21,7 @@ class CallVerdictsTest extends SequenceFixture {
     String text = out.toString().replaceAll("\\s+", " ");
     assertThat(text)
         .contains("bound: no sequence of at most 3 calls reaches it (certificate ")
-        .contains("-of-3-calls); more calls may, or what is done between them");
+        .contains("-of-3-calls); more calls, or other code between the calls, may reach it");
     try (var certificates = Files.list(unit("debounce").resolve("certificates"))) {
       String certificate = Files.readString(certificates.toList().getFirst());
       assertThat(certificate)
@@ -29,7 +29,7 @@ class CallVerdictsTest extends SequenceFixture {
     }
     assertThat(farkas(List.of("certify", unit("debounce").toString()))).isZero();
     assertThat(out.toString())
-        .contains("confirmed by z3", "assuming calls: at most 3 calls of debounce");
+        .contains("confirmed by z3", "\n  at most 3 consecutive calls of debounce");
   }
 
   @Test
@@ -55,7 +55,7 @@ class CallVerdictsTest extends SequenceFixture {
         """;
     assertThat(tests(text, "tick", "--calls=3")).as(out.toString()).isZero();
     assertThat(notCovered("tick")).containsExactly("level > 3 true infeasible");
-    assertThat(out.toString()).doesNotContain("at most 3 calls");
+    assertThat(out.toString()).doesNotContain("at most 3 calls", "at most 3 consecutive calls");
     assertThat(lengths("tick").getFirst()).isLessThanOrEqualTo(3);
     checkedSuite("tick");
     assertThat(farkas(List.of("certify", unit("tick").toString()))).isZero();
@@ -116,16 +116,15 @@ class CallVerdictsTest extends SequenceFixture {
     assertThat(tests(text, "f", "--calls=0")).isEqualTo(2);
     assertThat(errors.toString()).contains("--calls must be between 1 and 32");
     assertThat(tests(text, "f", "--calls=2", "--criterion=paths")).isEqualTo(2);
-    assertThat(errors.toString()).contains("--calls needs a criterion with targets, not paths");
+    assertThat(errors.toString()).contains("--calls cannot be used with a path criterion");
     assertThat(tests(text, "f", "--calls=2", "--count-paths")).isEqualTo(2);
     assertThat(errors.toString()).contains("--count-paths counts the paths of one call");
     assertThat(tests(text, "f", "--calls=2", "--framework=test-comp")).isEqualTo(2);
-    assertThat(errors.toString()).contains("test-comp has no tests of several calls");
+    assertThat(errors.toString()).contains("test-comp cannot be used with --calls");
     assertThat(tests(text, "main", "--calls=2")).isEqualTo(2);
-    assertThat(errors.toString()).contains("main is called once");
+    assertThat(errors.toString()).contains("main is called only once");
     assertThat(tests(text, "f", "--calls=2", "--precondition=ok")).isEqualTo(2);
-    assertThat(errors.toString())
-        .contains("'ok' looks at variables, which calls may change: limit");
+    assertThat(errors.toString()).contains("'ok' reads variables that the calls may change: limit");
   }
 
   @Test
@@ -157,7 +156,7 @@ class CallVerdictsTest extends SequenceFixture {
     assertThat(tests(text, "made", "--calls=2", "--criterion=branch")).isEqualTo(1);
     assertThat(notCovered("made")).containsExactly("p && p == kept true open");
     assertThat(said().replaceAll("\\s+", " "))
-        .contains("more calls may, or what is done between them");
+        .contains("more calls, or other code between the calls, may reach it");
     try (var certificates = Files.list(unit("made").resolve("certificates"))) {
       assertThat(Files.readString(certificates.toList().getFirst()))
           .contains("with nothing in between, all arguments made before the first");

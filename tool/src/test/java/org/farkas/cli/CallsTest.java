@@ -287,7 +287,8 @@ class CallsTest extends SequenceFixture {
     String suite = checkedSuite("debounce");
     assertThat(suite).contains("debounce(true)");
     tests(DEBOUNCE, "debounce", "--calls=2", seeds);
-    assertThat(errors.toString()).contains("is left out: it makes 4 calls, and --calls is less");
+    assertThat(errors.toString())
+        .contains("is left out: it makes 4 calls, more than --calls allows");
   }
 
   @Test

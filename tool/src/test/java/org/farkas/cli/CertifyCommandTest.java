@@ -75,7 +75,10 @@ class CertifyCommandTest extends CertifyFixture {
     generated(CLAMP, "speed");
     assertThat(certify()).as(said()).isZero();
     assertThat(out.toString())
-        .contains("confirmed by z3", "`result > 100` true", "assuming no undefined behaviour")
+        .contains(
+            "confirmed by z3",
+            "`result > 100` true",
+            "certificates assume:\n  no undefined behaviour")
         .endsWith("1 of 1 certificate confirmed\n");
     Path exported = folder.resolve("questions");
     assertThat(certify("--solver", "bitwuzla", "--export", exported.toString())).isZero();
@@ -131,7 +134,7 @@ class CertifyCommandTest extends CertifyFixture {
     edit(root -> root.put("function", "g"));
     assertThat(certify()).isEqualTo(2);
     assertThat(out.toString())
-        .contains("refused: it is about 'g', the results beside it are about 'speed'");
+        .contains("refused: it is for 'g', but the results in its folder are for 'speed'");
   }
 
   @Test
@@ -147,7 +150,7 @@ class CertifyCommandTest extends CertifyFixture {
     generated(CLAMP, "speed");
     Files.writeString(folder.resolve("unit.c"), CLAMP.replace("0, 100);", "0, 101);"));
     assertThat(certify()).isEqualTo(2);
-    assertThat(out.toString()).contains("refused: the source, what it includes, or the flags");
+    assertThat(out.toString()).contains("refused: the source, its headers or the flags");
   }
 
   @Test
@@ -162,7 +165,9 @@ class CertifyCommandTest extends CertifyFixture {
     edit(root -> root.set("claims", before));
     assertThat(certify()).isEqualTo(1);
     assertThat(out.toString())
-        .contains("`result > 100` true\n    an input may satisfy it", "(1 claim of it confirmed)");
+        .contains(
+            "`result > 100` true\n    the checker found an input that may reach it",
+            "(1 claim of it confirmed)");
   }
 
   @Test
@@ -183,10 +188,10 @@ class CertifyCommandTest extends CertifyFixture {
     String text = "int f(int x) { if (x > 5) return 1; return 0; }";
     generated(text, "f", "--range", "x=0..3");
     assertThat(certify()).as(said()).isZero();
-    assertThat(out.toString()).contains("assuming range of x: 0..3 (fixed by the user)");
+    assertThat(out.toString()).contains("\n  range of x: 0..3 (fixed by the user)");
     edit(root -> ((ArrayNode) root.get("assumptions")).removeAll());
     assertThat(certify()).isEqualTo(2);
-    assertThat(out.toString()).contains("refused: it does not name an assumption of its basis");
+    assertThat(out.toString()).contains("refused: it omits an assumption of its recorded options");
   }
 
   @Test
@@ -222,7 +227,7 @@ class CertifyCommandTest extends CertifyFixture {
           });
       assertThat(certify()).as(kind[0]).isEqualTo(2);
       assertThat(out.toString())
-          .contains("refused: it does not name what verdicts about this source take", kind[0]);
+          .contains("refused: it omits an assumption that proofs for this source need", kind[0]);
     }
     Files.writeString(certificate(), whole);
     edit(
@@ -235,7 +240,7 @@ class CertifyCommandTest extends CertifyFixture {
                 .put("fixedByUser", false));
     assertThat(certify()).isEqualTo(2);
     assertThat(out.toString())
-        .contains("refused: it takes for granted what nothing in the source asks for: capacity");
+        .contains("refused: it makes an assumption that the source does not need: capacity");
   }
 
   @Test
@@ -267,7 +272,8 @@ class CertifyCommandTest extends CertifyFixture {
           }
         });
     assertThat(certify()).isEqualTo(2);
-    assertThat(out.toString()).contains("its assumptions are not those of its basis: range of x");
+    assertThat(out.toString())
+        .contains("its assumptions do not match its recorded options: range of x");
   }
 
   @Test
@@ -275,7 +281,7 @@ class CertifyCommandTest extends CertifyFixture {
     String text = "int f(int *p, int *q) { *p = 1; *q = 2; if (*p == 1) return 1; return 0; }";
     generated(text, "f", "--alias", "p=q");
     assertThat(certify()).as(out + "" + errors).isZero();
-    assertThat(out.toString()).contains("assuming sharing of p: is the same pointer as q");
+    assertThat(out.toString()).contains("\n  sharing of p: is the same pointer as q");
     edit(
         root -> {
           ((ObjectNode) root.get("basis")).remove("aliases");
@@ -287,7 +293,7 @@ class CertifyCommandTest extends CertifyFixture {
           }
         });
     assertThat(certify()).as("without them").isEqualTo(1);
-    assertThat(out.toString()).contains("an input may satisfy it");
+    assertThat(out.toString()).contains("the checker found an input that may reach it");
   }
 
   @Test
@@ -324,7 +330,7 @@ class CertifyCommandTest extends CertifyFixture {
           }
         });
     assertThat(certify()).isEqualTo(1);
-    assertThat(out.toString()).contains("no input is as the user fixed them");
+    assertThat(out.toString()).contains("no input satisfies the given options");
   }
 
   @Test
@@ -344,7 +350,7 @@ class CertifyCommandTest extends CertifyFixture {
         """;
     generated(text, "f", "--precondition", "meant");
     assertThat(certify()).as(said()).isZero();
-    assertThat(out.toString()).contains("assuming precondition: meant does not return 0");
+    assertThat(out.toString()).contains("\n  precondition: meant does not return 0");
   }
 
   @Test
@@ -389,7 +395,7 @@ class CertifyCommandTest extends CertifyFixture {
     generated(CLAMP, "speed");
     Files.delete(certificate());
     assertThat(certify()).isEqualTo(1);
-    assertThat(out.toString()).contains("is called infeasible without a certificate");
+    assertThat(out.toString()).contains("is marked infeasible, but no certificate");
   }
 
   @Test
@@ -400,17 +406,17 @@ class CertifyCommandTest extends CertifyFixture {
     String whole = Files.readString(certificate());
     for (String[] damage :
         new String[][] {
-          {whole, "{", "it is no JSON from line 1 on"},
+          {whole, "{", "it is not valid JSON at line 1 on"},
           {"\"format\":3", "\"format\":4", "its format is 4, this version reads 2 to 3"},
-          {"\"claims\"", "\"claim\"", "it has no 'claims' where one belongs"},
-          {"\"line\":", "\"line\":\"x\",\"other\":", "'line' is no whole number"},
-          {"NO_UNDEFINED_BEHAVIOUR", "MAGIC", "it holds a value that Farkas does not write"}
+          {"\"claims\"", "\"claim\"", "it has no 'claims' is missing"},
+          {"\"line\":", "\"line\":\"x\",\"other\":", "'line' is not an integer"},
+          {"NO_UNDEFINED_BEHAVIOUR", "MAGIC", "it contains an invalid value"}
         }) {
       assertThat(whole).contains(damage[0]);
       Files.writeString(certificate(), whole.replace(damage[0], damage[1]));
       assertThat(certify()).isEqualTo(2);
       assertThat(out.toString())
-          .contains("refused: this is no certificate of Farkas: " + damage[2]);
+          .contains("refused: this is not a Farkas certificate: " + damage[2]);
     }
   }
 
@@ -435,6 +441,6 @@ class CertifyCommandTest extends CertifyFixture {
     generated("int f(float x) { if (x * x < 0) return 1; return 0; }", "f");
     assertThat(certify("--solver", "bitwuzla", "--export", folder.resolve("q").toString()))
         .isZero();
-    assertThat(said()).contains("1 of 1 exported questions are without a DRAT proof");
+    assertThat(said()).contains("1 of 1 exported queries have no DRAT proof");
   }
 }

@@ -31,7 +31,9 @@ class CertifyInputsTest extends CertifyFixture {
     edit(CertifyFixture::turn);
     assertThat(certify()).isEqualTo(1);
     assertThat(out.toString())
-        .contains("`UART->data > 255` false\n    an input may satisfy it", "0 of 1 certificate");
+        .contains(
+            "`UART->data > 255` false\n    the checker found an input that may reach it",
+            "0 of 1 certificate");
   }
 
   @Test
@@ -48,7 +50,8 @@ class CertifyInputsTest extends CertifyFixture {
           claim.put("line", 6).put("column", 9);
         });
     assertThat(certify()).as(said()).isEqualTo(1);
-    assertThat(out.toString()).contains("`UART->data > 255` true\n    an input may satisfy it");
+    assertThat(out.toString())
+        .contains("`UART->data > 255` true\n    the checker found an input that may reach it");
   }
 
   @Test
@@ -65,8 +68,7 @@ class CertifyInputsTest extends CertifyFixture {
         });
     assertThat(certify()).isEqualTo(2);
     assertThat(out.toString())
-        .contains(
-            "refused: it does not name what verdicts about this source take for granted: volatile");
+        .contains("refused: it omits an assumption that proofs for this source need: volatile");
   }
 
   @Test
@@ -91,6 +93,7 @@ class CertifyInputsTest extends CertifyFixture {
     assertThat(out.toString()).contains("`c > 255` true", "`c - '0' > 9` true");
     edit(CertifyFixture::turn);
     assertThat(certify()).isEqualTo(1);
-    assertThat(out.toString()).contains("`c > 255` false\n    an input may satisfy it");
+    assertThat(out.toString())
+        .contains("`c > 255` false\n    the checker found an input that may reach it");
   }
 }

@@ -37,7 +37,7 @@ class CertifyInvariantsTest extends CertifyFixture {
   @Test
   void theReportSaysTheArgumentAndBothPercentages() {
     assertThat(said())
-        .contains("by invariants", "80.0 % of all targets, 100.0 % of the feasible ones");
+        .contains("by loop invariants", "80.0 % of all targets, 100.0 % of the feasible ones");
   }
 
   @Test
@@ -73,7 +73,7 @@ class CertifyInvariantsTest extends CertifyFixture {
               .forEach(fact -> ((ObjectNode) fact).put("holds", "#b0"));
         });
     assertThat(certify()).isEqualTo(1);
-    assertThat(said()).contains("its invariant is not kept on the ways from run:0:0");
+    assertThat(said()).contains("its invariant is not preserved on the paths from run:0:0");
   }
 
   @Test
@@ -85,7 +85,7 @@ class CertifyInvariantsTest extends CertifyFixture {
               .forEach(variable -> ((ObjectNode) variable).put("register", 9_999));
         });
     assertThat(certify()).isEqualTo(1);
-    assertThat(said()).contains("its invariant does not fit the source");
+    assertThat(said()).contains("its invariant does not match the source");
   }
 
   @Test
@@ -119,7 +119,7 @@ class CertifyInvariantsTest extends CertifyFixture {
   void aNameThatLeavesTheFolderIsRefused() throws IOException {
     edit(root -> root.put("id", "../../elsewhere"));
     assertThat(certify()).isEqualTo(2);
-    assertThat(said()).contains("no plain name");
+    assertThat(said()).contains("not a plain name");
   }
 
   @Test
@@ -128,7 +128,7 @@ class CertifyInvariantsTest extends CertifyFixture {
     Files.writeString(
         result, Files.readString(result).replace("no undefined behaviour", "nothing"));
     assertThat(certify()).isEqualTo(1);
-    assertThat(said()).contains("without a certificate for its assumptions");
+    assertThat(said()).contains("no certificate matches its assumptions");
   }
 
   @Test

@@ -120,25 +120,25 @@ class CliTest {
       quoteCharacter = '"',
       value = {
         "generate|Missing required parameter: 'FILE'",
-        "generate a.c b.c|this is not understood: b.c",
-        "generate a.c -O2|this is not understood: -O2",
-        "generate a.c --budget 3|'3' is no duration",
+        "generate a.c b.c|unknown option or extra argument: b.c",
+        "generate a.c -O2|unknown option or extra argument: -O2",
+        "generate a.c --budget 3|'3' is not a duration",
         "generate a.c --budget 0s|'0s' is not between",
         "generate a.c --jobs 0|--jobs must be between 1 and 256",
         "generate a.c --jobs many|'many' is not an int",
         "generate a.c --seed x|'x' is not a long",
         "generate a.c --criterion statements|there is no criterion 'statements'",
-        "generate a.c --criterion branch,mcdc,branch|names one twice",
+        "generate a.c --criterion branch,mcdc,branch|names a criterion twice",
         "generate a.c --criterion branch,|there is no criterion 'branch,'",
-        "generate a.c --criterion k-paths=0|a whole number from 1 to 999999",
-        "generate a.c --criterion k-paths=99999999999|a whole number from 1 to 999999",
-        "generate a.c --criterion paths,branch|paths and k-paths=K stand alone",
+        "generate a.c --criterion k-paths=0|an integer from 1 to 999999",
+        "generate a.c --criterion k-paths=99999999999|an integer from 1 to 999999",
+        "generate a.c --criterion paths,branch|paths and k-paths=K cannot be combined",
         "replay /nonexist|there is no stored suite /nonexist/",
         "generate a.c --scope file|there is no scope 'file'",
-        "generate a.c --all --function f|exclude each other",
-        "generate a.c --range x|has no name and value",
+        "generate a.c --all --function f|cannot be used together",
+        "generate a.c --range x|is not of the form NAME=VALUE",
         "generate a.c --range x=5..1|is empty",
-        "generate a.c --range x=a..b|'a' is no number",
+        "generate a.c --range x=a..b|'a' is not a number",
         "generate a.c --range x=1|is not NAME=LOW..HIGH",
         "generate a.c --length p=10000000|must be between 1 and 1000000",
         "generate a.c --length p=0|must be between 1 and 1000000",
@@ -146,12 +146,12 @@ class CliTest {
         "generate a.c --length p=1 --length p=2|given twice for 'p'",
         "generate a.c --length p=1 --string p=2|both --length and --string",
         "generate a.c --string p=1 --buffer p|both a --string and a --buffer",
-        "generate a.c --globals none|--globals is 'input' or 'initial'",
+        "generate a.c --globals none|--globals must be 'input' or 'initial'",
         "generate sketch.c --function g|has no function 'g'",
-        "generate ../examples/greenhouse --count-paths|choose with --function NAME",
+        "generate ../examples/greenhouse --count-paths|use --function NAME",
         "generate sketch.c --function f --not-null q|'q' names no parameter of f",
-        "explain|this is not understood: explain",
-        "|which command?"
+        "explain|unknown option or extra argument: explain",
+        "|no command given"
       })
   void aMistakeOfTheUserGetsOneMessageAndExitCodeTwo(String line, String message) {
     String[] arguments = line == null ? new String[0] : line.split(" ");
@@ -174,7 +174,7 @@ class CliTest {
     assertThat(err.toString())
         .contains("Farkas failed: IllegalStateException: unexpected")
         .doesNotContain("\tat ");
-    String file = err.toString().replaceFirst("(?s).*report it with (\\S+).*", "$1");
+    String file = err.toString().replaceFirst("(?s).*report it and attach (\\S+).*", "$1");
     assertThat(Files.readString(Path.of(file)))
         .contains("arguments: list sketch.c", "IllegalStateException", "\tat ");
     Files.delete(Path.of(file));

@@ -59,7 +59,7 @@ class ConfigurationTest extends CommandLineFixture {
     int code =
         farkas(List.of("generate", source.toString(), "--out", folder.resolve("out").toString()));
     assertThat(code).as(said()).isZero();
-    assertThat(errors.toString()).contains("with the options of " + folder.resolve("farkas.yaml"));
+    assertThat(errors.toString()).contains("using the options in " + folder.resolve("farkas.yaml"));
     JsonNode put = result("ring_put");
     assertThat(put.get("precondition").asText()).isEqualTo("ring_ok");
     assertThat(put.get("criterion").asText()).isEqualTo("mcdc");
@@ -120,17 +120,18 @@ class ConfigurationTest extends CommandLineFixture {
         "files:;  unit.c:;    functions:;      ff: {seed: 3}|4:7|has no function 'ff'|did you mean"
             + " 'f'?",
         "files:;  uni.c: {seed: 3}|2:3|there is no file 'uni.c'|did you mean 'unit.c'?",
-        "functions:;  f: {seed: 3}|1:1|functions stand under their file|files: / FILE.c",
+        "functions:;  f: {seed: 3}|1:1|list functions under their file|files: / FILE.c",
         "seed: 1;range:;  limt: 0..3|3:3|'limt' names no parameter of|did you mean 'limit'?",
         "seed: 1;range:;  limit: 3..0|3:3|its low end is above its high end|",
         "criterion: brunch|1:1|there is no criterion 'brunch'|there are statement",
         "seed: 1;budget: soon|2:1|budget|",
         "seed: [1, 2]|1:7|a value is missing here|",
-        "range: x=3|1:8|names and values are expected here|such as lines NAME: VALUE",
-        "wrap: maybe|1:1|'wrap' is true or false|",
-        "seed: 1;seed: 2|2:1|'seed' stands here twice|",
-        "a: [|1:5|this is no YAML|",
-        "files:;  unit.c:;    functions:;      f: {wrap: true}|4:11|'wrap' is for whole files|move",
+        "range: x=3|1:8|a mapping of names to values is expected here|such as lines NAME: VALUE",
+        "wrap: maybe|1:1|'wrap' must be true or false|",
+        "seed: 1;seed: 2|2:1|'seed'|",
+        "a: [|1:5|invalid YAML|",
+        "files:;  unit.c:;    functions:;      f: {wrap: true}|4:11|'wrap' applies to whole files"
+            + " only|move",
       })
   void mistakesAreNamedWithTheirLine(String yaml, String place, String message, String advice)
       throws IOException {
@@ -160,7 +161,8 @@ class ConfigurationTest extends CommandLineFixture {
     assertThat(generateWith("--function=f", "--config=" + named)).as(errors.toString()).isZero();
     assertThat(infeasible(result("f"))).containsExactly("x > 3 true");
     assertThat(generateWith("--function=f", "--config=" + folder.resolve("no.yaml"))).isEqualTo(2);
-    assertThat(errors.toString()).contains("there is no file", "--config none does without");
+    assertThat(errors.toString())
+        .contains("there is no file", "use --config none to run without a configuration file");
   }
 
   @Test

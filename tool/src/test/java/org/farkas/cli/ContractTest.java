@@ -48,7 +48,7 @@ class ContractTest extends CommandLineFixture {
     assertThat(code).as(said()).isZero();
     assertThat(out.toString())
         .contains("for inputs that satisfy 'heap_ok'", "precondition: heap_ok does")
-        .doesNotContain("Required preconditions", "left out", "Findings");
+        .doesNotContain("Required preconditions", "left out", "Faults found");
     JsonNode result = result("push");
     assertThat(result.get("precondition").asText()).isEqualTo("heap_ok");
     assertThat(result.get("tests").findValuesAsText("program")).containsOnly("compared");
@@ -118,7 +118,7 @@ class ContractTest extends CommandLineFixture {
             "c->path && strlen(c->path) > 3 true",
             "c->items[i].w < 0 || c->items[i].flags > 5 true",
             "c->items[2].w != 7 true");
-    assertThat(out.toString()).doesNotContain("Findings", "Required preconditions", "left out");
+    assertThat(out.toString()).doesNotContain("Faults found", "Required preconditions", "left out");
     for (String value : suite("total").split("\\.items = ")) {
       assertThat(value).doesNotContain(".w = -");
     }
@@ -158,7 +158,7 @@ class ContractTest extends CommandLineFixture {
     }
     // q->v, which p may be, gets any value of *r; nothing else can break what is said of p.
     assertThat(verdicts).containsExactly("!p->next true");
-    assertThat(out.toString()).doesNotContain("Findings");
+    assertThat(out.toString()).doesNotContain("Faults found");
   }
 
   private static final String SHARING =
@@ -190,8 +190,8 @@ class ContractTest extends CommandLineFixture {
     generate(SHARING, options[0], options[1], options[2], "--alias=to,table", "--strategy=explore");
     assertThat(notCovered(result("move"))).isEmpty();
     assertThat(out.toString())
-        .contains("Findings", "signed integer overflow")
-        .doesNotContain("must not lead into another input's memory");
+        .contains("Faults found", "signed integer overflow")
+        .doesNotContain("must not alias another input");
     assertThat(suite("move")).contains("table");
   }
 
@@ -274,8 +274,8 @@ class ContractTest extends CommandLineFixture {
       "to|does not name two pointers",
       "to=to|names one pointer twice",
       "to,fron|did you mean 'from'?",
-      "to=n|these are no two pointers",
-      "to=table|these are no two pointers",
+      "to=n|both inputs must be pointers",
+      "to=table|both inputs must be pointers",
     };
     for (String each : aliases) {
       String[] parts = each.split("\\|");
@@ -284,9 +284,9 @@ class ContractTest extends CommandLineFixture {
     }
     String other = "int f(int *p, long *q, void *r) { return *p > *q; }\n";
     assertThat(generate(other, "--function=f", "--alias=p,q")).isEqualTo(2);
-    assertThat(errors.toString()).contains("memory of their types is never the same");
+    assertThat(errors.toString()).contains("pointers to these types cannot alias");
     assertThat(generate(other, "--function=f", "--alias=p=r")).isEqualTo(2);
-    assertThat(errors.toString()).contains("they lead to different types");
+    assertThat(errors.toString()).contains("they point to different types");
   }
 
   /** Parameters that are declared as arrays are pointers. */
@@ -355,6 +355,8 @@ class ContractTest extends CommandLineFixture {
         """;
     assertThat(notCoveredIn(text)).as(said()).isEmpty();
     assertThat(result("f").get("findings").toString()).contains("shift amount");
-    assertThat(said()).contains("p is NULL", "q is NULL").doesNotContain("must not lead into");
+    assertThat(said())
+        .contains("`p` must not be NULL", "`q` must not be NULL")
+        .doesNotContain("must not alias");
   }
 }

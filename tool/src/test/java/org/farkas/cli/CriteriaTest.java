@@ -99,7 +99,7 @@ class CriteriaTest extends CommandLineFixture {
             "  MC/DC (masking): 16 of 17 targets covered, 1 infeasible, 0 open");
     String suite = Files.readString(folder.resolve("out/f/tests/test_f.c"));
     assertThat(suite).containsPattern("\\.c:\\d+:\\d+: .* is true\n");
-    for (String comment : suite.split("There for what no test before it covers:")) {
+    for (String comment : suite.split("First test to cover:")) {
       assertThat(comment.lines().filter(line -> line.endsWith(" is true"))).doesNotHaveDuplicates();
     }
     int code = farkas("replay", folder.resolve("out/f").toString());

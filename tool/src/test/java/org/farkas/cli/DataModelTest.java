@@ -39,13 +39,13 @@ class DataModelTest extends CertifyFixture {
   void summaryResultAndCertificateNameTheModel(String strategy) throws IOException {
     generated(ABOVE_127, "f", "--strategy", strategy);
 
-    assertThat(said()).containsIgnoringWhitespaces(LP64);
+    assertThat(said()).containsIgnoringWhitespaces("(2) 32-bit int, 64-bit long, signed char");
     assertThat(result("f").get("items").findValues("assumptions").toString()).contains(LP64);
     assertThat(storedCertificate().get("format").asInt()).isEqualTo(3);
     assertThat(assumption(storedCertificate(), "DATA_MODEL").get("subject").asText())
         .isEqualTo("32-bit int, 64-bit long, signed char");
     assertThat(certify()).as(said()).isZero();
-    assertThat(said()).contains("assuming " + LP64);
+    assertThat(said()).contains("\n  32-bit int, 64-bit long, signed char\n");
   }
 
   @Test

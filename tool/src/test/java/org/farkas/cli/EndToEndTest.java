@@ -41,7 +41,7 @@ class EndToEndTest extends CommandLineFixture {
         results.toString(),
         "--budget",
         "10s");
-    assertThat(out.toString()).contains(": left out", "its run did not end in time");
+    assertThat(out.toString()).contains(": left out", "it timed out");
     JsonNode tests =
         new ObjectMapper().readTree(results.resolve("spin/result.json").toFile()).get("tests");
     assertThat(tests).isNotEmpty();
@@ -92,7 +92,9 @@ class EndToEndTest extends CommandLineFixture {
     assertThat(farkas("generate", file.toString(), "--all", "--out", results.toString()))
         .as(errors.toString())
         .isZero();
-    assertThat(out.toString()).contains("f: f is NULL").doesNotContain("left out", "not compared");
+    assertThat(out.toString())
+        .contains("`f` must not be NULL")
+        .doesNotContain("left out", "not compared");
     for (String unit : List.of("dump", "note", "save")) {
       Path folderOfUnit = results.resolve(unit);
       JsonNode result = new ObjectMapper().readTree(folderOfUnit.resolve("result.json").toFile());
@@ -134,8 +136,10 @@ class EndToEndTest extends CommandLineFixture {
     assertThat(required.findValuesAsText("message"))
         .anyMatch(
             message ->
-                message.startsWith("must point to all that is accessed, which is more than")
-                    || message.startsWith("must point into an array, behind an element"));
+                message.startsWith(
+                        "must point to a large enough buffer: the code accesses more than")
+                    || message.startsWith(
+                        "must point into an array, because the code accesses an element"));
   }
 
   @Test
@@ -178,14 +182,14 @@ class EndToEndTest extends CommandLineFixture {
 
     String unit = folder.resolve("out/classify").toString();
     assertThat(farkas("replay", unit)).as(errors.toString()).isZero();
-    assertThat(out.toString()).contains("all as before; 8 of 9 targets covered (mcdc)");
+    assertThat(out.toString()).contains("all unchanged; 8 of 9 targets covered (mcdc)");
 
     String asItWas = Files.readString(file);
     Files.writeString(
         file, asItWas.replace("level > 10", "level > 11").replace("return 0;", "return 9;"));
     assertThat(farkas("replay", unit)).isEqualTo(1);
     assertThat(out.toString())
-        .doesNotContain("all as before")
+        .doesNotContain("all unchanged")
         .contains("returned value is 9, expected 0");
     Files.writeString(file, asItWas.replace("level > 10", "level > 1000"));
     assertThat(farkas("replay", unit)).isEqualTo(1);
@@ -193,7 +197,7 @@ class EndToEndTest extends CommandLineFixture {
 
     Files.writeString(file, asItWas.replace("return 0;", "__builtin_trap();"));
     assertThat(farkas("replay", unit)).isEqualTo(1);
-    assertThat(errors.toString()).contains("has changed since the suite was made");
+    assertThat(errors.toString()).contains("has changed since the suite was generated");
     assertThat(out.toString()).contains("returned before, crashed with signal");
   }
 
@@ -223,21 +227,21 @@ class EndToEndTest extends CommandLineFixture {
     Files.writeString(header, "#define HIGH(n) ((n) >= 5)\n");
     farkas("replay", unit);
     assertThat(errors.toString())
-        .contains("includes, or another file of its program, has changed since the suite was made")
+        .contains(", or another file of its program, has changed since the suite was generated")
         .doesNotContain("another type");
 
     String asItWas = Files.readString(file);
     Files.writeString(file, asItWas.replace("{ int a;", "{ long z; int a;"));
     farkas("replay", unit);
-    assertThat(errors.toString()).contains("'p' has another type now: the stored inputs are");
+    assertThat(errors.toString()).contains("'p' has another type now: the stored inputs use");
     Files.writeString(file, asItWas.replace("int n,", "signed char n,"));
     farkas("replay", unit);
-    assertThat(errors.toString()).contains("'n' has another type now: the stored inputs are");
+    assertThat(errors.toString()).contains("'n' has another type now: the stored inputs use");
     Files.writeString(file, asItWas.replace("? 3 : 2", "? 3 : 4"));
     farkas("replay", unit);
     assertThat(errors.toString())
-        .contains("unit.c has changed since the suite was made")
-        .doesNotContain("the stored inputs are");
+        .contains("unit.c has changed since the suite was generated")
+        .doesNotContain("the stored inputs use");
   }
 
   @Test
@@ -287,7 +291,7 @@ class EndToEndTest extends CommandLineFixture {
         .isZero();
     String unit = folder.resolve("out/accept").toString();
     assertThat(farkas("replay", unit)).as(errors.toString()).isZero();
-    assertThat(out.toString()).contains("all as before; 21 of 21 targets covered (mcdc)");
+    assertThat(out.toString()).contains("all unchanged; 21 of 21 targets covered (mcdc)");
     String suite = Files.readString(folder.resolve("out/accept/tests/test_accept.c"));
     assertThat(suite)
         .contains("struct job jobs = {.size = 70001", "{.weight = 1.0", "int limits = 5;")
@@ -305,7 +309,7 @@ class EndToEndTest extends CommandLineFixture {
         .isZero();
     assertThat(out.toString()).contains("3 of 3 targets covered by 1 test");
     assertThat(farkas("replay", folder.resolve("out/f").toString())).isZero();
-    assertThat(out.toString()).contains("all as before; 3 of 3 targets covered (mcdc)");
+    assertThat(out.toString()).contains("all unchanged; 3 of 3 targets covered (mcdc)");
   }
 
   @Test
@@ -445,6 +449,6 @@ class EndToEndTest extends CommandLineFixture {
         "--budget",
         "10s");
     assertThat(out.toString().replaceAll("\\s+", " "))
-        .contains("elements (flexible array 'items' has the room behind the first)");
+        .contains("elements (flexible array 'items' uses the space after the first element)");
   }
 }

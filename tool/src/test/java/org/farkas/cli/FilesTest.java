@@ -466,7 +466,12 @@ class FilesTest extends CommandLineFixture {
         "--criterion",
         "statement");
     assertThat(said())
-        .contains("1 whose run goes wrong")
-        .containsPattern("Runs that go wrong[^\n]*\n  fault_01[^\n]*\n +a stream is used after it");
+        .contains("1 with a fault")
+        .containsPattern(
+            "Tests that fault after reaching their target[^\n"
+                + "]*\n"
+                + "  fault_01[^\n"
+                + "]*\n"
+                + " +a stream is used after it");
   }
 }

@@ -51,7 +51,7 @@ class FlexibleArraysTest extends CommandLineFixture {
                 """))
         .as(said())
         .isEmpty();
-    assertThat(said()).doesNotContain("Findings");
+    assertThat(said()).doesNotContain("Faults found");
     assertThat(suite("sum")).contains("static struct table t = {.n = 1, .v = {");
   }
 

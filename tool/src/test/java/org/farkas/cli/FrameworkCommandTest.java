@@ -53,8 +53,7 @@ class FrameworkCommandTest extends CommandLineFixture {
     assertThat(text("test_half.c"))
         .contains("#include <check.h>")
         .contains("tcase_add_exit_test(")
-        .containsPattern(
-            "There for what no test before it covers:\\R \\*     .*unit.c:4:7: x < 0 is true");
+        .containsPattern("First test to cover:\\R \\*     .*unit.c:4:7: x < 0 is true");
     assertThat(text("findings_half.c")).doesNotContain("check.h");
   }
 
@@ -67,7 +66,7 @@ class FrameworkCommandTest extends CommandLineFixture {
 
     assertThat(generateFor("unity", UNIT)).isZero();
 
-    assertThat(said()).containsOnlyOnce("Unity is not installed here");
+    assertThat(said()).containsOnlyOnce("Unity is not installed");
     assertThat(tests("half"))
         .containsExactly("findings_half.c", "inputs.json", "run_test_half.c", "test_half.c");
   }
@@ -76,7 +75,7 @@ class FrameworkCommandTest extends CommandLineFixture {
   void aFrameworkThatTheUsersFlagsNameIsFound() throws IOException {
     assertThat(generateFor("unity", UNIT, "--", "-I", UNITY)).isZero();
 
-    assertThat(said()).doesNotContain("not tried");
+    assertThat(said()).doesNotContain("not checked");
     assertThat(tests("half")).contains("test_half.c");
   }
 
@@ -90,11 +89,11 @@ class FrameworkCommandTest extends CommandLineFixture {
     assertThat(said())
         .contains("suite-refused-by-framework")
         .contains("UnityFail")
-        .contains("--framework plain works");
+        .contains("try --framework plain");
     assertThat(tests("half")).containsExactly("findings_half.c", "inputs.json");
     String result = Files.readString(folder.resolve("out/half/result.json"));
-    assertThat(result).contains("no test program was written: test_half.c is not delivered");
-    assertThat(result.substring(result.indexOf("\"findings\""))).doesNotContain("not delivered");
+    assertThat(result).contains("no test program was written: test_half.c was not written");
+    assertThat(result.substring(result.indexOf("\"findings\""))).doesNotContain("was not written");
   }
 
   @Test
@@ -103,6 +102,6 @@ class FrameworkCommandTest extends CommandLineFixture {
 
     assertThat(errors.toString())
         .contains("there is no framework 'nunit' [bad-option]")
-        .contains("there are plain, cmocka, check, unity, googletest, cpputest, test-comp");
+        .contains("the choices are plain, cmocka, check, unity, googletest, cpputest, test-comp");
   }
 }

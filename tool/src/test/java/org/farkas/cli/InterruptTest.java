@@ -115,7 +115,7 @@ class InterruptTest {
     } finally {
       program.process().destroyForcibly();
     }
-    assertThat(out.resolve("unit/tests/test_unit.c")).content().contains("There for this path");
+    assertThat(out.resolve("unit/tests/test_unit.c")).content().contains("Covers this path");
     assertThat(out.resolve("unit/result.json")).content().contains("interrupted with ");
   }
 

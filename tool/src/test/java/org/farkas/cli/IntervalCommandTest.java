@@ -27,7 +27,7 @@ class IntervalCommandTest extends CertifyFixture {
   @Test
   void theReportAndTheCertificateSayHow() throws IOException {
     generated(TEXT, "f", "--criterion", "branch", "--range", "y=0..100");
-    assertThat(said().toString()).contains("by intervals of what numbers can be");
+    assertThat(said().toString()).contains("by interval analysis");
     assertThat(certify()).as(said().toString()).isZero();
     assertThat(said().toString()).contains("f/intervals-1: confirmed").contains("range of y");
   }

@@ -20,6 +20,9 @@ class JavaClassTest extends JavaFixture {
   @Test
   void theExampleIsCoveredBySuiteThatJunitRunsAndThatNoticesAChange() throws Exception {
     assertThat(generateFor(ACCOUNT)).as(said()).isZero();
+    assertThat(said())
+        .contains("100.0 % of all targets\n", "Faults found")
+        .doesNotContain("feasible");
 
     JsonNode result = result("com.acme.Account");
     assertThat(result.get("language").asText()).isEqualTo("java");

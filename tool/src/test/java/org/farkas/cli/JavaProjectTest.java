@@ -29,6 +29,7 @@ class JavaProjectTest extends JavaFixture {
     Path root = java("m.Sign", SIGN).getParent().getParent();
     java("m.Marker", "package m; public interface Marker {}");
     assertThat(generateFor(root, "--require", "branch=100")).as(said()).isZero();
+    assertThat(said()).contains(" methods ").doesNotContain("function", "feasible");
     assertThat(project().get("files"))
         .singleElement()
         .satisfies(each -> assertThat(each.get("file").asText()).isEqualTo("m/Sign.java"));
@@ -45,8 +46,7 @@ class JavaProjectTest extends JavaFixture {
     assertThat(tests("m.Sign", "Test")).isEqualTo(suite);
 
     assertThat(farkas("replay", results().toString())).isEqualTo(1);
-    assertThat(out.toString())
-        .contains("m.Sign: 3 tests run, 1 not as before; 1 of 2 targets covered");
+    assertThat(out.toString()).contains("m.Sign: 3 tests run, 1 changed; 1 of 2 targets covered");
   }
 
   @Test

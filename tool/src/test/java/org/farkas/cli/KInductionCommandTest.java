@@ -47,7 +47,7 @@ class KInductionCommandTest extends CertifyFixture {
   @Test
   void whatThreeIterationsShowIsProvedWithoutABoundAndConfirmed() throws IOException {
     generated();
-    assertThat(out.toString()).contains("by k-induction over loops with k = 3");
+    assertThat(out.toString()).contains("by k-induction with k = 3");
     JsonNode induction = new ObjectMapper().readTree(certificate().toFile()).get("kInduction");
     assertThat(induction.get("window").asInt()).isEqualTo(3);
     JsonNode loop = induction.get("loops").get(0);

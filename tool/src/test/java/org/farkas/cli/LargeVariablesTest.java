@@ -51,7 +51,7 @@ class LargeVariablesTest extends CommandLineFixture {
         .isEqualTo(1);
     assertThat(said().replaceAll("\\s+", " "))
         .contains(
-            "variable 'application' of another file, which is too large to be an input: it has"
-                + " 300004 bytes (--with links that file)");
+            "variable 'application' of another file is too large to be an input (300004 bytes);"
+                + " link that file with --with");
   }
 }

@@ -29,6 +29,6 @@ class MathFunctionsTest extends CommandLineFixture {
                 "branch"))
         .as(said())
         .isEmpty();
-    assertThat(said()).doesNotContain("left out", "bug of Farkas");
+    assertThat(said()).doesNotContain("left out", "bug in Farkas");
   }
 }

@@ -348,7 +348,7 @@ class OddSourcesTest extends CommandLineFixture {
           .forEach(test -> assertThat(test.get("program").asText()).isEqualTo("compared"));
     }
     assertThat(suite("nameless")).contains("farkas_object_two_after[8] = {[4] = 9}");
-    assertThat(said()).contains("the type of 'three' has no name here, and holds pointers");
+    assertThat(said()).contains("the type of 'three' has no usable name and contains pointers");
   }
 
   @Test

@@ -57,7 +57,7 @@ class OrdinaryFilesTest extends CommandLineFixture {
   void aVoidFunctionMayBeCalledBeforeItIsDeclared() throws IOException {
     String text = "int n;\nrun(x) { if (x > 3) reset(); return n; }\nvoid reset() { n = 0; }\n";
     assertThat(generate(text, "--function=run")).as(said()).isZero();
-    assertThat(suite("run")).contains("For gcc alone");
+    assertThat(suite("run")).contains("For gcc only");
   }
 
   @Test

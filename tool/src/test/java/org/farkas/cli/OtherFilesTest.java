@@ -147,8 +147,8 @@ class OtherFilesTest extends CommandLineFixture {
         """);
     assertThat(generateStep("other.c")).isEqualTo(1);
     assertThat(out.toString().replaceAll("\\s+", " "))
-        .contains("type 'struct device', of which only another file says what it holds")
-        .doesNotContain("Findings");
+        .contains("type 'struct device', which is defined only in another file")
+        .doesNotContain("Faults found");
   }
 
   @Test

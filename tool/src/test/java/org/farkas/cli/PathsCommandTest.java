@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.farkas.app.generate.CheckpointJson;
+import org.farkas.report.AssumptionText;
 import org.farkas.strategy.allpaths.Checkpoint;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
@@ -86,8 +87,7 @@ class PathsCommandTest extends CommandLineFixture {
     String suite = Files.readString(folder.resolve("out/bump/tests/test_bump.c"));
     assertThat(suite)
         .contains(
-            " *   There for this path: 4-, 6, 7+, 8, 9, 10, 11+, 12, 13, 14, 15\n"
-                + " *   oracle: fail\n")
+            " *   Covers this path: 4-, 6, 7+, 8, 9, 10, 11+, 12, 13, 14, 15\n *   oracle: fail\n")
         .containsPattern("expect_int\\(judge\\(.*, result, count_old\\), 0\\);")
         .containsPattern("expect_int\\(judge\\(.*, result, count_old\\), 1\\);")
         .contains(" *   oracle: inconclusive\n")
@@ -99,24 +99,24 @@ class PathsCommandTest extends CommandLineFixture {
     String text = "int unit(int x) { return x > 0; }\nint judge(int y) { return y; }\n";
     int code = generate(text, "--function=unit", "--criterion=paths", "--oracle=judge");
     assertThat(code).isEqualTo(2);
-    assertThat(errors.toString()).contains("parameter 'y' of 'judge' is nothing of 'unit'");
+    assertThat(errors.toString()).contains("parameter 'y' of 'judge' matches nothing in 'unit'");
   }
 
   @Test
   void nothingIsResumedThatWasNotBegunAlike() throws IOException {
     String text = "int unit(int x) { return x > 0 ? 1 : x < -5; }\n";
     assertThat(generate(text, "--function=unit", "--criterion=paths", "--resume")).isZero();
-    assertThat(errors.toString()).contains("there is nothing to go on with");
+    assertThat(errors.toString()).contains("nothing to resume");
     List<JsonNode> before = lines("unit");
     assertThat(generate(text, "--function=unit", "--criterion=paths", "--resume")).isZero();
     assertThat(lines("unit")).isEqualTo(before);
     assertThat(result("unit").at("/paths/feasible").asInt()).isEqualTo(2);
     assertThat(generate(text + "\n", "--function=unit", "--criterion=k-paths=2", "--resume"))
         .isEqualTo(2);
-    assertThat(errors.toString()).contains("had other options");
+    assertThat(errors.toString()).contains("or other options");
     assertThat(generate(text.replace("5", "6"), "--function=unit", "--criterion=paths", "--resume"))
         .isEqualTo(2);
-    assertThat(errors.toString()).contains("is of another source");
+    assertThat(errors.toString()).contains("used another source");
   }
 
   @Test
@@ -159,12 +159,12 @@ class PathsCommandTest extends CommandLineFixture {
     assertThat(generate(text, "--function=unit", "--criterion=k-paths=2")).isZero();
     assertThat(out.toString())
         .contains(
-            "0 infeasible prefixes, 1 prefix cut at the limit of iterations",
-            "there are no other paths within the limit of iterations");
+            "0 infeasible prefixes, 1 prefix cut at the iteration limit",
+            "there are no other paths within the iteration limit");
     assertThat(generate(text, "--function=unit", "--criterion=paths", "--budget=2s")).isEqualTo(1);
     assertThat(out.toString())
         .contains("there may be other paths:")
-        .containsPattern("time ran out with (1 side|\\d+ sides) left to try");
+        .containsPattern("time ran out with (1 branch|\\d+ branches) left to try");
   }
 
   @Test
@@ -199,7 +199,8 @@ class PathsCommandTest extends CommandLineFixture {
     result("unit").at("/paths/assumptions").forEach(each -> named.add(each.asText()));
     assertThat(named).isEqualTo(infeasible);
     assertThat(out.toString().replaceAll("\\s+", " "))
-        .contains("there are no other paths; assuming " + String.join(", ", infeasible));
+        .contains("there are no other paths. Assumes: (1) no undefined behaviour")
+        .contains(infeasible.stream().map(AssumptionText::of).toList());
   }
 
   @Test
@@ -262,7 +263,7 @@ class PathsCommandTest extends CommandLineFixture {
     assertThat(generate(text, "--function=unit", "--criterion=paths", "--oracle=judge"))
         .isEqualTo(2);
     assertThat(errors.toString())
-        .contains("what 'large' was before a call is not known to 'judge'", "too large");
+        .contains("what 'large' before the call is not available to 'judge'", "too large");
   }
 
   @Test

@@ -102,7 +102,7 @@ class PromisedPointersTest extends CommandLineFixture {
   @Test
   void callersAreToldOfIt() throws IOException {
     generate(PROMISES, "--function", "inner", "--budget", "10s", "--", "-std=c23");
-    assertThat(out.toString()).contains("p: p is NULL");
+    assertThat(out.toString()).contains("`p` must not be NULL");
   }
 
   @Test

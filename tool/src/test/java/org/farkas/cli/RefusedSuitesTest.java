@@ -68,7 +68,7 @@ class RefusedSuitesTest extends CommandLineFixture {
             "-std=gnu2x");
     assertThat(code).as(said()).isEqualTo(UNSUPPORTED);
     assertThat(errors.toString())
-        .contains("the inline definition of f needs another one", "[source-not-compilable]");
+        .contains("the inline function f needs an external definition", "[source-not-compilable]");
     assertThat(notCovered(result("g"))).isEmpty();
   }
 
@@ -92,7 +92,7 @@ class RefusedSuitesTest extends CommandLineFixture {
     if (code == 0) {
       assertThat(suite("f")).contains("test_f.c -latomic -lm");
     } else {
-      assertThat(errors.toString()).contains("needs libatomic", "[source-not-compilable]");
+      assertThat(errors.toString()).contains("need libatomic", "[source-not-compilable]");
     }
     assertThat(notCovered(result("f"))).isEmpty();
   }

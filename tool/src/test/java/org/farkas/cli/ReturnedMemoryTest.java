@@ -162,7 +162,7 @@ class ReturnedMemoryTest extends CommandLineFixture {
             "10s");
     assertThat(code).as(said()).isZero();
     assertThat(result("f").get("findings")).as(said()).isEmpty();
-    assertThat(out.toString()).contains("ending(): ending() is NULL");
+    assertThat(out.toString()).contains("`ending()` must not be NULL");
   }
 
   /** All that the file does with them is to take them for one type. */

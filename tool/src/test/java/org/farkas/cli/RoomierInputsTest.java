@@ -36,7 +36,7 @@ class RoomierInputsTest extends CommandLineFixture {
                 "branch"))
         .as(said())
         .isEmpty();
-    assertThat(said()).contains("words: must point to all that is accessed");
-    assertThat(said()).doesNotContain("Runs that go wrong");
+    assertThat(said()).contains("`words` must point to a large enough buffer");
+    assertThat(said()).doesNotContain("Tests that fault after reaching their target");
   }
 }

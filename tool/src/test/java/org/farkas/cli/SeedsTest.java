@@ -100,10 +100,10 @@ class SeedsTest extends CommandLineFixture {
 
     // Nothing is left to fill: the same tests again, whatever is superfluous among them.
     assertThat(generateInto("again", grown, "--criterion=statement", seeds("new/f"))).isZero();
-    assertThat(errors.toString()).doesNotContain("no stored suite");
+    assertThat(errors.toString()).doesNotContain("no stored suite", "not a valid stored suite");
     assertThat(stored("again")).hasSameSizeAs(after);
     assertThat(Files.readString(folder.resolve("again/f/tests/test_f.c")))
-        .contains("There since it was stored earlier (--seeds).");
+        .contains("Kept from an earlier run (--seeds).");
   }
 
   @Test
@@ -115,9 +115,9 @@ class SeedsTest extends CommandLineFixture {
           + "|'f' has 3 parameters now, not 2",
       "int v; struct|long v; struct|has another type now",
       "static int mode|static long mode|'mode' has another type now",
-      "static int mode;|enum { mode = 4 };|there is no variable 'mode' any more",
-      "extern int sensor(int channel);|static int sensor(int channel) { return channel * 20; }"
-          + "|'sensor' is no function without source any more",
+      "static int mode;|enum { mode = 4 };|the variable 'mode' any more",
+      "extern int sensor(int channel);|static int sensor(int channel) { return channel * 20;"
+          + " }|'sensor' is no longer a stub",
     };
     for (String change : changes) {
       String[] parts = change.split("\\|");
@@ -133,7 +133,7 @@ class SeedsTest extends CommandLineFixture {
   void aTestThatIsNotMeantIsLeftOut() throws IOException {
     assertThat(generateInto("old", BEFORE, "--criterion=branch")).isZero();
     generateInto("new", BEFORE, "--criterion=branch", "--not-null=list", seeds("old"));
-    assertThat(errors.toString()).contains("is not kept: ", "not among the inputs that are meant");
+    assertThat(errors.toString()).contains("is not kept: ", "its inputs are not valid");
     assertThat(out.toString()).contains("list == NULL` true");
   }
 
@@ -145,6 +145,6 @@ class SeedsTest extends CommandLineFixture {
     assertThat(generateInto("new", BEFORE, seeds("nowhere"))).isEqualTo(2);
     assertThat(errors.toString()).contains("there is no folder", "[seeds-missing]");
     assertThat(generateInto("new", BEFORE, "--criterion=paths", seeds("empty"))).isEqualTo(2);
-    assertThat(errors.toString()).contains("--seeds needs a criterion with targets");
+    assertThat(errors.toString()).contains("--seeds cannot be used with a path criterion");
   }
 }

@@ -30,7 +30,7 @@ class StoredOutputCompatibilityTest extends CompatibilityFixture {
   void anMcdcSuiteKeepsItsCoverageAndShowsTheLabelsThatItLacks() throws Exception {
     // The faulting test is credited for a stored number of events, which has no function entries.
     assertThat(launch("replay out/admit"))
-        .contains("all as before; 6 of 9 targets covered", "`case 11` taken not covered")
+        .contains("all unchanged; 6 of 9 targets covered", "`case 11` taken not covered")
         .doesNotContain("parts == 7");
   }
 
@@ -45,7 +45,11 @@ class StoredOutputCompatibilityTest extends CompatibilityFixture {
             "by_invariants/invariants-1: confirmed",
             "by_refinement/refinement-1: confirmed")
         // Format 2 spells this condition as the macro's use, and names no data model.
-        .contains("admit/intervals-1: confirmed", "`(level) >= (0)` false", "assuming data model");
+        .contains(
+            "admit/intervals-1: confirmed",
+            "`(level) >= (0)` false",
+            "32-bit int, 64-bit long, signed char")
+        .containsOnlyOnce("no undefined behaviour before the target");
   }
 
   @ParameterizedTest

@@ -29,7 +29,7 @@ class StubbedLoopsTest extends CommandLineFixture {
         """;
     int code = generate(program, "--function", "count", "--strategy", strategy, "--budget", "20s");
     assertThat(code).as(said()).isZero();
-    assertThat(out.toString()).contains("5 of 5 targets covered").doesNotContain("goes wrong");
+    assertThat(out.toString()).contains("5 of 5 targets covered").doesNotContain("with a fault");
   }
 
   /** Each pass asks twice; what is asked behind the plan says zero for ever. */
@@ -56,6 +56,6 @@ class StubbedLoopsTest extends CommandLineFixture {
         """;
     int code = generate(program, "--function", "reduce", "--strategy", strategy, "--budget", "20s");
     assertThat(code).as(said()).isZero();
-    assertThat(out.toString()).contains("9 of 9 targets covered").doesNotContain("goes wrong");
+    assertThat(out.toString()).contains("9 of 9 targets covered").doesNotContain("with a fault");
   }
 }

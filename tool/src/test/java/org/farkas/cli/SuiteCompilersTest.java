@@ -38,7 +38,7 @@ class SuiteCompilersTest extends CommandLineFixture {
   void builtinsOfClangAloneMakeSuitesForClang(String standard) throws IOException {
     assertThat(notCoveredIn(ROTATES, "--criterion", "mcdc", "--", standard)).as(said()).isEmpty();
     assertThat(suite("f"))
-        .contains("For clang alone, since gcc does not take the source: ")
+        .contains("For clang only, because gcc rejects the source: ")
         .contains("    clang " + standard + " -O0")
         .doesNotContain("    gcc ");
     assertThat(suite("g")).contains("__builtin_rotateleft32", "    clang " + standard);
@@ -53,7 +53,7 @@ class SuiteCompilersTest extends CommandLineFixture {
     if (suite("f").contains("    gcc ")) {
       return; // since gcc 14
     }
-    assertThat(suite("f")).contains("For clang alone", "_BitInt", "    clang -O0");
+    assertThat(suite("f")).contains("For clang only", "_BitInt", "    clang -O0");
     assertThat(result("f").get("tests")).isNotEmpty();
     result("f")
         .get("tests")
@@ -63,7 +63,7 @@ class SuiteCompilersTest extends CommandLineFixture {
   @Test
   void frameworksAreToldTheCompilerToo() throws IOException {
     generate(ROTATES, "--function", "f", "--framework", "check", "--budget", "5s");
-    assertThat(suite("f")).contains("For clang alone", "    clang -O0 ");
+    assertThat(suite("f")).contains("For clang only", "    clang -O0 ");
   }
 
   @Test
@@ -80,7 +80,7 @@ class SuiteCompilersTest extends CommandLineFixture {
                 other.toString()))
         .as(said())
         .isEmpty();
-    assertThat(suite("f")).contains("For clang alone", "__builtin_bitreverse32");
+    assertThat(suite("f")).contains("For clang only", "__builtin_bitreverse32");
   }
 
   @Test
@@ -89,7 +89,7 @@ class SuiteCompilersTest extends CommandLineFixture {
             notCoveredIn(
                 "int f(int x) { if (x > 3) return 1; return 0; }\n", "--", "-fbracket-depth=1000"))
         .isEmpty();
-    assertThat(suite("f")).contains("For clang alone", "-fbracket-depth=1000", "    clang ");
+    assertThat(suite("f")).contains("For clang only", "-fbracket-depth=1000", "    clang ");
   }
 
   @Test
@@ -113,7 +113,7 @@ class SuiteCompilersTest extends CommandLineFixture {
         "f",
         "--criterion",
         "branch");
-    assertThat(suite("f")).contains("For clang alone", "    clang -O0");
+    assertThat(suite("f")).contains("For clang only", "    clang -O0");
     result("f")
         .get("tests")
         .forEach(test -> assertThat(test.get("program").asText()).isEqualTo("compared"));

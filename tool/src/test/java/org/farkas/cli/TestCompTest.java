@@ -178,7 +178,7 @@ class TestCompTest extends CommandLineFixture {
         .contains("4 of 5 targets covered", "1 infeasible")
         .contains("unit.c:14:7: `x == -5` true");
     assertThat(Files.readString(folder.resolve("out/main/tests/test_main.c")))
-        .contains("__VERIFIER_assume() has no source here: it ends the test if it is given zero.");
+        .contains("__VERIFIER_assume(): it ends the test if its argument is zero.");
   }
 
   @Test
@@ -216,7 +216,7 @@ class TestCompTest extends CommandLineFixture {
     assertThat(status).isEqualTo(3);
     assertThat(said())
         .contains("inputs-not-for-test-comp")
-        .contains("'x' is an input, but not by a call of __VERIFIER_nondet_...");
+        .contains("'x' does not come from a call of __VERIFIER_nondet_...");
     assertThat(tests("half").stream().map(each -> each.getFileName().toString()))
         .containsExactly("inputs.json");
   }

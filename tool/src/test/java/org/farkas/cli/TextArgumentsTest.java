@@ -59,13 +59,13 @@ class TextArgumentsTest extends CommandLineFixture {
             "f: return 16 executed infeasible");
     assertThat(faults("f"))
         .containsExactlyInAnyOrder(
-            "8 printf: a text that has no end within full",
-            "9 fprintf: a text that has no end within full",
-            "10 fputs: a text that has no end within full",
-            "11 printf: a text that has no end within full",
-            "12 printf: a text that has no end within wide",
-            "13 remove: a text that has no end within full",
-            "14 perror: a text that has no end within full");
+            "8 printf: a string that is not terminated within full",
+            "9 fprintf: a string that is not terminated within full",
+            "10 fputs: a string that is not terminated within full",
+            "11 printf: a string that is not terminated within full",
+            "12 printf: a string that is not terminated within wide",
+            "13 remove: a string that is not terminated within full",
+            "14 perror: a string that is not terminated within full");
     assertThat(farkas("certify", results().toString())).as(said()).isZero();
   }
 

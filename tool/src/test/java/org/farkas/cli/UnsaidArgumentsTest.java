@@ -93,6 +93,6 @@ class UnsaidArgumentsTest extends SequenceFixture {
     tests(text, "decided", option);
     assertThat(result("decided").get("findings")).as(said()).isEmpty();
     assertThat(notCovered("decided")).contains("value == 5 true open");
-    assertThat(said()).contains("--variadic gives their types").doesNotContain("certificate");
+    assertThat(said()).contains("give them with --variadic").doesNotContain("certificate");
   }
 }

@@ -101,8 +101,7 @@ class VariadicUnitTest extends SequenceFixture {
     assertThat(notCovered("format")).as(said()).isEmpty();
     assertThat(checkedSuite("format")).contains("(int)4711, (char *)", "\"ok\"");
     assertThat(preconditions("format"))
-        .containsExactly(
-            "...: va_arg reads a variable argument as another type than it was passed with");
+        .containsExactly("...: va_arg reads a variable argument with the wrong type");
   }
 
   @Test
@@ -140,8 +139,7 @@ class VariadicUnitTest extends SequenceFixture {
     tests(ONE.formatted(read, read), "one", "--variadic=" + passed);
     assertThat(notCovered("one")).anyMatch(item -> item.startsWith("value true"));
     assertThat(preconditions("one"))
-        .containsExactly(
-            "...: va_arg reads a variable argument as another type than it was passed with");
+        .containsExactly("...: va_arg reads a variable argument with the wrong type");
   }
 
   @Test
@@ -246,7 +244,7 @@ class VariadicUnitTest extends SequenceFixture {
   @InTier(Tier.ALL)
   void withoutTypesTheReasonNamesTheOption() throws Exception {
     tests(SUM, "sum");
-    assertThat(result("sum").toString()).contains("--variadic gives their types");
+    assertThat(result("sum").toString()).contains("give them with --variadic");
   }
 
   @Test

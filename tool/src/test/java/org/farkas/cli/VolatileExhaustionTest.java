@@ -184,6 +184,6 @@ class VolatileExhaustionTest extends CommandLineFixture {
     }
     assertThat(covered).as(String.join("\n", text)).isEqualTo(reached);
     assertThat(farkas("replay", results().resolve("f").toString())).as(said()).isLessThan(2);
-    assertThat(said()).contains("all as before");
+    assertThat(said()).contains("all unchanged");
   }
 }

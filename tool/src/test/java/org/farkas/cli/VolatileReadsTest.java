@@ -68,7 +68,7 @@ class VolatileReadsTest extends CommandLineFixture {
     JsonNode result = result(function);
     assertThat(result.get("replayMismatches")).as(said).isEmpty();
     farkas("replay", results().resolve(function).toString());
-    assertThat(said()).contains("all as before");
+    assertThat(said()).contains("all unchanged");
     out.append(said);
     return notCovered(result);
   }
@@ -91,7 +91,7 @@ class VolatileReadsTest extends CommandLineFixture {
     assertThat(open("init", INIT)).contains("DEV->SR & 1 false infeasible");
     assertThat(said())
         .contains("volatile objects keep what they hold until the program writes to them")
-        .contains("--volatile-reads 4 lets volatile numbers change between reads");
+        .contains("--volatile-reads 4 to let volatile numbers change between reads");
     assertThat(programs("init")).containsOnly("compared");
   }
 
@@ -126,7 +126,7 @@ class VolatileReadsTest extends CommandLineFixture {
         """;
     assertThat(open("third", text, "--volatile-reads=2")).contains("c != d true infeasible");
     assertThat(said())
-        .containsIgnoringWhitespaces("behind the first 2 reads of volatile numbers in a run");
+        .containsIgnoringWhitespaces("after the first 2 reads of volatile numbers in a run");
     assertThat(open("third", text, "--volatile-reads=4")).isEmpty();
   }
 
@@ -289,7 +289,7 @@ class VolatileReadsTest extends CommandLineFixture {
     assertThat(open("twice", TWICE, "--volatile-reads=2", "--calls=2")).isEmpty();
     assertThat(said()).contains("that only 'farkas replay' runs");
     String suite = suite("twice");
-    assertThat(suite).contains("Left out: ").contains("'farkas replay' runs it");
+    assertThat(suite).contains("Left out: ").contains("run it with 'farkas replay'");
     assertThat(suite).doesNotContain("__farkas", "volatile read");
     for (JsonNode test : result("twice").get("tests")) {
       boolean alone = test.get("program").asText().equals("instrumented");
@@ -327,7 +327,7 @@ class VolatileReadsTest extends CommandLineFixture {
     assertThat(result("twice").get("tests").size())
         .isEqualTo(result(folder, "kept").get("tests").size());
     open("twice", TWICE, "--seeds", kept.toString());
-    assertThat(said()).contains("there is no --volatile-reads");
+    assertThat(said()).contains("--volatile-reads is not given");
   }
 
   @Test
@@ -350,7 +350,7 @@ class VolatileReadsTest extends CommandLineFixture {
   void whatItCanNotDoIsRefused() throws IOException {
     assertThat(generate(DEVICE + TWICE, "--all", "--volatile-reads=2", "--criterion=paths"))
         .isEqualTo(2);
-    assertThat(said()).contains("--volatile-reads needs a criterion with targets");
+    assertThat(said()).contains("--volatile-reads cannot be used with a path criterion");
     assertThat(generate(DEVICE + TWICE, "--all", "--volatile-reads=65")).isEqualTo(2);
     assertThat(said()).contains("between 0 and 64");
     assertThat(generate(DEVICE + TWICE, "--all", "--volatile-reads=2", "--count-paths"))

@@ -121,7 +121,7 @@ class EndingsTest {
       assertThat(outcome.output())
           .contains("ok 1 - ")
           .contains("# exited with status 4\nnot ok 2")
-          .contains("# returned, but should not\nnot ok 3")
+          .contains("# returned unexpectedly\nnot ok 3")
           .contains("# killed by signal 6\nnot ok 4")
           .contains("# exited with status 0\nnot ok 5");
     }
@@ -141,7 +141,7 @@ class EndingsTest {
 
         assertThat(trial.execute(file).output())
             .contains("# exited with status " + status + "\nnot ok 1")
-            .contains("# returned, but should not\nnot ok 2");
+            .contains("# returned unexpectedly\nnot ok 2");
       }
     }
   }
@@ -286,7 +286,7 @@ class EndingsTest {
           new StyledEmitter(new PlainStyle()).emit(trial.request("spin", tests)).getFirst();
 
       trial.compilesAndPasses(file);
-      assertThat(file.content()).contains("Left out: spins: its run did not end in time");
+      assertThat(file.content()).contains("Left out: spins: it timed out");
       assertThat(file.leftOut()).extracting(EmittedFile.LeftOut::id).containsExactly("x");
       EmittedFile alone =
           new StyledEmitter(new PlainStyle())
@@ -320,7 +320,7 @@ class EndingsTest {
 
       trial.compilesAndPasses(file);
       assertThat(file.content())
-          .contains("Left out: unsayable: no test can be written: nothing in C names what p")
+          .contains("Left out: unsayable: no test can be written: the object that p")
           .contains("expect_not_null(result);");
       assertThat(file.leftOut()).extracting(EmittedFile.LeftOut::id).containsExactly("2");
     }

@@ -36,7 +36,7 @@ class SuiteTrialTest {
           new SuiteTrial(trial.source(folder.resolve("scratch")))
               .of(file, true, QuietWarnings.NONE);
 
-      assertThat(result.failedTests().get(1)).contains("took too long");
+      assertThat(result.failedTests().get(1)).contains("timed out");
     }
   }
 

@@ -45,7 +45,7 @@ class UnitSelectionTest {
 
   @Test
   void theOnlyFunctionIsNamedAsSuch() {
-    assertThat(Suggestions.of("other", List.of("g"))).isEqualTo("there is only 'g'");
+    assertThat(Suggestions.of("other", List.of("g"))).isEqualTo("the only choice is 'g'");
   }
 
   @Test

@@ -30,15 +30,15 @@ class EnvironmentProbeTest {
             "seccomp",
             "resource limits",
             "native run",
-            "gcc for emitted tests",
-            "clang for emitted tests",
-            "cmocka for emitted tests",
-            "Check for emitted tests",
-            "Unity for emitted tests",
-            "GoogleTest for emitted tests",
-            "CppUTest for emitted tests");
+            "gcc for generated tests",
+            "clang for generated tests",
+            "cmocka for generated tests",
+            "Check for generated tests",
+            "Unity for generated tests",
+            "GoogleTest for generated tests",
+            "CppUTest for generated tests");
     assertThat(checks)
-        .filteredOn(check -> !check.name().endsWith("emitted tests"))
+        .filteredOn(check -> !check.name().endsWith("generated tests"))
         .allSatisfy(check -> assertThat(check.status()).isEqualTo(EnvironmentCheck.Status.OK));
   }
 

@@ -49,7 +49,9 @@ public final class Traps {
     assertThat(outcome.whyNot().values())
         .as("the checker's reasons")
         .noneMatch(
-            why -> why.contains("did not answer in time") || why.contains("no time was left"));
+            why ->
+                why.contains("the solver timed out")
+                    || why.contains("time ran out before its query"));
     return outcome;
   }
 }

@@ -70,12 +70,16 @@ public final class DoctorJob {
     try (Solver solver = factory.get()) {
       return solver.check(query) instanceof Answer.Sat
           ? new EnvironmentCheck(title, Status.OK, "answers", "")
-          : new EnvironmentCheck(title, Status.MISSING, "gives a wrong answer", "report this");
+          : new EnvironmentCheck(
+              title, Status.MISSING, "gives a wrong answer", "please report this as a bug");
     } catch (DiagnosticException e) {
       return missing(title, e);
     } catch (LinkageError e) {
       return new EnvironmentCheck(
-          title, Status.MISSING, "can't be loaded: " + e.getMessage(), "is this Linux on x86-64?");
+          title,
+          Status.MISSING,
+          "can't be loaded: " + e.getMessage(),
+          "Farkas needs Linux on x86-64");
     }
   }
 

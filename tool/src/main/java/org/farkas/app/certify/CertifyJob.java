@@ -141,7 +141,8 @@ public final class CertifyJob {
     throw DiagnosticException.user(
         "results-missing",
         "there are no results in " + folder,
-        "give the folder that farkas generate wrote: farkas-out, or one function's in it");
+        "give the output folder of 'farkas generate' (farkas-out), or the folder of one function in"
+            + " it");
   }
 
   private static List<Path> jsonFiles(Path folder) {
@@ -168,7 +169,7 @@ public final class CertifyJob {
       Certificate certificate = CertificateReader.read(text);
       Optional<CertificateBasis> basis = CertificateReader.readBasis(text);
       if (basis.isEmpty()) {
-        refuse(folder, name, "it does not say what it rests on: generate again");
+        refuse(folder, name, "it does not record its source and options; generate it again");
         return Optional.empty();
       }
       Optional<String> flag =
@@ -182,7 +183,7 @@ public final class CertifyJob {
         return Optional.empty();
       }
       if (certificate.claims().isEmpty()) {
-        refuse(folder, name, "it claims nothing");
+        refuse(folder, name, "it contains no claims");
         return Optional.empty();
       }
       String function = CallSequence.unitOf(certificate.function());
@@ -192,7 +193,7 @@ public final class CertifyJob {
         refuse(
             folder,
             name,
-            "it is about '%s', the results beside it are about '%s'"
+            "it is for '%s', but the results in its folder are for '%s'"
                 .formatted(function, expected.get()));
         return Optional.empty();
       }
@@ -227,7 +228,11 @@ public final class CertifyJob {
     for (String name : Stream.concat(Stream.of(basis.file()), basis.others().stream()).toList()) {
       Optional<Path> file = there.find(Path.of(name));
       if (file.isEmpty()) {
-        refuse(stored, "there is no file " + name + ": run where farkas generate was run");
+        refuse(
+            stored,
+            "there is no file "
+                + name
+                + ": run this command in the folder where you ran 'farkas generate'");
         return Optional.empty();
       }
       files.add(file.get());
@@ -284,20 +289,21 @@ public final class CertifyJob {
     Certificate certificate = stored.certificate();
     CertificateBasis basis = stored.basis().orElseThrow();
     if (!engine.programHash(basis.flags()).equals(basis.programHash())) {
-      return new CertifyResult.Refused("the source, what it includes, or the flags have changed");
+      return new CertifyResult.Refused("the source, its headers or the flags have changed");
     }
     SourceAgreement agreement = new SourceAgreement(engine, certificate, basis, stored.format());
     Optional<String> edited;
     try {
       edited = agreement.difference();
     } catch (DiagnosticException e) {
-      edited = Optional.of("its basis does not fit the source: " + e.diagnostic().message());
+      edited =
+          Optional.of("its recorded options do not match the source: " + e.diagnostic().message());
     }
     if (edited.isPresent()) {
       return new CertifyResult.Refused(edited.get());
     }
     if (!stored.intact()) {
-      return new CertifyResult.Refused("it was edited: its digest is not that of its contents");
+      return new CertifyResult.Refused("it was edited: its digest does not match its contents");
     }
 
     CheckingSolver solver = CheckingSolver.of(options.solver(), basis.foundWithZ3(), scratch);
@@ -336,8 +342,8 @@ public final class CertifyJob {
             .write(stored.unit(), stored.certificate().id(), outcome.refuted());
     if (proved < questions) {
       user.note(
-          ("%s, %s: %d of %d exported questions are without a DRAT proof:"
-                  + " floats, or too hard for plain SAT")
+          ("%s, %s: %d of %d exported queries have no DRAT proof: they use floating point, or are"
+               + " too hard for a SAT solver")
               .formatted(stored.unit(), stored.certificate().id(), questions - proved, questions));
     }
   }

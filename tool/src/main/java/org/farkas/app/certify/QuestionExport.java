@@ -44,7 +44,9 @@ final class QuestionExport {
       }
     } catch (IOException e) {
       throw DiagnosticException.resources(
-          "output-unwritable", "can't write into " + target, "give another --export");
+          "output-unwritable",
+          "can't write into " + target,
+          "give a writable folder with --export");
     }
     return proved;
   }

@@ -52,7 +52,7 @@ final class SourceAgreement {
       return Optional.of("the source defines no function '" + certificate.function() + "'");
     }
     if (!source.file().endsWith(certificate.file())) {
-      return Optional.of("it is about another file: " + certificate.file());
+      return Optional.of("it is for another file: " + certificate.file());
     }
     for (Certificate.Claim claim : certificate.claims()) {
       Target target = targets.get(claim.target());
@@ -92,8 +92,8 @@ final class SourceAgreement {
       if (ofSource.stream().noneMatch(each -> each.statedBy(named.toString()))) {
         return Optional.of(
             (named.fixedByUser()
-                    ? "its assumptions are not those of its basis: "
-                    : "it takes for granted what nothing in the source asks for: ")
+                    ? "its assumptions do not match its recorded options: "
+                    : "it makes an assumption that the source does not need: ")
                 + named);
       }
     }
@@ -105,8 +105,8 @@ final class SourceAgreement {
         .map(
             each ->
                 (each.fixedByUser()
-                        ? "it does not name an assumption of its basis: "
-                        : "it does not name what verdicts about this source take for granted: ")
+                        ? "it omits an assumption of its recorded options: "
+                        : "it omits an assumption that proofs for this source need: ")
                     + each);
   }
 

@@ -98,12 +98,14 @@ final class ConfigurationCheck {
     if (level == Level.TOP && key.equals(FUNCTIONS)) {
       return wrong(
           section.placeOf(key),
-          "functions stand under their file",
+          "list functions under their file",
           "files: / FILE.c: / functions: / NAME:");
     }
     if (level == Level.FUNCTION && (FILE_OPTIONS.containsKey(key) || key.equals(FLAGS))) {
       return wrong(
-          section.placeOf(key), "'%s' is for whole files".formatted(key), "move it to the file");
+          section.placeOf(key),
+          "'%s' applies to whole files only".formatted(key),
+          "move it to the section of the file");
     }
     List<String> known = new ArrayList<>(OPTIONS.keySet());
     if (level != Level.FUNCTION) {

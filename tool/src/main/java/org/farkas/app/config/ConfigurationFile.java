@@ -236,7 +236,7 @@ public final class ConfigurationFile {
             switch (node.asText().toLowerCase(Locale.ROOT)) {
               case "true", "yes", "on" -> "true";
               case "false", "no", "off" -> "false";
-              default -> throw wrong(where, "'%s' is true or false".formatted(key), "");
+              default -> throw wrong(where, "'%s' must be true or false".formatted(key), "");
             };
         to.add(new Entry(key, value, where));
       }

@@ -70,8 +70,8 @@ public final class ContractCheck {
     return DiagnosticException.user(
         "bad-option",
         "--variadic: " + what,
-        "it gives the types of the arguments behind the parameters of functions that end in '...':"
-            + " leave it out here, or let it stand with its function in farkas.yaml");
+        "--variadic gives the types of the arguments for '...': remove it, or put it in the section"
+            + " of a variadic function in farkas.yaml");
   }
 
   private void ownVariadic(String function) {

@@ -22,7 +22,7 @@ final class Justifications {
         throw ConfigurationFile.wrong(
             entry.placeOf(key),
             "a justification has no '%s'".formatted(key),
-            "it has " + String.join(", ", KEYS));
+            "the valid keys are " + String.join(", ", KEYS));
       }
     }
     return new Justification(

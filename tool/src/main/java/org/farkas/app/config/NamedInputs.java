@@ -75,9 +75,9 @@ final class NamedInputs {
                 () ->
                     DiagnosticException.user(
                         "unknown-input",
-                        "'" + text + "' is no path of an input",
+                        "'" + text + "' is not a valid input name",
                         text.endsWith("-")
-                            ? "a shell takes > for itself: put 'list->length' between quotes"
+                            ? "the shell treats > as a redirection: put 'list->length' in quotes"
                             : "such as x, list->length or table[2].id"));
     List<CType> roots = roots(path.root(), type);
     if (roots.isEmpty()) {
@@ -122,12 +122,12 @@ final class NamedInputs {
       if (variable.name().equals(name) && !variable.leftToLibrary()) {
         String why =
             variable.enclosingFunction().isPresent()
-                ? "it is a static variable within '" + variable.enclosingFunction().get() + "'"
+                ? "it is a static local variable of '" + variable.enclosingFunction().get() + "'"
                 : variable.constant()
-                    ? "it is constant, or a table that nothing writes"
-                    : "--globals initial leaves it as it is initialised";
+                    ? "it is constant, or a table that is never written"
+                    : "--globals initial keeps its initial value";
         throw DiagnosticException.user(
-            "unknown-input", "'%s' names no input: %s".formatted(text, why), "");
+            "unknown-input", "'%s' is not an input: %s".formatted(text, why), "");
       }
     }
   }
@@ -156,9 +156,7 @@ final class NamedInputs {
                         .orElseThrow(
                             () ->
                                 DiagnosticException.user(
-                                    "unknown-input",
-                                    "'" + text + "' has a subscript too many",
-                                    "")),
+                                    "unknown-input", "'" + text + "' has too many subscripts", "")),
                     -1,
                     place.union().filter(_ -> !(type instanceof CType.Pointer)));
             case InputPath.Member member -> member(text, type, member.name(), union);
@@ -207,7 +205,7 @@ final class NamedInputs {
           Suggestions.of(name, names(record)));
     }
     throw DiagnosticException.user(
-        "unknown-input", "'%s': what '%s' is said of has no members".formatted(text, name), "");
+        "unknown-input", "'%s': the input before '%s' has no members".formatted(text, name), "");
   }
 
   private static List<String> names(CType.Record record) {
@@ -245,9 +243,9 @@ final class NamedInputs {
     if (record.union() && !UnionSlots.of(record, "").varies(field)) {
       throw DiagnosticException.user(
           ShapeCheck.NOT_APPLICABLE,
-          "'%s': the pointers in '%s' are not varied beside others in %s"
+          "'%s': the pointers in '%s' overlap other members of %s and are not varied"
               .formatted(text, field.name(), record),
-          "say it by a --precondition");
+          "use --precondition instead");
     }
   }
 

@@ -66,8 +66,9 @@ final class ShapeCheck {
     if (place.mayBeNumber()) {
       throw DiagnosticException.user(
           NOT_APPLICABLE,
-          "--not-null '%s': it is a part of a union, which may hold a number there".formatted(text),
-          "say it by a --precondition");
+          "--not-null '%s': it is part of a union, and another member may hold a number there"
+              .formatted(text),
+          "use --precondition instead");
     }
   }
 
@@ -78,7 +79,8 @@ final class ShapeCheck {
       ScalarCell cell = cell(text, places.getFirst());
       throw DiagnosticException.user(
           NOT_APPLICABLE,
-          "--range '%s': %s..%s goes beyond its type".formatted(text, range.low(), range.high()),
+          "--range '%s': %s..%s is outside the range of its type"
+              .formatted(text, range.low(), range.high()),
           "its type holds %s to %s".formatted(cell.least(), cell.greatest()));
     }
   }
@@ -106,9 +108,8 @@ final class ShapeCheck {
     if (place.scalarsInUnion()) {
       throw DiagnosticException.user(
           NOT_APPLICABLE,
-          "--range '%s': it is a part of a union, which holds all that its members hold"
-              .formatted(text),
-          "say it by a --precondition");
+          "--range '%s': it is part of a union, whose members share their bytes".formatted(text),
+          "use --precondition instead");
     }
     if (leaf instanceof CType.Floating floating) {
       if (!ScalarCell.varies(floating)) {
@@ -121,7 +122,9 @@ final class ShapeCheck {
     }
     if (!(leaf instanceof CType.Int) && !(leaf instanceof CType.Enumeration)) {
       throw DiagnosticException.user(
-          NOT_APPLICABLE, "--range '%s': that is no number".formatted(text), "name its members");
+          NOT_APPLICABLE,
+          "--range '%s': this input is not a number".formatted(text),
+          "give a range for each member");
     }
     ScalarCell cell = cell(text, place);
     BigInteger low = range.lowInteger().max(cell.least());
@@ -141,8 +144,8 @@ final class ShapeCheck {
     if (string && (low.signum() > 0 || high.signum() < 0)) {
       throw DiagnosticException.user(
           NOT_APPLICABLE,
-          "--range '%s' leaves the string no NUL to end with".formatted(text),
-          "include 0, or say --buffer " + text + ", or give its length by --string");
+          "--range '%s' excludes the terminating NUL of the string".formatted(text),
+          "include 0, or use --buffer " + text + ", or give its length with --string");
     }
   }
 
@@ -174,7 +177,8 @@ final class ShapeCheck {
     if (type instanceof CType.Array && text.matches(".*[.>].*")) {
       throw DiagnosticException.user(
           NOT_APPLICABLE,
-          "--length '%s': a flexible array has the room that its structure has".formatted(text),
+          "--length '%s': the size of a flexible array member follows from the size of its structure"
+              .formatted(text),
           "give the --length of the pointer to the structure");
     }
     pointer("--length", text, type);
@@ -185,7 +189,7 @@ final class ShapeCheck {
       throw DiagnosticException.user(
           NOT_APPLICABLE,
           "%s '%s': it does not point to plain char".formatted(option, text),
-          "--length says how many elements it points to");
+          "use --length to give its number of elements");
     }
   }
 
@@ -200,18 +204,18 @@ final class ShapeCheck {
                 && (one.type() instanceof CType.Pointer || other.type() instanceof CType.Pointer);
         if (!pointers && !variable) {
           throw DiagnosticException.user(
-              NOT_APPLICABLE, option + ": these are no two pointers", "");
+              NOT_APPLICABLE, option + ": both inputs must be pointers", "");
         }
         if (!Aliases.canShare(pointed(one.type()), pointed(other.type()))) {
           throw DiagnosticException.user(
-              NOT_APPLICABLE, option + ": memory of their types is never the same (C11 6.5p7)", "");
+              NOT_APPLICABLE, option + ": pointers to these types cannot alias (C11 6.5p7)", "");
         }
         if (alias.equal()
             && !Aliases.alike((CType.Pointer) one.type(), (CType.Pointer) other.type())) {
           throw DiagnosticException.user(
               NOT_APPLICABLE,
-              option + ": they lead to different types",
-              "%s,%s says that they may share memory".formatted(alias.one(), alias.other()));
+              option + ": they point to different types",
+              "use %s,%s to let them alias".formatted(alias.one(), alias.other()));
         }
       }
     }
@@ -235,7 +239,7 @@ final class ShapeCheck {
       return pointer;
     }
     throw DiagnosticException.user(
-        NOT_APPLICABLE, "%s '%s': that is no pointer".formatted(option, text), "");
+        NOT_APPLICABLE, "%s '%s': this input is not a pointer".formatted(option, text), "");
   }
 
   private static boolean isChar(CType type) {

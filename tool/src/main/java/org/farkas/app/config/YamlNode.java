@@ -73,7 +73,9 @@ sealed interface YamlNode {
           new Mapping(new LinkedHashMap<>(), new LinkedHashMap<>(), where());
       case Scalar _, Sequence _ ->
           throw ConfigurationFile.wrong(
-              where(), "names and values are expected here", "such as lines NAME: VALUE");
+              where(),
+              "a mapping of names to values is expected here",
+              "such as lines NAME: VALUE");
     };
   }
 
@@ -123,7 +125,7 @@ sealed interface YamlNode {
                         ? SourceSpan.UNKNOWN
                         : span(error.getLocation(), file));
     List<String> causes = message.lines().filter(line -> line.matches("\\S.*")).toList();
-    return ConfigurationFile.wrong(where, "this is no YAML: " + String.join(": ", causes), "");
+    return ConfigurationFile.wrong(where, "invalid YAML: " + String.join(": ", causes), "");
   }
 
   private static YamlNode node(JsonParser parser, Path file) throws IOException {
@@ -143,7 +145,7 @@ sealed interface YamlNode {
         SourceSpan place = span(parser.currentTokenLocation(), file);
         parser.nextToken();
         if (members.put(key, node(parser, file)) != null) {
-          throw ConfigurationFile.wrong(place, "'%s' stands here twice".formatted(key), "");
+          throw ConfigurationFile.wrong(place, "duplicate key '%s'".formatted(key), "");
         }
         places.put(key, place);
       }

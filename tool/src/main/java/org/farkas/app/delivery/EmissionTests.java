@@ -113,12 +113,12 @@ final class EmissionTests {
   /** What would be missing without the test. */
   private static List<String> justification(SuitePlan.PlannedTest planned) {
     if (planned.reasons().isEmpty() && planned.kept()) {
-      return List.of("There since it was stored earlier (--seeds).");
+      return List.of("Kept from an earlier run (--seeds).");
     }
     if (planned.reasons().isEmpty()) {
-      return List.of("There for a unique-cause pair that the other tests do not complete.");
+      return List.of("Completes a unique-cause pair.");
     }
-    List<String> lines = new ArrayList<>(List.of("There for what no test before it covers:"));
+    List<String> lines = new ArrayList<>(List.of("First test to cover:"));
     // Several criteria may want the same.
     planned.reasons().stream()
         .map(target -> "  " + target.where() + ": " + phrase(target))

@@ -26,7 +26,7 @@ public record FrameworkSuite(TestFramework framework, Optional<FrameworkLibrary>
   }
 
   private String notTried() {
-    return "the suites will be tried as plain programs only: %s is not installed here (%s)"
+    return "the suites are checked as plain programs only, because %s is not installed (%s)"
         .formatted(framework.title(), framework.howToGet());
   }
 
@@ -56,8 +56,8 @@ public record FrameworkSuite(TestFramework framework, Optional<FrameworkLibrary>
         Diagnostic.of(
             Category.UNSUPPORTED,
             "suite-refused-by-framework",
-            "%s is not delivered, for it does not work with %s: %s"
+            "%s was not written, because it does not work with %s: %s"
                 .formatted(name, framework.title(), what),
-            "names of the source may clash with the framework's; --framework plain works"));
+            "names in the source may clash with those of the framework; try --framework plain"));
   }
 }

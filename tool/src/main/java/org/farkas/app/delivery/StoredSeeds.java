@@ -54,7 +54,7 @@ public record StoredSeeds(List<Seed> tests, List<String> messages) {
       throw DiagnosticException.user(
           "seeds-missing",
           "there is no folder " + folder,
-          "give one that 'farkas generate' wrote, or one that holds its inputs.json");
+          "give an output folder of 'farkas generate', or a folder that contains inputs.json");
     }
     List<Seed> tests = new ArrayList<>();
     List<String> messages = new ArrayList<>();
@@ -78,9 +78,9 @@ public record StoredSeeds(List<Seed> tests, List<String> messages) {
                           test.id(),
                           file,
                           source.function(unit).isPresent()
-                              ? "it gives values to reads of volatile objects, and there is no"
-                                  + " --volatile-reads"
-                              : "it makes %d calls, and --calls is less".formatted(calls)));
+                              ? "it sets values for volatile reads, but --volatile-reads is not"
+                                    + " given"
+                              : "it makes %d calls, more than --calls allows".formatted(calls)));
               continue;
             }
             SeedFit.Fitted fitted = SeedFit.of(source, run.get(), test.inputs());
@@ -145,9 +145,9 @@ public record StoredSeeds(List<Seed> tests, List<String> messages) {
         .filter(seed -> kept.stream().noneMatch(inputs -> inputs == seed.inputs()))
         .map(
             seed ->
-                "stored test %s is not kept: its run goes wrong, or it is not among the inputs that"
+                "stored test %s is not kept: it faults, or its inputs are not"
                         .formatted(seed.name())
-                    + " are meant")
+                    + " valid")
         .toList();
   }
 }

@@ -75,7 +75,7 @@ public record TestCompSuite(TestComp format, String criterion) implements SuiteO
               Category.RESOURCES,
               "source-not-readable",
               "can't read " + file + " again: " + e.getMessage(),
-              "is it still there?"),
+              "check that the file still exists"),
           e);
     }
   }
@@ -87,7 +87,7 @@ public record TestCompSuite(TestComp format, String criterion) implements SuiteO
             "inputs-not-for-test-comp",
             SourceSpan.UNKNOWN,
             "no test of %s() can be written for test-comp: %s".formatted(function, why),
-            "that format is for programs whose inputs are calls of __VERIFIER_nondet_...;"
-                + " --framework plain works"));
+            "this format needs a program whose inputs are calls of __VERIFIER_nondet_...; try"
+                + " --framework plain"));
   }
 }

@@ -176,10 +176,9 @@ public final class TestDelivery {
         Diagnostic.of(
             Category.UNSUPPORTED,
             "source-not-compilable",
-            "no test program can be written: neither gcc nor clang makes one of the file as it"
-                + " stands: "
+            "no test program can be written: neither gcc nor clang can build the unchanged file: "
                 + refusal.why(),
-            "the tests are stored as data; farkas replay runs them"));
+            "the tests are stored as data; run them with 'farkas replay'"));
   }
 
   /** Functions that others see, but that need not be defined for them (C11 6.7.4p7). */
@@ -321,7 +320,10 @@ public final class TestDelivery {
         problems.add(
             DiagnosticException.internal(
                 "emitted-file-refused",
-                "the emitted " + file.name() + " is not delivered: " + result.problem().get()));
+                "the generated file "
+                    + file.name()
+                    + " was not written: "
+                    + result.problem().get()));
       } else {
         failed.putAll(result.failedTests());
       }

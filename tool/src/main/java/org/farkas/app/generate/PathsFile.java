@@ -103,17 +103,17 @@ final class PathsFile implements PathSink, AutoCloseable {
     }
     if (!read.key().equals(key)) {
       throw cannotResume(
-          "the interrupted enumeration in %s is of another source, or had other options"
+          "the interrupted enumeration in %s used another source or other options"
               .formatted(file.getParent()));
     }
     if (Files.size(file) < read.bytes()) {
-      throw cannotResume(file + " is shorter than it was");
+      throw cannotResume(file + " is truncated");
     }
     return read;
   }
 
   private static DiagnosticException cannotResume(String why) {
-    return DiagnosticException.user("cannot-resume", why, "start anew, without --resume");
+    return DiagnosticException.user("cannot-resume", why, "start again without --resume");
   }
 
   private void readLines(EarlierPaths.Reader reader) {

@@ -101,7 +101,7 @@ final class PathsReport {
               "taken",
               new Verdict.Open(
                   new OpenReason.NativeMismatch(
-                      "the real program does not take them on the inputs that the machine finds"),
+                      "the real program does not take these paths with the generated inputs"),
                   function.where()),
               List.of(),
               false,

@@ -57,7 +57,7 @@ final class PathsUnit implements UnitOutcome {
     try (PathsFile paths =
         PathsFile.open(unit.folder().path(), key(options, engine, function), resumed)) {
       if (resumed && paths.earlier().isEmpty()) {
-        user.note(function + ": there is nothing to go on with, so the enumeration begins");
+        user.note(function + ": nothing to resume; starting a new enumeration");
       }
       Budget budget = options.work().budget(unit.whole());
       UnitEngine.Outcome outcome =
@@ -82,7 +82,7 @@ final class PathsUnit implements UnitOutcome {
     return (feasible, infeasible, open, tests) ->
         user.status(
             function,
-            "%s: %d paths, %d tests, %d infeasible prefixes, %d sides left to try; %d s left"
+            "%s: %d paths, %d tests, %d infeasible prefixes, %d branches left to try; %d s left"
                 .formatted(
                     function,
                     feasible,

@@ -77,20 +77,20 @@ public final class SearchResults {
 
   private static String phrase(Certificate.Argument argument) {
     return switch (argument) {
-      case Certificate.Intervals _ -> "by intervals of what numbers can be";
-      case Certificate.Exhaustion _ -> "by following every path";
+      case Certificate.Intervals _ -> "by interval analysis";
+      case Certificate.Exhaustion _ -> "by exploring every path";
       case Certificate.Unrolling unrolling ->
           unrolling.loopFacts().isEmpty()
-              ? "by refuting one formula of all paths"
-              : "by refuting one formula of all paths, with invariants of its loops";
+              ? "by bounded model checking of all paths"
+              : "by model checking of all paths with loop invariants";
       case Certificate.KInduction induction ->
-          "by k-induction over loops with k = %d".formatted(induction.window());
+          "by k-induction with k = %d".formatted(induction.window());
       case Certificate.Invariant invariant when invariant.facts().isEmpty() ->
-          "by the code on the way there, without any invariant";
+          "by the conditions on the paths to it";
       case Certificate.Invariant invariant ->
           switch (invariant.method()) {
-            case REFINEMENT -> "by an inductive invariant that refinement found";
-            case INVARIANTS -> "by invariants that every iteration of the loops keeps";
+            case REFINEMENT -> "by an inductive invariant from abstraction refinement";
+            case INVARIANTS -> "by loop invariants";
           };
     };
   }

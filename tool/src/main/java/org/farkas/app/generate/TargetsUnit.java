@@ -38,8 +38,8 @@ final class TargetsUnit implements UnitOutcome {
   private static final long SIMPLIFICATION_MILLIS = 1_500;
 
   private static final String VALUES_HINT =
-      "a comparison that is only returned or stored is no decision; --criterion values makes it"
-          + " true and false";
+      "a comparison that is only returned or stored is not a decision; use --criterion values to"
+          + " test both results";
 
   private final GenerateOptions options;
   private final UnitEngine engine;

@@ -36,7 +36,7 @@ final class VolatileAdvice {
 
   static String of(String function) {
     return function
-        + ": its volatile objects keep what they hold until the program writes to them (atomic"
-        + " ones, too); --volatile-reads 4 lets volatile numbers change between reads";
+        + ": Farkas assumes that volatile and atomic objects change only when the program writes to"
+        + " them; try --volatile-reads 4 to let volatile numbers change between reads";
   }
 }

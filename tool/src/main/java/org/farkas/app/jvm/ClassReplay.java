@@ -43,7 +43,7 @@ public final class ClassReplay implements AutoCloseable {
                 () ->
                     DiagnosticException.user(
                         "class-not-found",
-                        "there is no class %s any more".formatted(stored.className()),
+                        "the class %s no longer exists".formatted(stored.className()),
                         "delete " + folder));
     Criterion criterion = JavaOptions.criterion(stored.criterion()).orElseThrow();
     OpenClass subject = OpenClass.of(current, entry, criterion, allowUncontained);
@@ -75,8 +75,8 @@ public final class ClassReplay implements AutoCloseable {
                     stored.className(),
                     suite.tests().stream().filter(each -> !each.disabled()).count(),
                     !changes.isEmpty()
-                        ? changes.size() + " not as before"
-                        : open.isEmpty() ? "all as before" : "with the same results",
+                        ? changes.size() + " changed"
+                        : open.isEmpty() ? "all unchanged" : "with the same results",
                     ledger.coveredCount(),
                     ledger.items().size(),
                     criterion.name()));

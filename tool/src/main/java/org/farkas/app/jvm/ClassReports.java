@@ -59,7 +59,7 @@ final class ClassReports {
                             : ModuleReport.GapKind.OPEN,
                         item.verdict() instanceof Verdict.Open open
                             ? Reasons.text(open)
-                            : "only a test of the findings reaches it"))
+                            : "only a test that faults reaches it"))
             .toList();
     List<ModuleReport.RankedFinding> findings =
         report.findings().stream()

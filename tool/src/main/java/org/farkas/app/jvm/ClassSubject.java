@@ -96,7 +96,7 @@ final class ClassSubject implements Subject, JobOptions {
               user.progress(unit.function(), budget));
       Map<Integer, Evaluation<Candidate>> archive = search.run(options.strategy());
       user.status(
-          unit.function(), "%s: minimising and trying the suite".formatted(unit.function()));
+          unit.function(), "%s: minimising and checking the suite".formatted(unit.function()));
       SuiteBuilder builder = new SuiteBuilder(subject.catalog(), subject.goals(), launcher);
       long millis = Math.max(MIN_SHRINK_MILLIS, work().budgetMillis() / SHRINK_SHARE);
       Suite suite =

@@ -53,7 +53,8 @@ public record StoredClass(
             () ->
                 DiagnosticException.user(
                     "suite-damaged",
-                    folder.resolve(FILE_NAME) + " is damaged, or of a newer Farkas",
+                    folder.resolve(FILE_NAME)
+                        + " is damaged, or was written by a newer version of Farkas",
                     "generate the suite again"));
   }
 

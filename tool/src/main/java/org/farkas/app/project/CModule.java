@@ -87,7 +87,7 @@ final class CModule implements Project.Source {
     project.headerFunctions.addAll(reusable.get().headerFunctions().keySet());
     reusable.get().outputs().stream()
         .filter(project.files::isEdited)
-        .forEach(path -> project.user.note(path + " was edited, and stays as it is"));
+        .forEach(path -> project.user.note(path + " was edited and is not overwritten"));
     return time -> {
       time.take(weight(), 0);
       return done(reusable.get().report().reused(), ExitStatus.DECIDED);

@@ -118,7 +118,7 @@ public final class CProject implements Project {
             .toList();
     if (!renamed.isEmpty()) {
       user.note(
-          "files of the same name get suites that name their folders: "
+          "files with the same name get suites named after their folders: "
               + Suggestions.listing(renamed));
     }
   }

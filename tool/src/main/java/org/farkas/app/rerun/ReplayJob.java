@@ -70,7 +70,7 @@ public final class ReplayJob {
     Path file = source(suite);
     boolean changed = !StoredSuite.hashOf(file).equals(suite.sourceHash());
     if (changed) {
-      user.note(file + " has changed since the suite was made");
+      user.note(file + " has changed since the suite was generated");
     }
     boolean wrap = Boolean.parseBoolean(setting(suite, InputsFile.WRAP));
     user.status("", "reading " + file);
@@ -92,10 +92,9 @@ public final class ReplayJob {
     boolean othersChanged = others != null && !others.equals(engine.othersHash());
     if (othersChanged) {
       user.note(
-          "what "
+          "a header of "
               + file
-              + " includes, or another file of its program, has changed since the suite was"
-              + " made");
+              + ", or another file of its program, has changed since the suite was generated");
     }
     if (changed || othersChanged) {
       noteOtherTypes(suite, engine.source());
@@ -118,8 +117,8 @@ public final class ReplayJob {
             reason ->
                 user.note(
                     reason
-                        + ": the stored inputs are the bytes of before, so that differences may"
-                        + " say nothing of the code; generate the suite again"));
+                        + ": the stored inputs use the old memory layout, so differences may be"
+                        + " false alarms; generate the suite again"));
   }
 
   /** How the tests call the function. */
@@ -282,7 +281,7 @@ public final class ReplayJob {
                 DiagnosticException.user(
                     "file-missing",
                     "there is no file " + file + ", which the suite in " + folder + " tests",
-                    "run farkas replay where farkas generate was run"));
+                    "run 'farkas replay' in the folder where you ran 'farkas generate'"));
   }
 
   private Scope scope(StoredSuite suite) {

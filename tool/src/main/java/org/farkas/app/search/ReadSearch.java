@@ -102,8 +102,8 @@ public final class ReadSearch {
             ledger.markOpen(
                 target,
                 new OpenReason.OutOfBudget(
-                    "not reached as long as volatile objects keep what they hold; time ran out"
-                        + " before reads with values of their own were tried"),
+                    "not reached with constant volatile objects; time ran out before changing"
+                        + " values were tried"),
                 SourceSpan.UNKNOWN);
         case Verdict.Open open -> ledger.markOpen(target, open.reason(), open.where());
       }

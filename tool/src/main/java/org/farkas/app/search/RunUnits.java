@@ -120,10 +120,10 @@ public final class RunUnits {
                         Category.UNSUPPORTED,
                         "calls-not-possible",
                         unit.where(),
-                        "'%s' has a parameter or a result whose type can't be named elsewhere, so"
+                        "'%s' has a parameter or return type without a usable name, so"
                                 .formatted(unit.name())
-                            + " no sequence of its calls can be built",
-                        "leave --calls out for it")));
+                            + " Farkas cannot build a sequence of calls",
+                        "remove --calls for this function")));
   }
 
   /** What runs a function, or a sequence of its calls, with values for volatile objects. */
@@ -137,10 +137,10 @@ public final class RunUnits {
                         Category.UNSUPPORTED,
                         "volatile-reads-not-possible",
                         run.where(),
-                        "'%s' has a parameter or a result whose type can't be named elsewhere, so"
+                        "'%s' has a parameter or return type without a usable name, so"
                                 .formatted(CallSequence.unitOf(run.name()))
-                            + " it can't be given values for volatile objects",
-                        "leave --volatile-reads out for it")));
+                            + " Farkas cannot supply values for its volatile reads",
+                        "remove --volatile-reads for this function")));
   }
 
   /** Whether a function reads volatile objects at all. */
@@ -165,9 +165,9 @@ public final class RunUnits {
     if (number > 1 && !variables.isEmpty()) {
       throw DiagnosticException.user(
           "bad-precondition",
-          "'%s' looks at variables, which calls may change: %s"
+          "'%s' reads variables that the calls may change: %s"
               .formatted(precondition.name(), String.join(", ", variables)),
-          "with --calls a precondition may look at the parameters only");
+          "with --calls, a precondition may read only its parameters");
     }
     return precondition.ofEach(source(), number);
   }

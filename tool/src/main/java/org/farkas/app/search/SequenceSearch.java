@@ -175,7 +175,7 @@ final class SequenceSearch {
             ledger.markOpen(
                 target,
                 new OpenReason.OtherBound(
-                    "%s (certificate %s); more calls may, or what is done between them"
+                    "%s (certificate %s); more calls, or other code between the calls, may reach it"
                         .formatted(notReachedBy(calls), id)),
                 SourceSpan.UNKNOWN);
           } else {

@@ -97,8 +97,9 @@ public final class Strategies {
     if (!coarsening.equals("off") || !strategy.name().equals(REFINE)) {
       throw DiagnosticException.user(
           "bad-option",
-          "--coarsening %s does not go with --strategy %s".formatted(coarsening, strategy.name()),
-          "it is on, or off with --strategy " + REFINE);
+          "--coarsening %s cannot be used with --strategy %s"
+              .formatted(coarsening, strategy.name()),
+          "use on; off needs --strategy " + REFINE);
     }
     return named(UNCOARSENED);
   }

@@ -22,7 +22,7 @@ public final class JsonMembers {
   /** The names of an object's members. */
   public static List<String> names(JsonNode node, String name) {
     if (!node.isObject()) {
-      throw new Damaged("'" + name + "' does not say what belongs to what");
+      throw new Damaged("'" + name + "' is not a JSON object");
     }
     return node.properties().stream().map(Map.Entry::getKey).toList();
   }
@@ -30,7 +30,7 @@ public final class JsonMembers {
   public static String string(JsonNode node, String name) {
     JsonNode value = member(node, name);
     if (!value.isTextual()) {
-      throw new Damaged("'" + name + "' is no text");
+      throw new Damaged("'" + name + "' is not a string");
     }
     return value.textValue();
   }
@@ -49,7 +49,7 @@ public final class JsonMembers {
 
   public static JsonNode wholeNumber(JsonNode value, String name) {
     if (!value.isIntegralNumber()) {
-      throw new Damaged("'" + name + "' is no whole number");
+      throw new Damaged("'" + name + "' is not an integer");
     }
     return value;
   }
@@ -57,7 +57,7 @@ public final class JsonMembers {
   public static <T> List<T> list(JsonNode node, String name, Function<JsonNode, T> read) {
     JsonNode value = member(node, name);
     if (!value.isArray()) {
-      throw new Damaged("'" + name + "' is no list");
+      throw new Damaged("'" + name + "' is not a list");
     }
     List<T> result = new ArrayList<>();
     value.forEach(element -> result.add(read.apply(element)));
@@ -67,7 +67,7 @@ public final class JsonMembers {
   public static JsonNode member(JsonNode node, String name) {
     JsonNode value = node.get(name);
     if (value == null) {
-      throw new Damaged("it has no '" + name + "' where one belongs");
+      throw new Damaged("the member '" + name + "' is missing");
     }
     return value;
   }

@@ -68,8 +68,8 @@ public final class CertificateReader {
     } catch (JsonProcessingException e) {
       throw unreadable(
           e.getLocation() == null
-              ? "it is no JSON"
-              : "it is no JSON from line %d on".formatted(e.getLocation().getLineNr()));
+              ? "it is not valid JSON"
+              : "it is not valid JSON at line %d".formatted(e.getLocation().getLineNr()));
     }
     try {
       int format = JsonMembers.number(root, "format");
@@ -82,15 +82,15 @@ public final class CertificateReader {
     } catch (JsonMembers.Damaged e) {
       throw unreadable(e.getMessage());
     } catch (IllegalArgumentException | NullPointerException _) {
-      throw unreadable("it holds a value that Farkas does not write");
+      throw unreadable("it contains an invalid value");
     }
   }
 
   private static DiagnosticException unreadable(String why) {
     return DiagnosticException.user(
         "certificate-unreadable",
-        "this is no certificate of Farkas: " + why,
-        "generate it again: certificates are not meant to be edited");
+        "this is not a Farkas certificate: " + why,
+        "generate it again; certificates must not be edited");
   }
 
   private static CertificateBasis basis(JsonNode node) {
@@ -99,14 +99,13 @@ public final class CertificateReader {
     for (String path : JsonMembers.names(given, "ranges")) {
       List<String> bounds = JsonMembers.list(given, path, JsonNode::textValue);
       if (bounds.size() != 2) {
-        throw new JsonMembers.Damaged("the range of '" + path + "' has not two bounds");
+        throw new JsonMembers.Damaged("the range of '" + path + "' must have two bounds");
       }
       bounds.forEach(BigDecimal::new); // no number is no range
       ranges.put(path, new ShapeOptions.Range(bounds.getFirst(), bounds.getLast()));
     }
     if (node.toString().contains("\\u0000")) {
-      throw new JsonMembers.Damaged(
-          "its 'basis' holds a NUL, as no name of a file and no flag does");
+      throw new JsonMembers.Damaged("its 'basis' has a NUL character in a file name or flag");
     }
     return new CertificateBasis(
         JsonMembers.string(node, "version"),
@@ -182,7 +181,7 @@ public final class CertificateReader {
     String run = CallSequence.nameOf(JsonMembers.string(root, "function"), calls(root));
     String id = JsonMembers.string(root, "id");
     if (!id.matches("[\\w-]+")) { // it names the folder of exported questions
-      throw new JsonMembers.Damaged("its 'id' is no plain name");
+      throw new JsonMembers.Damaged("its 'id' is not a plain name");
     }
     return new Certificate(
         id,

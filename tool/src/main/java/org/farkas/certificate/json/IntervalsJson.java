@@ -69,7 +69,7 @@ final class IntervalsJson {
 
   private static List<Certificate.RegisterRange> row(JsonNode node) {
     if (!node.isArray()) {
-      throw new JsonMembers.Damaged("a row of ranges is no list");
+      throw new JsonMembers.Damaged("a row of ranges is not a list");
     }
     List<Certificate.RegisterRange> result = new ArrayList<>();
     node.forEach(each -> result.add(range(each)));
@@ -100,7 +100,7 @@ final class IntervalsJson {
   private static BigInteger bound(JsonNode node, String name, int which) {
     List<BigInteger> bounds = JsonMembers.list(node, name, each -> number(each, name));
     if (bounds.size() != 2) {
-      throw new JsonMembers.Damaged("'%s' has not two bounds".formatted(name));
+      throw new JsonMembers.Damaged("'%s' must have two bounds".formatted(name));
     }
     return bounds.get(which);
   }

@@ -119,7 +119,7 @@ final class InvariantJson {
     if (variable(node) instanceof StateVariable.Area object) {
       return object;
     }
-    throw new JsonMembers.Damaged("a 'region' is no object's address");
+    throw new JsonMembers.Damaged("a 'region' is not the address of an object");
   }
 
   private static List<CodePoint> points(JsonNode node, String name) {
@@ -129,7 +129,8 @@ final class InvariantJson {
         each -> {
           Matcher parts = POINT.matcher(each.asText());
           if (!parts.matches()) {
-            throw new JsonMembers.Damaged("'%s' is no point of the code".formatted(each.asText()));
+            throw new JsonMembers.Damaged(
+                "'%s' is not a location in the code".formatted(each.asText()));
           }
           return new CodePoint(
               parts.group(1), Integer.parseInt(parts.group(2)), Integer.parseInt(parts.group(3)));

@@ -144,7 +144,7 @@ final class OracleCall {
             Category.UNSUPPORTED,
             "old-state-not-copied",
             SourceSpan.UNKNOWN,
-            "no test can be written: %s as it was before the call can't be copied for the oracle"
+            "no test can be written: the value of %s before the call can't be copied for the oracle"
                 .formatted(what),
             ""));
   }

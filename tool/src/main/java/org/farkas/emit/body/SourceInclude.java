@@ -55,7 +55,7 @@ public final class SourceInclude {
     boolean quiet = !request.quiet().isEmpty();
     out.line(
         quiet
-            ? "/* The source under test; what compilers warn of there is not this file's matter. */"
+            ? "/* The source under test. Its compiler warnings are suppressed here. */"
             : "/* The source under test. */");
     if (quiet) {
       out.line("#pragma GCC diagnostic push");
@@ -79,7 +79,7 @@ public final class SourceInclude {
     externalDefinitions(request, out);
     if (!request.quiet().harmless().isEmpty()) {
       out.blank();
-      out.line("/* What compilers say of tests that are none the worse for it. */");
+      out.line("/* Compiler warnings that are harmless in these tests. */");
       out.lines(request.quiet().ownPragmas());
     }
     return out.toString();
@@ -106,7 +106,7 @@ public final class SourceInclude {
             .toList();
     if (!inline.isEmpty()) {
       out.blank();
-      out.line("/* Inline functions, which another file of the program has for calls. */");
+      out.line("/* Inline functions whose external definition is in another file. */");
       if (!request.others().isEmpty()) {
         inline.forEach(each -> out.line("#pragma weak " + each.name()));
       }

@@ -165,7 +165,8 @@ public final class TestBody {
                 Category.UNSUPPORTED,
                 "type-without-a-name",
                 SourceSpan.UNKNOWN,
-                "the type of '%s' has no name here, and holds pointers".formatted(object.name()),
+                "the type of '%s' has no usable name and contains pointers"
+                    .formatted(object.name()),
                 "give the type a tag or a typedef name, at file scope"));
       }
       if (isScalar(place)) {

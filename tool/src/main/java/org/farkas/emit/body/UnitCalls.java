@@ -65,7 +65,7 @@ final class UnitCalls {
   void writeWithImplicitZero(CodeText out) {
     String callee = SourceInclude.nameOf(function.name());
     out.call("(void)" + callee, lastArguments(), ";");
-    out.line("/* Not compared: under another name, main returns nothing at its closing brace. */");
+    out.line("/* Not compared: main is renamed here, so it does not return 0 implicitly. */");
     out.line(declared(calls.getLast(), callee) + "0;");
   }
 

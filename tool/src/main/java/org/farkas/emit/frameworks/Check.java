@@ -40,11 +40,11 @@ final class Check extends TestFramework {
   @Override
   public List<String> usage(SuiteTests suite) {
     return Usage.ofOneFile(this, suite)
-        .running("runs all; CK_VERBOSITY, CK_RUN_CASE as usual")
+        .running("runs all tests; CK_VERBOSITY and CK_RUN_CASE work as usual")
         .with(
-            "Check runs each test in a process of its own. With CK_FORK=no, or built with",
-            "-DFARKAS_ONE_PROCESS, all run in one: static locals stay as they are, and tests that",
-            "end their process are left out.");
+            "Check runs each test in its own process. With CK_FORK=no or -DFARKAS_ONE_PROCESS,",
+            "all tests run in one process: static locals keep their values, and tests that",
+            "end the process are skipped.");
   }
 
   @Override
@@ -56,7 +56,7 @@ final class Check extends TestFramework {
   public List<String> last(SuiteTests.Entry test) {
     return test.returns()
         ? List.of()
-        : List.of("ck_abort_msg(\"the call returned, but should not\");");
+        : List.of("ck_abort_msg(\"the call returned unexpectedly\");");
   }
 
   @Override

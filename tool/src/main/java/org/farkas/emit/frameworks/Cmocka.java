@@ -46,7 +46,7 @@ final class Cmocka extends TestFramework {
   @Override
   public List<String> usage(SuiteTests suite) {
     return Usage.ofOneFile(this, suite)
-        .running("runs all; CMOCKA_TEST_FILTER, CMOCKA_MESSAGE_OUTPUT as usual")
+        .running("runs all tests; CMOCKA_TEST_FILTER and CMOCKA_MESSAGE_OUTPUT work as usual")
         .processes();
   }
 

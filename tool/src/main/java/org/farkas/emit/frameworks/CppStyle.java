@@ -27,7 +27,7 @@ abstract sealed class CppStyle extends TestFramework permits GoogleTest, CppUTes
   public final List<EmittedFile> beside(SuiteTests suite) {
     CodeText out = new CodeText();
     out.line(
-        "/* Tests of %s; how to build and run them stands in %s. */"
+        "/* Tests of %s. For build instructions, see %s. */"
             .formatted(
                 suite.request().unit() + (suite.request().ofModule() ? "" : "()"),
                 fileName(suite)));

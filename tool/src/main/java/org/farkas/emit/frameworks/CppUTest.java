@@ -40,7 +40,9 @@ final class CppUTest extends CppStyle {
 
   @Override
   public List<String> usage(SuiteTests suite) {
-    return twoFiles(suite).running("runs all; -v, -n and the like as usual").processes();
+    return twoFiles(suite)
+        .running("runs all tests; options such as -v and -n work as usual")
+        .processes();
   }
 
   @Override
@@ -94,7 +96,7 @@ final class CppUTest extends CppStyle {
     }
     out.blank().open("int main(int argc, char **argv)\n{");
     if (suite.keepsState()) {
-      out.line("/* Static locals and the like would keep what a test before has left in them. */");
+      out.line("/* State such as static locals would otherwise carry over between tests. */");
       out.line("TestRegistry::getCurrentRegistry()->setRunTestsInSeperateProcess();");
     }
     out.line("return CommandLineTestRunner::RunAllTests(argc, argv) != 0;");

@@ -40,10 +40,10 @@ final class GoogleTest extends CppStyle {
   @Override
   public List<String> usage(SuiteTests suite) {
     return twoFiles(suite)
-        .running("runs all; --gtest_filter and the like as usual")
+        .running("runs all tests; options such as --gtest_filter work as usual")
         .with(
-            "Tests whose call ends the process are death tests; so are all tests where something,",
-            "a static local for example, would keep what a test before has left in it.");
+            "A test whose call ends the process is a death test. All tests are death tests if",
+            "state, such as a static local, would otherwise carry over between tests.");
   }
 
   @Override

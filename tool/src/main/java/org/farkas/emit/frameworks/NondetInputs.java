@@ -48,16 +48,16 @@ final class NondetInputs {
     for (InputObject object : inputs.layout().objects()) {
       if (!(object.origin() instanceof InputObject.InitialVariable) && object.sizeBytes() > 0) {
         return Optional.of(
-            "'%s' is an input, but not by a call of __VERIFIER_nondet_..."
+            "the input '%s' does not come from a call of __VERIFIER_nondet_..."
                 .formatted(object.name()));
       }
     }
     if (!inputs.failingAllocations().isEmpty()) {
-      return Optional.of("an allocation fails in it");
+      return Optional.of("it needs a failing allocation");
     }
     return test.run().stubCalls().entrySet().stream()
         .filter(each -> each.getValue() > 0 && givesInputs(each.getKey()))
-        .map(each -> "what %s() gives is an input".formatted(each.getKey()))
+        .map(each -> "the result of %s() is an input".formatted(each.getKey()))
         .findFirst();
   }
 
@@ -94,7 +94,7 @@ final class NondetInputs {
         Optional<String> text = yielded(call.function(), number, type);
         if (text.isEmpty()) {
           return Optional.of(
-              "the format has no values of what %s() yields".formatted(call.function()));
+              "the format cannot represent the result of %s()".formatted(call.function()));
         }
         values.add(new Value(spelling(type), text.get()));
       }

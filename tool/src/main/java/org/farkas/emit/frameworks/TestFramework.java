@@ -53,7 +53,9 @@ public abstract sealed class TestFramework implements SuiteFormat, SuiteStyle
   public final String howToGet() {
     return debianPackage()
         .map(each -> "Debian: apt install " + each)
-        .orElse("it comes as source: name the folder of its %s with -- -I".formatted(header()));
+        .orElse(
+            "it is distributed as source: give the folder of its %s with -- -I"
+                .formatted(header()));
   }
 
   /** Whether its runner is a C++ file. */

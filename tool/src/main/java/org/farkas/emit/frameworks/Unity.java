@@ -63,11 +63,11 @@ final class Unity extends TestFramework {
                         SuiteHeader.others(suite.request()),
                         SuiteHeader.libraries(suite.request())),
             "(UNITY is the folder of Unity's unity.c and unity.h)")
-        .running("runs all")
+        .running("runs all tests")
         .more(
-            "Ceedling takes this as a test file and makes a runner of its own; run_%s.c"
+            "Ceedling accepts this test file and generates its own runner. Use run_%s.c"
                 .formatted(name),
-            "is for those who have no Ceedling.",
+            "if you do not use Ceedling.",
             "")
         .processes();
   }

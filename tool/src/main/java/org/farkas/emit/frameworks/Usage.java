@@ -14,8 +14,7 @@ final class Usage {
   Usage(TestFramework framework, SuiteTests suite, String name) {
     this.name = name;
     lines.add("The tests are for %s.".formatted(framework.title()));
-    lines.addAll(
-        suite.request().compilers().introduction("Build and run them in this file's folder"));
+    lines.addAll(suite.request().compilers().introduction("Build and run them in this folder"));
   }
 
   /** For a suite that is one C file. */
@@ -66,8 +65,8 @@ final class Usage {
   /** What is to be known of processes where the framework has no means for them. */
   List<String> processes() {
     return with(
-        "Tests whose call ends the process run in one of their own, where there is fork(); so do",
-        "all tests where something, a static local for example, would keep what a test before",
-        "has left in it. Elsewhere, or with -DFARKAS_ONE_PROCESS, these are skipped.");
+        "A test whose call ends the process runs in its own process. All tests do so if state,",
+        "such as a static local, would otherwise carry over between tests. Without fork(), or",
+        "with -DFARKAS_ONE_PROCESS, these tests are skipped.");
   }
 }

@@ -54,11 +54,9 @@ public record EmissionTest(
   public Optional<String> obstacle() {
     if (VolatileReads.isEntry(inputs.layout().function())) {
       return Optional.of(
-          "volatile objects change between its reads; 'farkas replay' runs it, from inputs.json");
+          "it needs volatile objects that change between reads; run it with 'farkas replay'");
     }
-    return run.end().kind() == RunEnd.Kind.TIMEOUT
-        ? Optional.of("its run did not end in time")
-        : Optional.empty();
+    return run.end().kind() == RunEnd.Kind.TIMEOUT ? Optional.of("it timed out") : Optional.empty();
   }
 
   /** The same test as one that shows a finding. */

@@ -54,14 +54,13 @@ public record SuiteCompilers(
    */
   public List<String> introduction(String where) {
     if (clangRefusal.isPresent()) {
-      String why = "For gcc alone, since clang does not take the source: " + clangRefusal.get();
+      String why = "For gcc only, because clang rejects the source: " + clangRefusal.get();
       return List.of(why, "", where + ":");
     }
     return gccRefusal
         .map(
             why ->
-                List.of(
-                    "For clang alone, since gcc does not take the source: " + why, "", where + ":"))
+                List.of("For clang only, because gcc rejects the source: " + why, "", where + ":"))
         .orElseGet(() -> List.of(where + "; clang takes the same flags as gcc:"));
   }
 }

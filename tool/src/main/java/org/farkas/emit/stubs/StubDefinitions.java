@@ -108,8 +108,8 @@ public final class StubDefinitions {
     String does =
         stub.ending()
             ? "it never returns, so it ends the test"
-            : stub.endsIfZero() ? "it ends the test if it is given zero" : "it does nothing";
-    out.line("/* " + stub.calledAs() + "() has no source here: " + does + ". */");
+            : stub.endsIfZero() ? "it ends the test if its argument is zero" : "it does nothing";
+    out.line("/* Stub for " + stub.calledAs() + "(): " + does + ". */");
     StubRecord arguments = new StubRecord(stub);
     out.line("static int " + stub.calls() + ";");
     arguments.declare(out);
@@ -139,10 +139,9 @@ public final class StubDefinitions {
     out.line("/*");
     out.line(
         stub.fileLocal()
-            ? " * Function pointers of the tests lead here where no function of the source is"
-                + " meant."
-            : " * " + stub.calledAs() + "() has no source here.");
-    out.line(" * Each call does what the running test has planned for it; calls behind the plan");
+            ? " * Stub for function pointers that do not point to a function of the source."
+            : " * Stub for " + stub.calledAs() + "(), which has no source here.");
+    out.line(" * Each call follows the plan of the running test. Calls beyond the plan");
     out.line(" * return zero and write nothing.");
     out.line(" */");
     out.open(stub.rowType() + " {");

@@ -161,7 +161,7 @@ public final class ObjectInitialisers {
                         Category.UNSUPPORTED,
                         "pointer-without-a-name",
                         SourceSpan.UNKNOWN,
-                        "no test can be written: nothing in C names what %s points to (%s)"
+                        "no test can be written: the object that %s points to has no name in C (%s)"
                             .formatted(what, target),
                         "")));
   }

@@ -175,7 +175,7 @@ public final class GuardedExecution {
     while (true) {
       while (!running.isEmpty()) {
         if (strands > limits.strands()) {
-          giveUp("more than " + limits.strands() + " states that could not be joined");
+          giveUp("more than " + limits.strands() + " states could not be merged");
           return true;
         }
         if (stop.getAsBoolean()) {
@@ -357,7 +357,7 @@ public final class GuardedExecution {
   /** It need not be undefined: what is decided may not depend on the value, after all. */
   private void indeterminate(State state) {
     OpenReason reason =
-        new OpenReason.UndefinedBehaviour("an indeterminate value decides how the run goes on");
+        new OpenReason.UndefinedBehaviour("a branch depends on an indeterminate value");
     note(ends, GuardedEnd.Kind.INDETERMINATE, state, reason, Optional.empty());
   }
 

@@ -23,8 +23,7 @@ final class AccessChecks {
   /** Below this address nothing is ever mapped: a null pointer plus a member's offset. */
   private static final long FIRST_PAGE_BYTES = 4_096;
 
-  private static final String OTHER_TYPE =
-      "va_arg reads a variable argument as another type than it was passed with";
+  private static final String OTHER_TYPE = "va_arg reads a variable argument with the wrong type";
 
   private final Execution x;
   private final FunctionsOfInputs functions;
@@ -81,7 +80,7 @@ final class AccessChecks {
             .map(CType.Record.class::cast);
     if (declared.isPresent()) {
       throw x.unsupported(
-          "an object of the type '%s', of which only another file says what it holds"
+          "an object of type '%s', which is defined only in another file"
               .formatted(declared.get()));
     }
   }
@@ -216,7 +215,7 @@ final class AccessChecks {
               new Assumption(
                   Assumption.Kind.CAPACITY,
                   "*" + BaseAddresses.pointer(input.name()),
-                  "no memory is at the address that " + input.name() + " is",
+                  "no memory is mapped at the address in " + input.name(),
                   false));
         }
       }
@@ -278,7 +277,7 @@ final class AccessChecks {
             .formatted(
                 address,
                 device && address < FixedMemory.LOWEST_ADDRESS
-                    ? ", where no program of this system has memory"
+                    ? ", which is never mapped on this system"
                     : ""));
   }
 
@@ -325,7 +324,7 @@ final class AccessChecks {
     x.decisions.bound(
         x.terms.make(Operator.SLE, offset, end),
         capacity(input),
-        "access behind the assumed end of " + input.name());
+        "access beyond the assumed end of " + input.name());
   }
 
   /** Requires that a symbolic number of bytes from an offset on lies in the object. */
@@ -337,7 +336,7 @@ final class AccessChecks {
     Optional<InputObject> guessed = guessed(object);
     if (guessed.isPresent()) {
       x.decisions.bound(
-          fits, capacity(guessed.get()), "access behind the assumed end of " + object.name());
+          fits, capacity(guessed.get()), "access beyond the assumed end of " + object.name());
     } else {
       UndefinedKind kind = UndefinedKind.OUT_OF_BOUNDS;
       x.decisions.require(fits, kind, kind.label() + about(object), Optional.empty());
@@ -397,7 +396,7 @@ final class AccessChecks {
         input.count()
             + (input.count() == 1 ? " element" : " elements")
             + flexibleArray(input.elementType())
-                .map(" (flexible array '%s' has the room behind the first)"::formatted)
+                .map(" (flexible array '%s' uses the space after the first element)"::formatted)
                 .orElse("");
     return Assumption.atMost(
         Assumption.Kind.CAPACITY, input.name(), new Assumption.Size(amount, false), false);

@@ -216,7 +216,8 @@ final class AddressArithmetic {
         ? x.undefined(kind)
         : x.undefined(
             kind,
-            "must point into the same object as what it is compared with or subtracted from",
+            "must point into the same object as the pointer that it is compared with or subtracted"
+                + " from",
             pointer);
   }
 

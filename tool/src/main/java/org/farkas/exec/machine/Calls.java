@@ -106,8 +106,7 @@ final class Calls {
     for (int operand : op.arguments()) {
       streams.given(name, x.reference(operand));
       if (Pointers.objects(x.reference(operand)).stream().anyMatch(x.program::isStandardInput)) {
-        x.decisions.presume(
-            LibraryNames.spelled(name) + "() leaves what is to be read from standard input");
+        x.decisions.presume(LibraryNames.spelled(name) + "() does not consume standard input");
       }
     }
   }
@@ -130,7 +129,7 @@ final class Calls {
       }
       if (StreamStates.isStream(x.reference(operand))) {
         if (x.state.inputState().readsStandardInput()) {
-          x.decisions.presume("standard input is not among the other streams");
+          x.decisions.presume("no other stream is standard input");
         }
         return true;
       }
@@ -171,7 +170,7 @@ final class Calls {
         case BEYOND -> throw x.bound(Pointers.notFollowed(object));
         case INPUT -> {
           if (object.input().isPresent()) {
-            throw x.unsupported("call through a pointer of the inputs that leads to data");
+            throw x.unsupported("call through an input pointer that points to data");
           }
         }
         case GLOBAL, STACK, HEAP -> {}
@@ -188,7 +187,7 @@ final class Calls {
     }
     throw x.undefined(
         UndefinedKind.INVALID_POINTER,
-        "call through a pointer that is no function's",
+        "call through a pointer that does not point to a function",
         Optional.empty());
   }
 
@@ -268,7 +267,7 @@ final class Calls {
   private Interruption mismatch(String name, Op.Call op) {
     if (op.callee() != null && x.program.declares(name)) {
       return x.unsupported(
-          "function '%s', which takes or gives something else here than the C library's"
+          "function '%s', whose signature differs from that of the C library"
               .formatted(LibraryNames.spelled(name)));
     }
     functions.calledThroughOtherType(name);

@@ -128,7 +128,7 @@ final class EqualResults {
    */
   void answered(Question question, Op.Call op) {
     Optional<Term> result = result(op);
-    String what = question.function() + "() returns the same for the same arguments";
+    String what = question.function() + "() returns the same result for the same arguments";
     Assumption assumption = new Assumption(Assumption.Kind.ENVIRONMENT, "", what, false);
     Term holds = x.terms.bool(true);
     for (Same same : question.earlier()) {
@@ -140,7 +140,7 @@ final class EqualResults {
     }
     if (holds.isFalse()) {
       throw x.state.inputState().concrete().isPresent()
-          ? x.unsupported("results of %s() that differ".formatted(question.function()))
+          ? x.unsupported("different results of %s()".formatted(question.function()))
           : x.bound(assumption);
     }
     if (!holds.isTrue()) {

@@ -83,7 +83,7 @@ final class Execution {
         new Assumption(
             Assumption.Kind.POINTER_DEPTH,
             "",
-            "where a pointer leads that any number of iterations set",
+            "the target of a pointer that is set in a loop",
             false);
     return MemoryObject.beyond(unknown, FIRST_SERIAL_ANYWHERE + ++anywhere);
   }

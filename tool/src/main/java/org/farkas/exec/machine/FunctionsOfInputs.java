@@ -27,21 +27,21 @@ final class FunctionsOfInputs {
   /** Refuses to use as data what is a function only since the pointer has such a type. */
   void usedAsData(String function) {
     if (mayBeInput(function)) {
-      throw x.unsupported("access through a pointer of the inputs to a function");
+      throw x.unsupported("data access through an input pointer to a function");
     }
   }
 
   /** Refuses to call a program's function through a type that it has not, if inputs lead to it. */
   void calledThroughOtherType(String function) {
     if (mayBeInput(function)) {
-      throw x.unsupported("call through a pointer of the inputs as a function of another type");
+      throw x.unsupported("call through an input pointer with a different function type");
     }
   }
 
   /** Refuses the same for functions that only tests have. */
   void called(String name, CType.Function type, Op.Call op) {
     if (StubNames.isPointerStub(name) && !fits(type, op)) {
-      throw x.unsupported("call through a pointer of the inputs as a function of another type");
+      throw x.unsupported("call through an input pointer with a different function type");
     }
   }
 
@@ -122,7 +122,7 @@ final class FunctionsOfInputs {
                 name ->
                     !StubNames.isPointerStub(name)
                         && source.function(name).filter(FunctionInfo::addressTaken).isEmpty())) {
-      x.decisions.presume("pointers of the inputs lead to no function that only other files name");
+      x.decisions.presume("input pointers do not point to functions that only other files declare");
     }
   }
 }

@@ -252,12 +252,12 @@ final class InputMemory {
         ? new Assumption(
             Assumption.Kind.UNION_MEMBER,
             slot.path(),
-            "the union holds this member, others are not varied",
+            "the union holds this member; other members are not varied",
             false)
         : new Assumption(
             Assumption.Kind.POINTER_DEPTH,
             slot.path(),
-            "not followed, it lies too deep in the inputs",
+            "not followed, because it is nested too deeply in the inputs",
             false);
   }
 

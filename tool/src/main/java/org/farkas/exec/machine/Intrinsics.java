@@ -142,7 +142,7 @@ final class Intrinsics {
           x.decisions.require(
               x.term(op.arguments()[0], 1),
               UndefinedKind.UNREACHABLE,
-              "an assumption told to the compiler is false",
+              "a compiler assumption is false",
               Optional.empty());
         }
       }

@@ -61,7 +61,7 @@ final class LibraryFunctions {
         return;
       }
     }
-    throw x.unsupported("standard input, which is no input of this unit");
+    throw x.unsupported("standard input, which is not an input of this function");
   }
 
   /** Where a stream's state is; NULL for standard input. */

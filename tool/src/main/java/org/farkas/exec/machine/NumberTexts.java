@@ -19,7 +19,7 @@ final class NumberTexts {
   private static final int MOST_PRECISION = 1_100;
 
   private static final String ANY_LENGTH =
-      "the text of a number that an input decides is as long as the one that was tried";
+      "a formatted number has the same length as the one that was tried";
 
   private final Execution x;
 
@@ -96,7 +96,7 @@ final class NumberTexts {
     int operand = op.arguments()[argument];
     Term term = x.term(operand, CHARACTER_BITS);
     if (!term.isConstant()) {
-      throw x.unsupported("a precision that an input decides, of a floating number in a format");
+      throw x.unsupported("a floating-point precision in a format that depends on an input");
     }
     return (int) term.value();
   }

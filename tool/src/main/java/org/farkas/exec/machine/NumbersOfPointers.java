@@ -85,7 +85,8 @@ final class NumbersOfPointers {
   private void presume(MemoryObject object, ValueSlot value) {
     long bits = value.bits;
     Object reference = value.reference;
-    x.decisions.presume("what %s leads to is no part of something else".formatted(object.name()));
+    x.decisions.presume(
+        "the object that %s points to is not part of a larger object".formatted(object.name()));
     value.set(bits, reference);
   }
 }

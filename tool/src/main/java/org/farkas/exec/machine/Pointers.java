@@ -166,7 +166,7 @@ final class Pointers {
           x.decisions.bound(
               x.terms.not(option.guard()),
               notFollowed(object(option.reference())),
-              "pointer to where the inputs are not followed");
+              "pointer beyond the explored depth of the inputs");
         }
       }
       return choice.options();
@@ -253,7 +253,7 @@ final class Pointers {
     return switch (object.kind()) {
       case BEYOND ->
           Decisions.boundSide(
-              notFollowed(object), "pointer to where the inputs are not followed", here);
+              notFollowed(object), "pointer beyond the explored depth of the inputs", here);
       case ABSOLUTE ->
           access
               ? Decisions.undefinedSide(

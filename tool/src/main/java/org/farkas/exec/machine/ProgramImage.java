@@ -86,7 +86,7 @@ final class ProgramImage {
     if (!module.littleEndian()) {
       throw DiagnosticException.user(
           "big-endian-target",
-          "the target's byte order is big-endian, which is not supported",
+          "big-endian targets are not supported",
           "choose a little-endian target");
     }
     source.functions().stream()
@@ -339,7 +339,7 @@ final class ProgramImage {
 
   private static String foreign(Global global) {
     return global.sizeBytes() > LayoutBuilder.MAX_VARIABLE_BYTES
-        ? "variable '%s' of another file, which is too large to be an input: it has %d bytes (--with links that file)"
+        ? "variable '%s' of another file is too large to be an input (%d bytes); link that file with --with"
             .formatted(global.name(), global.sizeBytes())
         : "variable '" + global.name() + "' is declared but not defined";
   }

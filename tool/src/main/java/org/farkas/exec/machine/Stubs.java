@@ -81,7 +81,8 @@ final class Stubs {
     if (effects.ofLibrary(name)) {
       unmodelled.requireArguments(name, op);
       for (String variable : LibraryVariables.setBy(name, x.program.module())) {
-        x.decisions.presume("%s() leaves %s alone".formatted(LibraryNames.spelled(name), variable));
+        x.decisions.presume(
+            "%s() does not change %s".formatted(LibraryNames.spelled(name), variable));
       }
     }
     boolean hidden = type.result() instanceof CType.Record && op.result() < 0;
@@ -300,7 +301,7 @@ final class Stubs {
   }
 
   private Interruption noRoom() {
-    return x.unsupported("a stub that writes more than there is room for");
+    return x.unsupported("a stub that writes beyond the end of a buffer");
   }
 
   private void requireLimit(String name, int result) {

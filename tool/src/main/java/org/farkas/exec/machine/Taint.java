@@ -84,11 +84,10 @@ record Taint(List<Term> variables) {
     if (number > 0) {
       int from = variable.startsWith(UNSET) ? UNSET.length() : 0;
       String function = LibraryNames.spelled(variable.substring(from, number));
-      return "what " + function + "() gives, which is not computed exactly";
+      return "the result of " + function + "(), which is not computed exactly";
     }
     return variable.startsWith(UnnamedBytes.PREFIX)
-        ? "bytes of an input that no member covers (padding), or whose type"
-            + " Farkas has no values of"
+        ? "padding bytes of an input, or bytes of an unsupported type"
         : "a value that is not computed exactly";
   }
 }

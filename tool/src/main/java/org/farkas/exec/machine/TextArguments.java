@@ -166,7 +166,7 @@ final class TextArguments {
       x.decisions.require(
           ends,
           UndefinedKind.LIBRARY_ARGUMENT,
-          name + ": a text that has no end within " + x.program.nameOf(object),
+          name + ": a string that is not terminated within " + x.program.nameOf(object),
           Optional.empty());
     }
   }
@@ -184,7 +184,7 @@ final class TextArguments {
     } else if (search && x.state.evaluator().holds(ends)) {
       x.state.assume(ends, capacity);
     } else {
-      x.decisions.bound(ends, capacity, "a text behind the assumed end of " + input.name());
+      x.decisions.bound(ends, capacity, "a string beyond the assumed end of " + input.name());
     }
   }
 

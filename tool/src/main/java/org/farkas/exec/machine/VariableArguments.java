@@ -160,7 +160,7 @@ final class VariableArguments {
         }
         if (format.isEmpty()) {
           x.decisions.presume(
-              "%s() does with other variable arguments what it does with none"
+              "the variable arguments of %s() do not change its effect"
                   .formatted(LibraryNames.spelled(name)));
         }
       }
@@ -202,8 +202,7 @@ final class VariableArguments {
 
   private static Interruption unsaid(Execution x) {
     return x.unsupported(
-        "nothing says which variable arguments the function under test gets: --variadic gives"
-            + " their types");
+        "the types of the variable arguments are unknown; give them with --variadic");
   }
 
   void copy(Op.Call op) {

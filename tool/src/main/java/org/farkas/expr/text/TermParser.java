@@ -243,6 +243,8 @@ public final class TermParser {
 
   private static DiagnosticException malformed(String what) {
     return DiagnosticException.user(
-        "term-text", "malformed text of terms: " + what, "it must be as Farkas has written it");
+        "term-text",
+        "malformed text of terms: " + what,
+        "the text must not be edited; generate it again");
   }
 }

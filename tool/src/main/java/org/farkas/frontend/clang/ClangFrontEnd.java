@@ -145,14 +145,15 @@ public final class ClangFrontEnd {
           sources.clangRefusal());
     } catch (IOException e) {
       if (FullDisk.caused(e, scratchDir)) {
-        throw FullDisk.failure(scratchDir, "free some, or set TMPDIR to where there is room", e);
+        throw FullDisk.failure(
+            scratchDir, "free some disk space, or set TMPDIR to a folder on another disk", e);
       }
       throw new DiagnosticException(
           Diagnostic.of(
               Category.RESOURCES,
               "scratch-not-writable",
               "can't work in " + scratchDir + ": " + e.getMessage(),
-              "is it writable, and is there room?"),
+              "check that the folder is writable and has free space"),
           e);
     }
   }
@@ -246,7 +247,7 @@ public final class ClangFrontEnd {
               "no-functions",
               new SourceSpan(file.toString(), 0, 0),
               "the file defines no function",
-              "give the C file that holds the functions' bodies"));
+              "give the C file that defines the functions"));
     }
   }
 }

@@ -37,7 +37,7 @@ final class InputCharset {
               "compile-error",
               new SourceSpan(file.toString(), Math.toIntExact(line), 0),
               "this line is not valid " + name,
-              "give the file's encoding with -finput-charset, or leave the flag out for UTF-8"));
+              "give the file's encoding with -finput-charset, or remove the flag for UTF-8"));
     }
   }
 

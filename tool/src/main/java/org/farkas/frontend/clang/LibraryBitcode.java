@@ -63,7 +63,7 @@ final class LibraryBitcode {
       throw DiagnosticException.resources(
           "cache-not-writable",
           "can't compile the library models into " + cache + ": " + e.getMessage(),
-          "set FARKAS_CACHE to a folder that can be written and has room");
+          "set FARKAS_CACHE to a writable folder with enough free space");
     }
   }
 

@@ -168,7 +168,7 @@ final class SourceReader {
       }
     }
     throw DiagnosticException.internal(
-        "macro-conflict", "can't keep these macros from being expanded twice: " + conflicts);
+        "macro-conflict", "can't prevent these macros from being expanded twice: " + conflicts);
   }
 
   /** Reads a text once more, with the types behind it that the user's list names. */

@@ -69,7 +69,7 @@ public final class OutputFolder {
       throw DiagnosticException.user(
           "output-of-another-unit",
           "%s holds the results of %s".formatted(folder, manifest.unit()),
-          "choose another folder with --out, or --force to replace them");
+          "choose another folder with --out, or use --force to replace them");
     }
     for (String path : manifest.paths()) {
       requireUnedited(path, manifest);
@@ -141,7 +141,7 @@ public final class OutputFolder {
         throw DiagnosticException.user(
             "output-edited",
             file + " was edited since Farkas wrote it, and would be overwritten",
-            "move it away, choose another folder with --out, or --force to overwrite it");
+            "move it, choose another folder with --out, or use --force to overwrite it");
       }
     } catch (IOException e) {
       throw notWritable(e);
@@ -198,17 +198,18 @@ public final class OutputFolder {
 
   DiagnosticException notWritable(Exception cause) {
     if (FullDisk.caused(cause, folder)) {
-      return FullDisk.failure(folder, "free some, or choose another folder with --out", cause);
+      return FullDisk.failure(
+          folder, "free some disk space, or choose another folder with --out", cause);
     }
     String reason =
         switch (cause) {
-          case NotDirectoryException _ -> "a part of the path is no folder";
+          case NotDirectoryException _ -> "a part of the path is not a folder";
           case NoSuchFileException e -> e.getFile() + " can't be created there";
           case FileSystemException e when e.getReason() != null -> e.getReason();
           case FileSystemException e ->
               e.getClass().getSimpleName().equals("AccessDeniedException")
                   ? "permission denied"
-                  : "it is in the way: " + e.getFile();
+                  : "a file is in the way: " + e.getFile();
           default -> String.valueOf(cause.getMessage());
         };
     return new DiagnosticException(
@@ -216,7 +217,7 @@ public final class OutputFolder {
             Category.RESOURCES,
             "output-not-writable",
             "can't write results into %s: %s".formatted(folder, reason),
-            "choose a folder that can be written and has room with --out"),
+            "use --out to choose a writable folder with enough free space"),
         cause);
   }
 }

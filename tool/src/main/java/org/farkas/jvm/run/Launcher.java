@@ -67,7 +67,7 @@ public final class Launcher {
     if (!missingProtection.isEmpty() && !allowUncontained) {
       throw DiagnosticException.resources(
           "container-missing",
-          "this system cannot contain the code under test: it lacks "
+          "this system cannot sandbox the code under test: it lacks "
               + String.join(" and ", missingProtection),
           "use Linux 5.13 or newer with Landlock, or pass --allow-uncontained");
     }

@@ -192,7 +192,7 @@ final class FlatState {
       requireNotNull(at, arguments.getFirst());
       giveAnything(at, call);
     } else if (name.startsWith("__farkas_")) {
-      throw new Unrepresented("what a model of the library says", call.where());
+      throw new Unrepresented("an assumption of a library model", call.where());
     } else if (bits.isPresent()) {
       give(
           at,
@@ -231,7 +231,8 @@ final class FlatState {
   /** A call that is not followed. */
   void opaque(Activation at, Instruction.Call call) {
     if (call.arguments().stream().anyMatch(Value.FunctionAddress.class::isInstance)) {
-      throw new Unrepresented("a function that may call what it is given", call.where());
+      throw new Unrepresented(
+          "a function that may call its function pointer arguments", call.where());
     }
     OpaqueCalls.changed(unit.module(), unit.source(), regions, at, call)
         .forEach(region -> memory.forget(guard, region));

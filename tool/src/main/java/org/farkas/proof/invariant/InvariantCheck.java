@@ -130,7 +130,7 @@ public final class InvariantCheck {
           Attempt.why(
               none(stretch.broken.stream().map(question).toList(), name, Long.MAX_VALUE),
               name,
-              "its invariant is not kept on the ways from " + start.point());
+              "its invariant is not preserved on the paths from " + start.point());
       if (failure.isPresent()) {
         return failure;
       }
@@ -210,7 +210,7 @@ public final class InvariantCheck {
                 Attempt.why(
                     refutations.ask(each.when(), "exclusion-of-what-is-not-represented", millis),
                     name,
-                    "not represented: " + each.why())
+                    "not supported by the checker: " + each.why())
                     .stream())
         .findFirst();
   }

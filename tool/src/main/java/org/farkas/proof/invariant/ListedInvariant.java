@@ -45,7 +45,7 @@ final class ListedInvariant {
     private static final long serialVersionUID = 1L;
 
     Unfit(String what) {
-      super("its invariant does not fit the source: " + what, null, false, false);
+      super("its invariant does not match the source: " + what, null, false, false);
     }
   }
 
@@ -74,7 +74,7 @@ final class ListedInvariant {
       if (Terms.variables(address).stream()
           .map(Term::name)
           .anyMatch(each -> cells.containsKey(each) && !addresses.containsKey(each))) {
-        throw new Unfit("the address of " + name + " is made of later cells");
+        throw new Unfit("the address of " + name + " depends on later cells");
       }
       addresses.put(name, address);
     }
@@ -92,7 +92,7 @@ final class ListedInvariant {
       if (roots.size() != texts.size()
           || Terms.reachable(roots, Term::operands).stream()
               .anyMatch(part -> part.widthBits() == Term.ARRAY || part.widthBits() > MOST_BITS)) {
-        throw new Unfit("it holds more than facts about numbers");
+        throw new Unfit("it contains facts that are not about numbers");
       }
       return roots.iterator();
     } catch (DiagnosticException e) {
@@ -102,7 +102,8 @@ final class ListedInvariant {
 
   private static Term ofWidth(Term term, int widthBits) {
     if (term.widthBits() != widthBits) {
-      throw new Unfit("%d bits stand where %d belong".formatted(term.widthBits(), widthBits));
+      throw new Unfit(
+          "%d bits were found where %d are expected".formatted(term.widthBits(), widthBits));
     }
     return term;
   }
@@ -138,7 +139,7 @@ final class ListedInvariant {
                 .function()
                 .register(index)
                 .filter(each -> FlatRegisters.isScalar(each.type()))
-                .orElseThrow(() -> new Unfit(variable.name() + " is no register")));
+                .orElseThrow(() -> new Unfit(variable.name() + " is not a register")));
       }
       case StateVariable.Address(String symbol) -> registers.symbol(symbol);
       case StateVariable.Condition(List<CodePoint> callers, int id) ->
@@ -149,14 +150,14 @@ final class ListedInvariant {
                   region(cell.area()),
                   in(addresses.get(variable.name()), state, registers),
                   (variable.widthBits() + 7) / 8));
-      case null -> throw new Unfit("it does not say what " + variable.name() + " is");
+      case null -> throw new Unfit("it does not define " + variable.name());
     };
   }
 
   private Region region(StateVariable.Area area) {
     return switch (area) {
       case StateVariable.Register local when local.index() < 0 ->
-          throw new Unfit("a region is no object");
+          throw new Unfit("a region is not an object");
       case StateVariable.Register(List<CodePoint> callers, int index) ->
           new Region.Local(activation(callers), index);
       case StateVariable.Address(String symbol) -> new Region.Variable(symbol);

@@ -24,7 +24,7 @@ public record Outcome(Map<String, String> whyNot, List<Query> refuted) {
 
   /** What every series of tries begins with, so that one without any try shows nothing. */
   public static Outcome untried(List<Target> targets) {
-    return failed(targets, "no time was left to ask about it");
+    return failed(targets, "time ran out before its query was solved");
   }
 
   /** Those of the targets that are not shown. */

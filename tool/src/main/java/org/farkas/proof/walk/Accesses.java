@@ -134,7 +134,7 @@ final class Accesses {
     }
     if (result.size() > MOST_CANDIDATES) {
       throw new Unrepresented(
-          "an access at an unknown place in " + place.sizeBytes() + " bytes", SourceSpan.UNKNOWN);
+          "an access at an unknown offset in " + place.sizeBytes() + " bytes", SourceSpan.UNKNOWN);
     }
     return result;
   }
@@ -163,7 +163,7 @@ final class Accesses {
       }
       case ANYWHERE -> {
         if (write) {
-          formula.leave(here, comes, "a write through a pointer of which nothing is known", at);
+          formula.leave(here, comes, "a write through an unknown pointer", at);
         }
         // Members of what NULL leads to don't exist.
         boolean near = lead.offset().isConstant() && lead.offset().value() < UNUSED_BYTES;
@@ -172,7 +172,7 @@ final class Accesses {
             : near && lead.offset().value() >= 0 ? terms.not(place.isNull()) : terms.bool(true);
       }
       case STREAM -> {
-        formula.leave(here, comes, "what a stream is made of", at);
+        formula.leave(here, comes, "the internals of a stream", at);
         yield terms.bool(false);
       }
       case VARIABLE, POINTEE, NEW -> {

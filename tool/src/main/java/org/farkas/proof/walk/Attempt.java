@@ -35,9 +35,10 @@ import org.farkas.testcase.UntypedOverlaps;
 
 /** One walk through a unit, as some hints say, and what it shows of targets. */
 public final class Attempt {
-  public static final String OTHER_MACHINE = "not represented: a machine other than x86-64";
+  public static final String OTHER_MACHINE =
+      "not supported by the checker: a machine other than x86-64";
   public static final String NO_INPUT =
-      "no input is as the user fixed them: there is nothing that it could be about";
+      "no input satisfies the given options, so the claim is vacuous";
 
   private static final long QUICK_MILLIS = 1_000;
 
@@ -150,7 +151,7 @@ public final class Attempt {
     unnamed.removeAll(named);
     if (!unnamed.isEmpty()) {
       String why =
-          "the checker rests on an assumption that the certificate does not name: "
+          "the checker needs an assumption that the certificate does not list: "
               + unnamed.iterator().next().text();
       return Outcome.failed(targets, why);
     }
@@ -234,7 +235,7 @@ public final class Attempt {
         why(
             refutations.none(satisfied, terms, target.id(), shareMillis),
             target.id(),
-            "an input may satisfy it, as far as is seen");
+            "the checker found an input that may reach it");
     if (open.isPresent()) {
       return open;
     }
@@ -247,7 +248,7 @@ public final class Attempt {
             why(
                 refutations.ask(left.when(), name, Long.MAX_VALUE),
                 name,
-                "not represented: %s at line %d".formatted(left.why(), line));
+                "not supported by the checker: %s at line %d".formatted(left.why(), line));
         if (why.isPresent()) {
           return why;
         }
@@ -270,8 +271,7 @@ public final class Attempt {
     return switch (answer) {
       case UNSAT -> Optional.empty();
       case SAT -> Optional.of(satisfiable);
-      case UNKNOWN ->
-          Optional.of("the solver did not answer in time, or did not know (" + name + ")");
+      case UNKNOWN -> Optional.of("the solver timed out or answered unknown (" + name + ")");
     };
   }
 
@@ -292,11 +292,12 @@ public final class Attempt {
     }
     InputLayout layout = layout();
     if (!SharedChoices.complete(layout)) {
-      return Optional.of("not represented: all the ways in which the inputs may share memory");
+      return Optional.of("not supported by the checker: all possible aliasing of the inputs");
     }
     if (!unit.source().effectiveTypes()
         && !UntypedOverlaps.of(layout, WrittenVariables.escaping(unit.module())).isEmpty()) {
-      return Optional.of("not represented: memory that is shared by objects of different types");
+      return Optional.of(
+          "not supported by the checker: aliasing between objects of different types");
     }
     return Optional.empty();
   }

@@ -42,7 +42,7 @@ final class BlockCopies {
   private int constantSize(Datum size, Instruction.Call call) {
     Term term = data.number(size);
     if (!term.isConstant() || term.value() < 0 || term.value() > MOST_COPIED_BYTES) {
-      throw new Unrepresented("a copy of a number of bytes that is not fixed", call.where());
+      throw new Unrepresented("a copy of a variable number of bytes", call.where());
     }
     return (int) term.value();
   }
@@ -139,7 +139,7 @@ final class BlockCopies {
       formula.leave(
           here,
           terms.and(state.guard, many),
-          "a copy of more than %d bytes, whose number is not fixed".formatted(most),
+          "a copy of variable size that may exceed %d bytes".formatted(most),
           call.where());
     }
     state.guard = terms.and(state.guard, terms.not(many));

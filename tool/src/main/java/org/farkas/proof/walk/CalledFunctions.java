@@ -36,7 +36,7 @@ final class CalledFunctions {
   private static final int MOST_CALLED = 4;
 
   /** No function of the source is called so. */
-  private static final String UNKNOWN = "a function that a pointer leads to";
+  private static final String UNKNOWN = "a function called through a pointer";
 
   private final Data data;
   private final TermContext terms;
@@ -107,8 +107,7 @@ final class CalledFunctions {
       PathState one = state.copy(terms.and(state.guard, leads));
       try {
         if (active.getOrDefault(name, 0) > 0 || ends.size() >= MOST_CALLED) {
-          throw new Unrepresented(
-              "a call through a pointer of which nothing is known", call.where());
+          throw new Unrepresented("a call through an unknown pointer", call.where());
         }
         ends.add(end(one, call(one, name, call, arguments, here)));
       } catch (Unrepresented e) {
@@ -138,11 +137,7 @@ final class CalledFunctions {
       CodePoint here) {
     String name = function.name();
     Streams.Parts parts = streams.parts(name, arguments);
-    formula.leave(
-        here,
-        terms.and(state.guard, parts.unknown()),
-        "a stream of which nothing is known",
-        call.where());
+    formula.leave(here, terms.and(state.guard, parts.unknown()), "an unknown stream", call.where());
     List<PathState> ends = new ArrayList<>();
     PathState input = state.copy(terms.and(state.guard, parts.modelled()));
     if (!input.guard.isFalse()) {
@@ -205,7 +200,7 @@ final class CalledFunctions {
     if (depth > MOST_RECURSION) {
       active.merge(name, -1, Integer::sum);
       throw new Unrepresented(
-          "recursion of '" + spoken(here, name) + "' behind depth " + MOST_RECURSION, call.where());
+          "recursion of '" + spoken(here, name) + "' beyond depth " + MOST_RECURSION, call.where());
     }
     formula.callers.addLast(new CodePoint(here.function(), here.block(), here.instruction() + 1));
     try {

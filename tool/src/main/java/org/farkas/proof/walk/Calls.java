@@ -85,7 +85,7 @@ public final class Calls {
     List<Type> given = call.arguments().stream().map(Value::type).toList();
     if (!LibraryCalls.fits(name, given, 8 * module.pointerBytes())) {
       throw new Unrepresented(
-          "a call of a function that takes something else than the C library's "
+          "a call whose signature differs from that of the C library's "
               + LibraryNames.spelled(name),
           call.where());
     }
@@ -96,7 +96,7 @@ public final class Calls {
       }
     }
     if (name.startsWith("__farkas_") && !OpaqueCalls.endsRun(name)) {
-      throw new Unrepresented("what a model of the library says", call.where());
+      throw new Unrepresented("an assumption of a library model", call.where());
     }
     if (OpaqueCalls.endsRun(name)) {
       state.guard = terms.bool(false);
@@ -241,7 +241,7 @@ public final class Calls {
   /** Goes on where the environment does what a model takes for granted. */
   private void presume(PathState state, Instruction.Call call) {
     if (!formula.mayPresume()) {
-      throw new Unrepresented("what else may be than that " + said(call), call.where());
+      throw new Unrepresented("behaviour outside the assumption that " + said(call), call.where());
     }
     Term otherwise = data.anything("otherwise", 1);
     formula.presume(terms.and(state.guard, otherwise));
@@ -249,7 +249,8 @@ public final class Calls {
   }
 
   private String said(Instruction.Call call) {
-    return Literals.text(module, call.arguments().getFirst()).orElse("what the environment does");
+    return Literals.text(module, call.arguments().getFirst())
+        .orElse("the behaviour of the environment");
   }
 
   private Optional<Datum> anyResult(PathState state, String name, Instruction.Call call) {

@@ -113,7 +113,8 @@ final class Streams {
         .map(place -> data.lead(place, data.offset(0)))
         .orElseThrow(
             () ->
-                new Unrepresented("standard input, which is no input of this unit", call.where()));
+                new Unrepresented(
+                    "standard input, which is not an input of this function", call.where()));
   }
 
   /** Whether any stream is an input of the unit. */
@@ -159,7 +160,7 @@ final class Streams {
         formula.leave(
             here,
             state.guard,
-            "what a function without source does with standard input",
+            "the use of standard input by a function without source",
             call.where());
         state.guard = terms.bool(false);
       }

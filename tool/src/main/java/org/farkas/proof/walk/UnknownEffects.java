@@ -212,7 +212,7 @@ final class UnknownEffects {
       formula.leave(
           here,
           terms.and(state.guard, when),
-          "a call that may write through a pointer of which nothing is known",
+          "a call that may write through an unknown pointer",
           call.where());
       state.guard = terms.and(state.guard, terms.not(when));
       return;

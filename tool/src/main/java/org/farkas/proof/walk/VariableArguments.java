@@ -81,8 +81,7 @@ final class VariableArguments {
       CodePoint here,
       SourceSpan where) {
     Place area =
-        state.passed.orElseThrow(
-            () -> new Unrepresented("which variable arguments there are", where));
+        state.passed.orElseThrow(() -> new Unrepresented("unknown variable arguments", where));
     Datum used = new Number(data.terms().constant(32, REGISTERS_USED_UP));
     Datum floatsUsed = new Number(data.terms().constant(32, FLOAT_REGISTERS_USED_UP));
     accesses.store(state, list, 4, used, here, where);

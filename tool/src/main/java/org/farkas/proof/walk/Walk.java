@@ -145,7 +145,7 @@ final class Walk {
     Code code = codes.computeIfAbsent(function.name(), _ -> Code.of(function));
     for (Loops.Loop loop : code.loops().loops()) {
       if (!loop.reducible()) {
-        throw new Unrepresented("a loop that is entered in several places", function.where());
+        throw new Unrepresented("a loop with several entry points", function.where());
       }
     }
     SortedSet<Integer> all = new TreeSet<>(code.position().keySet());
@@ -231,10 +231,10 @@ final class Walk {
       result = result == null ? state : result.merged(data, state);
     }
     if (terms.size() > MOST_TERMS) {
-      throw new TooLarge("the unit's formula is too large");
+      throw new TooLarge("the formula of the function is too large");
     }
     if (refutations.leftMillis() <= 0) {
-      throw new TooLarge("the time is over: a longer --timeout, or another --solver, may help");
+      throw new TooLarge("time ran out: try a longer --timeout or another --solver");
     }
     return result;
   }

@@ -114,7 +114,7 @@ final class HarnessWriter {
       Optional<String> spelling = AbiTypes.spell(parameters.get(i));
       if (spelling.isEmpty()) {
         unsupported.put(
-            function.name(), "parameter " + (i + 1) + " has a type that can't be named elsewhere");
+            function.name(), "parameter " + (i + 1) + " has a type without a usable name");
         return;
       }
       call.append(i == 0 ? "" : ", ")
@@ -154,7 +154,7 @@ final class HarnessWriter {
       unsupported.put(
           name,
           "it has no body, and no stub for it can be made: "
-              + omitted.getOrDefault(item, "its type can't be named elsewhere"));
+              + omitted.getOrDefault(item, "its type has no usable name"));
       declare("void %s(void)", number, symbol);
       text.append(" { __builtin_trap(); }\n");
       return;

@@ -40,7 +40,7 @@ public final class NarrowTarget {
         throw refusal("built", "install the 32-bit C library (Debian: gcc-multilib)");
       }
       if (!ToolProcess.runQuietly(program, work, log, NativeBuild.TIMEOUT_MILLIS).succeeded()) {
-        throw refusal("run", "use a kernel that runs them");
+        throw refusal("run", "use a kernel that runs 32-bit programs");
       }
     } catch (IOException e) {
       throw NativeBuild.scratchFailure(scratch, e);
@@ -51,6 +51,6 @@ public final class NarrowTarget {
     return DiagnosticException.user(
         "foreign-target",
         "programs for 32-bit x86 can't be " + what + " on this machine",
-        advice + ", or leave the flag out: every test is confirmed by running it here");
+        advice + ", or remove the flag: Farkas confirms every test by running it on this machine");
   }
 }

@@ -269,7 +269,7 @@ public final class NativeBuild {
             Category.RESOURCES,
             "scratch-not-writable",
             "can't write to the scratch folder " + scratch + ": " + cause.getMessage(),
-            "make room there, or choose another folder with --out"),
+            "free some disk space, or choose another folder with --out"),
         cause);
   }
 }

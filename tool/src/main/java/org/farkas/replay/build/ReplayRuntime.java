@@ -87,7 +87,8 @@ public final class ReplayRuntime {
     for (String file : FILES) {
       try (InputStream in = ReplayRuntime.class.getResourceAsStream(file)) {
         if (in == null) {
-          throw DiagnosticException.internal("runtime-missing", "this build carries no " + file);
+          throw DiagnosticException.internal(
+              "runtime-missing", "this build does not include " + file);
         }
         sources.put(file, new String(in.readAllBytes(), StandardCharsets.UTF_8));
       } catch (IOException e) {

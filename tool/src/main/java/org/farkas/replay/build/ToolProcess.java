@@ -20,7 +20,7 @@ import org.farkas.base.OwnSession;
  */
 public record ToolProcess(int exitCode, String output) {
   /** Advice where the disk of temporary files is full. */
-  static final String MAKE_ROOM = "free some, or set TMPDIR to where there is room";
+  static final String MAKE_ROOM = "free some disk space, or set TMPDIR to a folder on another disk";
 
   private static final int SIGNAL_BASE = 128;
 

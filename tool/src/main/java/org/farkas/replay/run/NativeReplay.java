@@ -68,7 +68,7 @@ public final class NativeReplay implements NativeRunner {
     if (!container.complete() && !options.allowUncontained()) {
       throw DiagnosticException.resources(
           "container-missing",
-          "this kernel can't contain the code under test: no "
+          "this kernel can't sandbox the code under test: no "
               + String.join(", no ", container.missing()),
           "run on Linux 5.13 or newer with Landlock, or allow it with --allow-uncontained");
     }

@@ -134,7 +134,7 @@ final class ReplayServer implements AutoCloseable {
 
   private DiagnosticException gone() {
     process.destroyForcibly();
-    String how = "it does not end";
+    String how = "it does not terminate";
     try {
       if (process.waitFor(1, TimeUnit.SECONDS)) {
         how = "its exit code is " + process.exitValue();
@@ -144,7 +144,7 @@ final class ReplayServer implements AutoCloseable {
     }
     return DiagnosticException.resources(
         "replay-server-gone",
-        "the replay program has gone away (" + how + ")",
+        "the replay program ended unexpectedly (" + how + ")",
         "free some memory and run again");
   }
 

@@ -78,15 +78,14 @@ final class RunAnswer {
       case 7 ->
           throw DiagnosticException.resources(
               "container-lost",
-              "a test process could not be contained",
+              "a test process could not be sandboxed",
               "run 'farkas doctor', or allow it with --allow-uncontained");
       case 8 ->
           throw DiagnosticException.resources(
               "no-memory-for-inputs",
               "a test process has no memory for its inputs",
-              "give smaller inputs or free some memory; if the unit has device registers at fixed"
-                  + " addresses: they can't lie where the process itself does (0x400000 and its"
-                  + " stack)");
+              "use smaller inputs or free some memory; device registers at fixed addresses must not"
+                  + " overlap the test process (0x400000 and its stack)");
       default ->
           throw DiagnosticException.internal("replay-protocol", "unknown end of a run: " + end);
     };

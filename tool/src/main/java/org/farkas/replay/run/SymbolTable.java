@@ -58,7 +58,7 @@ final class SymbolTable {
       throw DiagnosticException.resources(
           "replay-executable-unreadable",
           "can't read the symbols of the replay executable: " + e,
-          "give the scratch folder more room and run again");
+          "free some space in the scratch folder and run again");
     }
   }
 

@@ -23,7 +23,7 @@ final class JsonMembers {
   JsonNode member(JsonNode node, String member) {
     JsonNode value = node.get(member);
     if (value == null) {
-      throw damaged("there is no '" + member + "'");
+      throw damaged("the member '" + member + "' is missing");
     }
     return value;
   }
@@ -31,7 +31,7 @@ final class JsonMembers {
   String text(JsonNode node, String member) {
     JsonNode value = member(node, member);
     if (!value.isTextual()) {
-      throw damaged("'" + member + "' is no text");
+      throw damaged("'" + member + "' is not a string");
     }
     return value.textValue();
   }
@@ -39,7 +39,7 @@ final class JsonMembers {
   long number(JsonNode node, String member) {
     JsonNode value = member(node, member);
     if (!value.isIntegralNumber() || !value.canConvertToLong()) {
-      throw damaged("'" + member + "' is no integer");
+      throw damaged("'" + member + "' is not an integer");
     }
     return value.longValue();
   }
@@ -63,7 +63,7 @@ final class JsonMembers {
   <T> List<T> list(JsonNode node, String member, Function<JsonNode, T> reader) {
     JsonNode value = member(node, member);
     if (!value.isArray()) {
-      throw damaged("'" + member + "' is no list");
+      throw damaged("'" + member + "' is not a list");
     }
     List<T> list = new ArrayList<>();
     value.forEach(element -> list.add(reader.apply(element)));

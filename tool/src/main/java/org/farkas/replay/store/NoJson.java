@@ -8,7 +8,7 @@ final class NoJson {
   private NoJson() {}
 
   static String where(JsonProcessingException e) {
-    String what = e instanceof JsonEOFException ? "it breaks off" : "it is no JSON";
+    String what = e instanceof JsonEOFException ? "it is truncated" : "it is not valid JSON";
     return e.getLocation() == null ? what : what + " in line " + e.getLocation().getLineNr();
   }
 }

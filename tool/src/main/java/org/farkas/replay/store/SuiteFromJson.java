@@ -61,7 +61,7 @@ final class SuiteFromJson {
     try {
       return Path.of(text);
     } catch (InvalidPathException _) {
-      throw members.damaged("'file' is no path");
+      throw members.damaged("'file' is not a path");
     }
   }
 
@@ -76,7 +76,7 @@ final class SuiteFromJson {
     checkSizes(own.objects(), values, 0);
     checkSizes(dynamic, values, own.objects().size());
     if (values.size() != own.objects().size() + dynamic.size()) {
-      throw members.damaged("a test has values for no object");
+      throw members.damaged("a test has values for an unknown object");
     }
     List<StubCall> calls = members.list(node, "stubCalls", this::stubCall);
     checkReferences(values, calls);
@@ -99,7 +99,7 @@ final class SuiteFromJson {
       BitSet skipped = new BitSet();
       for (JsonNode offset : each.getValue().path("skipped")) {
         if (!offset.canConvertToInt() || offset.intValue() < 0) {
-          throw members.damaged("'skipped' holds what is no offset");
+          throw members.damaged("'skipped' contains an invalid offset");
         }
         skipped.set(offset.intValue());
       }
@@ -116,7 +116,7 @@ final class SuiteFromJson {
               && objects.get(i).id() == first + i
               && values.get(first + i).sizeBytes() == objects.get(i).sizeBytes();
       if (!fits) {
-        throw members.damaged("object " + (first + i) + " of a test has no fitting value");
+        throw members.damaged("object " + (first + i) + " of a test has no valid value");
       }
     }
   }
@@ -133,7 +133,7 @@ final class SuiteFromJson {
           value.pointers().keySet().stream()
               .allMatch(offset -> offset >= 0 && offset <= value.sizeBytes() - Integer.BYTES);
       if (!inside) {
-        throw members.damaged("a pointer lies outside its object");
+        throw members.damaged("a pointer is outside its object");
       }
     }
     for (StubCall call : calls) {
@@ -141,7 +141,7 @@ final class SuiteFromJson {
       objects.addAll(call.outputs().values());
     }
     if (!objects.stream().allMatch(object -> object >= 0 && object < values.size())) {
-      throw members.damaged("something refers to an object that does not exist");
+      throw members.damaged("an entry refers to an object that does not exist");
     }
   }
 
@@ -155,10 +155,10 @@ final class SuiteFromJson {
     try {
       used = HexFormat.of().parseHex(members.text(node, "bytes"));
     } catch (IllegalArgumentException _) {
-      throw members.damaged("'bytes' are no hexadecimal digits");
+      throw members.damaged("'bytes' is not hexadecimal");
     }
     if (used.length > bytes.length) {
-      throw members.damaged("'bytes' are more than 'size'");
+      throw members.damaged("'bytes' is longer than 'size'");
     }
     System.arraycopy(used, 0, bytes, 0, used.length);
     SortedMap<Long, PointerTarget> pointers = new TreeMap<>();
@@ -173,7 +173,7 @@ final class SuiteFromJson {
     try {
       return Long.valueOf(text);
     } catch (NumberFormatException _) {
-      throw members.damaged("a pointer's offset is no number");
+      throw members.damaged("a pointer's offset is not a number");
     }
   }
 
@@ -190,7 +190,7 @@ final class SuiteFromJson {
       case "elsewhere" -> new PointerTarget.Elsewhere();
       case "beyond" -> new PointerTarget.Beyond();
       case "bytes" -> new PointerTarget.Number();
-      default -> throw members.damaged("a pointer can't lead to '" + to + "'");
+      default -> throw members.damaged("a pointer can't point to '" + to + "'");
     };
   }
 
@@ -244,7 +244,7 @@ final class SuiteFromJson {
 
   private PointerSlot slot(JsonNode node) {
     if (!(types.type(node, "type") instanceof CType.Pointer pointer)) {
-      throw members.damaged("a pointer's type is no pointer type");
+      throw members.damaged("a pointer's type is not a pointer type");
     }
     return new PointerSlot(
         members.number(node, "offset"),
@@ -258,7 +258,7 @@ final class SuiteFromJson {
     try {
       return Long.decode(hexadecimal);
     } catch (NumberFormatException _) {
-      throw members.damaged("'" + hexadecimal + "' is no address");
+      throw members.damaged("'" + hexadecimal + "' is not an address");
     }
   }
 

@@ -55,7 +55,7 @@ public final class SuiteStore {
           partial, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     } catch (IOException e) {
       if (FullDisk.caused(e, file)) {
-        throw FullDisk.failure(file, "free some", e);
+        throw FullDisk.failure(file, "free some disk space", e);
       }
       throw new DiagnosticException(
           Diagnostic.of(
@@ -90,7 +90,7 @@ public final class SuiteStore {
   /** What an exception says beyond the file's name. */
   private static String reason(IOException e) {
     return switch (e) {
-      case AccessDeniedException _ -> ": it must not be read";
+      case AccessDeniedException _ -> ": permission denied";
       case FileSystemException known when known.getReason() == null -> "";
       case FileSystemException known -> ": " + known.getReason();
       default -> ": " + e.getMessage();
@@ -110,7 +110,7 @@ public final class SuiteStore {
   static DiagnosticException damaged(String name, String what) {
     return DiagnosticException.user(
         "suite-damaged",
-        name + " is no stored suite of this version: " + what,
+        name + " is not a valid stored suite for this version: " + what,
         "generate it again");
   }
 }

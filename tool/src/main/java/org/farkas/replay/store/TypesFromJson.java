@@ -91,7 +91,7 @@ final class TypesFromJson {
 
   private CType enumeration(JsonNode node) {
     if (!(shallow(node, "underlying") instanceof CType.Int underlying)) {
-      throw members.damaged("an enumeration's type is no integer");
+      throw members.damaged("an enumeration's type is not an integer");
     }
     List<CType.EnumConstant> constants = new ArrayList<>();
     JsonNode values = members.member(node, "constants");

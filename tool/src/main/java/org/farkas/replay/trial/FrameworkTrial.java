@@ -142,7 +142,7 @@ public record FrameworkTrial(FrameworkLibrary library, TrialSource source) {
       return passed
           ? Optional.empty()
           : Optional.of(
-              "it exits with %d and says: %s".formatted(ran.exitCode(), lastLines(ran.output())));
+              "it exits with %d and prints: %s".formatted(ran.exitCode(), lastLines(ran.output())));
     }
   }
 

@@ -161,7 +161,8 @@ public record SuiteTrial(TrialSource source) {
     return ran.succeeded() || !failed.isEmpty()
         ? new Result(failed, Optional.empty())
         : new Result(
-            failed, Optional.of("built by " + compiler + " it exits with " + ran.exitCode()));
+            failed,
+            Optional.of("when built with " + compiler + ", it exits with " + ran.exitCode()));
   }
 
   /**
@@ -181,7 +182,7 @@ public record SuiteTrial(TrialSource source) {
             .map(line -> line.replaceFirst("^# (line \\d+: )?", ""))
             .findFirst()
             .orElse("");
-    return "built by " + name + ", it does not pass" + (said.isEmpty() ? "" : ": " + said);
+    return "when built with " + name + ", it fails" + (said.isEmpty() ? "" : ": " + said);
   }
 
   /** What a compiler says that is harmless and that the file does not keep quiet yet. */

@@ -154,10 +154,10 @@ public record TrialSource(
       return Optional.of("it does not know " + String.join(", ", unknown));
     }
     if (missesAtomic(said)) {
-      return Optional.of("what it makes of atomic objects needs libatomic, which is not there");
+      return Optional.of("its atomic operations need libatomic, which is not installed");
     }
     if (OF_CLANG.matcher(said).find()) {
-      return Optional.of("its own headers have types with other members than clang's");
+      return Optional.of("the types in its headers differ from those in clang's headers");
     }
     Matcher poisoned = POISONED.matcher(said);
     if (poisoned.find()) {
@@ -168,7 +168,7 @@ public record TrialSource(
     return inline.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "the inline definition of %s needs another one in another file (--with)"
+            "the inline function %s needs an external definition from another file (--with)"
                 .formatted(String.join(", ", inline)));
   }
 
@@ -199,6 +199,6 @@ public record TrialSource(
         .filter(Matcher::find)
         .map(matcher -> matcher.group(1))
         .findFirst()
-        .orElse("it says nothing of why");
+        .orElse("it gives no reason");
   }
 }

@@ -31,8 +31,7 @@ final class CoupledConditions {
                     .formatted(String.join(", ", each.getValue()), each.getKey().text()))
         .forEach(text -> out.append(style.wrap(text, "  ", "      ")));
     if (affected.size() > MAX_LISTED) {
-      out.append(
-          "  ... and more coupled conditions, all of them in result.json (\"conditions\")\n");
+      out.append("  ... and more coupled conditions; see \"conditions\" in result.json\n");
     }
     return out.toString();
   }

@@ -14,12 +14,19 @@ final class CoverageFigures {
   private CoverageFigures() {}
 
   /** Percentages count only what the delivered suite shows. */
-  static String percentages(Totals totals) {
-    return "%s%s %% of all targets, %s %% of the feasible ones"
-        .formatted(
-            totals.notInSuite() > 0 ? "in the suite: " : "",
-            totals.percentOfAll(totals.inSuite()),
-            (totals.open() > 0 ? "at least " : "") + totals.percentOfFeasible(totals.inSuite()));
+  static String percentages(Totals totals, boolean withFeasible) {
+    String ofAll =
+        "%s%s %% of all targets"
+            .formatted(
+                totals.notInSuite() > 0 ? "in the suite: " : "",
+                totals.percentOfAll(totals.inSuite()));
+    return withFeasible
+        ? "%s, %s%s %% of the feasible ones"
+            .formatted(
+                ofAll,
+                totals.open() > 0 ? "at least " : "",
+                totals.percentOfFeasible(totals.inSuite()))
+        : ofAll;
   }
 
   static String notInSuite(Totals totals) {

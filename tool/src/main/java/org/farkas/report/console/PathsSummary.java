@@ -51,10 +51,10 @@ final class PathsSummary {
                 ? ""
                 : ", "
                     + Phrases.count(found.cut(), "prefix", "prefixes")
-                    + " cut at the limit of iterations")
+                    + " cut at the iteration limit")
             + (found.faulty() == 0
                 ? ""
-                : ", " + Phrases.count(found.faulty(), "path") + " on which something goes wrong"));
+                : ", " + Phrases.count(found.faulty(), "path") + " with a fault"));
   }
 
   private void completeness(Optional<String> precondition) {
@@ -64,7 +64,7 @@ final class PathsSummary {
       String claim =
           found.cut() == 0
               ? "there are no other paths"
-              : "there are no other paths within the limit of iterations";
+              : "there are no other paths within the iteration limit";
       out.append(style.wrap(Phrases.joined(claim, found.assumptions()), "  ", "      "));
     } else {
       line("  " + style.attention("there may be other paths:"));
@@ -127,7 +127,8 @@ final class PathsSummary {
     if (!found.infeasiblePrefixes().isEmpty()) {
       line("");
       line(
-          style.bold("Infeasible prefixes") + " (no input gives the last outcome behind the rest)");
+          style.bold("Infeasible prefixes")
+              + " (no input takes the last branch after the earlier ones)");
       int listed = Math.min(MAX_PREFIXES, found.infeasiblePrefixes().size());
       for (String prefix : found.infeasiblePrefixes().subList(0, listed)) {
         out.append(style.wrap(prefix, "  ", "      "));

@@ -1,21 +1,19 @@
 package org.farkas.report.console;
 
 import java.util.List;
-import java.util.stream.Collectors;
 import org.farkas.model.Assumption;
+import org.farkas.report.AssumptionText;
 
 /** Words that several parts of a summary use. */
 final class Phrases {
   private Phrases() {}
 
   static String joined(String claim, List<Assumption> assumptions) {
-    return assumptions.isEmpty() ? claim : claim + "; " + assuming(assumptions);
+    return assumptions.isEmpty() ? claim : claim + ". " + assuming(assumptions);
   }
 
   static String assuming(List<Assumption> assumptions) {
-    return assumptions.stream()
-        .map(Assumption::toString)
-        .collect(Collectors.joining(", ", "assuming ", ""));
+    return "Assumes: " + AssumptionText.numbered(assumptions) + ".";
   }
 
   static String count(long number, String one, String several) {

@@ -99,7 +99,7 @@ final class PlaceLines {
           new Outcome(" ", item.outcome());
       case CASE -> new Outcome(" ", "taken");
       case ROW -> new Outcome(" evaluated as ", item.outcome());
-      case PAIR -> new Outcome(" ", "by itself");
+      case PAIR -> new Outcome(" ", "independent effect");
       case PATH -> new Outcome("", "");
     };
   }

@@ -38,12 +38,12 @@ public final class ProgressDisplay {
     return (covered, infeasible, open, tests) ->
         show(
             unit,
-            "%s: %d of %d targets covered, %d infeasible, %d open; %d test%s; %s"
+            "%s: %d of %d targets covered, %s%d open; %d test%s; %s"
                 .formatted(
                     unit,
                     covered,
                     covered + infeasible + open,
-                    infeasible,
+                    infeasible == 0 ? "" : infeasible + " infeasible, ",
                     open,
                     tests,
                     tests == 1 ? "" : "s",
@@ -51,7 +51,7 @@ public final class ProgressDisplay {
   }
 
   private static String left(long millis) {
-    return millis <= 0 ? "the time is over" : Math.max(1, millis / 1000) + " s left";
+    return millis <= 0 ? "no time left" : Math.max(1, millis / 1000) + " s left";
   }
 
   /**

@@ -22,21 +22,31 @@ public final class ProjectSummary {
   private static final int MAX_TEXT = 50;
 
   private final ProjectReport report;
+  private final boolean java;
   private final Style style;
   private final StringBuilder out = new StringBuilder();
 
-  private ProjectSummary(ProjectReport report, Style style) {
+  private ProjectSummary(ProjectReport report, boolean java, Style style) {
     this.report = report;
+    this.java = java;
     this.style = style;
   }
 
   public static String of(ProjectReport report, long millis, Style style) {
-    ProjectSummary summary = new ProjectSummary(report, style);
-    summary.table();
-    summary.total(millis);
-    summary.lists();
-    summary.requirements();
-    return summary.out.toString();
+    return new ProjectSummary(report, false, style).write(millis);
+  }
+
+  /** The summary of a Java project, which has methods and no infeasible targets. */
+  public static String ofJava(ProjectReport report, long millis, Style style) {
+    return new ProjectSummary(report, true, style).write(millis);
+  }
+
+  private String write(long millis) {
+    table();
+    total(millis);
+    lists();
+    requirements();
+    return out.toString();
   }
 
   private void table() {
@@ -47,12 +57,12 @@ public final class ProjectSummary {
             .mapToInt(String::length)
             .reduce("total".length(), Math::max);
     String name = "%-" + width + "s";
-    String row = name + " %9s %7s %8s %12s %10s %5s %6s";
+    String row = name + " %9s %7s %8s %12s" + (java ? "" : " %10s") + " %7$5s %8$6s";
     line(
         style.bold(
             row.formatted(
                 "file",
-                "functions",
+                java ? "methods" : "functions",
                 "targets",
                 "in suite",
                 "not in suite",
@@ -97,7 +107,7 @@ public final class ProjectSummary {
     String figure =
         report.modules().isEmpty()
             ? "no file has a result"
-            : CoverageFigures.percentages(report.totals());
+            : CoverageFigures.percentages(report.totals(), !java);
     boolean partial =
         !report.modules().isEmpty() && (!report.failures().isEmpty() || report.interrupted());
     line(
@@ -108,7 +118,7 @@ public final class ProjectSummary {
     count(
         notes,
         functions().filter(ModuleReport.FunctionEntry::reused).count(),
-        "function",
+        java ? "method" : "function",
         "unchanged");
     count(
         notes,
@@ -121,7 +131,7 @@ public final class ProjectSummary {
     count(notes, report.gaps().filter(report::isJustified).count(), "target", "justified");
     count(notes, report.failures().size(), "file", style.bad("failed and not counted"));
     if (report.interrupted()) {
-      notes.add(style.attention("interrupted: the same command continues"));
+      notes.add(style.attention("interrupted: run the same command to continue"));
     }
     line(String.join("; ", notes));
     dataModels();

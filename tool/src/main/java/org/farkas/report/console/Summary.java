@@ -5,8 +5,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.farkas.base.SourceSpan;
 import org.farkas.criteria.Verdict;
+import org.farkas.model.Assumption;
+import org.farkas.report.AssumptionText;
+import org.farkas.report.PreconditionText;
 import org.farkas.report.Reasons;
 import org.farkas.report.Remark;
 import org.farkas.report.Report;
@@ -19,11 +21,19 @@ public final class Summary {
 
   private final Report report;
   private final Style style;
+  private final List<Assumption> sharedAssumptions;
   private final StringBuilder out = new StringBuilder();
 
   private Summary(Report report, Style style) {
     this.report = report;
     this.style = style;
+    List<List<Assumption>> proofs = new ArrayList<>();
+    for (Report.Item item : report.items()) {
+      if (item.verdict() instanceof Verdict.Infeasible infeasible) {
+        proofs.add(infeasible.assumptions());
+      }
+    }
+    this.sharedAssumptions = AssumptionText.shared(proofs);
   }
 
   /** The summary's text, with a line end behind its last line. */
@@ -49,7 +59,7 @@ public final class Summary {
     }
     if (header.volatileReads() > 0) {
       line(
-          "  with values of their own for the first %s of volatile objects"
+          "  with new values for the first %s of volatile objects"
               .formatted(header.volatileReads() == 1 ? "read" : header.volatileReads() + " reads"));
     }
     totals();
@@ -61,10 +71,22 @@ public final class Summary {
     list("Open", item -> item.verdict() instanceof Verdict.Open);
     list("Covered, but not in the suite", Report.Item::notInSuite);
     list("Infeasible", item -> item.verdict() instanceof Verdict.Infeasible);
+    if (!sharedAssumptions.isEmpty()) {
+      out.append(
+          style.wrap(
+              "All proofs assume: " + AssumptionText.numbered(sharedAssumptions) + ".",
+              "  ",
+              "      "));
+    }
     findings();
     preconditions();
     faults();
     remarks();
+  }
+
+  /** Farkas proves nothing about Java, so its summary does not speak of feasibility. */
+  private boolean hasProofs() {
+    return !report.header().language().equals("java");
   }
 
   static String criterion(String name) {
@@ -83,14 +105,14 @@ public final class Summary {
     for (String name : report.criteria()) {
       Totals of = report.totalsOf(name);
       line(
-          "  %s: %d of %s covered, %d infeasible, %d open; %s"
+          "  %s: %d of %s covered, %s%d open; %s"
               .formatted(
                   criterion(name),
                   of.covered(),
                   Phrases.count(of.all(), "target"),
-                  of.infeasible(),
+                  hasProofs() ? of.infeasible() + " infeasible, " : "",
                   of.open(),
-                  CoverageFigures.percentages(of)));
+                  CoverageFigures.percentages(of, hasProofs())));
     }
   }
 
@@ -102,7 +124,7 @@ public final class Summary {
         .ifPresent(
             counts ->
                 line(
-                    "  refined: %s, the model had %d nodes at most (%d at first), %s, %s"
+                    "  refinement: %s, up to %d nodes in the model (%d at the start), %s, %s"
                         .formatted(
                             Phrases.count(counts.refinements(), "split"),
                             counts.largestModel(),
@@ -119,7 +141,7 @@ public final class Summary {
       return;
     }
     if (report.items().isEmpty()) {
-      line("  no targets: the functions in scope hold no decisions");
+      line("  no targets: the code in scope has no decisions");
       return;
     }
     Totals totals = report.totals();
@@ -127,16 +149,16 @@ public final class Summary {
     long faulty =
         report.tests().stream().filter(test -> !test.clean() && test.fault().isPresent()).count();
     line(
-        "  %s of %s covered by %s, %s infeasible, %s open"
+        "  %s of %s covered by %s, %s%s open"
             .formatted(
                 style.good(String.valueOf(totals.covered())),
                 Phrases.count(totals.all(), "target"),
                 Phrases.count(regular, "test")
-                    + (faulty == 0 ? "" : " and %d whose run goes wrong".formatted(faulty)),
-                totals.infeasible(),
+                    + (faulty == 0 ? "" : " and %d with a fault".formatted(faulty)),
+                hasProofs() ? totals.infeasible() + " infeasible, " : "",
                 totals.open() == 0 ? "0" : style.attention(String.valueOf(totals.open()))));
     notInSuite(totals);
-    line("  " + CoverageFigures.percentages(totals));
+    line("  " + CoverageFigures.percentages(totals, hasProofs()));
     CoverageFigures.mcdcParts(report).ifPresent(parts -> line("  " + parts));
     if (report.minimalSuite() && regular + faulty > 1) {
       line("  the suite is minimal among the confirmed tests");
@@ -185,7 +207,9 @@ public final class Summary {
             + " ("
             + Phrases.count(items.size(), "target")
             + ")"
-            + (deciding ? ": for MC/DC a condition counts where it decides the outcome" : ""));
+            + (deciding
+                ? ": for MC/DC, a condition counts only where it determines the outcome"
+                : ""));
     List<PlaceLines.Line> lines = PlaceLines.of(items, report.criteria(), this::why);
     int listed = listed(lines.size());
     for (int i = 0; i < listed; i++) {
@@ -208,24 +232,30 @@ public final class Summary {
 
   private void more(int left, String member) {
     if (left > 0) {
-      line("  ... and %d more, all of them in result.json (\"%s\")".formatted(left, member));
+      line("  ... and %d more; see \"%s\" in result.json".formatted(left, member));
     }
   }
 
   private String why(Report.Item item) {
     return switch (item.verdict()) {
       case Verdict.Covered _ -> "reached by " + String.join(", ", item.tests());
-      case Verdict.Infeasible infeasible ->
-          Phrases.joined(
-              "no input reaches it%s: certificate %s"
-                  .formatted(
-                      Optional.ofNullable(report.arguments().get(infeasible.certificate()))
-                          .map(argument -> ", " + argument)
-                          .orElse(""),
-                      infeasible.certificate()),
-              infeasible.assumptions());
+      case Verdict.Infeasible infeasible -> proof(infeasible);
       case Verdict.Open open -> Reasons.text(open);
     };
+  }
+
+  /** Names only the assumptions that not all proofs share. */
+  private String proof(Verdict.Infeasible infeasible) {
+    String argument = report.arguments().get(infeasible.certificate());
+    List<Assumption> own =
+        infeasible.assumptions().stream()
+            .filter(each -> !sharedAssumptions.contains(each))
+            .toList();
+    return "no input reaches it: proved%s (certificate %s)%s"
+        .formatted(
+            argument == null ? "" : " " + argument,
+            infeasible.certificate(),
+            own.isEmpty() ? "" : ". Also assumes: " + AssumptionText.numbered(own) + ".");
   }
 
   private void findings() {
@@ -233,7 +263,7 @@ public final class Summary {
       return;
     }
     line("");
-    line(style.bold("Findings") + ": inputs within the declared contract reach these faults");
+    line(style.bold("Faults found"));
     int listed = listed(report.findings().size());
     for (Report.FindingEntry finding : report.findings().subList(0, listed)) {
       line("  %s: %s".formatted(finding.where(), style.bad(finding.kind().replace('-', ' '))));
@@ -260,11 +290,10 @@ public final class Summary {
       return;
     }
     line("");
-    line(style.bold("Required preconditions") + ": what callers must see to");
+    line(style.bold("Required preconditions") + " (callers must ensure these)");
     int listed = listed(report.requiredPreconditions().size());
     for (Report.PreconditionEntry each : report.requiredPreconditions().subList(0, listed)) {
-      String place = each.where().equals(SourceSpan.UNKNOWN) ? "" : " (" + each.where() + ")";
-      String text = "%s: %s%s".formatted(each.parameter(), each.message(), place);
+      String text = PreconditionText.of(each.parameter(), each.message(), each.where());
       out.append(style.wrap(text, "  ", "      "));
     }
     more(report.requiredPreconditions().size() - listed, "requiredPreconditions");
@@ -279,8 +308,8 @@ public final class Summary {
     }
     line("");
     line(
-        style.bold("Runs that go wrong")
-            + " behind what they cover; none was found that covers it and does not");
+        style.bold("Tests that fault after reaching their target")
+            + " (no fault-free test was found)");
     int listed = listed(faulty.size());
     for (int i = 0; i < listed; i++) {
       String fault = faulty.get(i).fault().orElseThrow();
@@ -303,7 +332,7 @@ public final class Summary {
       return;
     }
     line("");
-    line(style.attention("Not in the test program as they should be"));
+    line(style.attention("Tests that are left out or not fully checked"));
     int listed = listed(told.size());
     for (int i = 0; i < listed; i++) {
       Remark remark = told.get(i).remark().get();

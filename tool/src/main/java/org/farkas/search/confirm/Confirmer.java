@@ -385,7 +385,7 @@ public final class Confirmer {
     }
     boolean cut = run.trace().truncated() || run.end().kind() == RunEnd.Kind.TIMEOUT;
     if (common < predicted.size() && !(cut && common == run.trace().size())) {
-      mismatch(inputs, run, "the native run leaves the predicted trace at event " + common);
+      mismatch(inputs, run, "the native run differs from the predicted trace at event " + common);
     } else if (!cut
         && RunComparison.isClean(concrete.end())
         && (run.trace().size() != predicted.size()
@@ -393,7 +393,7 @@ public final class Confirmer {
       mismatch(
           inputs,
           run,
-          "the machine predicts " + concrete.end() + ", the native run is " + run.end());
+          "symbolic execution predicts " + concrete.end() + ", but the native run is " + run.end());
     }
     return predicted.prefix(common);
   }

@@ -31,14 +31,14 @@ public final class Faults {
   public static final String FAILING_ASSERTION = "failing assertion";
 
   /** How the message of a precondition begins that only inputs with shared memory break. */
-  public static final String SHARED = "must not lead into another input's memory";
+  public static final String SHARED = "must not alias another input";
 
   /** The kind of a finding: the real program dies although the machine sees nothing undefined. */
   public static final String CRASH = "crash";
 
   static final String EXHAUSTED_STACK =
-      "the real program is killed by signal %d; where nothing is undefined, that is recursion which"
-          + " takes more stack than there is";
+      "the program is killed by signal %d without undefined behaviour, which indicates a stack"
+          + " overflow from recursion";
 
   private final UnitTask task;
   private final PointerRelevance relevance;
@@ -105,13 +105,16 @@ public final class Faults {
     }
     if (kind.equals(UndefinedKind.TRUTH_VALUE.label())) {
       // Whoever filled a union, or bytes that a cast makes one, knows what it is.
-      require("_Bool", "what is read as one must hold 0 or 1", where);
+      require("_Bool", "a value read as _Bool must be 0 or 1", where);
       return;
     }
     Optional<String> union =
         relevance.firstUsed(SuspectPointers.ofUnion(kind, inputs), fault, inputs);
     if (union.isPresent()) {
-      require(union.get(), "a union whose other members the unit must not read: " + message, where);
+      require(
+          union.get(),
+          "must be a union whose active member is the one that is read: " + message,
+          where);
       return;
     }
     Optional<String> severalTypes =
@@ -119,7 +122,7 @@ public final class Faults {
     if (severalTypes.isPresent()) {
       require(
           severalTypes.get(),
-          "must lead to an object of the type that the unit takes it for: " + message,
+          "must point to an object of the type that is accessed: " + message,
           where);
       return;
     }
@@ -143,10 +146,10 @@ public final class Faults {
     String message;
     if (assumption.kind() == Assumption.Kind.CAPACITY) {
       message =
-          "must point to all that is accessed, which is more than "
+          "must point to a large enough buffer: the code accesses more than "
               + assumption.size().map(Assumption.Size::amount).orElse(assumption.detail());
     } else if (assumption.kind() == Assumption.Kind.OBJECT_START) {
-      message = "must point into an array, behind an element that is accessed before it";
+      message = "must point into an array, because the code accesses an element before it";
     } else {
       return false;
     }

@@ -55,20 +55,20 @@ public final class RunComparison {
       case PathEnd.Aborted aborted when aborted.failedAssertion() ->
           Faults.FAILING_ASSERTION + ": " + aborted.message() + at(aborted.where());
       case PathEnd.Bound bound ->
-          "an access beyond what is assumed of the inputs: " + bound.assumption();
+          "an access beyond the assumed size of the inputs: " + bound.assumption();
       case PathEnd.Unsupported unsupported ->
-          "what is not supported: " + unsupported.reason() + at(unsupported.where());
+          "an unsupported construct: " + unsupported.reason() + at(unsupported.where());
       case PathEnd.Approximate approximate -> approximate.reason() + at(approximate.where());
       case PathEnd.Cut cut
           when cut.limit() == PathEnd.Limit.CALL_DEPTH && run.kind() == RunEnd.Kind.CRASHED ->
           Faults.EXHAUSTED_STACK.formatted(run.code());
-      case PathEnd.Cut _ when run.kind() == RunEnd.Kind.TIMEOUT -> "its run does not end in time";
+      case PathEnd.Cut _ when run.kind() == RunEnd.Kind.TIMEOUT -> "it times out";
       case PathEnd.Cut cut when run.kind() == RunEnd.Kind.CRASHED ->
-          "the real program is killed by signal %d, behind what can be followed: %s"
+          "the program is killed by signal %d after the last point that Farkas can analyse: %s"
               .formatted(run.code(), cut.reason());
-      case PathEnd.Cut cut -> "its run is too long to be followed: " + cut.reason();
+      case PathEnd.Cut cut -> "its run is too long to analyse: " + cut.reason();
       case PathEnd.Returned _, PathEnd.Exited _, PathEnd.Aborted _ ->
-          "the real program behaves otherwise than its source says";
+          "the real program behaves differently from the prediction";
     };
   }
 

@@ -65,6 +65,6 @@ public final class MeantInputs {
         "nothing-to-test",
         "no input of '%s' satisfies '%s': there is nothing to test"
             .formatted(CallSequence.unitOf(task.function().name()), name),
-        "look at '%s', and at the ranges and lengths that are given beside it".formatted(name));
+        "check '%s' and the given ranges and lengths".formatted(name));
   }
 }

@@ -114,7 +114,7 @@ record MergedPrecondition(
       execution.keepReturns();
       execution.start(precondition.on(layout), task.options());
       if (!execution.advance(() -> task.budget().exhausted())) {
-        return obstacle(new OpenReason.OutOfBudget("the time was too short"));
+        return obstacle(new OpenReason.OutOfBudget("time ran out"));
       }
       if (execution.incompleteBecause().isPresent()) {
         return obstacle(execution.incompleteBecause().get());
@@ -191,14 +191,14 @@ record MergedPrecondition(
 
     private static String name(State state, Term variable) {
       if (Addresses.likelyValue(variable).isPresent()) {
-        return "where objects lie in memory";
+        return "the addresses of objects";
       }
       return switch (variable.kind()) {
         case INDETERMINATE -> "an uninitialised value";
         case APPROXIMATE -> "a value that is only known approximately";
         case INPUT ->
             state.stubsCalled().isEmpty()
-                ? "something that is no input of the unit, such as whether an allocation fails"
+                ? "something that is not an input, such as an allocation failure"
                 : "functions without source: " + String.join(", ", state.stubsCalled());
       };
     }

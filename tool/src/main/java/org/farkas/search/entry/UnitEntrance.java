@@ -93,7 +93,7 @@ public final class UnitEntrance {
       throw DiagnosticException.user(
           "precondition-not-merged",
           notMerged(obstacle.get()),
-          "bound its loops, and let its result depend on the unit's inputs alone");
+          "bound its loops, and make its result depend only on the inputs of the tested function");
     }
   }
 
@@ -102,7 +102,7 @@ public final class UnitEntrance {
   }
 
   private String notMerged(OpenReason why) {
-    return "'%s' could not be turned into one formula: %s"
+    return "'%s' could not be converted to a single formula: %s"
         .formatted(task.precondition().orElseThrow().givenName(), why.text());
   }
 

@@ -47,7 +47,7 @@ public sealed interface Place {
     public Blocker blocker() {
       return new Blocker(
           stack,
-          new OpenReason.Unsupported("refinement does not follow " + why),
+          new OpenReason.Unsupported("refinement does not support " + why),
           where,
           Optional.empty());
     }

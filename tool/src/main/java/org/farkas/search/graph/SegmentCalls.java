@@ -62,7 +62,7 @@ final class SegmentCalls {
     List<Type> given = call.arguments().stream().map(Value::type).toList();
     if (!LibraryCalls.fits(name, given, 8 * shared.module().pointerBytes())) {
       throw new Leave(
-          "'" + state.spoken(name) + "', which takes something else than the C library's");
+          "'" + state.spoken(name) + "', whose signature differs from that of the C library");
     }
     if (OpaqueCalls.endsRun(name)) {
       return false;
@@ -81,16 +81,16 @@ final class SegmentCalls {
   /** A call of a function without source that a pointer leads to, if it can lead to no other. */
   private boolean throughPointer(Instruction.Call call) {
     if (shared.calls().mayLeadToBody(call)) {
-      throw new Leave("a call through a pointer that may lead to the program's own functions");
+      throw new Leave("a call through a pointer that may point to a function of the program");
     }
-    opaque(call, "a function that a pointer leads to");
+    opaque(call, "a function called through a pointer");
     return true;
   }
 
   /** A call that is not followed. */
   private void opaque(Instruction.Call call, String spoken) {
     if (call.arguments().stream().anyMatch(Value.FunctionAddress.class::isInstance)) {
-      throw new Leave(spoken + ", which may call what it is given");
+      throw new Leave(spoken + ", which may call its function pointer arguments");
     }
     OpaqueCalls.changed(shared.module(), shared.source(), shared.regions(), state.activation, call)
         .forEach(region -> state.writes.add(new Write.Havoc(region)));
@@ -122,7 +122,7 @@ final class SegmentCalls {
     }
     if (!Labels.isMark(name)
         || !(call.arguments().getFirst() instanceof Value.IntConstant payload)) {
-      throw new Leave("what the environment does");
+      throw new Leave("the behaviour of the environment");
     }
     int id = (int) payload.bits();
     switch (name) {

@@ -33,13 +33,12 @@ final class OpenTexts {
 
   /** The text for a reader; as it is if it is no bound's that is known here. */
   static String text(OpenReason reason, boolean cut) {
-    String time = cut ? "; --budget gives more time for them" : "";
+    String time = cut ? ": try a larger --budget" : "";
     return switch (reason) {
-      case OpenReason.LoopBound _ ->
-          "more iterations of a loop than were tried may reach it" + time;
-      case OpenReason.RecursionBound _ -> "deeper recursion than was tried may reach it" + time;
+      case OpenReason.LoopBound _ -> "may need more loop iterations" + time;
+      case OpenReason.RecursionBound _ -> "may need deeper recursion" + time;
       case OpenReason.EndlessRun _ ->
-          "a run on the way there has no end: it comes back to a state in which it was before";
+          "a path to it does not terminate: the run repeats an earlier state";
       case OpenReason.InputBound bound -> sentence(bound.assumption(), cut).orElse(bound.text());
       default -> reason.text();
     };
@@ -50,17 +49,13 @@ final class OpenTexts {
       return Optional.empty();
     }
     boolean returned = InputLayout.stubPath(guess.subject()).isPresent(); // no option is about that
-    String time = cut ? "--budget gives time for larger ones" : "";
+    String time = cut ? "a larger --budget" : "";
     return switch (guess.kind()) {
       case CAPACITY ->
           Optional.of(
               advised(
-                  "larger objects behind '%s' than were tried may reach it"
-                      .formatted(pointer(guess)),
-                  returned
-                      ? ""
-                      : "--length '%s=N' says how many elements there are"
-                          .formatted(pointer(guess)),
+                  "may need a larger buffer for '%s'".formatted(pointer(guess)),
+                  returned ? "" : "--length '%s=N'".formatted(pointer(guess)),
                   time));
       case STRING_CAPACITY -> {
         boolean opened = guess.subject().equals(InputLayout.OPENED);
@@ -68,34 +63,29 @@ final class OpenTexts {
         String subject = opened ? guess.subject() : "'" + pointer(guess) + "'";
         yield Optional.of(
             advised(
-                "more characters in %s than were tried may reach it".formatted(subject),
+                "may need more characters in %s".formatted(subject),
                 opened || returned
                     ? ""
-                    : "%s '%s=N' says how many there are"
-                        .formatted(input ? "--length" : "--string", pointer(guess)),
+                    : "%s '%s=N'".formatted(input ? "--length" : "--string", pointer(guess)),
                 time));
       }
       case POINTER_DEPTH ->
           Optional.of(
               advised(
-                  "what '%s' leads to may reach it, which lies deeper in the inputs than was tried"
+                  "may need the data that '%s' points to, which is nested deeper than was explored"
                       .formatted(guess.subject()),
                   "",
-                  cut ? "--budget gives more time" : ""));
+                  cut ? "a larger --budget" : ""));
       case OBJECT_START ->
           Optional.of(
               advised(
-                  "a pointer '%s' further into an array than was tried may reach it"
-                      .formatted(pointer(guess)),
+                  "may need '%s' to point further into an array".formatted(pointer(guess)),
                   "",
-                  cut ? "--budget gives more time" : ""));
+                  cut ? "a larger --budget" : ""));
       case NO_SHARING ->
           guess.equals(Assumption.NO_SHARING)
               ? Optional.of(
-                  advised(
-                      "inputs that share memory may reach it, of which not all were tried",
-                      "--alias P,Q has P and Q share memory from the start",
-                      cut ? "--budget gives more time" : ""))
+                  advised("may need aliased inputs", "--alias P,Q", cut ? "a larger --budget" : ""))
               : Optional.empty();
       case UNION_MEMBER,
           SHARING,
@@ -127,8 +117,8 @@ final class OpenTexts {
   }
 
   private static String advised(String what, String option, String time) {
-    String advice = option.isEmpty() || time.isEmpty() ? option + time : option + ", " + time;
-    return advice.isEmpty() ? what : what + "; " + advice;
+    String advice = option.isEmpty() || time.isEmpty() ? option + time : option + " or " + time;
+    return advice.isEmpty() ? what : what + ": try " + advice;
   }
 
   /** The pointer behind which the object lies, as options call it. */

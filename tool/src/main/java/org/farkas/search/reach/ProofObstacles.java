@@ -36,28 +36,27 @@ public final class ProofObstacles {
       new Assumption(
           Assumption.Kind.NO_SHARING,
           "",
-          "pointers of the inputs do not lead to constants, literals or static locals",
+          "input pointers do not point to constants, literals or static locals",
           false);
 
   private static final Assumption UNRELATED =
       new Assumption(
           Assumption.Kind.NO_SHARING,
           "",
-          "pointers of different types do not lead to the same place, nor just behind a member",
+          "pointers of different types do not alias, and do not point just past a member",
           false);
 
   private static final Assumption RETURNED =
       new Assumption(
           Assumption.Kind.STUB_EFFECTS,
           "",
-          "pointers that functions without source return or write lead to new objects, not to"
-              + " where other pointers do",
+          "pointers that stubs return or write point to new objects and alias no other pointer",
           false);
 
   /** Why what depends on memory of several types is not known. */
   private static final String UNTYPED =
-      "inputs of different types, or parts of structures, may share memory under"
-          + " -fno-strict-aliasing (or may_alias), which is not tried";
+      "inputs of different types, or parts of structures, may alias under -fno-strict-aliasing (or"
+          + " may_alias), which is not explored";
 
   private final UnitTask task;
   private final TargetReach reach;
@@ -110,7 +109,7 @@ public final class ProofObstacles {
         result.add(
             initialState(
                 name,
-                "a variable of another file, or an object without a name, so as initialised",
+                "a variable of another file or an unnamed object, so it keeps its initial value",
                 SourceSpan.UNKNOWN));
       }
     }
@@ -121,7 +120,7 @@ public final class ProofObstacles {
             new Assumption(
                 Assumption.Kind.RANGE,
                 object.name(),
-                "the address of registers, of which one is tried (--range says which)",
+                "a register address; only one value is tried (choose it with --range)",
                 false);
         result.add(
             new Blocker(
@@ -139,7 +138,9 @@ public final class ProofObstacles {
               task.options())) {
         result.add(
             initialState(
-                variable.name(), "too large to vary, so as initialised", variable.where()));
+                variable.name(),
+                "too large to vary, so it keeps its initial value",
+                variable.where()));
       }
     }
     return result;

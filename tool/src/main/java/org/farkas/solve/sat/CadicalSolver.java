@@ -77,7 +77,8 @@ public final class CadicalSolver implements Solver {
       Footprint footprint = footprints.of(constraint);
       if (footprint.floatUse() == FloatUse.COMPUTED || !footprint.reads().isEmpty()) {
         return new Answer.Unknown(
-            Answer.Reason.UNSUPPORTED, "arithmetic on floats and arrays have no circuits");
+            Answer.Reason.UNSUPPORTED,
+            "floating-point arithmetic and arrays cannot be bit-blasted");
       }
     }
     if (circuit.size() > MOST_NODES) {

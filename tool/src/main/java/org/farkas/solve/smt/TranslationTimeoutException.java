@@ -5,6 +5,6 @@ final class TranslationTimeoutException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   TranslationTimeoutException() {
-    super("handing over the formula took too long", null, false, false);
+    super("translating the formula took too long", null, false, false);
   }
 }

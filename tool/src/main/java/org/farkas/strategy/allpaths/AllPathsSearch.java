@@ -197,8 +197,8 @@ public final class AllPathsSearch {
     String why = task.budget().cancelled() ? "interrupted" : "time ran out";
     return switch (pending.size()) {
       case 0 -> why + " on the first path";
-      case 1 -> why + " with 1 side left to try";
-      default -> "%s with %d sides left to try".formatted(why, pending.size());
+      case 1 -> why + " with 1 branch left to try";
+      default -> "%s with %d branches left to try".formatted(why, pending.size());
     };
   }
 
@@ -295,7 +295,7 @@ public final class AllPathsSearch {
         if (guess.isPresent()) {
           String bound = guess.get().toString();
           if (!account.knows(bound)) {
-            account.incomplete("a side is refuted only as far as this holds: " + bound);
+            account.incomplete("a branch is infeasible only under this assumption: " + bound);
           }
         } else {
           refuted(next);
@@ -401,7 +401,7 @@ public final class AllPathsSearch {
     if (!givenUp) {
       givenUp = true;
       account.incomplete(
-          "a path was given up after %d instructions, at %s: an endless loop?"
+          "a path was abandoned after %d instructions at %s; it may be an endless loop"
               .formatted(MAX_PATH_INSTRUCTIONS, state.where()));
     }
   }
@@ -418,7 +418,7 @@ public final class AllPathsSearch {
       case UNDEFINED -> {
         sideQuestions.ask(side.side());
         if (side.side().label().equals(UndefinedKind.INDETERMINATE_VALUE.label())) {
-          settle(side.side(), "an indeterminate value decides how a run goes on");
+          settle(side.side(), "a branch depends on an indeterminate value");
         }
       }
       case BOUND -> {

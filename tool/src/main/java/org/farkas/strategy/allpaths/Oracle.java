@@ -58,11 +58,11 @@ final class Oracle {
         String name = info(irName).map(VariableInfo::name).orElse(irName);
         throw DiagnosticException.user(
             "bad-oracle",
-            "what '%s' was before a call is not known to '%s'"
+            "the value of '%s' before the call is not available to '%s'"
                 .formatted(name, binding.function().name()),
             info(irName).map(VariableInfo::constant).orElse(true)
-                ? "it never changes: let the oracle read it itself, without old_" + name
-                : "it is too large to be watched: let the oracle do without old_" + name);
+                ? "it never changes: read it directly in the oracle instead of old_" + name
+                : "it is too large to copy: remove the oracle's parameter old_" + name);
       }
     }
   }

@@ -100,7 +100,7 @@ final class RunEnds {
       }
       case PathEnd.Undefined undefined -> {
         if (undefined.kind() == UndefinedKind.INDETERMINATE_VALUE) {
-          account.incomplete("an indeterminate value decides how a run goes on");
+          account.incomplete("a branch depends on an indeterminate value");
         }
         fault(path, state, undefined.kind().label(), undefined.where());
       }
@@ -141,12 +141,12 @@ final class RunEnds {
         account.incomplete(approximation.get().toString());
         return; // it was a guess, and a wrong one
       }
-      account.incomplete("the real program leaves a predicted path");
+      account.incomplete("the real program does not follow a predicted path");
       if (mismatches.size() < MAX_MISMATCHES) {
         mismatches.add(
             new ReplayMismatch(
                 checked.inputs(),
-                "the native run leaves the predicted path at event "
+                "the native run differs from the predicted path at event "
                     + checked.run().trace().commonPrefix(state.trace())));
       }
     }

@@ -70,12 +70,12 @@ final class UnitStart {
       case Answer.Unsat unsat -> {
         Optional<Assumption> guess = entrance.guessIn(probe, unsat.core());
         if (guess.isPresent() && !(answers.ask(entrance.asked(probe)) instanceof Answer.Unsat)) {
-          account.incomplete("no input is meant as far as this holds: " + guess.get());
+          account.incomplete("no valid input exists under this assumption: " + guess.get());
         }
         yield Optional.empty();
       }
       case Answer.Unknown unknown -> {
-        account.incomplete("the solver finds no input that is meant: " + unknown.detail());
+        account.incomplete("the solver found no valid input: " + unknown.detail());
         yield Optional.empty();
       }
     };
@@ -87,7 +87,7 @@ final class UnitStart {
       case NOT_FOLLOWED -> {
         if (!machine.sharingMatters().isEmpty()) {
           account.incomplete(
-              "inputs are taken to lie apart in memory, and what happens depends on it");
+              "the inputs are assumed not to alias, and the behaviour depends on that");
         }
         untried(place -> place.lack() instanceof SharingPlace.Untyped, account);
         untried(place -> place.lack() instanceof SharingPlace.Returned, account);
@@ -101,7 +101,7 @@ final class UnitStart {
       }
       case FOLLOWED -> {
         if (!SharedChoices.complete(layout)) {
-          account.incomplete("not every way in which inputs can share memory could be listed");
+          account.incomplete("there are too many aliasing combinations to explore");
         }
         untried(_ -> true, account);
         entrance.blockers().stream().map(Blocker::text).forEach(account::incomplete);

@@ -52,7 +52,7 @@ public final class ConstraintPaths {
         }
       }
     }
-    return "loops were followed for %d iterations".formatted(ConstraintSearch.MAX_ITERATIONS);
+    return "loops were explored for %d iterations".formatted(ConstraintSearch.MAX_ITERATIONS);
   }
 
   private static void enumerate(DecisionGraph graph, Budget budget, Consumer<Assignment> found) {

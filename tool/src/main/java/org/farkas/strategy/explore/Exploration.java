@@ -528,7 +528,7 @@ final class Exploration {
   private static Blocker indeterminate(List<CodePoint> stack, SourceSpan where) {
     return new Blocker(
         stack,
-        new OpenReason.UndefinedBehaviour("an indeterminate value decides how the run goes on"),
+        new OpenReason.UndefinedBehaviour("a branch depends on an indeterminate value"),
         where,
         Optional.empty());
   }

@@ -280,7 +280,7 @@ public final class ExploreSearch implements Search {
         ledger.markOpen(
             target,
             new OpenReason.OutOfBudget(
-                "time ran out before all ways to it were tried" + blockedText(target)),
+                "time ran out before all paths to it were explored" + blockedText(target)),
             SourceSpan.UNKNOWN);
       } else {
         closed.getLast().obstacles(task).markOpen(target);
@@ -298,7 +298,7 @@ public final class ExploreSearch implements Search {
         texts.add(blocker.text());
       }
     }
-    return texts.isEmpty() ? "" : "; on the way: " + String.join(", ", texts);
+    return texts.isEmpty() ? "" : "; on one path: " + String.join(", ", texts);
   }
 
   @Override

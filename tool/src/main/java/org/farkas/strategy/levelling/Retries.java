@@ -31,7 +31,7 @@ final class Retries {
    * Gives a reason to the targets that have none; {@code finished} if the search ended by itself.
    */
   void explain(Ledger ledger, Confirmer confirmer, boolean finished) {
-    String advice = "; this strategy proves nothing infeasible, --strategy portfolio does";
+    String advice = "; this strategy does not prove infeasibility, try --strategy portfolio";
     OpenReason reason;
     if (!finished) {
       reason = new OpenReason.OutOfBudget("time ran out before a test was found" + advice);

@@ -203,10 +203,10 @@ final class FrontierTests {
                   last.clean()
                       ? edge.blocker(
                           new OpenReason.SolverUnknown(
-                              "the model does not say exactly which inputs lead there"))
+                              "the abstraction is too coarse to give inputs that reach it"))
                       : edge.blocker(
                           new OpenReason.UndefinedBehaviour(
-                              "the tests that should lead there go wrong, or come to no end")));
+                              "the candidate tests fault or do not terminate")));
         }
       }
     }

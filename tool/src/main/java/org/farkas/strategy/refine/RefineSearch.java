@@ -194,7 +194,7 @@ public final class RefineSearch implements Search {
     Progress at = progress.orElseThrow();
     int nodes = at.model().at(edge.from().place()).size();
     if (nodes >= MOST_NODES) {
-      alone.put(edge, edge.blocker(new OpenReason.OutOfBudget("predicates repeat without end")));
+      alone.put(edge, edge.blocker(new OpenReason.OutOfBudget("refinement does not converge")));
       return;
     }
 
@@ -214,7 +214,7 @@ public final class RefineSearch implements Search {
     Optional<Term> keeps =
         parting(visit, nodes < MANY_NODES ? List.of(goal, exact) : List.of(exact, goal));
     if (keeps.isEmpty()) {
-      String why = "a value that is not known";
+      String why = "an unknown value";
       alone.put(edge, edge.blocker(new OpenReason.Approximation(why)));
       return;
     }
@@ -278,7 +278,8 @@ public final class RefineSearch implements Search {
   private Blocker reason(Target target) {
     if (progress.isEmpty()) {
       return Blocker.everywhere(
-          new OpenReason.Unsupported("a unit of this size, or for this machine, is not refined"));
+          new OpenReason.Unsupported(
+              "refinement does not support a function of this size, or this target machine"));
     }
     Progress at = progress.get();
     Optional<Place.Left> left =
@@ -287,12 +288,11 @@ public final class RefineSearch implements Search {
       return left.get().blocker();
     }
     if (!exhausted) {
-      return Blocker.everywhere(
-          new OpenReason.OutOfBudget("time ran out before its ways were refined"));
+      return Blocker.everywhere(new OpenReason.OutOfBudget("time ran out during refinement"));
     }
     if (confirmer.holdsInReserve(target)) {
       return Blocker.everywhere(
-          new OpenReason.UndefinedBehaviour("only runs that go wrong are known to reach it"));
+          new OpenReason.UndefinedBehaviour("only runs that fault are known to reach it"));
     }
     return at.model()
         .frontier(List.of(new Place.Label(target)), _ -> true)
@@ -301,7 +301,7 @@ public final class RefineSearch implements Search {
             () ->
                 Blocker.everywhere(
                     new OpenReason.SolverUnknown(
-                        "no step leads to it in the model, but that could not be shown")));
+                        "it is unreachable in the abstraction, but no proof could be built")));
   }
 
   @Override

@@ -246,7 +246,7 @@ public final class SuiteSimplifier {
               && RunComparison.agree(run.end(), confirmed.end());
       if (!same) {
         mismatches.add(
-            new ReplayMismatch(inputs, "the native run of a simplified test goes another way"));
+            new ReplayMismatch(inputs, "the native run of a simplified test takes another path"));
         return Optional.empty();
       }
     }

@@ -83,7 +83,7 @@ final class ProgramExport {
   }
 
   private DiagnosticException unwritable(IOException cause) {
-    String advice = "give --export-lp a folder that can be written";
+    String advice = "give --export-lp a writable folder";
     return FullDisk.caused(cause, folder)
         ? FullDisk.failure(folder, advice, cause)
         : new DiagnosticException(

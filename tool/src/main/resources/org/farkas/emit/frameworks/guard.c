@@ -1,5 +1,5 @@
 /* A test whose call ends the process must not look like the end of all tests. */
-static int farkas_inside; /* whether a test runs that should come to its end */
+static int farkas_inside; /* whether the running test is expected to return */
 
 static void farkas_at_exit(void)
 {

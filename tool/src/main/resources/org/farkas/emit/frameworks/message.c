@@ -1,8 +1,8 @@
-static int farkas_index = -1; /* of the array's element that is being compared, if in a loop */
-static __attribute__((unused)) int farkas_line; /* of the expectation that is being compared */
+static int farkas_index = -1; /* index of the array element being compared, if in a loop */
+static __attribute__((unused)) int farkas_line; /* line of the current expectation */
 static char farkas_message[1000];
 
-/* What is being compared. */
+/* Describes the value being compared. */
 static __attribute__((unused)) const char *farkas_where(const char *what)
 {
     if (farkas_index >= 0) {
@@ -14,7 +14,7 @@ static __attribute__((unused)) const char *farkas_where(const char *what)
     return farkas_message;
 }
 
-/* Tells of a difference. */
+/* Reports a difference. */
 #define farkas_differs(what, ...) \
     do { \
         unsigned long farkas_used = __builtin_strlen(farkas_where(what)); \

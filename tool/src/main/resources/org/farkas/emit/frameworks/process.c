@@ -1,9 +1,9 @@
-/* Seconds that one test may take. */
+/* Time limit for one test, in seconds. */
 #ifndef FARKAS_SECONDS
 #define FARKAS_SECONDS 60
 #endif
 
-/* Runs a test in a process of its own; returns what is wrong with how that ended, or NULL. */
+/* Runs a test in a child process. Returns an error message, or NULL if it ended as expected. */
 static const char *farkas_in_process(void (*test)(void), enum farkas_ending ending, int code)
 {
     int status = 0;
@@ -21,7 +21,7 @@ static const char *farkas_in_process(void (*test)(void), enum farkas_ending endi
         exit(0);
     }
     if (child < 0 || waitpid(child, &status, 0) != child) {
-        return "no process could be made for this test";
+        return "could not start a process for this test";
     }
     signal = status & 0x7f;
     status = status >> 8 & 0xff;
@@ -33,14 +33,14 @@ static const char *farkas_in_process(void (*test)(void), enum farkas_ending endi
     if (signal != 0) {
         __builtin_snprintf(farkas_message, sizeof farkas_message,
                            "its process was killed by signal %d%s", signal,
-                           signal == 14 ? ": took too long" : "");
+                           signal == 14 ? ": timed out" : "");
     } else if (!ended || status != 0) {
         __builtin_snprintf(farkas_message, sizeof farkas_message,
                            "its process exited with status %d", status);
     } else if (*farkas_progress == FARKAS_DIFFERENT) {
-        return "its process tells of a difference";
+        return "an expectation failed in its process";
     } else if (ending != FARKAS_RETURNS) {
-        return "the call returned, but should not";
+        return "the call returned unexpectedly";
     } else {
         return NULL;
     }

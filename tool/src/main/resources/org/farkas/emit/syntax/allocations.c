@@ -1,8 +1,6 @@
-/*
- * Allocations. A test can let some of them fail: those with the numbers (from 0) in its list. Its
- * objects count as allocated: to free one does nothing, to reallocate one copies it. To reallocate
- * to no bytes is to free, as in glibc, and no allocation.
- */
+/* Allocation wrappers. A test lists the allocations that fail, numbered from 0.
+ * The test's own objects count as allocated: free() ignores them and realloc() copies them.
+ * As in glibc, realloc() to size 0 frees the block and does not count as an allocation. */
 #include <errno.h>
 
 extern void *(malloc)(__SIZE_TYPE__ size);
@@ -32,7 +30,7 @@ static __attribute__((unused)) void farkas_add_input(char *address, __SIZE_TYPE_
     }
 }
 
-/* The bytes from there to the end of the test's object, 0 if it is none. */
+/* The number of bytes from the pointer to the end of its test object; 0 if it is in none. */
 static __SIZE_TYPE__ farkas_input_size(const void *block)
 {
     const char *address = block;

@@ -1,8 +1,8 @@
 static int farkas_differences; /* in the running test */
-static int farkas_index = -1;  /* of the array's element that is being compared, if in a loop */
-static int farkas_line;        /* of the expectation that is being compared */
+static int farkas_index = -1;  /* index of the array element being compared, if in a loop */
+static int farkas_line;        /* line of the current expectation */
 
-/* Tells of a difference. */
+/* Reports a difference. */
 #define farkas_differs(what, ...) \
     (farkas_difference(what), farkas_print(__VA_ARGS__), farkas_print("\n"))
 

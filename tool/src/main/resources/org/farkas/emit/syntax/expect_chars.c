@@ -1,4 +1,4 @@
-/* The array holds the text, and zeros behind it. */
+/* Checks that the array holds the text, followed by zeros. */
 #define expect_chars(array, text) \
     (farkas_line = __LINE__, \
      farkas_expect_chars(#array, (const void *)(array), sizeof(array), text, sizeof(text) - 1))

@@ -2,7 +2,7 @@
     (farkas_line = __LINE__, \
      farkas_expect_double(#actual, (double)(actual), (double)(expected)))
 
-/* Equal numbers, zeros with their sign, or both NaN. */
+/* Checks that the numbers are equal, including the sign of zero, or both NaN. */
 static int farkas_same_double(double one, double other)
 {
     if (one != one || other != other) {

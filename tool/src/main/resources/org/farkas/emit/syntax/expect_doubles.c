@@ -1,4 +1,4 @@
-/* All elements of two arrays of float or double are equal. */
+/* Checks that two arrays of float or double are equal. */
 #define expect_doubles(actual, expected, size) \
     (farkas_line = __LINE__, \
      farkas_expect_doubles(#actual, (const void *)(actual), (const void *)(expected), \

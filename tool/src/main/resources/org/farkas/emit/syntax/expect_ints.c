@@ -1,4 +1,4 @@
-/* All elements of two arrays of integers are equal. */
+/* Checks that two integer arrays are equal. */
 #define expect_ints(actual, expected, size) \
     (farkas_line = __LINE__, \
      farkas_expect_ints(#actual, (const void *)(actual), (const void *)(expected), \

@@ -4,6 +4,6 @@
 static void farkas_expect_not_null(const char *what, const void *actual)
 {
     if (actual == NULL) {
-        farkas_differs(what, ": expected a pointer to something, got NULL");
+        farkas_differs(what, ": expected a non-NULL pointer, got NULL");
     }
 }

@@ -1,4 +1,4 @@
-/* Ends the test with exit status 0, where a function is called that never returns. */
+/* Ends the test with exit status 0. Used by stubs of functions that never return. */
 static __attribute__((noreturn)) void farkas_end(void)
 {
 #if FARKAS_PROCESSES

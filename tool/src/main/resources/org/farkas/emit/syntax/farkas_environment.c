@@ -1,4 +1,4 @@
-/* What getenv() finds for the source under test; the process's own environment is another. */
+/* The environment that getenv() shows to the source under test, separate from the real one. */
 static struct {
     const char *name;
     char *value;
@@ -12,7 +12,7 @@ static void farkas_environment(const char *name, char *value)
     farkas_environment_count++;
 }
 
-/* Whether the running test says what a variable is. */
+/* Whether the running test sets this variable. */
 static int farkas_environment_has(const char *name, char **value)
 {
     int i;

@@ -1,4 +1,4 @@
-/* A stream of a test's own that holds a text; what is written to it goes away with the test. */
+/* Opens a temporary stream that holds a text. It is discarded after the test. */
 extern FILE *(fmemopen)(void *buffer, __SIZE_TYPE__ size, const char *mode);
 
 #define farkas_file(text) farkas_open(text, sizeof(text) - 1)
@@ -9,7 +9,7 @@ static FILE *farkas_open(const char *text, unsigned int size)
 {
     static unsigned int count;
     FILE *stream = (fmemopen)(NULL, size + 65536, "w+");
-    fpos_t start; /* rewind and fseek may be stand-ins of a test */
+    fpos_t start; /* rewind and fseek may be stubs */
 
     if (stream == NULL || fgetpos(stream, &start) != 0
         || fwrite(text, 1, size, stream) != size || fsetpos(stream, &start) != 0) {

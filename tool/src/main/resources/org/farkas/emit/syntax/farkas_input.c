@@ -1,4 +1,4 @@
-/* What a test reads from standard input comes from a pipe. */
+/* A test's standard input comes from a pipe. */
 extern int (pipe)(int ends[2]);
 extern int (dup2)(int file, int other);
 extern int (close)(int file);
@@ -19,7 +19,7 @@ static void farkas_feed(const char *text, unsigned int size)
     static int fed;
 
     while (fed && getc(stdin) != EOF) {
-        /* what the test before has left */
+        /* unread input of the previous test */
     }
     clearerr(stdin);
     fed = 1;

@@ -1,4 +1,4 @@
-/* Keeps the beginning of a text that a stub is given. */
+/* Saves the beginning of a string that is passed to a stub. */
 static void farkas_keep_text(char *to, unsigned long size, const char *text)
 {
     unsigned long i;

@@ -1,4 +1,4 @@
-/* Puts memory where the device that the code drives has its registers (POSIX mmap; Linux flags). */
+/* Maps memory at the address of the device registers (POSIX mmap with Linux flags). */
 extern void *(mmap)(void *where, __SIZE_TYPE__ size, int protection, int flags, int file, long at);
 extern int (puts)(const char *text);
 extern void (abort)(void);
@@ -21,7 +21,7 @@ static void farkas_map(unsigned long address, unsigned long size)
             || mmap((void *)page, PAGE, 3 /* read, write */,
                     0x100022 /* private, anonymous, fixed but not over other memory */, -1, 0)
                 != (void *)page) {
-            puts("can't put memory at the address of the device's registers");
+            puts("can't map memory at the address of the device registers");
             abort();
         }
         mapped[count++] = page;

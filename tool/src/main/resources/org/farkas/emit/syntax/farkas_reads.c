@@ -1,4 +1,4 @@
-/* Whether a stream is one of a test's own. */
+/* Whether a stream belongs to the test. */
 static int farkas_reads(FILE *stream)
 {
     unsigned int i;

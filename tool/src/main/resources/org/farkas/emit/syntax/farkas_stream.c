@@ -1,4 +1,4 @@
-/* A stream of a test's own; what is written to it goes away with the test. */
+/* Opens a temporary stream. It is discarded after the test. */
 static FILE *farkas_stream(void)
 {
     FILE *stream = tmpfile();

@@ -1,4 +1,4 @@
-/* What a stub writes through a pointer that it is given. */
+/* Writes a stub's output through a pointer argument. */
 static __attribute__((noinline)) void farkas_write(void *to, const volatile void *from, unsigned long size)
 {
     if (to != NULL) {

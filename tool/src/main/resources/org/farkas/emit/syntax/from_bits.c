@@ -1,4 +1,4 @@
-/* The float or double that has these bits: a NaN that carries a payload. */
+/* Builds a float or double from its bits, for a NaN with a payload. */
 static __attribute__((unused)) float farkas_float(unsigned int bits)
 {
     union { unsigned int bits; float value; } both;

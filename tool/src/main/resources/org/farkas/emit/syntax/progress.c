@@ -1,7 +1,5 @@
-/*
- * How far the process of a test came, in memory that it shares with this one: its exit status says
- * nothing of it, since the source may exit with any.
- */
+/* The progress of the child process, in shared memory. The exit status is not enough,
+ * because the source under test may exit with any status. */
 #if !defined(__linux__)
 #define FARKAS_SHARED 0x1001 /* MAP_SHARED | MAP_ANONYMOUS */
 #elif defined(__mips__) || defined(__xtensa__)

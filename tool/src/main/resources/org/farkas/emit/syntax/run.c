@@ -1,11 +1,11 @@
-/* Seconds that one test may take. */
+/* Time limit for one test, in seconds. */
 #ifndef FARKAS_SECONDS
 #define FARKAS_SECONDS 60
 #endif
 
 #if FARKAS_PROCESSES
 ${progress}
-/* Runs one test in a process of its own; returns whether all was as expected. */
+/* Runs one test in a child process. Returns whether it passed. */
 static int farkas_run(const struct farkas_test *test)
 {
     int status = 0;
@@ -14,7 +14,7 @@ static int farkas_run(const struct farkas_test *test)
     int ended;
 
     if (child == 0) {
-        dup2(2, 1); /* what the source prints is no result */
+        dup2(2, 1); /* keep the output of the source apart from the results */
         alarm(FARKAS_SECONDS);
         farkas_reset();
         test->run();
@@ -22,7 +22,7 @@ static int farkas_run(const struct farkas_test *test)
         exit(0);
     }
     if (child < 0 || waitpid(child, &status, 0) != child) {
-        farkas_print("# no process could be made for this test\n");
+        farkas_print("# could not start a process for this test\n");
         return 0;
     }
     signal = status & 0x7f;
@@ -32,7 +32,7 @@ static int farkas_run(const struct farkas_test *test)
         return 1;
     }
     if (signal != 0) {
-        farkas_print("# killed by signal %d%s\n", signal, signal == 14 ? ": took too long" : "");
+        farkas_print("# killed by signal %d%s\n", signal, signal == 14 ? ": timed out" : "");
         return 0;
     }
     if (test->ending == FARKAS_EXITS && status == test->code && !ended) {
@@ -43,14 +43,14 @@ static int farkas_run(const struct farkas_test *test)
         return 0;
     }
     if (test->ending != FARKAS_RETURNS) {
-        farkas_print("# returned, but should not\n");
+        farkas_print("# returned unexpectedly\n");
         return 0;
     }
     return *farkas_progress == FARKAS_ALL_EQUAL;
 }
 #endif
 
-/* Runs one test in this process; returns whether all was as expected. */
+/* Runs one test in this process. Returns whether it passed. */
 static int farkas_run_here(const struct farkas_test *test)
 {
     farkas_reset();

@@ -1,18 +1,18 @@
-/* Seconds that one run may take. */
+/* Time limit for one run, in seconds. */
 #ifndef FARKAS_SECONDS
 #define FARKAS_SECONDS 60
 #endif
 
 #if FARKAS_PROCESSES
 ${progress}
-/* Runs one finding in a process of its own and tells how that ended; returns whether it ran. */
+/* Runs one finding in a child process and prints how it ended. Returns whether it ran. */
 static int farkas_run(const struct farkas_finding *finding)
 {
     int status = 0;
     int child = farkas_share_progress() ? fork() : -1;
 
     if (child == 0) {
-        dup2(2, 1); /* what the source prints is no result */
+        dup2(2, 1); /* keep the output of the source apart from the results */
         alarm(FARKAS_SECONDS);
         farkas_reset();
         finding->run();
@@ -20,7 +20,7 @@ static int farkas_run(const struct farkas_finding *finding)
         exit(0);
     }
     if (child < 0 || waitpid(child, &status, 0) != child) {
-        farkas_print("# no process could be made for this run\n");
+        farkas_print("# could not start a process for this run\n");
         return 0;
     }
     if ((status & 0x7f) != 0) {
@@ -28,7 +28,7 @@ static int farkas_run(const struct farkas_finding *finding)
     } else if (*farkas_progress == FARKAS_RUNNING) {
         farkas_print("# exited with status %d\n", status >> 8 & 0xff);
     } else {
-        farkas_print("# returned; a sanitizer tells whether the behaviour was undefined\n");
+        farkas_print("# returned; use a sanitizer to detect the undefined behaviour\n");
     }
     return 1;
 }

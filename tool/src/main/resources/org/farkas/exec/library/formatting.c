@@ -94,7 +94,7 @@ static const char *read_size(const char *format, struct directive *result) {
 static void put_padded(
     struct target *target, const struct directive *directive, const char *text, int length) {
   UNDEFINED_IF(
-      directive->zeros || directive->alternative, "printf: a flag that the conversion hasn't got");
+      directive->zeros || directive->alternative, "printf: a flag that is invalid for the conversion");
   if (!directive->left) {
     put_many(target, ' ', directive->width - length);
   }
@@ -213,7 +213,7 @@ static void put_address(
     struct target *target, const struct directive *directive, const void *address) {
   int length = __farkas_address_length(address);
   UNDEFINED_IF(
-      directive->zeros || directive->alternative, "printf: a flag that the conversion hasn't got");
+      directive->zeros || directive->alternative, "printf: a flag that is invalid for the conversion");
   if (!directive->left) {
     put_many(target, ' ', directive->width - length);
   }

@@ -53,7 +53,7 @@ static struct stream_state *use(void *stream) {
   struct stream_state *state = state_of(stream);
   UNDEFINED_IF(state->closed, "a stream is used after it was closed");
   if (state->touched) {
-    __farkas_presume("what else is done with a stream does not change what is read from it");
+    __farkas_presume("other operations on a stream do not change what is read from it");
   }
   if (state->unbuffered) {
     __farkas_unsupported("read() and functions of <stdio.h> on one standard input");
@@ -164,7 +164,7 @@ char *fgets_unlocked(char *restrict to, int size, void *restrict stream) {
 
 size_t fread(void *restrict to, size_t size, size_t count, void *restrict stream) {
   size_t bytes = size * count;
-  UNDEFINED_IF(size != 0 && bytes / size != count, "fread: more bytes than there can be");
+  UNDEFINED_IF(size != 0 && bytes / size != count, "fread: the total size overflows");
   for (size_t i = 0; i < bytes; i++) {
     int character = __stream_take(stream);
     if (character == EOF) {
@@ -259,7 +259,7 @@ int fseek(void *stream, long offset, int from) {
     return -1;
   }
   if (to > length_of(stream)) {
-    __farkas_unsupported("fseek() behind a stream's end");
+    __farkas_unsupported("fseek() beyond the end of a stream");
   }
   state->position = (size_t)to;
   state->pushed_count = 0;
@@ -284,10 +284,10 @@ ssize_t read(int descriptor, void *to, size_t size) {
     __farkas_unsupported("read() and functions of <stdio.h> on one standard input");
   }
   if (state->closed) {
-    __farkas_unsupported("read() of standard input behind fclose()");
+    __farkas_unsupported("read() of standard input after fclose()");
   }
   state->unbuffered = 1;
-  __farkas_presume("read() gives all of standard input that is wanted, and does not fail");
+  __farkas_presume("read() returns all requested bytes of standard input, and does not fail");
   ssize_t length = 0;
   for (; (size_t)length < size; length++) {
     unsigned cell = __farkas_standard_input()[state->position];

@@ -70,7 +70,7 @@ static struct numeral read_numeral(const char *string, unsigned base, int binary
 /* The numeral as strtol and its like take it; errno says if the base is none. */
 static struct numeral convert(const char *string, char **end, int base, int binary_prefix) {
   if (base < 0 || base == 1 || base > 36) {
-    __farkas_presume("a number in a base that is none is 0, and errno EINVAL");
+    __farkas_presume("an invalid base gives 0 and sets errno to EINVAL");
     *__errno_location() = EINVAL;
     return (struct numeral){0};
   }

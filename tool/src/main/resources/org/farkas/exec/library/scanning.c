@@ -381,7 +381,7 @@ static enum outcome scan_set(
   set += excluded;
   const char *end = set;
   do {
-    UNDEFINED_IF(*end == '\0', "scanf: a set of characters has no end");
+    UNDEFINED_IF(*end == '\0', "scanf: a character set is not closed");
     end++;
   } while (*end != ']');
   *format = end;

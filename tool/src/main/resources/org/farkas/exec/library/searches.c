@@ -139,7 +139,7 @@ char *__strtok_r(char *restrict string, const char *restrict separators, char **
 char *strtok(char *restrict string, const char *restrict separators) {
   static char *rest;
   if (string == NULL && rest == NULL) {
-    __farkas_unsupported("strtok() of a text that somebody began before");
+    __farkas_unsupported("strtok() continuing a string from an earlier call");
   }
   return strtok_r(string, separators, &rest);
 }

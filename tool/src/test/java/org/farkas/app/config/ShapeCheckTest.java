@@ -125,13 +125,13 @@ class ShapeCheckTest {
         "q|'q' names no parameter of f",
         "p->levle|struct item has no member 'levle' (did you mean 'level'?)",
         "b.x|has no members",
-        "b[1]|has a subscript too many",
-        "p|that is no number",
-        "3|is no path of an input",
-        "a b|is no path of an input",
-        "p-|put 'list->length' between quotes",
-        "b[*]|has a subscript too many",
-        "p->both.number|a part of a union",
+        "b[1]|has too many subscripts",
+        "p|this input is not a number",
+        "3|is not a valid input name",
+        "a b|is not a valid input name",
+        "p-|put 'list->length' in quotes",
+        "b[*]|has too many subscripts",
+        "p->both.number|is part of a union",
         "p->quad|inputs of type __float128 are not varied",
       })
   void aRangeMustNameANumber(String path, String message) {
@@ -150,10 +150,10 @@ class ShapeCheckTest {
   @Test
   void aRangeBeyondTheTypeIsAMistake() {
     assertThatThrownBy(() -> range("b", "-5", "1"))
-        .hasMessageContaining("-5..1 goes beyond its type")
+        .hasMessageContaining("-5..1 is outside the range of its type")
         .hasMessageContaining("holds 0 to 255");
     assertThatThrownBy(() -> range("a[0]", "-2147483648", "2147483648"))
-        .hasMessageContaining("goes beyond its type");
+        .hasMessageContaining("is outside the range of its type");
     assertThatCode(() -> range("a[0]", "-2147483648", "2147483647")).doesNotThrowAnyException();
   }
 
@@ -174,7 +174,8 @@ class ShapeCheckTest {
   @Test
   void aRangeOfABitFieldMustFitIt() {
     assertThatThrownBy(() -> range("p->bits", "8", "9")).hasMessageContaining("holds -4 to 3");
-    assertThatThrownBy(() -> range("p->bits", "0", "5")).hasMessageContaining("beyond its type");
+    assertThatThrownBy(() -> range("p->bits", "0", "5"))
+        .hasMessageContaining("outside the range of its type");
   }
 
   @Test
@@ -184,7 +185,8 @@ class ShapeCheckTest {
     assertThatCode(() -> check(Map.of(), Map.of(), Map.of("p->title", 15L), Set.of(), Set.of()))
         .doesNotThrowAnyException();
     assertThatThrownBy(() -> check(Map.of(), Map.of("p->tail", 3L), Map.of(), Set.of(), Set.of()))
-        .hasMessageContaining("a flexible array has the room that its structure has");
+        .hasMessageContaining(
+            "the size of a flexible array member follows from the size of its structure");
   }
 
   @Test
@@ -199,12 +201,12 @@ class ShapeCheckTest {
                     Set.of("p", "p->next")))
         .doesNotThrowAnyException();
     assertThatThrownBy(() -> check(Map.of(), Map.of("b", 3L), Map.of(), Set.of(), Set.of()))
-        .hasMessageContaining("--length 'b': that is no pointer");
+        .hasMessageContaining("--length 'b': this input is not a pointer");
     assertThatThrownBy(() -> check(Map.of(), Map.of("a", 3L), Map.of(), Set.of(), Set.of()))
         .hasMessageContaining("it is declared with 4 elements");
     assertThatThrownBy(() -> check(Map.of(), Map.of(), Map.of("p", 3L), Set.of(), Set.of()))
         .hasMessageContaining("does not point to plain char");
     assertThatThrownBy(() -> check(Map.of(), Map.of(), Map.of(), Set.of(), Set.of("p->level")))
-        .hasMessageContaining("--not-null 'p->level': that is no pointer");
+        .hasMessageContaining("--not-null 'p->level': this input is not a pointer");
   }
 }

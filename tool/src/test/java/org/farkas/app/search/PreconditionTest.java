@@ -165,16 +165,16 @@ class PreconditionTest {
       strings = {
         "extern int ask(void); int meant(int x) { return ask() == x; }|without source: ask",
         "int meant(int x) { int i = 0; while (i != x) i += 2; return 1; }|300 iterations",
-        "#include <stdlib.h>\nint meant(int x) { return malloc(1) != 0; }|whether an allocation",
+        "#include <stdlib.h>\nint meant(int x) { return malloc(1) != 0; }|an allocation failure",
         "int meant(int x) { __asm__ volatile(\"nop\"); return x; }|assembler",
-        "int meant(int x) { return ((unsigned long)&x >> 12 & 1) == x; }|where objects lie",
+        "int meant(int x) { return ((unsigned long)&x >> 12 & 1) == x; }|the addresses of objects",
       })
   void whatCanNotBeOneFormulaIsNamed(String textAndReason) {
     String[] parts = textAndReason.split("\\|(?=[^|]*$)");
     String text = parts[0] + "\nint unit(int x) { return x > 0 ? 1 : 2; }\n";
     assertThatThrownBy(() -> search("portfolio", 5_000, text))
         .isInstanceOf(DiagnosticException.class)
-        .hasMessageContaining("'meant' could not be turned into one formula")
+        .hasMessageContaining("'meant' could not be converted to a single formula")
         .hasMessageContaining(parts[1]);
   }
 

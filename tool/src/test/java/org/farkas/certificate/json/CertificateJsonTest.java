@@ -162,7 +162,7 @@ class CertificateJsonTest {
   void whatIsNoCertificateGetsOneClearMessage(String text) {
     assertThatThrownBy(() -> CertificateReader.read(text))
         .isInstanceOf(DiagnosticException.class)
-        .hasMessageContaining("no certificate of Farkas");
+        .hasMessageContaining("not a Farkas certificate");
   }
 
   @Test

@@ -79,7 +79,7 @@ class ProgressDisplayTest {
     ProgressDisplay display = display(new Style(true, 200));
     pause();
     display.of("f", Budget.ofMillis(0)).changed(1, 0, 1, 1);
-    assertThat(text.toString()).endsWith("1 open; 1 test; the time is over");
+    assertThat(text.toString()).endsWith("1 open; 1 test; no time left");
   }
 
   @Test

@@ -36,23 +36,24 @@ class SummaryTest {
               conditions: 2 of 6
               unique-cause pairs: 0 of 3 conditions
 
-            Open (3 targets): for MC/DC a condition counts where it decides the outcome
+            Open (3 targets): for MC/DC, a condition counts only where it determines the outcome
               sketch.c:1:1: `a` false
               sketch.c:1:6: `b` false
                   bound: p points to at most 8 elements (sketch.c:9:4)
               sketch.c:2:1: `c` false
                   budget: the time was over
 
-            Infeasible (1 target): for MC/DC a condition counts where it decides the outcome
+            Infeasible (1 target): for MC/DC, a condition counts only where it determines the outcome
               sketch.c:2:1: `c` true
-                  no input reaches it: certificate exhaustion-1; assuming range of x: 0..100 (fixed by the user)
+                  no input reaches it: proved (certificate exhaustion-1)
+              All proofs assume: range of x: 0..100 (fixed by the user).
 
-            Findings: inputs within the declared contract reach these faults
+            Faults found
               sketch.c:9:4: signed overflow
                   x + 1 overflows int. Shown by finding_01_signed_overflow.
 
-            Required preconditions: what callers must see to
-              p: must not be NULL (sketch.c:9:4)
+            Required preconditions (callers must ensure these)
+              `p` must not be NULL (sketch.c:9:4)
             """);
   }
 
@@ -71,7 +72,7 @@ class SummaryTest {
     assertThat(text)
         .endsWith(
             """
-            Open (15 targets): for MC/DC a condition counts where it decides the outcome
+            Open (15 targets): for MC/DC, a condition counts only where it determines the outcome
               sketch.c:1:1: `a && b` false (branch); evaluated as TF, F- (multiple-condition)
               sketch.c:1:1: `a` false (condition, mcdc)
               sketch.c:1:6: `b` false (condition)
@@ -90,7 +91,7 @@ class SummaryTest {
             full()
                 .remark(
                     full().build().tests().getFirst().id(),
-                    new Remark.LeftOut("built by gcc, it does not pass: killed by signal 11"))
+                    new Remark.LeftOut("built by gcc, it fails: killed by signal 11"))
                 .remark("finding_01_signed_overflow", new Remark.NotCompared("its results differ"))
                 .build(),
             Style.PLAIN);
@@ -98,9 +99,9 @@ class SummaryTest {
         .endsWith(
             """
 
-            Not in the test program as they should be
+            Tests that are left out or not fully checked
               %s: left out
-                  built by gcc, it does not pass: killed by signal 11
+                  built by gcc, it fails: killed by signal 11
               finding_01_signed_overflow: results not compared
                   its results differ
             """
@@ -124,8 +125,8 @@ class SummaryTest {
     String text = Summary.of(unit.build(), Style.PLAIN);
     assertThat(text)
         .contains("Open (320 targets)", "`a99` true, false\n      budget: late\n  ... and 120 more")
-        .contains("all of them in result.json (\"items\")")
-        .contains("... and 20 more, all of them in result.json (\"findings\")")
+        .contains("see \"items\" in result.json")
+        .contains("... and 20 more; see \"findings\" in result.json")
         .doesNotContain("a100");
   }
 
@@ -164,9 +165,35 @@ class SummaryTest {
   }
 
   @Test
+  void assumptionsThatAllProofsShareArePrintedOnce() {
+    Assumption defined =
+        new Assumption(
+            Assumption.Kind.NO_UNDEFINED_BEHAVIOUR, "", "before the target is reached", false);
+    Assumption types = new Assumption(Assumption.Kind.EFFECTIVE_TYPES, "", "any wording", false);
+    Assumption range = new Assumption(Assumption.Kind.RANGE, "x", "0..9", true);
+    String text =
+        Summary.of(
+            ReportSketch.mcdc(new SourceSketch().decision("a").decision("b"))
+                .infeasible("c0.true", "first", defined, types)
+                .infeasible("c1.true", "second", defined, range, types)
+                .build(),
+            Style.PLAIN);
+    assertThat(text)
+        .endsWith(
+            """
+              sketch.c:1:1: `a` true
+                  no input reaches it: proved (certificate first)
+              sketch.c:2:1: `b` true
+                  no input reaches it: proved (certificate second). Also assumes: range of x: 0..9 (fixed by the
+                  user).
+              All proofs assume: (1) no undefined behaviour before the target; (2) strict aliasing (C11 6.5p7).
+            """);
+  }
+
+  @Test
   void aUnitWithoutDecisionsSaysSo() {
     assertThat(Summary.of(ReportSketch.branch(new SourceSketch()).build(), Style.PLAIN))
-        .contains("no targets: the functions in scope hold no decisions");
+        .contains("no targets: the code in scope has no decisions");
   }
 
   @Test

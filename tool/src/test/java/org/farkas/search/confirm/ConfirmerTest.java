@@ -227,8 +227,7 @@ class ConfirmerTest {
         .allSatisfy(
             each ->
                 assertThat(each.fault())
-                    .hasValue(
-                        "its run is too long to be followed: more than 20000000 instructions"))
+                    .hasValue("its run is too long to analyse: more than 20000000 instructions"))
         .allSatisfy(each -> assertThat(each.run().end()).isEqualTo(RunEnd.RETURNED));
   }
 

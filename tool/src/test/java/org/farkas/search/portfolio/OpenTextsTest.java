@@ -40,34 +40,29 @@ class OpenTextsTest {
   void sizesNameNoNumberThatMayHaveGrownAndTheOptionThatFixesThem() {
     assertThat(guess(Assumption.Kind.CAPACITY, "*list->items", "at most 8 elements", true))
         .isEqualTo(
-            "larger objects behind 'list->items' than were tried may reach it; --length"
-                + " 'list->items=N' says how many elements there are, --budget gives time for"
-                + " larger ones");
+            "may need a larger buffer for 'list->items': try --length 'list->items=N' or a larger"
+                + " --budget");
     assertThat(guess(Assumption.Kind.STRING_CAPACITY, "*s", "a NUL within 9 elements", false))
-        .isEqualTo(
-            "more characters in 's' than were tried may reach it; --string 's=N' says how many"
-                + " there are");
+        .isEqualTo("may need more characters in 's': try --string 's=N'");
     assertThat(stream("*in")).contains("--length 'in=N'");
-    assertThat(stream("opened files"))
-        .isEqualTo("more characters in opened files than were tried may reach it");
+    assertThat(stream("opened files")).isEqualTo("may need more characters in opened files");
   }
 
   @Test
   void loopsNameNoNumberOfARoundThatTakesFewOnPurpose() {
     assertThat(OpenTexts.text(new OpenReason.LoopBound(1), true))
-        .isEqualTo(
-            "more iterations of a loop than were tried may reach it; --budget gives more time for"
-                + " them");
+        .isEqualTo("may need more loop iterations: try a larger --budget");
     assertThat(OpenTexts.text(new OpenReason.RecursionBound(3), false))
-        .isEqualTo("deeper recursion than was tried may reach it");
+        .isEqualTo("may need deeper recursion");
   }
 
   @Test
   void otherBoundsAreSentences() {
-    assertThat(guess(Assumption.Kind.OBJECT_START, "*p", "nothing lies before it", false))
-        .isEqualTo("a pointer 'p' further into an array than was tried may reach it");
+    assertThat(
+            guess(Assumption.Kind.OBJECT_START, "*p", "it starts where the pointer points", false))
+        .isEqualTo("may need 'p' to point further into an array");
     assertThat(OpenTexts.text(new OpenReason.EndlessRun(), false))
-        .startsWith("a run on the way there has no");
+        .startsWith("a path to it does not terminate");
     assertThat(OpenTexts.text(new OpenReason.InputBound(Assumption.NO_SHARING), false))
         .contains("--alias P,Q");
     assertThat(
@@ -97,7 +92,7 @@ class OpenTextsTest {
     for (Target target : unit.ledger().undecided()) {
       Verdict.Open open = (Verdict.Open) unit.ledger().verdict(target);
       assertThat(open.kind()).isEqualTo(OpenReason.Kind.BOUND);
-      assertThat(open.text()).startsWith("a pointer 'p' further into an array than was tried");
+      assertThat(open.text()).startsWith("may need 'p' to point further into an array");
       assertThat(open.where().line()).isEqualTo(1);
     }
   }

@@ -631,7 +631,9 @@ class AllPathsTest {
     assertThat(found.incompleteBecause())
         .singleElement()
         .asString()
-        .matches("a path was given up after 20000000 instructions, at .*:3.*: an endless loop[?]");
+        .matches(
+            "a path was abandoned after 20000000 instructions at .*:3.*; it may be an endless"
+                + " loop");
   }
 
   @ParameterizedTest

@@ -90,7 +90,8 @@ public final class ModuleRun {
     if (time.whole().cancelled()) {
       return Optional.empty();
     }
-    module.user.status(module.paths.file().toString(), module.paths.file() + ": trying the suite");
+    module.user.status(
+        module.paths.file().toString(), module.paths.file() + ": checking the suite");
     ModuleSuite suite = time.onCore(this::suite);
     boolean complete = all.stream().noneMatch(FunctionSearch::untried);
     time.forEach(all, each -> each.finish(complete));

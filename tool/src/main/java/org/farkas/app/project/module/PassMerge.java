@@ -84,7 +84,7 @@ final class PassMerge {
       certificates.clear();
       OpenReason doubt =
           new OpenReason.NativeMismatch(
-              "its proof does not count: the real program did what the machine did not predict");
+              "its proof was discarded, because a native run differed from the predicted run");
       verdicts.replaceAll(
           (_, verdict) ->
               verdict instanceof Verdict.Infeasible

@@ -49,7 +49,7 @@ final class StoredBehaviour {
     SeedFit.Fitted fitted = ChangedBehaviour.fitted(test, engine.source());
     if (fitted.inputs().isEmpty()) {
       return fitted.changed() && test.results().isPresent()
-          ? List.of("it no longer fits: " + fitted.reason())
+          ? List.of("it no longer matches the source: " + fitted.reason())
           : List.of();
     }
     InputVector inputs = fitted.inputs().get();

@@ -105,7 +105,7 @@ final class CompilationDatabase {
             Category.USER,
             "bad-database",
             new SourceSpan(database.toString(), line, 0),
-            "this is no compilation database: " + why,
+            "invalid compilation database: " + why,
             "let the build write it again: cmake -DCMAKE_EXPORT_COMPILE_COMMANDS=ON, or bear --"
                 + " make"));
   }

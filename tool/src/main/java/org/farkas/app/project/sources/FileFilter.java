@@ -35,7 +35,7 @@ public final class FileFilter {
     } catch (PatternSyntaxException e) {
       throw DiagnosticException.user(
           "bad-option",
-          "'%s' is no glob: %s".formatted(given, e.getDescription()),
+          "'%s' is not a valid glob: %s".formatted(given, e.getDescription()),
           "write it like 'src/**/*.c'");
     }
   }

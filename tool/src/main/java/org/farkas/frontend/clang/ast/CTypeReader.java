@@ -328,13 +328,13 @@ public final class CTypeReader {
     CXCursor declaration = clang_getCanonicalCursor(clang_getTypeDeclaration(canonical));
     long key = declaration.data(0).address();
     if (unqualified(canonical).equals(LIST_OF_ARGUMENTS)) {
-      return opaque(ARGUMENTS_SPELLING, canonical, "lists of variable arguments");
+      return opaque(ARGUMENTS_SPELLING, canonical, "va_list objects");
     }
     if (clang_getCursorSpelling(declaration).getString().equals(JUMP_ENVIRONMENT)) {
-      return opaque(unqualified(canonical), canonical, "environments of setjmp");
+      return opaque(unqualified(canonical), canonical, "jmp_buf objects");
     }
     if (isAtomicFlag(declaration)) {
-      return opaque(CType.Opaque.ATOMIC_FLAG, canonical, "flags of atomics");
+      return opaque(CType.Opaque.ATOMIC_FLAG, canonical, "atomic_flag objects");
     }
     CType.Record known = records.get(key);
     if (known != null) {

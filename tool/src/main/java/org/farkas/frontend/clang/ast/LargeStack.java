@@ -26,7 +26,7 @@ public final class LargeStack {
     } catch (InterruptedException e) {
       thread.interrupt();
       Thread.currentThread().interrupt();
-      throw DiagnosticException.resources("interrupted", "interrupted while a file was read", "");
+      throw DiagnosticException.resources("interrupted", "interrupted while reading a file", "");
     } catch (ExecutionException e) {
       throw failure(e.getCause());
     }
@@ -40,7 +40,7 @@ public final class LargeStack {
           throw DiagnosticException.resources(
               "nesting-too-deep",
               "an expression or statement is nested too deeply to be read",
-              "split it up");
+              "split it into smaller parts");
       case Error e -> throw e;
       default -> throw new IllegalStateException(cause);
     };

@@ -68,7 +68,7 @@ public final class TranslationUnit implements AutoCloseable {
             recordMacros ? CXTranslationUnit_DetailedPreprocessingRecord : CXTranslationUnit_None,
             handle);
     if (status != 0) {
-      throw DiagnosticException.internal("parse-failed", "libclang gave up on " + file);
+      throw DiagnosticException.internal("parse-failed", "libclang failed to parse " + file);
     }
     return new TranslationUnit(handle, file);
   }

@@ -55,7 +55,7 @@ public final class BitcodeFile implements AutoCloseable {
           "bitcode-unreadable", "can't read the compiler's output: " + e, "run again");
     }
     if (!file.toString().endsWith(TEXT_SUFFIX) && !startsWithMagic(content)) {
-      throw damaged(file, "it does not start as bitcode does");
+      throw damaged(file, "it is not a bitcode file");
     }
     ClangTools.loadLibraries();
     LLVMContextRef context = LLVM.LLVMContextCreate();

@@ -40,7 +40,7 @@ final class CallReader {
       return;
     }
     if (intrinsic.startsWith(CompilerKnowledge.OBJECT_SIZE)) {
-      out.add(function.unsupported(call, "a size of an object that the compiler computes"));
+      out.add(function.unsupported(call, "an object size that the compiler computes"));
       return;
     }
     Value target = function.operand(callee, where, out);

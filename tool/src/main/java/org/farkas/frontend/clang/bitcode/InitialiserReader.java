@@ -31,7 +31,7 @@ final class InitialiserReader {
     if (sizeBytes > MAXIMUM_BYTES) {
       throw DiagnosticException.user(
           "variable-too-large",
-          "a variable of %d bytes is more than the %d that there is memory for"
+          "a variable of %d bytes exceeds the memory limit of %d bytes"
               .formatted(sizeBytes, MAXIMUM_BYTES),
           "make it smaller for the test build, or give more memory: FARKAS_JAVA_OPTS=-Xmx2g");
     }

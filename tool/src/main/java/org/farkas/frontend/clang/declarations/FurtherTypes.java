@@ -55,7 +55,8 @@ public final class FurtherTypes {
             error -> {
               String type = types.get(Math.clamp(error.line() - 1, 0, types.size() - 1));
               throw FurtherArguments.noType(
-                  type, "take types that the file knows at its end, such as int or char *");
+                  type,
+                  "use types that are declared at the end of the file, such as int or char *");
             });
   }
 
@@ -104,7 +105,7 @@ public final class FurtherTypes {
           CType.Record _,
           CType.Opaque _ ->
           throw FurtherArguments.noType(
-              text, "variable arguments are integers of at most 64 bits, double, or pointers");
+              text, "variable arguments must be integers of at most 64 bits, double, or pointers");
     };
   }
 }

@@ -133,7 +133,7 @@ public final class ClangDriver {
     return DiagnosticException.resources(
         "compiler-not-started",
         "can't run clang: " + cause.getMessage(),
-        "is there memory, and room in " + scratch + "?");
+        "check free memory, and free disk space in " + scratch);
   }
 
   private int status(List<String> command, Redirect output, Redirect errors) throws IOException {
@@ -148,7 +148,7 @@ public final class ClangDriver {
         throw DiagnosticException.resources(
             "compiler-timeout",
             "clang did not finish within " + timeoutMillis / 1000 + " s",
-            "is the file very large, or the machine busy?");
+            "use a smaller file, or run again when the machine is less busy");
       }
       return process.exitValue();
     } catch (InterruptedException e) {
@@ -170,16 +170,17 @@ public final class ClangDriver {
     boolean memory = standardError.contains("out of memory");
     if (KILLS.contains(signal) || memory) {
       return DiagnosticException.resources(
-          "compiler-killed", "clang was killed", "it may have needed more memory than there is");
+          "compiler-killed", "clang was killed", "it may have run out of memory");
     }
     if (FullDisk.isNamedIn(standardError) || FullDisk.isFull(scratch)) {
-      return FullDisk.failure(scratch, "free some, or set TMPDIR to where there is room");
+      return FullDisk.failure(
+          scratch, "free some disk space, or set TMPDIR to a folder on another disk");
     }
     if (signal != 0) {
       return DiagnosticException.user(
           "compiler-crashed",
           "clang crashed on this file (signal " + signal + ")",
-          "expressions or else-if chains of many thousands of links are too deep for it");
+          "split very long expressions and else-if chains");
     }
     return new DiagnosticException(ClangMessages.diagnostic(standardError));
   }

@@ -158,7 +158,7 @@ public record ClangFlags(
 
   private static void requireFlag(String flag) {
     if (!flag.startsWith("-") && !flag.startsWith("@") || flag.equals("-")) {
-      throw badFlag("'" + flag + "' among the compiler's flags is no flag");
+      throw badFlag("'" + flag + "' after -- is not a compiler flag");
     }
     if (flag.matches("-?-std=(c|gnu)\\+\\+.*")) {
       throw cPlusPlus();
@@ -181,6 +181,6 @@ public record ClangFlags(
 
   private static DiagnosticException badFlag(String message) {
     return DiagnosticException.user(
-        "bad-flag", message, "what follows -- is given to clang, file names are not");
+        "bad-flag", message, "only flags for clang go after --; put file names before it");
   }
 }

@@ -59,7 +59,7 @@ final class ClangMessages {
       return new Kind("compile-error", "save the file as UTF-8");
     }
     boolean flag = error.where().equals(SourceSpan.UNKNOWN);
-    return flag ? new Kind("bad-flag", "see the flags after --") : new Kind("compile-error", "");
+    return flag ? new Kind("bad-flag", "check the flags after --") : new Kind("compile-error", "");
   }
 
   private static List<Error> errors(String standardError) {

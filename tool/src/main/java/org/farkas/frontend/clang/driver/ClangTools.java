@@ -104,7 +104,7 @@ public record ClangTools(Path clang, Path linker, Path resourceDirectory) {
   private static Path resource(String name) throws IOException {
     File file = Loader.cacheResource(clang.class, FOLDER + name);
     if (file == null) {
-      throw DiagnosticException.internal("clang-missing", "this build carries no " + name);
+      throw DiagnosticException.internal("clang-missing", "this build does not include " + name);
     }
     return file.toPath();
   }
@@ -133,6 +133,6 @@ public record ClangTools(Path clang, Path linker, Path resourceDirectory) {
     return DiagnosticException.resources(
         "cache-not-writable",
         "can't unpack clang into " + folder + ": " + cause.getMessage(),
-        "set FARKAS_CACHE to a folder that can be written and has room");
+        "set FARKAS_CACHE to a writable folder with enough free space");
   }
 }

@@ -93,8 +93,9 @@ public final class FlagMeanings {
       throw DiagnosticException.user(
           "inexact-floats",
           inexact.getFirst()
-              + " lets floats be computed otherwise than IEEE 754 says, which Farkas does not",
-          "leave it out; tests and verdicts are then about exact floats");
+              + " allows floating-point results that differ from IEEE 754, which Farkas does not"
+              + " support",
+          "remove the flag; tests and verdicts then use IEEE 754 arithmetic");
     }
   }
 
@@ -109,7 +110,7 @@ public final class FlagMeanings {
       throw DiagnosticException.user(
           "bad-flag",
           "-funsigned-bitfields is not supported: clang ignores it, so verdicts would be wrong",
-          "declare the bit-fields unsigned, and leave the flag out");
+          "declare the bit-fields unsigned, and remove the flag");
     }
   }
 
@@ -138,8 +139,8 @@ public final class FlagMeanings {
               throw DiagnosticException.user(
                   "foreign-target",
                   "programs for '" + name + "' can't be run on this machine",
-                  "leave the flag out: every test is confirmed by running it here, with the sizes"
-                      + " of types that this machine has (or -m32)");
+                  "remove the flag: Farkas confirms every test by running it on this machine, with"
+                      + " its native type sizes or with -m32");
             });
   }
 

@@ -138,9 +138,9 @@ public final class ModuleLinker {
   private static DiagnosticException bothWeakAndInline(String name, String file, String other) {
     return DiagnosticException.user(
         "defined-twice",
-        "%s is weak and inline in %s, and defined in %s: which of the two runs depends on the compiler"
+        "%s is weak and inline in %s, and also defined in %s: the compiler decides which definition runs"
             .formatted(name, file, other),
-        "give only one of the two files, or take one of the two words away");
+        "give only one of the two files, or remove 'weak' or 'inline'");
   }
 
   private static boolean isStrong(Part part, String name) {

@@ -172,9 +172,9 @@ public final class OutsideImport {
               Category.UNSUPPORTED,
               "static-hides-external",
               where,
-              "a linked file takes '%s' from elsewhere, but the tested file has a static of that name"
+              "a linked file uses the external name '%s', but the tested file has a static with that name"
                   .formatted(name),
-              "rename the static, or leave that file out of --with"));
+              "rename the static, or remove that file from --with"));
     }
   }
 

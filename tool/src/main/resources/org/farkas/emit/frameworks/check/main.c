@@ -1,9 +1,9 @@
-/* Seconds that one test may take. */
+/* Time limit for one test, in seconds. */
 #ifndef FARKAS_SECONDS
 #define FARKAS_SECONDS 60
 #endif
 
-/* Each test has a case of its own, which bears its title. */
+/* Each test has its own test case, named after it. */
 static __attribute__((unused)) TCase *farkas_case(Suite *suite, const char *title)
 {
     TCase *made = tcase_create(title);
@@ -14,7 +14,7 @@ static __attribute__((unused)) TCase *farkas_case(Suite *suite, const char *titl
     return made;
 }
 
-/* Likewise, for a test whose call ends its process. */
+/* The same for a test whose call ends the process. */
 static __attribute__((unused)) TCase *farkas_ending_case(Suite *suite, const char *title)
 {
     TCase *made = tcase_create(title);

@@ -1,5 +1,5 @@
 
-/* Lets a test run in a process of its own, which has to end like this. */
+/* Runs a test in a child process and checks how that process ends. */
 static void farkas_expect_end(void (*test)(void), enum farkas_ending ending, int code)
 {
     const char *wrong = farkas_in_process(test, ending, code);

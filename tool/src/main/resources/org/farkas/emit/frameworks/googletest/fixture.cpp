@@ -1,6 +1,6 @@
 }
 
-/* Whether a test runs in a process of its own, and what it has found there. */
+/* Whether the test runs in a child process, and its result there. */
 static bool farkas_in_child;
 static int farkas_differences;
 

@@ -1,5 +1,5 @@
 #if FARKAS_PROCESSES
-/* In a process of its own a failing assertion comes back here; it has told what it has to tell. */
+/* In a child process, a failing assertion returns here after it has printed its message. */
 #define FARKAS_CHILD(test) \
     do { \
         if (TEST_PROTECT()) { \

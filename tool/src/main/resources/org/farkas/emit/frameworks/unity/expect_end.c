@@ -1,11 +1,11 @@
 
-/* Lets a test run in a process of its own, which has to end like this. */
+/* Runs a test in a child process and checks how that process ends. */
 static void farkas_expect_end(
     void (*test)(void), enum farkas_ending ending, int code, UNITY_LINE_TYPE line)
 {
     const char *wrong = farkas_in_process(test, ending, code);
 
-    if (wrong != NULL && __builtin_strcmp(wrong, "its process tells of a difference") == 0) {
+    if (wrong != NULL && __builtin_strcmp(wrong, "an expectation failed in its process") == 0) {
         Unity.CurrentTestFailed = 1; /* it is printed already */
     } else if (wrong != NULL) {
         UNITY_TEST_FAIL(line, wrong);
@@ -15,6 +15,6 @@ static void farkas_expect_end(
 #define farkas_expect_end(test, ending, code, line) \
     do { \
         (void)(test); \
-        TEST_IGNORE_MESSAGE("needs a process of its own"); \
+        TEST_IGNORE_MESSAGE("needs its own process"); \
     } while (0)
 #endif
