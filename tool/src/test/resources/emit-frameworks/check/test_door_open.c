@@ -1,18 +1,18 @@
 /*
  * Tests of door_open() in unit.c, written by Farkas.
  *
- * The expected values are a snapshot of what the code did when this file was
- * written. A difference says that the behaviour has changed, not which is right.
+ * The expected values record what the code did when this file was generated.
+ * A failing test means that the behaviour has changed, not that it is wrong.
  *
  * The tests are for Check.
- * Build and run them in this file's folder; clang takes the same flags as gcc:
+ * Build and run them in this folder; clang takes the same flags as gcc:
  *     gcc -O0 -ffp-contract=off $(pkg-config --cflags check) \
  *         -o test_door_open test_door_open.c $(pkg-config --libs check) -lm
- *     ./test_door_open    runs all; CK_VERBOSITY, CK_RUN_CASE as usual
+ *     ./test_door_open    runs all tests; CK_VERBOSITY and CK_RUN_CASE work as usual
  *
- * Check runs each test in a process of its own. With CK_FORK=no, or built with
- * -DFARKAS_ONE_PROCESS, all run in one: static locals stay as they are, and tests that
- * end their process are left out.
+ * Check runs each test in its own process. With CK_FORK=no or -DFARKAS_ONE_PROCESS,
+ * all tests run in one process: static locals keep their values, and tests that
+ * end the process are skipped.
  */
 
 /* The source under test. */
@@ -42,11 +42,11 @@ extern void *(mmap)(
 
 #include <check.h>
 
-static int farkas_index = -1; /* of the array's element that is being compared, if in a loop */
-static __attribute__((unused)) int farkas_line; /* of the expectation that is being compared */
+static int farkas_index = -1; /* index of the array element being compared, if in a loop */
+static __attribute__((unused)) int farkas_line; /* line of the current expectation */
 static char farkas_message[1000];
 
-/* What is being compared. */
+/* Describes the value being compared. */
 static __attribute__((unused)) const char *farkas_where(const char *what)
 {
     if (farkas_index >= 0) {
@@ -58,7 +58,7 @@ static __attribute__((unused)) const char *farkas_where(const char *what)
     return farkas_message;
 }
 
-/* Tells of a difference. */
+/* Reports a difference. */
 #define farkas_differs(what, ...) \
     do { \
         unsigned long farkas_used = __builtin_strlen(farkas_where(what)); \
@@ -104,7 +104,7 @@ static void farkas_expect_unsigned(
     (farkas_line = __LINE__, \
      farkas_expect_double(#actual, (double)(actual), (double)(expected)))
 
-/* Equal numbers, zeros with their sign, or both NaN. */
+/* Checks that the numbers are equal, including the sign of zero, or both NaN. */
 static int farkas_same_double(double one, double other)
 {
     if (one != one || other != other) {
@@ -133,7 +133,7 @@ static void farkas_expect_pointer(
     }
 }
 
-/* The array holds the text, and zeros behind it. */
+/* Checks that the array holds the text, followed by zeros. */
 #define expect_chars(array, text) \
     (farkas_line = __LINE__, \
      farkas_expect_chars(#array, (const void *)(array), sizeof(array), text, sizeof(text) - 1))
@@ -155,7 +155,7 @@ static void farkas_expect_chars(
     }
 }
 
-/* Forgets what the run before has set; file-scope variables are set by each itself. */
+/* Resets the state of the previous test. Each test sets the file-scope variables itself. */
 static void farkas_reset(void)
 {
     farkas_index = -1;
@@ -214,7 +214,7 @@ START_TEST(test_door_open_3)
 
     int result = door_open(NULL, 0);
     (void)result;
-    ck_abort_msg("the call returned, but should not");
+    ck_abort_msg("the call returned unexpectedly");
 }
 END_TEST
 
@@ -229,12 +229,12 @@ START_TEST(test_door_open_4)
 
     int result = door_open(NULL, 1);
     (void)result;
-    ck_abort_msg("the call returned, but should not");
+    ck_abort_msg("the call returned unexpectedly");
 }
 END_TEST
 
 /* A test whose call ends the process must not look like the end of all tests. */
-static int farkas_inside; /* whether a test runs that should come to its end */
+static int farkas_inside; /* whether the running test is expected to return */
 
 static void farkas_at_exit(void)
 {
@@ -260,12 +260,12 @@ static void farkas_leave(void)
     farkas_inside = 0;
 }
 
-/* Seconds that one test may take. */
+/* Time limit for one test, in seconds. */
 #ifndef FARKAS_SECONDS
 #define FARKAS_SECONDS 60
 #endif
 
-/* Each test has a case of its own, which bears its title. */
+/* Each test has its own test case, named after it. */
 static __attribute__((unused)) TCase *farkas_case(Suite *suite, const char *title)
 {
     TCase *made = tcase_create(title);
@@ -276,7 +276,7 @@ static __attribute__((unused)) TCase *farkas_case(Suite *suite, const char *titl
     return made;
 }
 
-/* Likewise, for a test whose call ends its process. */
+/* The same for a test whose call ends the process. */
 static __attribute__((unused)) TCase *farkas_ending_case(Suite *suite, const char *title)
 {
     TCase *made = tcase_create(title);

@@ -1,4 +1,4 @@
-/* Tests of door_open(); how to build and run them stands in test_door_open_cases.c. */
+/* Tests of door_open(). For build instructions, see test_door_open_cases.c. */
 #include <sys/mman.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -23,7 +23,7 @@ TEST_GROUP_C_WRAPPER(door_open)
 #define FARKAS_PROCESSES 0
 #endif
 
-/* Tests that need a process of their own are ignored where none can be made. */
+/* Tests that need their own process are ignored where fork() is not available. */
 #if FARKAS_PROCESSES
 #define farkas_test(group, name) TEST(group, name)
 #define farkas_test_c_wrapper(group, name) TEST_C_WRAPPER(group, name)
@@ -46,10 +46,8 @@ static void farkas_leave()
 #define FARKAS_CHILD(test) test()
 #define FARKAS_FLUSH std::fflush(stdout)
 
-/*
- * How far the process of a test came, in memory that it shares with this one: its exit status says
- * nothing of it, since the source may exit with any.
- */
+/* The progress of the child process, in shared memory. The exit status is not enough,
+ * because the source under test may exit with any status. */
 #if !defined(__linux__)
 #define FARKAS_SHARED 0x1001 /* MAP_SHARED | MAP_ANONYMOUS */
 #elif defined(__mips__) || defined(__xtensa__)
@@ -76,12 +74,12 @@ static int farkas_share_progress(void)
     return 1;
 }
 
-/* Seconds that one test may take. */
+/* Time limit for one test, in seconds. */
 #ifndef FARKAS_SECONDS
 #define FARKAS_SECONDS 60
 #endif
 
-/* Runs a test in a process of its own; returns what is wrong with how that ended, or NULL. */
+/* Runs a test in a child process. Returns an error message, or NULL if it ended as expected. */
 static const char *farkas_in_process(void (*test)(void), enum farkas_ending ending, int code)
 {
     int status = 0;
@@ -99,7 +97,7 @@ static const char *farkas_in_process(void (*test)(void), enum farkas_ending endi
         exit(0);
     }
     if (child < 0 || waitpid(child, &status, 0) != child) {
-        return "no process could be made for this test";
+        return "could not start a process for this test";
     }
     signal = status & 0x7f;
     status = status >> 8 & 0xff;
@@ -111,21 +109,21 @@ static const char *farkas_in_process(void (*test)(void), enum farkas_ending endi
     if (signal != 0) {
         __builtin_snprintf(farkas_message, sizeof farkas_message,
                            "its process was killed by signal %d%s", signal,
-                           signal == 14 ? ": took too long" : "");
+                           signal == 14 ? ": timed out" : "");
     } else if (!ended || status != 0) {
         __builtin_snprintf(farkas_message, sizeof farkas_message,
                            "its process exited with status %d", status);
     } else if (*farkas_progress == FARKAS_DIFFERENT) {
-        return "its process tells of a difference";
+        return "an expectation failed in its process";
     } else if (ending != FARKAS_RETURNS) {
-        return "the call returned, but should not";
+        return "the call returned unexpectedly";
     } else {
         return NULL;
     }
     return farkas_message;
 }
 
-/* Lets a test run in a process of its own, which has to end like this. */
+/* Runs a test in a child process and checks how that process ends. */
 static void farkas_expect_end(void (*test)(), farkas_ending ending, int code)
 {
     const char *wrong = farkas_in_process(test, ending, code);

@@ -1,19 +1,19 @@
 /*
  * Tests of door_open() in unit.c, written by Farkas.
  *
- * The expected values are a snapshot of what the code did when this file was
- * written. A difference says that the behaviour has changed, not which is right.
+ * The expected values record what the code did when this file was generated.
+ * A failing test means that the behaviour has changed, not that it is wrong.
  *
  * The tests are for CppUTest.
- * Build and run them in this file's folder; clang takes the same flags as gcc:
+ * Build and run them in this folder; clang takes the same flags as gcc:
  *     gcc -O0 -ffp-contract=off $(pkg-config --cflags cpputest) -c test_door_open_cases.c
  *     g++ $(pkg-config --cflags cpputest) -o test_door_open test_door_open.cpp test_door_open_cases.o \
  *         $(pkg-config --libs cpputest) -lm
- *     ./test_door_open    runs all; -v, -n and the like as usual
+ *     ./test_door_open    runs all tests; options such as -v and -n work as usual
  *
- * Tests whose call ends the process run in one of their own, where there is fork(); so do
- * all tests where something, a static local for example, would keep what a test before
- * has left in it. Elsewhere, or with -DFARKAS_ONE_PROCESS, these are skipped.
+ * A test whose call ends the process runs in its own process. All tests do so if state,
+ * such as a static local, would otherwise carry over between tests. Without fork(), or
+ * with -DFARKAS_ONE_PROCESS, these tests are skipped.
  */
 
 /* The source under test. */
@@ -43,11 +43,11 @@ extern void *(mmap)(
 
 #include <CppUTest/TestHarness_c.h>
 
-static int farkas_index = -1; /* of the array's element that is being compared, if in a loop */
-static __attribute__((unused)) int farkas_line; /* of the expectation that is being compared */
+static int farkas_index = -1; /* index of the array element being compared, if in a loop */
+static __attribute__((unused)) int farkas_line; /* line of the current expectation */
 static char farkas_message[1000];
 
-/* What is being compared. */
+/* Describes the value being compared. */
 static __attribute__((unused)) const char *farkas_where(const char *what)
 {
     if (farkas_index >= 0) {
@@ -59,7 +59,7 @@ static __attribute__((unused)) const char *farkas_where(const char *what)
     return farkas_message;
 }
 
-/* Tells of a difference. */
+/* Reports a difference. */
 #define farkas_differs(what, ...) \
     do { \
         unsigned long farkas_used = __builtin_strlen(farkas_where(what)); \
@@ -82,7 +82,7 @@ static __attribute__((unused)) const char *farkas_where(const char *what)
     (farkas_line = __LINE__, \
      farkas_expect_double(#actual, (double)(actual), (double)(expected)))
 
-/* Equal numbers, zeros with their sign, or both NaN. */
+/* Checks that the numbers are equal, including the sign of zero, or both NaN. */
 static int farkas_same_double(double one, double other)
 {
     if (one != one || other != other) {
@@ -103,7 +103,7 @@ static __attribute__((unused)) void farkas_expect_double(
     CHECK_EQUAL_C_POINTER_TEXT((const void *)(expected), (const void *)(actual), \
                                farkas_where(#actual))
 
-/* The array holds the text, and zeros behind it. */
+/* Checks that the array holds the text, followed by zeros. */
 #define expect_chars(array, text) \
     (farkas_line = __LINE__, \
      farkas_expect_chars(#array, (const void *)(array), sizeof(array), text, sizeof(text) - 1))
@@ -125,7 +125,7 @@ static void farkas_expect_chars(
     }
 }
 
-/* Forgets what the run before has set; file-scope variables are set by each itself. */
+/* Resets the state of the previous test. Each test sets the file-scope variables itself. */
 static void farkas_reset(void)
 {
     farkas_index = -1;
@@ -198,7 +198,7 @@ void test_door_open_4(void)
 }
 
 /* A test whose call ends the process must not look like the end of all tests. */
-static int farkas_inside; /* whether a test runs that should come to its end */
+static int farkas_inside; /* whether the running test is expected to return */
 
 static void farkas_at_exit(void)
 {

@@ -1,4 +1,4 @@
-/* Tests of door_open(); how to build and run them stands in test_door_open_cases.c. */
+/* Tests of door_open(). For build instructions, see test_door_open_cases.c. */
 #include <gtest/gtest.h>
 
 #include <cstdio>
@@ -14,7 +14,7 @@ void test_door_open_3(void);
 void test_door_open_4(void);
 }
 
-/* Whether a test runs in a process of its own, and what it has found there. */
+/* Whether the test runs in a child process, and its result there. */
 static bool farkas_in_child;
 static int farkas_differences;
 
@@ -42,7 +42,7 @@ protected:
 #endif
 
 
-/* Seconds that one test may take in a process of its own. */
+/* Time limit for a test in a child process, in seconds. */
 #ifndef FARKAS_SECONDS
 #define FARKAS_SECONDS 60
 #endif
@@ -50,7 +50,7 @@ protected:
 #if GTEST_HAS_DEATH_TEST && FARKAS_PROCESSES
 #include <unistd.h>
 
-/* Runs in the process of a test that should return: only there the exit status may be 0. */
+/* Runs in the child process of a test that should return. Only this may exit with status 0. */
 static __attribute__((unused)) void farkas_alone(void (*test)(void))
 {
     alarm(FARKAS_SECONDS);
@@ -63,17 +63,17 @@ static __attribute__((unused)) void farkas_alone(void (*test)(void))
     std::exit(farkas_differences == 0 ? 0 : 1);
 }
 
-/* Runs in the process of a test whose call should end it. */
+/* Runs in the child process of a test whose call should end the process. */
 static __attribute__((unused)) void farkas_ending(void (*test)(void), int code)
 {
     alarm(FARKAS_SECONDS);
     test_door_open_tear_down();
     test();
-    std::fprintf(stderr, "the call returned, but should not\n");
+    std::fprintf(stderr, "the call returned unexpectedly\n");
     std::exit(code == 1 ? 2 : 1);
 }
 
-/* The text tells the end of a test from an exit of the source under test. */
+/* The text distinguishes the end of a test from an exit() in the source under test. */
 #define farkas_expect_return(test) \
     EXPECT_EXIT(farkas_alone(test), ::testing::ExitedWithCode(0), "all is as expected")
 #define farkas_expect_exit(test, code) \
@@ -81,9 +81,9 @@ static __attribute__((unused)) void farkas_ending(void (*test)(void), int code)
 #define farkas_expect_signal(test, signal) \
     EXPECT_EXIT(farkas_ending(test, 0), ::testing::KilledBySignal(signal), "")
 #else
-#define farkas_expect_return(test) GTEST_SKIP() << "needs a process of its own"
-#define farkas_expect_exit(test, code) GTEST_SKIP() << "needs a process of its own"
-#define farkas_expect_signal(test, signal) GTEST_SKIP() << "needs a process of its own"
+#define farkas_expect_return(test) GTEST_SKIP() << "needs its own process"
+#define farkas_expect_exit(test, code) GTEST_SKIP() << "needs its own process"
+#define farkas_expect_signal(test, signal) GTEST_SKIP() << "needs its own process"
 #endif
 
 TEST_F(door_openTest, test_1)

@@ -1,18 +1,18 @@
 /*
  * Tests of door_open() in unit.c, written by Farkas.
  *
- * The expected values are a snapshot of what the code did when this file was
- * written. A difference says that the behaviour has changed, not which is right.
+ * The expected values record what the code did when this file was generated.
+ * A failing test means that the behaviour has changed, not that it is wrong.
  *
  * The tests are for GoogleTest.
- * Build and run them in this file's folder; clang takes the same flags as gcc:
+ * Build and run them in this folder; clang takes the same flags as gcc:
  *     gcc -O0 -ffp-contract=off $(pkg-config --cflags gtest) -c test_door_open_cases.c
  *     g++ $(pkg-config --cflags gtest) -o test_door_open test_door_open.cpp test_door_open_cases.o \
  *         $(pkg-config --libs gtest) -lm
- *     ./test_door_open    runs all; --gtest_filter and the like as usual
+ *     ./test_door_open    runs all tests; options such as --gtest_filter work as usual
  *
- * Tests whose call ends the process are death tests; so are all tests where something,
- * a static local for example, would keep what a test before has left in it.
+ * A test whose call ends the process is a death test. All tests are death tests if
+ * state, such as a static local, would otherwise carry over between tests.
  */
 
 /* The source under test. */
@@ -40,11 +40,11 @@ extern void *(mmap)(
 #define NULL ((void *)0)
 #endif
 
-static int farkas_index = -1; /* of the array's element that is being compared, if in a loop */
-static __attribute__((unused)) int farkas_line; /* of the expectation that is being compared */
+static int farkas_index = -1; /* index of the array element being compared, if in a loop */
+static __attribute__((unused)) int farkas_line; /* line of the current expectation */
 static char farkas_message[1000];
 
-/* What is being compared. */
+/* Describes the value being compared. */
 static __attribute__((unused)) const char *farkas_where(const char *what)
 {
     if (farkas_index >= 0) {
@@ -56,7 +56,7 @@ static __attribute__((unused)) const char *farkas_where(const char *what)
     return farkas_message;
 }
 
-/* Tells of a difference. */
+/* Reports a difference. */
 #define farkas_differs(what, ...) \
     do { \
         unsigned long farkas_used = __builtin_strlen(farkas_where(what)); \
@@ -98,7 +98,7 @@ static void farkas_expect_unsigned(
     (farkas_line = __LINE__, \
      farkas_expect_double(#actual, (double)(actual), (double)(expected)))
 
-/* Equal numbers, zeros with their sign, or both NaN. */
+/* Checks that the numbers are equal, including the sign of zero, or both NaN. */
 static int farkas_same_double(double one, double other)
 {
     if (one != one || other != other) {
@@ -127,7 +127,7 @@ static void farkas_expect_pointer(
     }
 }
 
-/* The array holds the text, and zeros behind it. */
+/* Checks that the array holds the text, followed by zeros. */
 #define expect_chars(array, text) \
     (farkas_line = __LINE__, \
      farkas_expect_chars(#array, (const void *)(array), sizeof(array), text, sizeof(text) - 1))
@@ -149,7 +149,7 @@ static void farkas_expect_chars(
     }
 }
 
-/* Forgets what the run before has set; file-scope variables are set by each itself. */
+/* Resets the state of the previous test. Each test sets the file-scope variables itself. */
 static void farkas_reset(void)
 {
     farkas_index = -1;
@@ -222,7 +222,7 @@ void test_door_open_4(void)
 }
 
 /* A test whose call ends the process must not look like the end of all tests. */
-static int farkas_inside; /* whether a test runs that should come to its end */
+static int farkas_inside; /* whether the running test is expected to return */
 
 static void farkas_at_exit(void)
 {

@@ -1,21 +1,21 @@
 /*
  * Tests of door_open() in unit.c, written by Farkas.
  *
- * The expected values are a snapshot of what the code did when this file was
- * written. A difference says that the behaviour has changed, not which is right.
+ * The expected values record what the code did when this file was generated.
+ * A failing test means that the behaviour has changed, not that it is wrong.
  *
  * The tests are for Unity.
- * Build and run them in this file's folder; clang takes the same flags as gcc:
+ * Build and run them in this folder; clang takes the same flags as gcc:
  *     gcc -O0 -ffp-contract=off -I UNITY -o test_door_open test_door_open.c run_test_door_open.c UNITY/unity.c -lm
  *     (UNITY is the folder of Unity's unity.c and unity.h)
- *     ./test_door_open    runs all
+ *     ./test_door_open    runs all tests
  *
- * Ceedling takes this as a test file and makes a runner of its own; run_test_door_open.c
- * is for those who have no Ceedling.
+ * Ceedling accepts this test file and generates its own runner. Use run_test_door_open.c
+ * if you do not use Ceedling.
  *
- * Tests whose call ends the process run in one of their own, where there is fork(); so do
- * all tests where something, a static local for example, would keep what a test before
- * has left in it. Elsewhere, or with -DFARKAS_ONE_PROCESS, these are skipped.
+ * A test whose call ends the process runs in its own process. All tests do so if state,
+ * such as a static local, would otherwise carry over between tests. Without fork(), or
+ * with -DFARKAS_ONE_PROCESS, these tests are skipped.
  */
 
 /* The source under test. */
@@ -46,11 +46,11 @@ extern void *(mmap)(
 #include <stdio.h>
 #include "unity.h"
 
-static int farkas_index = -1; /* of the array's element that is being compared, if in a loop */
-static __attribute__((unused)) int farkas_line; /* of the expectation that is being compared */
+static int farkas_index = -1; /* index of the array element being compared, if in a loop */
+static __attribute__((unused)) int farkas_line; /* line of the current expectation */
 static char farkas_message[1000];
 
-/* What is being compared. */
+/* Describes the value being compared. */
 static __attribute__((unused)) const char *farkas_where(const char *what)
 {
     if (farkas_index >= 0) {
@@ -62,7 +62,7 @@ static __attribute__((unused)) const char *farkas_where(const char *what)
     return farkas_message;
 }
 
-/* Tells of a difference. */
+/* Reports a difference. */
 #define farkas_differs(what, ...) \
     do { \
         unsigned long farkas_used = __builtin_strlen(farkas_where(what)); \
@@ -96,7 +96,7 @@ static __attribute__((unused)) const char *farkas_where(const char *what)
     (farkas_line = __LINE__, \
      farkas_expect_double(#actual, (double)(actual), (double)(expected)))
 
-/* Equal numbers, zeros with their sign, or both NaN. */
+/* Checks that the numbers are equal, including the sign of zero, or both NaN. */
 static int farkas_same_double(double one, double other)
 {
     if (one != one || other != other) {
@@ -117,7 +117,7 @@ static __attribute__((unused)) void farkas_expect_double(
     TEST_ASSERT_EQUAL_PTR_MESSAGE((const void *)(expected), (const void *)(actual), \
                                   farkas_where(#actual))
 
-/* The array holds the text, and zeros behind it. */
+/* Checks that the array holds the text, followed by zeros. */
 #define expect_chars(array, text) \
     (farkas_line = __LINE__, \
      farkas_expect_chars(#array, (const void *)(array), sizeof(array), text, sizeof(text) - 1))
@@ -139,7 +139,7 @@ static void farkas_expect_chars(
     }
 }
 
-/* Forgets what the run before has set; file-scope variables are set by each itself. */
+/* Resets the state of the previous test. Each test sets the file-scope variables itself. */
 static void farkas_reset(void)
 {
     farkas_index = -1;
@@ -212,7 +212,7 @@ static void test_door_open_4_call(void)
 }
 
 /* A test whose call ends the process must not look like the end of all tests. */
-static int farkas_inside; /* whether a test runs that should come to its end */
+static int farkas_inside; /* whether the running test is expected to return */
 
 static void farkas_at_exit(void)
 {
@@ -252,7 +252,7 @@ void tearDown(void)
 enum farkas_ending { FARKAS_RETURNS, FARKAS_EXITS, FARKAS_IS_KILLED };
 
 #if FARKAS_PROCESSES
-/* In a process of its own a failing assertion comes back here; it has told what it has to tell. */
+/* In a child process, a failing assertion returns here after it has printed its message. */
 #define FARKAS_CHILD(test) \
     do { \
         if (TEST_PROTECT()) { \
@@ -265,10 +265,8 @@ enum farkas_ending { FARKAS_RETURNS, FARKAS_EXITS, FARKAS_IS_KILLED };
     } while (0)
 #define FARKAS_FLUSH fflush(stdout)
 
-/*
- * How far the process of a test came, in memory that it shares with this one: its exit status says
- * nothing of it, since the source may exit with any.
- */
+/* The progress of the child process, in shared memory. The exit status is not enough,
+ * because the source under test may exit with any status. */
 #if !defined(__linux__)
 #define FARKAS_SHARED 0x1001 /* MAP_SHARED | MAP_ANONYMOUS */
 #elif defined(__mips__) || defined(__xtensa__)
@@ -295,12 +293,12 @@ static int farkas_share_progress(void)
     return 1;
 }
 
-/* Seconds that one test may take. */
+/* Time limit for one test, in seconds. */
 #ifndef FARKAS_SECONDS
 #define FARKAS_SECONDS 60
 #endif
 
-/* Runs a test in a process of its own; returns what is wrong with how that ended, or NULL. */
+/* Runs a test in a child process. Returns an error message, or NULL if it ended as expected. */
 static const char *farkas_in_process(void (*test)(void), enum farkas_ending ending, int code)
 {
     int status = 0;
@@ -318,7 +316,7 @@ static const char *farkas_in_process(void (*test)(void), enum farkas_ending endi
         exit(0);
     }
     if (child < 0 || waitpid(child, &status, 0) != child) {
-        return "no process could be made for this test";
+        return "could not start a process for this test";
     }
     signal = status & 0x7f;
     status = status >> 8 & 0xff;
@@ -330,27 +328,27 @@ static const char *farkas_in_process(void (*test)(void), enum farkas_ending endi
     if (signal != 0) {
         __builtin_snprintf(farkas_message, sizeof farkas_message,
                            "its process was killed by signal %d%s", signal,
-                           signal == 14 ? ": took too long" : "");
+                           signal == 14 ? ": timed out" : "");
     } else if (!ended || status != 0) {
         __builtin_snprintf(farkas_message, sizeof farkas_message,
                            "its process exited with status %d", status);
     } else if (*farkas_progress == FARKAS_DIFFERENT) {
-        return "its process tells of a difference";
+        return "an expectation failed in its process";
     } else if (ending != FARKAS_RETURNS) {
-        return "the call returned, but should not";
+        return "the call returned unexpectedly";
     } else {
         return NULL;
     }
     return farkas_message;
 }
 
-/* Lets a test run in a process of its own, which has to end like this. */
+/* Runs a test in a child process and checks how that process ends. */
 static void farkas_expect_end(
     void (*test)(void), enum farkas_ending ending, int code, UNITY_LINE_TYPE line)
 {
     const char *wrong = farkas_in_process(test, ending, code);
 
-    if (wrong != NULL && __builtin_strcmp(wrong, "its process tells of a difference") == 0) {
+    if (wrong != NULL && __builtin_strcmp(wrong, "an expectation failed in its process") == 0) {
         Unity.CurrentTestFailed = 1; /* it is printed already */
     } else if (wrong != NULL) {
         UNITY_TEST_FAIL(line, wrong);
@@ -360,7 +358,7 @@ static void farkas_expect_end(
 #define farkas_expect_end(test, ending, code, line) \
     do { \
         (void)(test); \
-        TEST_IGNORE_MESSAGE("needs a process of its own"); \
+        TEST_IGNORE_MESSAGE("needs its own process"); \
     } while (0)
 #endif
 

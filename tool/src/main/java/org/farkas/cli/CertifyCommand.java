@@ -106,7 +106,7 @@ final class CertifyCommand implements Callable<ExitStatus> {
           confirmed.claims().forEach(claim -> text.append(line(claim)));
           text.append(
               assumptionLines(
-                  "  also assumes ",
+                  "also assumes ",
                   confirmed.assumptions().stream()
                       .filter(each -> !shared.contains(each))
                       .toList()));
@@ -126,7 +126,7 @@ final class CertifyCommand implements Callable<ExitStatus> {
       }
     }
     if (!shared.isEmpty()) {
-      text.append("All confirmed certificates assume:\n").append(assumptionLines("  ", shared));
+      text.append("All confirmed certificates assume:\n").append(assumptionLines("", shared));
     }
     result
         .uncertified()
@@ -150,9 +150,11 @@ final class CertifyCommand implements Callable<ExitStatus> {
     return AssumptionText.shared(proofs);
   }
 
-  private static String assumptionLines(String prefix, List<Assumption> assumptions) {
+  private String assumptionLines(String prefix, List<Assumption> assumptions) {
     return assumptions.stream()
-        .map(each -> prefix + AssumptionText.of(each) + "\n")
+        .map(
+            each ->
+                session.console().style().wrap(prefix + AssumptionText.of(each), "  ", "      "))
         .distinct()
         .collect(Collectors.joining());
   }

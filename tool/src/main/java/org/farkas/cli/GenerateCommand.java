@@ -102,7 +102,7 @@ final class GenerateCommand implements Callable<ExitStatus> {
       paramLabel = "TIME",
       defaultValue = "30s",
       converter = Durations.class,
-      description = "Search time per function, such as 500ms or 2m (default: 30s).")
+      description = "Search time per function or class, such as 2m (default: 30s).")
   long budgetMillis = 30_000;
 
   @Option(
@@ -298,7 +298,8 @@ final class GenerateCommand implements Callable<ExitStatus> {
               if (parts.size() > 1 && parts.stream().anyMatch(GenerateCommand::ofPaths)) {
                 return DiagnosticException.user(
                     "bad-option",
-                    "in --criterion '%s': paths and k-paths=K cannot be combined with other criteria"
+                    ("in --criterion '%s': paths and k-paths=K"
+                            + " cannot be combined with other criteria")
                         .formatted(criterion),
                     "use a separate run for the other criteria");
               }

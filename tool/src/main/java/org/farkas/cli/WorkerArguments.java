@@ -12,7 +12,9 @@ final class WorkerArguments {
       names = "--jobs",
       paramLabel = "N",
       defaultValue = "1",
-      description = "The number of functions to process in parallel (default: 1).")
+      description =
+          "The number of functions or classes to process in parallel (default: 1; all processors in"
+              + " project runs).")
   int jobs = 1;
 
   @Option(

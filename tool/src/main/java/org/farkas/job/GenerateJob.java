@@ -94,7 +94,8 @@ public final class GenerateJob {
             .toList();
     if (!skipped.isEmpty()) {
       user.note(
-          "--all skips functions defined in headers (%s); name them with --function, or remove --all for a project run"
+          ("--all skips functions defined in headers (%s); name them"
+                  + " with --function, or remove --all for a project run")
               .formatted(Suggestions.listing(skipped)));
     }
   }

@@ -136,7 +136,8 @@ class CallVerdictsTest extends SequenceFixture {
     assertThat(notCovered("step")).containsExactly("level == 1 true open");
     assertThat(farkas(List.of("certify", unit("step").toString()))).as(said()).isZero();
     assertThat(out.toString())
-        .contains("which begins with static locals and file-scope variables as initialised");
+        .containsIgnoringWhitespaces(
+            "with static locals and file-scope variables at their initial values");
   }
 
   @Test

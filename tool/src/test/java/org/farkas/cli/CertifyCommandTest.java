@@ -406,7 +406,7 @@ class CertifyCommandTest extends CertifyFixture {
     String whole = Files.readString(certificate());
     for (String[] damage :
         new String[][] {
-          {whole, "{", "it is not valid JSON at line 1 on"},
+          {whole, "{", "it is not valid JSON at line 1"},
           {"\"format\":3", "\"format\":4", "its format is 4, this version reads 2 to 3"},
           {"\"claims\"", "\"claim\"", "it has no 'claims' is missing"},
           {"\"line\":", "\"line\":\"x\",\"other\":", "'line' is not an integer"},

@@ -27,7 +27,8 @@ class CertifyInputsTest extends CertifyFixture {
     generated(REGISTERS, "send", "--strategy", "explore");
     assertThat(certify()).as(said()).isZero();
     assertThat(out.toString())
-        .contains("`UART->data > 255` true", "volatile objects keep what they hold");
+        .contains(
+            "`UART->data > 255` true", "volatile and atomic objects change only when the program");
     edit(CertifyFixture::turn);
     assertThat(certify()).isEqualTo(1);
     assertThat(out.toString())
@@ -41,7 +42,7 @@ class CertifyInputsTest extends CertifyFixture {
     generated(REGISTERS, "send", "--volatile-reads", "2", "--strategy", "explore");
     assertThat(certify()).as(said()).isZero();
     assertThat(out.toString())
-        .contains("`(UART->status & 3) > 3` true", "behind the first 2 reads")
+        .contains("`(UART->status & 3) > 3` true", "after the first 2 reads")
         .doesNotContain("UART->data > 255");
     edit(
         root -> {

@@ -123,7 +123,7 @@ class ConfigurationTest extends CommandLineFixture {
         "functions:;  f: {seed: 3}|1:1|list functions under their file|files: / FILE.c",
         "seed: 1;range:;  limt: 0..3|3:3|'limt' names no parameter of|did you mean 'limit'?",
         "seed: 1;range:;  limit: 3..0|3:3|its low end is above its high end|",
-        "criterion: brunch|1:1|there is no criterion 'brunch'|there are statement",
+        "criterion: brunch|1:1|there is no criterion 'brunch'|the choices are statement",
         "seed: 1;budget: soon|2:1|budget|",
         "seed: [1, 2]|1:7|a value is missing here|",
         "range: x=3|1:8|a mapping of names to values is expected here|such as lines NAME: VALUE",

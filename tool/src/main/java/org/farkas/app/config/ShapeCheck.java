@@ -177,7 +177,8 @@ final class ShapeCheck {
     if (type instanceof CType.Array && text.matches(".*[.>].*")) {
       throw DiagnosticException.user(
           NOT_APPLICABLE,
-          "--length '%s': the size of a flexible array member follows from the size of its structure"
+          ("--length '%s': the size of a flexible array member"
+                  + " follows from the size of its structure")
               .formatted(text),
           "give the --length of the pointer to the structure");
     }

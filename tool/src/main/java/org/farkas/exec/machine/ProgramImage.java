@@ -339,7 +339,8 @@ final class ProgramImage {
 
   private static String foreign(Global global) {
     return global.sizeBytes() > LayoutBuilder.MAX_VARIABLE_BYTES
-        ? "variable '%s' of another file is too large to be an input (%d bytes); link that file with --with"
+        ? ("variable '%s' of another file is too large to be an"
+                + " input (%d bytes); link that file with --with")
             .formatted(global.name(), global.sizeBytes())
         : "variable '" + global.name() + "' is declared but not defined";
   }

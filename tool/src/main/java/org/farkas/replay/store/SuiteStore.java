@@ -62,7 +62,7 @@ public final class SuiteStore {
               Category.RESOURCES,
               "suite-not-written",
               "can't write " + file + ": " + e.getMessage(),
-              "is the folder writable, and is there room?"),
+              "check that the folder is writable and has free space"),
           e);
     }
   }

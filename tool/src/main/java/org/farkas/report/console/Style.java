@@ -29,7 +29,7 @@ public record Style(boolean ansi, int columns) {
   }
 
   /** Wraps at spaces; lines after the first are indented. A word longer than a line stays whole. */
-  String wrap(String text, String firstIndent, String nextIndent) {
+  public String wrap(String text, String firstIndent, String nextIndent) {
     StringBuilder result = new StringBuilder();
     StringBuilder line = new StringBuilder(firstIndent);
     boolean empty = true;

@@ -138,7 +138,8 @@ public final class ModuleLinker {
   private static DiagnosticException bothWeakAndInline(String name, String file, String other) {
     return DiagnosticException.user(
         "defined-twice",
-        "%s is weak and inline in %s, and also defined in %s: the compiler decides which definition runs"
+        ("%s is weak and inline in %s, and also defined in %s:"
+                + " the compiler decides which definition runs")
             .formatted(name, file, other),
         "give only one of the two files, or remove 'weak' or 'inline'");
   }

@@ -172,7 +172,8 @@ public final class OutsideImport {
               Category.UNSUPPORTED,
               "static-hides-external",
               where,
-              "a linked file uses the external name '%s', but the tested file has a static with that name"
+              ("a linked file uses the external name '%s', but the"
+                      + " tested file has a static with that name")
                   .formatted(name),
               "rename the static, or remove that file from --with"));
     }
