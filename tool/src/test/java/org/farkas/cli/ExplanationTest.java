@@ -144,8 +144,8 @@ class ExplanationTest extends CommandLineFixture {
             """);
     assertThat(reasons(result))
         .containsExactly(
-            "n > 9: approximation: a decision depends on what printf(), which is not computed"
-                + " exactly");
+            "n > 9: approximation: a decision depends on the result of printf(), which is not"
+                + " computed exactly");
     assertThat(result.get("replayMismatches")).isEmpty();
   }
 

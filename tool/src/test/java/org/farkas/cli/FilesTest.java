@@ -425,11 +425,11 @@ class FilesTest extends CommandLineFixture {
                 "--criterion", "branch", "--strategy", "explore"))
         .contains("no_way: v > 3 && v < 2 true infeasible", "one: errno == EIO true open");
     assertThat(result("one").findValuesAsText("reason").toString())
-        .contains("what errno after fgetc() gives");
+        .contains("the result of errno after fgetc()");
     assertThat(result("several").findValuesAsText("reason").toString())
-        .contains("what errno after fscanf() gives");
+        .contains("the result of errno after fscanf()");
     assertThat(result("copy").findValuesAsText("reason").toString())
-        .contains("what errno after strdup() gives");
+        .contains("the result of errno after strdup()");
     farkas("certify", results().resolve("no_way").toString());
     assertThat(said()).contains("1 of 1 certificate confirmed");
   }

@@ -90,7 +90,7 @@ class VolatileReadsTest extends CommandLineFixture {
   void withoutTheOptionNothingChangesAndTheVerdictSaysSo() throws IOException {
     assertThat(open("init", INIT)).contains("DEV->SR & 1 false infeasible");
     assertThat(said())
-        .contains("volatile objects keep what they hold until the program writes to them")
+        .contains("volatile and atomic objects change only when the program writes to them")
         .contains("--volatile-reads 4 to let volatile numbers change between reads");
     assertThat(programs("init")).containsOnly("compared");
   }
