@@ -19,6 +19,7 @@ import org.farkas.app.generate.CSubject;
 import org.farkas.app.project.sources.ProjectSources;
 import org.farkas.base.DiagnosticException;
 import org.farkas.criteria.Criterion;
+import org.farkas.criteria.ProbeCriterion;
 import org.farkas.criteria.Scope;
 import org.farkas.emit.frameworks.SuiteFormat;
 import org.farkas.emit.frameworks.TestComp;
@@ -29,6 +30,7 @@ import org.farkas.job.Work;
 import org.farkas.model.Decision;
 import org.farkas.source.CallCounts;
 import org.farkas.source.FurtherArguments;
+import org.farkas.source.Postcondition;
 import org.farkas.testcase.Aliases;
 import org.farkas.testcase.ShapeOptions;
 import picocli.CommandLine.Command;
@@ -81,10 +83,7 @@ final class GenerateCommand implements Callable<ExitStatus> {
       names = "--criterion",
       paramLabel = "NAMES",
       description =
-          "What to cover; separate several with commas. C: mcdc (default), mcdc-unique-cause,"
-              + " statement, branch, condition, condition-decision, multiple-condition, values,"
-              + " unconstrained-edges; or alone: paths, k-paths=K. Java: branch (default),"
-              + " exceptions.")
+          "What to cover; separate several with commas. C: mcdc (default), mcdc-unique-cause, statement, branch, condition, condition-decision, multiple-condition, values, unconstrained-edges, boundary, all-defs, all-uses, all-du-paths and other all-... data-flow criteria; or alone: paths, k-paths=K. Java: branch (default), exceptions.")
   Optional<String> criterion = Optional.empty();
 
   @Option(
@@ -162,6 +161,15 @@ final class GenerateCommand implements Callable<ExitStatus> {
           "A function in the file that has the same parameters and returns 0 for invalid inputs. It"
               + " adds no targets or paths. Proofs list it as an assumption.")
   String precondition = "";
+
+  @Option(
+      names = "--postcondition",
+      paramLabel = "FUNCTION",
+      description =
+          "A function of the file that returns 0 if a call has a wrong result. Farkas finds an"
+              + " input that violates it, or proves that none does. Its parameters are those of"
+              + " --oracle.")
+  String postcondition = "";
 
   @Option(
       names = "--seeds",
@@ -256,7 +264,8 @@ final class GenerateCommand implements Callable<ExitStatus> {
             new CallCounts(
                     calls.calls, Map.of(), precondition.isEmpty() ? Set.of() : Set.of(precondition))
                 .with(FurtherArguments.general(calls.variadic()))
-                .withVolatileReads(calls.volatileReads),
+                .withVolatileReads(calls.volatileReads)
+                .with(postcondition()),
             wrap,
             allowUncontained),
         functions,
@@ -290,40 +299,16 @@ final class GenerateCommand implements Callable<ExitStatus> {
   }
 
   private Criterion criterion() {
-    String criterion = this.criterion.orElse("mcdc");
-    return Criterion.named(criterion)
-        .orElseThrow(
-            () -> {
-              List<String> parts = List.of(criterion.split(",", -1));
-              if (parts.size() > 1 && parts.stream().anyMatch(GenerateCommand::ofPaths)) {
-                return DiagnosticException.user(
-                    "bad-option",
-                    ("in --criterion '%s': paths and k-paths=K"
-                            + " cannot be combined with other criteria")
-                        .formatted(criterion),
-                    "use a separate run for the other criteria");
-              }
-              if (ofPaths(criterion) && !criterion.equals("paths")) {
-                return DiagnosticException.user(
-                    "bad-option",
-                    "--criterion '%s': K in k-paths=K must be an integer from 1 to 999999"
-                        .formatted(criterion),
-                    "such as k-paths=2; paths has no limit");
-              }
-              if (parts.stream().allMatch(part -> Criterion.named(part).isPresent())) {
-                return DiagnosticException.user(
-                    "bad-option",
-                    "--criterion '%s' names a criterion twice".formatted(criterion),
-                    "name each criterion once");
-              }
-              String known =
-                  Criterion.ALL.stream().map(Criterion::name).collect(Collectors.joining(", "))
-                      + ", paths, k-paths=K";
-              return DiagnosticException.user(
-                  "bad-option",
-                  "there is no criterion '" + criterion + "'",
-                  "the choices are " + known);
-            });
+    return CriterionArgument.parse(criterion.orElse("mcdc"), postcondition);
+  }
+
+  private Optional<Postcondition> postcondition() {
+    Optional<String> name = ProbeCriterion.postcondition(criterion());
+    if (name.isPresent() && functions.size() != 1) {
+      throw DiagnosticException.user(
+          "bad-option", "--postcondition belongs to one function", "name it with --function");
+    }
+    return name.map(each -> shapes().postcondition(functions.getFirst(), each));
   }
 
   private ShapeOptions shapes() {
@@ -341,7 +326,7 @@ final class GenerateCommand implements Callable<ExitStatus> {
 
   /** Says so if tests can't call functions as they should. */
   private void checkCalls() {
-    calls.check(functions, ofPaths(criterion.orElse("")), countPaths, testComp());
+    calls.check(functions, CriterionArgument.ofPaths(criterion.orElse("")), countPaths, testComp());
   }
 
   private boolean testComp() {
@@ -358,7 +343,7 @@ final class GenerateCommand implements Callable<ExitStatus> {
   }
 
   private Optional<Path> seeds() {
-    if (!seeds.isEmpty() && ofPaths(criterion.orElse(""))) {
+    if (!seeds.isEmpty() && CriterionArgument.ofPaths(criterion.orElse(""))) {
       throw DiagnosticException.user(
           "bad-option", "--seeds cannot be used with a path criterion", "remove the option");
     }
@@ -376,10 +361,6 @@ final class GenerateCommand implements Callable<ExitStatus> {
           "the choices are plain, " + known);
     }
     return found;
-  }
-
-  private static boolean ofPaths(String name) {
-    return name.equals("paths") || name.startsWith("k-paths");
   }
 
   private Scope scope() {

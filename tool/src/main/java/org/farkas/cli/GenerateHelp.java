@@ -22,7 +22,7 @@ final class GenerateHelp {
   private static final List<Group> GROUPS =
       List.of(
           COMMON,
-          group("Code under test", "--with --scope --wrap --config"),
+          group("Code under test", "--with --scope --postcondition --wrap --config"),
           group("Project runs", "--include --exclude --callees --total-budget --require --accept"),
           group(
               "Inputs (C)",

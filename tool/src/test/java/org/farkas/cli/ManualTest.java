@@ -49,7 +49,9 @@ class ManualTest extends CommandLineFixture {
         assertThat(status).as("exit code before: %s%n%s", step.command(), said()).isZero();
         result = run(step.command());
       }
-      assertThat(shows(step.output(), result.output()))
+      // Progress lines come first, and their number depends on the load.
+String progress = step.command().startsWith("./farkas ") ? "...\n" : "";
+assertThat(shows(progress + step.output(), result.output()))
           .as(
               "%s%nprints%n%s%nbut the page has%n%s",
               step.command(), result.output(), step.output())

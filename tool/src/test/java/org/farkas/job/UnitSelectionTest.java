@@ -56,7 +56,7 @@ class UnitSelectionTest {
   @Test
   void withoutAChoiceTheUserIsAsked() {
     assertThatThrownBy(() -> select(false))
-        .hasMessageContaining("which function? sketch.c defines pump_step, clamp")
+        .hasMessageContaining("no function chosen; sketch.c defines pump_step, clamp")
         .hasMessageContaining("--all");
   }
 }
