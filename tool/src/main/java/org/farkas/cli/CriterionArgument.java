@@ -45,17 +45,18 @@ final class CriterionArgument {
     List<String> parts = List.of(names.split(",", -1));
     if (parts.size() > 1 && parts.stream().anyMatch(CriterionArgument::ofPaths)) {
       return refused(
-          "in --criterion '%s': paths and k-paths=K cannot be combined with other criteria".formatted(names),
+          "in --criterion '%s': paths and k-paths=K cannot be combined with other criteria"
+              .formatted(names),
           "use a separate run for the other criteria");
     }
     if (ofPaths(names)) {
       return refused(
-          "--criterion '%s': K in k-paths=K must be an integer from 1 to 999999"
-              .formatted(names),
+          "--criterion '%s': K in k-paths=K must be an integer from 1 to 999999".formatted(names),
           "such as k-paths=2; paths has no limit");
     }
     if (parts.stream().allMatch(part -> Criterion.named(part).isPresent())) {
-      return refused("--criterion '%s' names a criterion twice".formatted(names), "name each criterion once");
+      return refused(
+          "--criterion '%s' names a criterion twice".formatted(names), "name each criterion once");
     }
     return refused(
         "there is no criterion '" + names + "'",

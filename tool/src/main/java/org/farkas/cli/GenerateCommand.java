@@ -83,7 +83,11 @@ final class GenerateCommand implements Callable<ExitStatus> {
       names = "--criterion",
       paramLabel = "NAMES",
       description =
-          "What to cover; separate several with commas. C: mcdc (default), mcdc-unique-cause, statement, branch, condition, condition-decision, multiple-condition, values, unconstrained-edges, boundary, all-defs, all-uses, all-du-paths and other all-... data-flow criteria; or alone: paths, k-paths=K. Java: branch (default), exceptions.")
+          "What to cover; separate several with commas. C: mcdc (default), mcdc-unique-cause,"
+              + " statement, branch, condition, condition-decision, multiple-condition, values,"
+              + " unconstrained-edges, boundary, all-defs, all-uses, all-du-paths and other all-..."
+              + " data-flow criteria; or alone: paths, k-paths=K. Java: branch (default),"
+              + " exceptions.")
   Optional<String> criterion = Optional.empty();
 
   @Option(

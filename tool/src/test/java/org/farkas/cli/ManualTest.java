@@ -50,8 +50,8 @@ class ManualTest extends CommandLineFixture {
         result = run(step.command());
       }
       // Progress lines come first, and their number depends on the load.
-String progress = step.command().startsWith("./farkas ") ? "...\n" : "";
-assertThat(shows(progress + step.output(), result.output()))
+      String progress = step.command().startsWith("./farkas ") ? "...\n" : "";
+      assertThat(shows(progress + step.output(), result.output()))
           .as(
               "%s%nprints%n%s%nbut the page has%n%s",
               step.command(), result.output(), step.output())
