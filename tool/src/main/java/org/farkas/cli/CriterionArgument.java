@@ -45,21 +45,22 @@ final class CriterionArgument {
     List<String> parts = List.of(names.split(",", -1));
     if (parts.size() > 1 && parts.stream().anyMatch(CriterionArgument::ofPaths)) {
       return refused(
-          "in --criterion '%s': paths and k-paths=K stand alone".formatted(names),
-          "give the other criteria in a run of their own");
+          "in --criterion '%s': paths and k-paths=K cannot be combined with other criteria"
+              .formatted(names),
+          "use a separate run for the other criteria");
     }
     if (ofPaths(names)) {
       return refused(
-          "--criterion '%s': the K of k-paths=K is a whole number from 1 to 999999"
-              .formatted(names),
+          "--criterion '%s': K in k-paths=K must be an integer from 1 to 999999".formatted(names),
           "such as k-paths=2; paths has no limit");
     }
     if (parts.stream().allMatch(part -> Criterion.named(part).isPresent())) {
-      return refused("--criterion '%s' names one twice".formatted(names), "name each once");
+      return refused(
+          "--criterion '%s' names a criterion twice".formatted(names), "name each criterion once");
     }
     return refused(
         "there is no criterion '" + names + "'",
-        "there are "
+        "the choices are "
             + names().collect(Collectors.joining(", "))
             + ", all-du-paths=1 to 3, paths, k-paths=K");
   }

@@ -150,7 +150,7 @@ final class ProjectCommand {
     return DiagnosticException.user(
         "no-function-chosen",
         what + " for single functions, not for a project",
-        "choose with --function NAME, or take --all");
+        "use --function NAME or --all");
   }
 
   /** A criterion that is required is searched for too. */
@@ -163,7 +163,7 @@ final class ProjectCommand {
         .orElseThrow(
             () ->
                 DiagnosticException.user(
-                    "bad-option", "--require exceptions is for Java", "leave it out"));
+                    "bad-option", "--require exceptions is for Java", "remove the option"));
   }
 
   private ModuleOptions optionsOf(Path file) {

@@ -425,11 +425,11 @@ class FilesTest extends CommandLineFixture {
                 "--criterion", "branch", "--strategy", "explore"))
         .contains("no_way: v > 3 && v < 2 true infeasible", "one: errno == EIO true open");
     assertThat(result("one").findValuesAsText("reason").toString())
-        .contains("what errno after fgetc() gives");
+        .contains("the result of errno after fgetc()");
     assertThat(result("several").findValuesAsText("reason").toString())
-        .contains("what errno after fscanf() gives");
+        .contains("the result of errno after fscanf()");
     assertThat(result("copy").findValuesAsText("reason").toString())
-        .contains("what errno after strdup() gives");
+        .contains("the result of errno after strdup()");
     farkas("certify", results().resolve("no_way").toString());
     assertThat(said()).contains("1 of 1 certificate confirmed");
   }
@@ -466,7 +466,12 @@ class FilesTest extends CommandLineFixture {
         "--criterion",
         "statement");
     assertThat(said())
-        .contains("1 whose run goes wrong")
-        .containsPattern("Runs that go wrong[^\n]*\n  fault_01[^\n]*\n +a stream is used after it");
+        .contains("1 with a fault")
+        .containsPattern(
+            "Tests that fault after reaching their target[^\n"
+                + "]*\n"
+                + "  fault_01[^\n"
+                + "]*\n"
+                + " +a stream is used after it");
   }
 }

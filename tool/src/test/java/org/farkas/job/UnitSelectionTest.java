@@ -45,7 +45,7 @@ class UnitSelectionTest {
 
   @Test
   void theOnlyFunctionIsNamedAsSuch() {
-    assertThat(Suggestions.of("other", List.of("g"))).isEqualTo("there is only 'g'");
+    assertThat(Suggestions.of("other", List.of("g"))).isEqualTo("the only choice is 'g'");
   }
 
   @Test
@@ -56,7 +56,7 @@ class UnitSelectionTest {
   @Test
   void withoutAChoiceTheUserIsAsked() {
     assertThatThrownBy(() -> select(false))
-        .hasMessageContaining("which function? sketch.c defines pump_step, clamp")
+        .hasMessageContaining("no function chosen; sketch.c defines pump_step, clamp")
         .hasMessageContaining("--all");
   }
 }

@@ -20,6 +20,7 @@ import org.farkas.evolve.fitness.Breeder;
 import org.farkas.evolve.fitness.EvolutionOptions;
 import org.farkas.evolve.fitness.FitnessFunction;
 import org.farkas.evolve.fitness.Hybrid;
+import org.farkas.evolve.fitness.Optimiser;
 import org.farkas.evolve.fitness.Problem;
 import org.farkas.ir.Instruction;
 import org.farkas.model.OpenReason;
