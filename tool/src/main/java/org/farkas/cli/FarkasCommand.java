@@ -21,6 +21,6 @@ final class FarkasCommand implements Callable<ExitStatus> {
     throw DiagnosticException.user(
         "no-command",
         "no command given",
-        "use generate, list, replay, certify or doctor; see farkas --help");
+        "use generate, report, explain, list, replay, certify or doctor; see farkas --help");
   }
 }

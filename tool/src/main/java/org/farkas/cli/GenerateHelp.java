@@ -23,7 +23,9 @@ final class GenerateHelp {
       List.of(
           COMMON,
           group("Code under test", "--with --scope --postcondition --wrap --config"),
-          group("Project runs", "--include --exclude --callees --total-budget --require --accept"),
+          group(
+              "Project runs",
+              "--include --exclude --callees --total-budget --require --accept --format"),
           group(
               "Inputs (C)",
               "--range --length --string --buffer --not-null --alias --globals --precondition"
@@ -38,7 +40,7 @@ final class GenerateHelp {
           group(
               "Tuning of single strategies",
               "--coarsening --top-paths --retries --tree-solver --tree-repeats --loop-count"
-                  + " --export-lp --without"));
+                  + " --export-lp --without --algorithm --fitness --hybrid"));
 
   /** Longer option names get a line of their own. */
   private static final int NAME_COLUMNS = 22;

@@ -28,8 +28,8 @@ final class StrategyArguments {
           "The search strategy. portfolio (default) runs these in time slices: explore (symbolic"
               + " execution), bounded (bounded model checking), refine (abstraction refinement),"
               + " invariants and intervals (proofs only). Tests without proofs: levelling, cdg,"
-              + " levelling-cdg, trees, constraints (also for paths). Java: portfolio (default) or"
-              + " jtexpert.")
+              + " levelling-cdg, trees, evolve, constraints (also for paths). Java: portfolio"
+              + " (default) or jtexpert.")
   String name = Strategies.DEFAULT;
 
   @Option(

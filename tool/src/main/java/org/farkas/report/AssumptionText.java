@@ -65,6 +65,7 @@ public final class AssumptionText {
           rule(
               "weak definitions of (.*): no other file .*",
               "no other file overrides the weak definitions of $1"),
+          rule("implementation of the ranges of math.h: (.*)", "$1"),
           rule("locale of (.*): the locale is C's", "the locale is \"C\" for $1"),
           rule(
               "implementation of (.*): compares elements in the order .*",

@@ -15,7 +15,9 @@ import java.util.SequencedSet;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.base.SourceSpan;
 import org.farkas.job.Version;
+import org.farkas.report.PreconditionText;
 import org.farkas.report.coverage.Coverage;
 import org.farkas.report.coverage.FileCoverage;
 import org.jspecify.annotations.NullMarked;
@@ -78,13 +80,11 @@ final class CoverageReader {
       file(unit, each).addFinding(unit, each, rank);
     }
     for (JsonNode each : unit.get("requiredPreconditions")) {
+      String file = sources.name(sources.find(unit, each.path("file").asText()));
+      SourceSpan where = new SourceSpan(file, each.path("line").asInt(), 0);
       preconditions.add(
-          "%s:%d: %s: %s"
-              .formatted(
-                  sources.name(sources.find(unit, each.path("file").asText())),
-                  each.path("line").asInt(),
-                  each.path("parameter").asText(),
-                  each.path("message").asText()));
+          PreconditionText.of(
+              each.path("parameter").asText(), each.path("message").asText(), where));
     }
     addWarnings(unit);
   }

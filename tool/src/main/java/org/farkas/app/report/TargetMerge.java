@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.report.AssumptionText;
 import org.farkas.report.coverage.Explanation;
 import org.farkas.report.coverage.Status;
 import org.farkas.report.coverage.TargetResult;
@@ -119,6 +120,7 @@ final class TargetMerge {
         proved.stream()
             .flatMap(each -> each.item().path("assumptions").valueStream())
             .map(JsonNode::asText)
+            .map(AssumptionText::of)
             .distinct()
             .toList());
   }

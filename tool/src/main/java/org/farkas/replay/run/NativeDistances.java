@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import org.farkas.exec.memory.Cell;
 import org.farkas.jvm.agent.Distances;
 import org.farkas.proof.query.Outcome;
 import org.farkas.replay.build.NativeProgram;
@@ -39,7 +38,9 @@ final class NativeDistances implements DistanceRunner {
     long marks = 0;
     while (distances.size() < candidates.size() && crashes < MAX_CRASHES) {
       int end = Math.min(candidates.size(), distances.size() + MAX_CANDIDATES);
-      MessageReader answer = server.exchange(request(batch, candidates.subList(distances.size(), end)), TIMEOUT_MILLIS);
+      MessageReader answer =
+          server.exchange(
+              request(batch, candidates.subList(distances.size(), end)), TIMEOUT_MILLIS);
       boolean hung = answer.number() == RunAnswer.TIMED_OUT;
       marks += read(answer, batch.outcomes().size(), end, distances);
       crashes += hung ? MAX_CRASHES : distances.size() < end ? 1 : 0;
@@ -52,18 +53,22 @@ final class NativeDistances implements DistanceRunner {
 
   private byte[] request(Batch batch, List<long[]> candidates) {
     RunAddresses addresses = new RunAddresses(symbols, batch.base());
-    MessageWriter message = new RunRequest(program, symbols, batch.base(), addresses).writer(TIMEOUT_MILLIS);
+    MessageWriter message =
+        new RunRequest(program, symbols, batch.base(), addresses).writer(TIMEOUT_MILLIS);
     message.number(batch.precondition().flatMap(symbols::wrapper).orElse(0L));
     message.number(batch.forced() ? 1 : 0).number(batch.outcomes().size());
     for (Outcome outcome : batch.outcomes()) {
       switch (outcome) {
-        case OfCondition(int id, boolean value) -> message.number(2L * id + (value ? 1 : 0)).number(0).number(0);
+        case OfCondition(int id, boolean value) ->
+            message.number(2L * id + (value ? 1 : 0)).number(0).number(0);
         case OfSwitch(int id, long low, long high) -> message.number(~id).number(low).number(high);
       }
     }
     message.number(batch.cells().size());
-    for (Cell cell : batch.cells()) {
-      message.number(addresses.address(batch.base().object(cell.object())) + cell.offsetBytes()).number(cell.sizeBytes());
+    for (DistanceRunner.Cell cell : batch.cells()) {
+      message
+          .number(addresses.address(batch.base().object(cell.object())) + cell.offsetBytes())
+          .number(cell.sizeBytes());
     }
     message.number(candidates.size());
     for (long[] candidate : candidates) {
