@@ -263,7 +263,7 @@ class PathsCommandTest extends CommandLineFixture {
     assertThat(generate(text, "--function=unit", "--criterion=paths", "--oracle=judge"))
         .isEqualTo(2);
     assertThat(errors.toString())
-        .contains("what 'large' before the call is not available to 'judge'", "too large");
+        .contains("the value of 'large' before the call is not available to 'judge'", "too large");
   }
 
   @Test

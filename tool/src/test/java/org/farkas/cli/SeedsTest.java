@@ -115,7 +115,7 @@ class SeedsTest extends CommandLineFixture {
           + "|'f' has 3 parameters now, not 2",
       "int v; struct|long v; struct|has another type now",
       "static int mode|static long mode|'mode' has another type now",
-      "static int mode;|enum { mode = 4 };|the variable 'mode' any more",
+      "static int mode;|enum { mode = 4 };|the variable 'mode' no longer exists",
       "extern int sensor(int channel);|static int sensor(int channel) { return channel * 20;"
           + " }|'sensor' is no longer a stub",
     };
