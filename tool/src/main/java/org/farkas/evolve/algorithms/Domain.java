@@ -5,12 +5,7 @@ import java.util.stream.LongStream;
 import org.farkas.evolve.fitness.Gene;
 import org.jspecify.annotations.NullMarked;
 
-/**
- * Arithmetic on the values of a gene. Every result lies in the gene's range, and is never NaN.
- *
- * <p>The <em>position</em> of a value numbers the values in ascending order: an integer is its own
- * position, and neighbouring floating-point numbers have neighbouring positions.
- */
+/** Arithmetic on the values of a gene. Every result lies in the gene's range, and is never NaN. */
 @NullMarked
 final class Domain {
   /** Typical floating-point inputs have a magnitude between 2^-12 and 2^24. */
@@ -53,14 +48,7 @@ final class Domain {
   }
 
   long position(long value) {
-    return switch (gene.kind()) {
-      case INTEGER -> value;
-      case DOUBLE -> value < 0 ? value ^ Long.MAX_VALUE : value;
-      case FLOAT -> {
-        int bits = Float.floatToIntBits((float) number(value));
-        yield bits < 0 ? bits ^ Integer.MAX_VALUE : bits;
-      }
-    };
+    return gene.position(value);
   }
 
   /** The value at a position, or the nearest bound. */

@@ -1,6 +1,5 @@
 package org.farkas.evolve.fitness;
 
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -26,6 +25,9 @@ public enum FitnessFunction {
   /** f_RR: difficulty levels, and distances that are scaled before they are normalised. */
   ROYAL_ROAD("rr");
 
+  /** Higher ranks share one level, so that the sum of the levels stays finite. */
+  private static final int MAX_DOUBLINGS = 900;
+
   private final String label;
 
   FitnessFunction(String label) {
@@ -48,8 +50,7 @@ public enum FitnessFunction {
       }
       double near = normalised(distances[i]);
       return switch (this) {
-        case APPROACH_LEVEL ->
-            Arrays.stream(distances, 0, i).anyMatch(each -> each > 0) ? 0 : count - i + near;
+        case APPROACH_LEVEL -> isFirstFailing(distances, i) ? count - i + near : 0;
         case SYMBOLICALLY_ENHANCED -> near;
         case SYMBOLIC_WITH_LEVELS -> (count - i) * near;
         case DIFFICULTY_COEFFICIENT -> difficulty[i] * near;
@@ -57,6 +58,16 @@ public enum FitnessFunction {
         case ROYAL_ROAD -> levels[i] + normalised(distances[i] * difficulty[i]);
       };
     };
+  }
+
+  /** Looks backwards, so that the sum over all branches takes linear time. */
+  private static boolean isFirstFailing(double[] distances, int branch) {
+    for (int i = branch - 1; i >= 0; i--) {
+      if (distances[i] != 0) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Maps a distance into [0, 1] (Arcuri, 2010). */
@@ -76,10 +87,11 @@ public enum FitnessFunction {
             .toList();
     double[] levels = new double[count];
     for (int rank = 0; rank < count; rank++) {
+      int doublings = Math.min(rank, MAX_DOUBLINGS);
       levels[easiestFirst.get(rank)] =
           lexicographic
-              ? Math.scalb(count + 1.0, rank) - 1
-              : rank == 0 ? count : Math.scalb(count + 1.0, rank - 1);
+              ? Math.scalb(count + 1.0, doublings) - 1
+              : rank == 0 ? count : Math.scalb(count + 1.0, doublings - 1);
     }
     return levels;
   }

@@ -31,6 +31,21 @@ public record Gene(Kind kind, long least, long greatest) {
     return kind == Kind.INTEGER ? (double) value : Double.longBitsToDouble(value);
   }
 
+  /**
+   * Numbers the values in ascending order: an integer is its own position, and neighbouring
+   * floating-point numbers have neighbouring positions.
+   */
+  public long position(long value) {
+    return switch (kind) {
+      case INTEGER -> value;
+      case DOUBLE -> value < 0 ? value ^ Long.MAX_VALUE : value;
+      case FLOAT -> {
+        int bits = Float.floatToIntBits((float) number(value));
+        yield bits < 0 ? bits ^ Integer.MAX_VALUE : bits;
+      }
+    };
+  }
+
   /** The value of the domain that is nearest to a number. */
   public long nearest(double number) {
     if (kind == Kind.INTEGER) {
