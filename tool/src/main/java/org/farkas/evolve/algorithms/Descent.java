@@ -8,9 +8,9 @@ import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * A local search. It optimises one gene after the other, and then repeats their joint move. Where
- * that is slow, it follows the valley: it forces a step of one gene, lets the other genes repair
- * the damage, and extrapolates from the repaired points.
+ * A local search. It optimises one gene after the other, repeats their joint move, and tries
+ * Newton's method. Where that is slow, it follows the valley: it forces a step of one gene, lets
+ * the other genes repair the damage, and extrapolates from the repaired points.
  */
 @NullMarked
 final class Descent {
@@ -42,15 +42,21 @@ final class Descent {
 
   /** The best individual found from a start. */
   Individual from(Individual start) {
-    boolean repair = !problem.frozen().isEmpty();
+    boolean repair = problem.isRepair();
     int sweeps = repair ? MAX_REPAIR_SWEEPS : MAX_SWEEPS;
     int patience = repair ? 1 : IDLE_SWEEPS;
     Individual current = problem.view(start);
+    BitSet moved = new BitSet();
     for (int idle = 0; sweeps > 0 && idle < patience && !problem.endsAt(current); sweeps--) {
       Individual before = current;
       List<Integer> genes = problem.promisingGenes(current);
       current = PatternMove.best(sweep(current, genes), before, problem);
-      if (!current.advancesOn(before, GOOD_PROGRESS) && mayFollowValley(current, genes)) {
+      // However little it gains, a gene that improves for the first time may open the next one.
+      boolean novel = addChanges(before, current, moved);
+      if (!repair && !problem.endsAt(current) && (sweeps == MAX_SWEEPS || !novel)) {
+        current = polished(current, NewtonMove.from(current, problem));
+      }
+      if (!novel && !current.advancesOn(before, GOOD_PROGRESS) && mayFollowValley(current, genes)) {
         current = followValley(current, any(genes));
       }
       if (!repair) {
@@ -58,9 +64,20 @@ final class Descent {
             problem.evaluate(run.solved(current).stream().toList()).stream()
                 .reduce(current, Individual::orFitter);
       }
-      idle = current.advancesOn(before, PROGRESS) ? 0 : idle + 1;
+      idle = novel || current.advancesOn(before, PROGRESS) ? 0 : idle + 1;
     }
     return current;
+  }
+
+  /** Adds the genes in which two individuals differ to a set, and says whether it grew. */
+  private static boolean addChanges(Individual before, Individual after, BitSet genes) {
+    int known = genes.cardinality();
+    for (int gene = 0; gene < before.values().length; gene++) {
+      if (before.value(gene) != after.value(gene)) {
+        genes.set(gene);
+      }
+    }
+    return genes.cardinality() > known;
   }
 
   private Individual sweep(Individual start, List<Integer> genes) {
@@ -156,10 +173,14 @@ final class Descent {
         }
       }
     }
-    // A repair that has missed by a rounding error may be completed by the forced gene.
-    return !best.isFitterThan(near) || problem.endsAt(best)
-        ? best
-        : best.orFitter(sweep(near, problem.promisingGenes(near)));
+    return polished(best, near);
+  }
+
+  /** The fitter of two. A rival that has missed by a rounding error may only need another sweep. */
+  private Individual polished(Individual best, Individual rival) {
+    return best.isFitterThan(rival) && !problem.endsAt(best)
+        ? best.orFitter(sweep(rival, problem.promisingGenes(rival)))
+        : best.orFitter(rival);
   }
 
   private <E> E any(List<E> list) {

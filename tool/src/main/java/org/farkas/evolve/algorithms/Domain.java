@@ -82,6 +82,18 @@ final class Domain {
     return isInteger() ? stepped(value, addend) : nearest(number(value) + addend);
   }
 
+  /** Moves by a small step that is yet large enough to measure a slope; the sign is 1 or -1. */
+  long nudged(long value, int sign) {
+    double magnitude = Math.abs(number(value));
+    double step =
+        switch (gene.kind()) {
+          case INTEGER -> Math.max(1, magnitude * 0x1p-30);
+          case FLOAT -> Math.max(0x1p-4, magnitude) * 0x1p-12;
+          case DOUBLE -> Math.max(0x1p-4, magnitude) * 0x1p-26;
+        };
+    return plus(value, sign * step);
+  }
+
   /** What must be added to {@code from} to get {@code to}. */
   double difference(long from, long to) {
     return isInteger() ? gap(from, to) : number(to) - number(from);

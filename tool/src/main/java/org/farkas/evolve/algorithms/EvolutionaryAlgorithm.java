@@ -72,7 +72,13 @@ public final class EvolutionaryAlgorithm implements Optimiser {
     EvolutionStart<AnyGene<long[]>, Individual> state = EvolutionStart.of(first, 1);
     Individual mark = fittest(first);
     for (int idle = 0; idle < IDLE_GENERATIONS && !run.isOver(); idle++) {
-      state = engine.evolve(state).next();
+      long generation = state.generation();
+      List<Phenotype<AnyGene<long[]>, Individual>> solved =
+          run.solved(fittest(state.population())).stream()
+              .map(values -> phenotype(values, generation))
+              .toList();
+      state =
+          engine.evolve(EvolutionStart.of(state.population().append(solved), generation)).next();
       Individual best = fittest(state.population());
       if (best.advancesOn(mark, 0.99)) {
         mark = best;
@@ -106,8 +112,7 @@ public final class EvolutionaryAlgorithm implements Optimiser {
     for (int i = 0; i < parents.size(); i++) {
       Individual first = parents.get(i).fitness();
       Individual second = parents.get((i + 1) % parents.size()).fitness();
-      children.add(
-          phenotype(run.solved(first).orElseGet(() -> child(first, second, run)), generation));
+      children.add(phenotype(child(first, second, run), generation));
     }
     return new AltererResult<>(ISeq.of(children), children.size());
   }

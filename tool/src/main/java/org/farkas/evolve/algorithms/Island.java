@@ -109,7 +109,7 @@ final class Island {
         Individual parent = child[gene] == first.value(gene) ? first : second;
         child[gene] =
             adaptations.contains(Adaptation.MUTATION_VALUE)
-                ? Mutation.adaptive(child[gene], gene, parent, run)
+                ? Mutation.adaptive(gene, parent, adaptations.contains(Adaptation.EXTRA_STEPS), run)
                 : Mutation.breeder(child[gene], run.domain(gene), number, run.random());
       }
     }

@@ -12,6 +12,14 @@ final class Mutation {
   /** The least number of integers in an interval of the adaptive mutation. */
   private static final double MIN_INTERVAL = 50;
 
+  /** The share of the steps in the first two intervals that go to the interval's very end. */
+  private static final double EXACT_STEP_RATE = 0.25;
+
+  /** The shares of the steps that ignore the distances. */
+  private static final double FREE_STEP_RATE = 0.2;
+
+  private static final double FLOATING_FREE_STEP_RATE = 0.5;
+
   private Mutation() {}
 
   /**
@@ -35,8 +43,11 @@ final class Mutation {
   /**
    * EGAF's mutation: with probability 0.6 a step up to the least distance of the gene's failing
    * branches, with 0.3 one up to the greatest, and with 0.1 a larger one.
+   *
+   * @param extraSteps see {@link Adaptation#EXTRA_STEPS}
    */
-  static long adaptive(long value, int gene, Individual parent, SearchRun run) {
+  static long adaptive(int gene, Individual parent, boolean extraSteps, SearchRun run) {
+    long value = parent.value(gene);
     Domain domain = run.domain(gene);
     RandomGenerator random = run.random();
     double least = Double.POSITIVE_INFINITY;
@@ -48,12 +59,14 @@ final class Mutation {
         greatest = Math.max(greatest, distance);
       }
     }
-    double choice = random.nextDouble();
-    // A distance that is unknown, or beyond the domain, says nothing about the size of a step.
-    if (least > domain.width() || (choice >= 0.9 && !domain.isInteger())) {
+    // A distance that is unknown or beyond the domain says nothing about the size of a step.
+    double freeRate =
+        domain.isInteger() ? (extraSteps ? FREE_STEP_RATE : 0) : FLOATING_FREE_STEP_RATE;
+    if (least > domain.width() || random.nextDouble() < freeRate) {
       return domain.near(value, random);
     }
     greatest = Math.min(greatest, domain.width());
+    double choice = random.nextDouble();
     double from = choice < 0.6 ? 0 : choice < 0.9 ? least : greatest;
     double to = choice < 0.6 ? least : choice < 0.9 ? greatest : domain.width();
     double step =
@@ -64,6 +77,9 @@ final class Mutation {
                     + random.nextDouble()
                         * Math.max(to - from, Math.min(MIN_INTERVAL, domain.width())))
             : from + random.nextDouble() * (to - from);
+    if (extraSteps && choice < 0.9 && random.nextDouble() < EXACT_STEP_RATE) {
+      step = to;
+    }
     double sign = random.nextBoolean() ? 1 : -1;
     long moved = domain.plus(value, sign * step);
     return moved == value ? domain.stepped(value, sign) : moved;

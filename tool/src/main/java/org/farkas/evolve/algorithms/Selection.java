@@ -12,7 +12,7 @@ final class Selection {
   /** The expected number of times that the fittest individual is chosen, for one per individual. */
   private static final double PRESSURE = 1.7;
 
-  private static final int TOURNAMENT = 4;
+  private static final int TOURNAMENT = 10;
 
   private Selection() {}
 

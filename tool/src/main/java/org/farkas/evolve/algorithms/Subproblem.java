@@ -47,6 +47,11 @@ record Subproblem(SearchRun run, BitSet ignored, BitSet frozen) {
     return individual.ignoring(ignored);
   }
 
+  /** Whether it makes up for the forced step of a gene. */
+  boolean isRepair() {
+    return !frozen.isEmpty();
+  }
+
   boolean endsAt(Individual individual) {
     return individual.isHit() || run.isOver();
   }
