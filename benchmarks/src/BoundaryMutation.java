@@ -68,7 +68,8 @@ final class BoundaryMutation {
     Path file = folder.resolve(subject.required("file").asText());
     List<Generated> runs = new ArrayList<>();
     for (String criterion : List.of("mcdc", "mcdc,boundary")) {
-      List<String> options = new ArrayList<>(List.of("--criterion=" + criterion, "--budget=8s"));
+      List<String> options =
+          new ArrayList<>(List.of("--criterion=" + criterion, "--budget=3s", "--deterministic"));
       subject.path("arguments").forEach(each -> options.add(each.asText()));
       runs.add(Generated.of(root, scratch, file, subject.required("function").asText(), options));
     }

@@ -4,12 +4,13 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /** Measures the metaheuristics and fitness functions. Run through {@code benchmarks/search}. */
 @NullMarked
 public final class SearchStudy {
-  private static final List<String> PARTS = List.of("hardness", "genetic");
+  private static final List<String> PARTS = List.of("hardness", "genetic", "cases", "public");
   private static final String PAGE = "docs/strategies/evolve-figures.md";
 
   private SearchStudy() {}
@@ -20,9 +21,15 @@ public final class SearchStudy {
     List<String> parts = new ArrayList<>(List.of(arguments).subList(1, arguments.length));
     boolean write = parts.remove("--write");
     boolean all = parts.remove("--all");
+    Optional<Path> folder =
+        parts.stream()
+            .filter(each -> each.startsWith("--public="))
+            .findFirst()
+            .map(each -> Path.of(each.substring("--public=".length())));
+    parts.removeIf(each -> each.startsWith("--public="));
     if (!PARTS.containsAll(parts)) {
       System.err.println(
-          "usage: benchmarks/search [PART...] [--all] [--write]; the parts are "
+          "usage: benchmarks/search [PART...] [--all] [--public=DIR] [--write]; the parts are "
               + String.join(", ", PARTS));
       System.exit(2);
     }
@@ -36,6 +43,14 @@ public final class SearchStudy {
       switch (part) {
         case "hardness" -> tables.hardness(text);
         case "genetic" -> tables.genetic(text);
+        case "cases" -> new NumericFigures(root).cases(text);
+        case "public" -> {
+          if (folder.isEmpty()) {
+            System.err.println("public: skipped without --public=DIR");
+            continue;
+          }
+          new NumericFigures(root).publicCode(folder.get(), text);
+        }
         default -> throw new IllegalArgumentException("unknown part " + part);
       }
       System.out.println(text);

@@ -26,6 +26,7 @@ import org.farkas.testcase.ShapeOptions;
  * @param volatileReads how many reads of volatile objects have values of their own in runs of the
  *     function that is named so
  * @param foundWithZ3 whether Z3 refuted something in the search, so that it is no second opinion
+ * @param probed the functions to whose reach data-flow probes were limited; empty for no limit
  */
 public record CertificateBasis(
     String version,
@@ -42,7 +43,8 @@ public record CertificateBasis(
     Optional<String> precondition,
     FurtherArguments further,
     int volatileReads,
-    boolean foundWithZ3) {
+    boolean foundWithZ3,
+    Set<String> probed) {
   public CertificateBasis {
     others = List.copyOf(others);
     flags = List.copyOf(flags);

@@ -138,6 +138,7 @@ record Configured(GenerateOptions options, FunctionSections sections) {
         new CallCounts(options.calls(), calls, preconditions)
             .with(new FurtherArguments(options.contract().variadic(), variadic))
             .withVolatileReads(source.calls().volatileReads())
+            .onlyOf(options.functions())
             .with(
                 options.functions().stream()
                     .findFirst()

@@ -271,7 +271,8 @@ final class GenerateCommand implements Callable<ExitStatus> {
                     calls.calls, Map.of(), precondition.isEmpty() ? Set.of() : Set.of(precondition))
                 .with(FurtherArguments.general(calls.variadic()))
                 .withVolatileReads(calls.volatileReads)
-                .with(postcondition()),
+                .with(postcondition())
+                .onlyOf(functions),
             wrap,
             allowUncontained),
         functions,

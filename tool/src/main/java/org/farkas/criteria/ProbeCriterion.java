@@ -80,7 +80,7 @@ public record ProbeCriterion(
 
   /** Whether a proof that the target's label is unreachable makes the target infeasible. */
   public static boolean provable(DecisionModel source, Target target) {
-    return probeOf(source, target).map(Probe::provable).orElse(true);
+    return probeOf(source, target).flatMap(Probe::obstacle).isEmpty();
   }
 
   @Override
@@ -98,7 +98,8 @@ public record ProbeCriterion(
       Set<Integer> used = new HashSet<>();
       probes.forEach(each -> defUse(each).ifPresent(pair -> used.add(pair.definition())));
       Decisions.of(Decision.Kind.DEFINITION, source, functions).stream()
-          .filter(each -> !used.contains(defUse(each).orElseThrow().definition()))
+          .filter(
+              each -> defUse(each).filter(pair -> !used.contains(pair.definition())).isPresent())
           .forEach(probes::add);
     }
     return probes.stream()

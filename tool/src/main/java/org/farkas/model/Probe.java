@@ -8,13 +8,13 @@ import org.jspecify.annotations.NullMarked;
  * objective is met, so a search treats it like a statement.
  *
  * @param outcome the objective in words, such as {@code at the boundary}
- * @param provable false if the program may meet the objective without passing the mark; a proof
- *     that the mark is unreachable then says nothing
+ * @param obstacle why the program may meet the objective without passing the mark, if it may; a
+ *     proof that the mark is unreachable then says nothing
  */
 @NullMarked
-public record Probe(String outcome, Optional<DefUse> defUse, boolean provable) {
+public record Probe(String outcome, Optional<DefUse> defUse, Optional<String> obstacle) {
   public static Probe of(String outcome) {
-    return new Probe(outcome, Optional.empty(), true);
+    return new Probe(outcome, Optional.empty(), Optional.empty());
   }
 
   /**

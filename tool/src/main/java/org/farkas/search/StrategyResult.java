@@ -1,15 +1,18 @@
 package org.farkas.search;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.farkas.certificate.Certificate;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.ProbeCriterion;
 import org.farkas.criteria.Target;
 import org.farkas.model.OpenReason;
+import org.farkas.model.Probe;
 import org.farkas.schedule.RefinementCounts;
+import org.farkas.source.Postcondition;
 
 /**
  * What a strategy hands back beside the ledger.
@@ -84,7 +87,7 @@ public record StrategyResult(
    */
   public StrategyResult withoutDoubtfulProofs(Ledger ledger) {
     if (mismatches.isEmpty()) {
-      return withoutHiddenWrites(ledger);
+      return withoutUnfoundedProofs(ledger);
     }
     ledger.withdrawProofs(
         _ -> true,
@@ -93,25 +96,31 @@ public record StrategyResult(
     return withCertificates(List.of());
   }
 
-  /** A def-use pair whose probe may miss a run is not infeasible because the probe is. */
-  private StrategyResult withoutHiddenWrites(Ledger ledger) {
-    Set<String> doubtful =
-        ledger.targets().stream()
-            .filter(each -> !ProbeCriterion.provable(ledger.source(), each))
-            .map(Target::id)
-            .collect(Collectors.toSet());
-    if (doubtful.isEmpty()) {
-      return this;
+  /** A probe that runs cannot reach proves nothing if the program can meet its objective anyway. */
+  private StrategyResult withoutUnfoundedProofs(Ledger ledger) {
+    Optional<OpenReason> faultyCheck =
+        findings.stream()
+            .filter(each -> each.kind().equals(Postcondition.VIOLATED))
+            .findFirst()
+            .map(each -> new OpenReason.UndefinedBehaviour(each.message()));
+    Map<String, OpenReason> reasons = new HashMap<>();
+    for (Target target : ledger.targets()) {
+      ProbeCriterion.probeOf(ledger.source(), target)
+          .flatMap(Probe::obstacle)
+          .<OpenReason>map(OpenReason.Unsupported::new)
+          .or(() -> faultyCheck.filter(_ -> target.kind() == Target.Kind.POSTCONDITION))
+          .ifPresent(reason -> reasons.put(target.id(), reason));
     }
-    ledger.withdrawProofs(
-        each -> doubtful.contains(each.id()),
-        new OpenReason.Unsupported(
-            "a call or a write through a pointer may change the variable before the use"));
-    return withCertificates(
-        certificates.stream()
-            .map(each -> each.without(doubtful))
-            .filter(each -> !each.claims().isEmpty())
-            .toList());
+    Set.copyOf(reasons.values())
+        .forEach(
+            reason -> ledger.withdrawProofs(each -> reason.equals(reasons.get(each.id())), reason));
+    return reasons.isEmpty()
+        ? this
+        : withCertificates(
+            certificates.stream()
+                .map(each -> each.without(reasons.keySet()))
+                .filter(each -> !each.claims().isEmpty())
+                .toList());
   }
 
   private StrategyResult withCertificates(List<Certificate> others) {

@@ -1,5 +1,6 @@
 package org.farkas.source;
 
+import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -21,7 +22,8 @@ public record CallCounts(
     Set<String> preconditions,
     FurtherArguments further,
     int volatileReads,
-    Optional<Postcondition> postcondition) {
+    Optional<Postcondition> postcondition,
+    Set<String> units) {
 
   /** One call, whatever the function. */
   public static final CallCounts ONE = new CallCounts(1, Map.of(), Set.of());
@@ -33,22 +35,28 @@ public record CallCounts(
 
   /** Without further arguments. */
   public CallCounts(int general, Map<String, Integer> own, Set<String> preconditions) {
-    this(general, own, preconditions, FurtherArguments.NONE, 0, Optional.empty());
+    this(general, own, preconditions, FurtherArguments.NONE, 0, Optional.empty(), Set.of());
   }
 
   /** The same with other arguments for variadic functions. */
   public CallCounts with(FurtherArguments others) {
-    return new CallCounts(general, own, preconditions, others, volatileReads, postcondition);
+    return new CallCounts(general, own, preconditions, others, volatileReads, postcondition, units);
   }
 
   /** The same with values for so many reads of volatile objects. */
   public CallCounts withVolatileReads(int reads) {
-    return new CallCounts(general, own, preconditions, further, reads, postcondition);
+    return new CallCounts(general, own, preconditions, further, reads, postcondition, units);
   }
 
   /** The same with a check after each call of one function. */
   public CallCounts with(Optional<Postcondition> check) {
-    return new CallCounts(general, own, preconditions, further, volatileReads, check);
+    return new CallCounts(general, own, preconditions, further, volatileReads, check, units);
+  }
+
+  /** The same if tests call only these functions, so that others need no data-flow probes. */
+  public CallCounts onlyOf(Collection<String> functions) {
+    return new CallCounts(
+        general, own, preconditions, further, volatileReads, postcondition, Set.copyOf(functions));
   }
 
   /** How often tests may call a function. A program's {@code main} is called once. */

@@ -2,8 +2,6 @@ package org.farkas.source;
 
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -13,15 +11,16 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record Postcondition(String unit, String function, Map<String, Long> lengths) {
-  /** The text of the assertion that fails in the instrumented program, before the name. */
+  /** The text of the assertion that fails in the instrumented program begins with this. */
   public static final String ASSERTION = "__farkas_postcondition ";
 
   /** The kind of the finding. */
   public static final String VIOLATED = "postcondition violated";
 
-  /** The postcondition that has failed, given the message of a failed assertion. */
+  /** How a postcondition has failed, if the message of an assertion is about one. */
   public static Optional<String> violatedIn(String message) {
-    Matcher name = Pattern.compile(ASSERTION + "([\\w$]+)").matcher(message);
-    return name.find() ? Optional.of(name.group(1)) : Optional.empty();
+    return Optional.of(message)
+        .filter(each -> each.startsWith(ASSERTION))
+        .map(each -> each.substring(ASSERTION.length()));
   }
 }

@@ -22,6 +22,8 @@ class ProbeCriteriaTest extends CommandLineFixture {
       }
       int counted(int old_calls) { return calls != old_calls; }
       int any_index(const int *old_a, int n) { return old_a[n] == 0; }
+      int inverse(int n, int result) { return result == 0 || 9 / (n - 7) + 1; }
+      int twice(int n) { return n == 7; }
       int first(int n) { if (n > 5) return less(n, 0); return 0; }
       int shares_helper(int n, int result) { return less(n, n + (n < 9)) >= result; }
       """;
@@ -65,9 +67,9 @@ class ProbeCriteriaTest extends CommandLineFixture {
           return y;
         }
         """,
-        "--all",
-        "--criterion",
-        "all-c-uses");
+        "--function=f",
+        "--function=g",
+        "--criterion=all-c-uses");
     assertThat(items("f"))
         .containsExactly(
             "p 6>7 covered",
@@ -146,6 +148,16 @@ class ProbeCriteriaTest extends CommandLineFixture {
     assertThat(result("order").at("/findings/0/kind").asText()).isEqualTo("postcondition violated");
     assertThat(Files.readString(results().resolve("order/tests/findings_order.c")))
         .contains("calls = 1;", "if (counted(calls_old) == 0)");
+  }
+
+  @Test
+  void aPostconditionThatFaultsDoesNotHold() throws IOException {
+    generate(CLAMP, "--function", "twice", "--postcondition", "inverse");
+    assertThat(notCovered(result("twice"))).containsExactly("inverse violated open");
+    assertThat(result("twice").at("/findings/0/message").asText())
+        .startsWith("inverse() has undefined behaviour: division by zero");
+    assertThat(Files.readString(results().resolve("twice/tests/findings_twice.c")))
+        .contains("inverse(7, result)");
   }
 
   @Test

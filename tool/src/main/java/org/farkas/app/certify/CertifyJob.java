@@ -269,7 +269,8 @@ public final class CertifyJob {
         .map(each -> new CallCounts(1, Map.of(each.function(), each.calls()), preconditions))
         .orElse(CallCounts.ONE)
         .with(basis.further())
-        .withVolatileReads(basis.volatileReads());
+        .withVolatileReads(basis.volatileReads())
+        .onlyOf(basis.probed());
   }
 
   private void refuse(Stored stored, String why) {
@@ -353,7 +354,7 @@ public final class CertifyJob {
     if (proved < questions) {
       user.note(
           ("%s, %s: %d of %d exported queries have no DRAT proof: they use floating point, or are"
-               + " too hard for a SAT solver")
+                  + " too hard for a SAT solver")
               .formatted(stored.unit(), stored.certificate().id(), questions - proved, questions));
     }
   }

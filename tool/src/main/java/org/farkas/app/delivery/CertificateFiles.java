@@ -1,11 +1,13 @@
 package org.farkas.app.delivery;
 
 import java.util.Locale;
+import java.util.Set;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.SourceRequest;
 import org.farkas.app.StoredPaths;
 import org.farkas.certificate.CertificateBasis;
 import org.farkas.job.Version;
+import org.farkas.model.Decision;
 import org.jspecify.annotations.NullMarked;
 
 /** The certificates of a function as files. */
@@ -34,7 +36,10 @@ public final class CertificateFiles {
         options.precondition(),
         source.calls().further(),
         source.calls().volatileReads(),
-        foundWithZ3);
+        foundWithZ3,
+        source.onRequest().stream().anyMatch(Decision.Kind::dataFlow)
+            ? source.calls().units()
+            : Set.of());
   }
 
   /** The path of a certificate within its function's folder. */

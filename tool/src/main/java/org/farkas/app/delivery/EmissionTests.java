@@ -37,7 +37,17 @@ final class EmissionTests {
           planned.reasons().stream()
               .limit(1)
               .anyMatch(target -> target.kind() == Target.Kind.ENTRY);
-      String title = function + (onlyEntered ? " runs" : ": " + title(planned));
+      String title =
+          function
+              + (onlyEntered
+                  ? " runs"
+                  : ": "
+                      + planned.reasons().stream()
+                          .limit(1)
+                          .filter(target -> target.kind() == Target.Kind.DEF_USE)
+                          .map(target -> target.text() + " is used")
+                          .findFirst()
+                          .orElse(title(planned)));
       EmissionTest test =
           EmissionTest.of(id(planned.name()), title, candidate.inputs(), candidate.run(), List.of())
               .skipping(Masks.of(candidate.unknown()));

@@ -133,7 +133,8 @@ public final class ReplayJob {
     return new CallCounts(1, most == 1 ? Map.of() : Map.of(suite.function(), most), Set.of())
         .with(
             types.isEmpty() ? FurtherArguments.NONE : FurtherArguments.of(suite.function(), types))
-        .withVolatileReads(reads(suite));
+        .withVolatileReads(reads(suite))
+        .onlyOf(Set.of(suite.function()));
   }
 
   /** How many reads of volatile objects have values; suites of earlier versions say nothing. */

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import org.farkas.base.SourceSpan;
 import org.farkas.base.json.JsonText;
@@ -129,6 +130,13 @@ public final class CertificateJson {
     json.writeEndArray();
     json.writeBooleanField("foundWithZ3", basis.foundWithZ3());
     further(json, basis.further());
+    if (!basis.probed().isEmpty()) {
+      json.writeArrayFieldStart("probed");
+      for (String function : new TreeSet<>(basis.probed())) {
+        json.writeString(function);
+      }
+      json.writeEndArray();
+    }
     if (basis.volatileReads() > 0) {
       json.writeNumberField("volatileReads", basis.volatileReads());
     }

@@ -11,6 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.SourceSpan;
@@ -133,7 +134,8 @@ public final class CertificateReader {
         Optional.ofNullable(JsonMembers.member(node, "precondition").textValue()),
         further(node),
         volatileReads(node),
-        JsonMembers.flag(node, "foundWithZ3"));
+        JsonMembers.flag(node, "foundWithZ3"),
+        node.path("probed").valueStream().map(JsonNode::asText).collect(Collectors.toSet()));
   }
 
   private static Decision.Kind mark(JsonNode name) {

@@ -1,5 +1,6 @@
 package org.farkas.frontend.clang;
 
+import static org.bytedeco.llvm.global.clang.*;
 import static org.bytedeco.llvm.global.clang.CXCursor_FunctionDecl;
 
 import java.io.IOException;
@@ -52,14 +53,10 @@ import org.farkas.source.CompilerChoices;
 import org.farkas.source.DataModel;
 import org.farkas.source.FurtherArguments;
 import org.farkas.source.Imports;
-import org.farkas.source.Postcondition;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
 import org.farkas.source.VolatileReads;
 import org.farkas.source.WeakDefinitions;
-
-import static org.bytedeco.llvm.global.clang.*;
-
 
 /**
  * Reads a C file with libclang: its source model and its instrumented copy. One file at a time in a
@@ -80,7 +77,7 @@ final class SourceReader {
   private final boolean whole;
   private final FurtherArguments further;
   private final int volatileReads;
-  private final Optional<Postcondition> postcondition;
+  private final CallCounts calls;
 
   private SourceReader(
       ClangTools tools,
@@ -91,7 +88,7 @@ final class SourceReader {
       boolean whole,
       CallCounts calls) {
     this.further = calls.further();
-    this.postcondition = calls.postcondition();
+    this.calls = calls;
     this.volatileReads = calls.volatileReads();
     this.onRequest = Set.copyOf(onRequest);
     this.marks = marks;
@@ -260,7 +257,7 @@ final class SourceReader {
     FixedAddresses addresses = new FixedAddresses(types);
     DeclarationReader reader = new DeclarationReader(unit, describer);
     DecisionFinder finder = new DecisionFinder(original, text, onRequest, volatileReads > 0);
-    Probes probes = new Probes(original, text, onRequest, postcondition);
+    Probes probes = new Probes(original, text, onRequest, calls.postcondition(), calls.units());
     finder.observe(probes::look);
     List<Instrumenter.Definition> definitions = new ArrayList<>();
     Set<String> wideBitFields = new LinkedHashSet<>();

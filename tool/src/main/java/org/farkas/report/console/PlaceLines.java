@@ -66,7 +66,7 @@ final class PlaceLines {
     return switch (item.kind()) {
       case CONDITION, DECISION, CASE, ROW, PAIR, VALUE, STATEMENT, EXCEPTION, DEF_USE, BOUNDARY ->
           "`" + item.text() + "`";
-      case POSTCONDITION -> "postcondition `" + item.text() + "`";
+      case POSTCONDITION -> "a violation of postcondition `" + item.text() + "`";
       case ENTRY -> "function `" + item.text() + "`";
       case PATH -> "path " + item.text();
     };
@@ -96,20 +96,12 @@ final class PlaceLines {
 
   private static Outcome outcome(Report.Item item) {
     return switch (item.kind()) {
-      case CONDITION,
-          DECISION,
-          VALUE,
-          STATEMENT,
-          ENTRY,
-          EXCEPTION,
-          DEF_USE,
-          BOUNDARY,
-          POSTCONDITION ->
+      case CONDITION, DECISION, VALUE, STATEMENT, ENTRY, EXCEPTION, DEF_USE, BOUNDARY ->
           new Outcome(" ", item.outcome());
       case CASE -> new Outcome(" ", "taken");
       case ROW -> new Outcome(" evaluated as ", item.outcome());
       case PAIR -> new Outcome(" ", "independent effect");
-      case PATH -> new Outcome("", "");
+      case PATH, POSTCONDITION -> new Outcome("", "");
     };
   }
 }

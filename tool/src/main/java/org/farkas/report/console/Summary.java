@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.farkas.criteria.ProbeCriterion;
 import org.farkas.criteria.Verdict;
 import org.farkas.model.Assumption;
 import org.farkas.report.AssumptionText;
@@ -103,6 +104,9 @@ public final class Summary {
       return;
     }
     for (String name : report.criteria()) {
+      if (name.startsWith(ProbeCriterion.ofPostcondition(""))) {
+        continue; // its verdict has a line of its own
+      }
       Totals of = report.totalsOf(name);
       line(
           "  %s: %d of %s covered, %s%d open; %s"

@@ -202,7 +202,8 @@ public final class Confirmer {
     boolean clean =
         RunComparison.isClean(concrete.end()) && RunComparison.agree(concrete.end(), run.end())
             || neverReturns && hangs(concrete.end(), run.end());
-    faults.record(concrete.end(), inputs, run);
+    PathEnd end = PostconditionFaults.end(task.source(), concrete);
+    faults.record(end, inputs, run);
     Ledger.Credit credit = ledger.preview(usable);
     if (!crediting || !credit.addsSomething() && !(keep && clean)) {
       return false;
@@ -219,7 +220,7 @@ public final class Confirmer {
     }
     UnknownBytes unknown = UnknownBytes.of(concrete);
     if (!clean) {
-      Optional<String> fault = Optional.of(RunComparison.fault(concrete.end(), run.end()));
+      Optional<String> fault = Optional.of(RunComparison.fault(end, run.end()));
       boolean stopped = run.end().kind() == RunEnd.Kind.TIMEOUT && !shownToHang(run, concrete);
       Held held =
           new Held(new Candidate(-1, inputs, run, unknown, usable, fault), concrete.end(), stopped);

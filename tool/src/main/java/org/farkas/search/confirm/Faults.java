@@ -67,12 +67,7 @@ public final class Faults {
         if (aborted.failedAssertion()) {
           Optional<String> violated = Postcondition.violatedIn(aborted.message());
           String kind = violated.isPresent() ? Postcondition.VIOLATED : FAILING_ASSERTION;
-          find(
-              kind,
-              aborted.where(),
-              violated.map(name -> name + "() returns 0").orElse(aborted.message()),
-              inputs,
-              run);
+          find(kind, aborted.where(), violated.orElse(aborted.message()), inputs, run);
         }
       }
       case PathEnd.Bound bound -> {

@@ -49,7 +49,7 @@ public final class EvolveSearch implements Search {
   private static final long FIRST_EVALUATIONS = 6_000;
   private static final int MAX_DOUBLINGS = 5;
   private static final long ATTEMPT_MILLIS = 400;
-  private static final long JOINS_AFTER_MILLIS = 1_500;
+  private static final long JOINS_AFTER_MILLIS = 500;
   private static final long JOINS_WITH_FLOATS_AFTER_MILLIS = 100;
 
   private final UnitTask task;
@@ -64,9 +64,18 @@ public final class EvolveSearch implements Search {
   private boolean unavailable;
 
   /** What is prepared in the first time slice; most units never need it. */
-  private record Tools(DistanceRunner runner, BranchChains chains, ProgramConstants constants, StartingTests starts) {}
+  private record Tools(
+      DistanceRunner runner,
+      BranchChains chains,
+      ProgramConstants constants,
+      StartingTests starts) {}
 
-  private EvolveSearch(UnitTask task, Confirmer confirmer, SolverStatistics statistics, EvolutionOptions options, boolean alone) {
+  private EvolveSearch(
+      UnitTask task,
+      Confirmer confirmer,
+      SolverStatistics statistics,
+      EvolutionOptions options,
+      boolean alone) {
     this.task = task;
     this.confirmer = confirmer;
     this.statistics = statistics;
@@ -77,7 +86,9 @@ public final class EvolveSearch implements Search {
 
   /** The strategy. It uses no other search, and no random inputs of the portfolio. */
   public static Strategy strategy(EvolutionOptions options) {
-    Search.Factory search = (task, confirmer, statistics) -> new EvolveSearch(task, confirmer, statistics, options, true);
+    Search.Factory search =
+        (task, confirmer, statistics) ->
+            new EvolveSearch(task, confirmer, statistics, options, true);
     return new Strategy(NAME, List.of(search), Strategy.RandomUse.NEVER);
   }
 
@@ -104,13 +115,15 @@ public final class EvolveSearch implements Search {
 
   @Override
   public void continueWith(Predicate<Target> targets, Budget budget) {
-    wanted = targets; advance(budget);
+    wanted = targets;
+    advance(budget);
   }
 
   @Override
   public boolean advance(Budget budget) {
     while (!budget.exhausted()) {
-      Optional<Label> next = goals().min(Comparator.comparingInt(each -> attempts.getOrDefault(each, 0)));
+      Optional<Label> next =
+          goals().min(Comparator.comparingInt(each -> attempts.getOrDefault(each, 0)));
       Optional<Tools> ready = next.flatMap(_ -> tools());
       if (ready.isEmpty()) {
         return false;
@@ -122,8 +135,16 @@ public final class EvolveSearch implements Search {
 
   private Optional<Tools> tools() {
     if (tools == null && !unavailable) {
-      tools = task.runner().distances()
-              .map(runner -> new Tools(runner, new BranchChains(task, random), ProgramConstants.of(task.module(), task.functions()), new StartingTests(task, confirmer, random)))
+      tools =
+          task.runner()
+              .distances()
+              .map(
+                  runner ->
+                      new Tools(
+                          runner,
+                          new BranchChains(task, random),
+                          ProgramConstants.of(task.module(), task.functions()),
+                          new StartingTests(task, confirmer, random)))
               .orElse(null);
       unavailable = tools == null;
     }
@@ -136,13 +157,21 @@ public final class EvolveSearch implements Search {
     if (open.isEmpty()) {
       return Stream.empty();
     }
-    Set<String> inScope = task.ledger().targets().stream().map(Target::function).collect(Collectors.toSet());
+    Set<String> inScope =
+        task.ledger().targets().stream().map(Target::function).collect(Collectors.toSet());
     Set<Label> seen = new LinkedHashSet<>();
-    task.ledger().rows().keySet().forEach(row -> seen.add(new Label.DecisionOutcome(row.decision(), row.outcome())));
+    task.ledger()
+        .rows()
+        .keySet()
+        .forEach(row -> seen.add(new Label.DecisionOutcome(row.decision(), row.outcome())));
     Stream<Label> ofCallees =
         seen.stream()
             .map(Label.DecisionOutcome.class::cast)
-            .filter(each -> task.source().decisions().get(each.decision()).counts() && !inScope.contains(task.source().decisions().get(each.decision()).function()))
+            .filter(
+                each ->
+                    task.source().decisions().get(each.decision()).counts()
+                        && !inScope.contains(
+                            task.source().decisions().get(each.decision()).function()))
             .<Label>map(each -> new Label.DecisionOutcome(each.decision(), !each.outcome()))
             .filter(each -> !seen.contains(each));
     return Stream.concat(open.stream().map(Target::label), ofCallees);
@@ -156,7 +185,9 @@ public final class EvolveSearch implements Search {
       confirmer.confirm(genome.base());
       return;
     }
-    NativeProblem problem = new NativeProblem(ready.runner(), genome, chain, task.precondition().map(Precondition::name), budget);
+    NativeProblem problem =
+        new NativeProblem(
+            ready.runner(), genome, chain, task.precondition().map(Precondition::name), budget);
     RandomBreeder breeder = new RandomBreeder(genome, ready.constants());
     problem.measure(breeder, random);
     if (options.algorithm().isEmpty()) {
@@ -173,23 +204,38 @@ public final class EvolveSearch implements Search {
       }
     }
     Hybrid hybrid = options.hybrid().orElse(Hybrid.NONE);
-    Optional<Target> target = task.ledger().undecided().stream().filter(each -> each.label().equals(goal)).findFirst();
+    Optional<Target> target =
+        task.ledger().undecided().stream().filter(each -> each.label().equals(goal)).findFirst();
     if (hybrid == Hybrid.NONE || target.isEmpty()) {
       optimise(problem, genome, breeder, number);
       return;
     }
-    try (ConstraintBreeder solving = new ConstraintBreeder(task, target.get(), genome, breeder, hybrid, statistics)) {
+    try (ConstraintBreeder solving =
+        new ConstraintBreeder(task, target.get(), genome, breeder, hybrid, statistics)) {
       optimise(problem, genome, solving, number);
     }
   }
 
   private void optimise(Problem problem, Genome genome, Breeder breeder, int number) {
     Algorithm algorithm =
-        Stream.of(Algorithm.values()).filter(each -> options.algorithm().equals(Optional.of(each.label()))).findFirst()
+        Stream.of(Algorithm.values())
+            .filter(each -> options.algorithm().equals(Optional.of(each.label())))
+            .findFirst()
             .orElse(number % 3 == 2 ? Algorithm.EGAF : Algorithm.AVM);
-    FitnessFunction fitness = options.fitness().orElse(algorithm == Algorithm.AVM ? FitnessFunction.SYMBOLICALLY_ENHANCED : algorithm == Algorithm.ANNEALING ? FitnessFunction.DIFFICULTY_LEVEL : FitnessFunction.ROYAL_ROAD);
+    FitnessFunction fitness =
+        options
+            .fitness()
+            .orElse(
+                algorithm == Algorithm.AVM
+                    ? FitnessFunction.SYMBOLICALLY_ENHANCED
+                    : algorithm == Algorithm.ANNEALING
+                        ? FitnessFunction.DIFFICULTY_LEVEL
+                        : FitnessFunction.ROYAL_ROAD);
     long evaluations = FIRST_EVALUATIONS << Math.min(number, MAX_DOUBLINGS);
-    Optimiser.Result result = algorithm.optimiser().search(problem, fitness.of(problem.branches()), breeder, evaluations, random);
+    Optimiser.Result result =
+        algorithm
+            .optimiser()
+            .search(problem, fitness.of(problem.branches()), breeder, evaluations, random);
     if (result.hit()) {
       confirm(genome.test(result.best()));
     }
@@ -204,9 +250,14 @@ public final class EvolveSearch implements Search {
   @Override
   public void explainOpenTargets() {
     for (Target target : alone ? task.ledger().undecided() : List.<Target>of()) {
-      task.ledger().markOpen(target,
-              unavailable ? new OpenReason.Unsupported("the program could not be built with branch distances")
-                  : new OpenReason.OutOfBudget("the search found no test, which proves nothing; try the default strategy"),
+      task.ledger()
+          .markOpen(
+              target,
+              unavailable
+                  ? new OpenReason.Unsupported(
+                      "the program could not be built with branch distances")
+                  : new OpenReason.OutOfBudget(
+                      "the search found no test, which proves nothing; try the default strategy"),
               SourceSpan.UNKNOWN);
     }
   }

@@ -23,6 +23,7 @@ import org.farkas.search.UnitTask;
 import org.farkas.search.UnknownBytes;
 import org.farkas.search.confirm.BoundaryMutants;
 import org.farkas.search.confirm.RunComparison;
+import org.farkas.source.Postcondition;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
@@ -196,7 +197,9 @@ public final class SuiteSimplifier {
               PathEnd.Cut _ ->
               before.message();
         };
-    return new Finding(before.kind(), before.where(), message, simpler, confirmed);
+    boolean ofCheck = before.kind().equals(Postcondition.VIOLATED);
+    return new Finding(
+        before.kind(), before.where(), ofCheck ? before.message() : message, simpler, confirmed);
   }
 
   private InputVector shrink(InputVector inputs, Essence essence) {

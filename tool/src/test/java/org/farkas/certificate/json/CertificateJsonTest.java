@@ -50,7 +50,8 @@ class CertificateJsonTest {
           Optional.of("meant"),
           FurtherArguments.of("log", List.of("int", "const char *")),
           3,
-          true);
+          true,
+          Set.of("f"));
 
   private static Certificate certificate() {
     ExplorationTreeBuilder<String> tree = new ExplorationTreeBuilder<>();

@@ -249,7 +249,7 @@ final class GeneratedFunction {
   }
 
   private void finish(List<String> pending, String outcome, String step) {
-    pending.forEach(each -> reached.add(each + ", then " + outcome));
+    pending.forEach(each -> reached.add(each + " (" + outcome + ")"));
     uses = reached::add;
     steps.add(step);
   }
@@ -337,7 +337,7 @@ final class GeneratedFunction {
   private void use(String place, String variable) {
     Definition last = definitions.get(variable);
     if (last != null) {
-      String pair = "%s %s used from line %d".formatted(place, variable, last.line());
+      String pair = "%s %s defined in line %d".formatted(place, variable, last.line());
       List<String> path = steps.subList(last.step(), steps.size());
       reached.add("%d %s used".formatted(last.line(), variable));
       uses.accept(pair);

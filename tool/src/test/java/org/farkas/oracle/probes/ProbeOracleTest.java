@@ -59,7 +59,7 @@ class ProbeOracleTest {
   @Sampled(every = 29)
   void thePortfolioDecidesGeneratedFunctions(int file) throws IOException {
     Map<String, Integer> counts = check(file, Strategies.named(Strategies.DEFAULT));
-    System.out.println("file " + file + ": " + counts);
+
     assertThat(counts).containsKey("Covered");
     assertThat(counts.getOrDefault("Open", 0)).isLessThan(counts.get("Covered") / 10 + 1);
   }
@@ -77,7 +77,7 @@ class ProbeOracleTest {
   @InTier(Tier.ALL)
   void everyStrategyCoversPairs(Strategy strategy) throws IOException {
     Map<String, Integer> counts = check(0, strategy);
-    System.out.println(strategy.name() + ": " + counts);
+
     assertThat(counts).containsKey("Covered");
   }
 
@@ -152,7 +152,7 @@ class ProbeOracleTest {
                 each ->
                     listed.contains(each)
                         ? each
-                        : each.replaceFirst("along [^,]*", "along a longer path"))
+                        : each.replaceFirst("along \\S+( \\d\\S*)*", "along a longer path"))
             .collect(Collectors.toSet());
     List<String> wrong = new ArrayList<>();
     occurring.stream()

@@ -113,6 +113,7 @@ final class SuiteSelection {
     Target target = reasons.getFirst();
     return switch (target.kind()) {
       case ENTRY -> "runs";
+      case DEF_USE -> TestNames.words(target.text() + " used");
       case SWITCH_CASE -> TestNames.words(target.text());
       default -> TestNames.words(target.text() + " " + target.outcome());
     };

@@ -14,6 +14,11 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 record Branch(int key, Stretch stretch, int line, Optional<SwitchInfo> labels) {
+  @Override
+  public int hashCode() {
+    return key;
+  }
+
   int outcomes() {
     return labels.map(each -> each.cases().size()).orElse(2);
   }

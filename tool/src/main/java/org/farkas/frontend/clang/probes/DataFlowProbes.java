@@ -25,6 +25,12 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class DataFlowProbes {
+  private static final String HIDDEN_WRITE =
+      "a call or a write through a pointer may change the variable before the use";
+
+  /** The work and the text grow with the product of a function's variables and nodes. */
+  private static final long MAX_SIZE = 1_000_000;
+
   private final Context context;
   private final FunctionEvents function;
   private final Variable variable;
@@ -33,6 +39,7 @@ final class DataFlowProbes {
   private final List<Decision.Kind> pathKinds;
   private final Map<Event.Access, Counterparts> captured = new HashMap<>();
 
+  private final Map<Event, HiddenWrites.Kind> hidden = new HashMap<>();
   private final List<Integer> lines = new ArrayList<>();
 
   /** What all variables of a file share. */
@@ -58,13 +65,30 @@ final class DataFlowProbes {
   }
 
   static void add(Context context, FunctionEvents function) {
+    if ((long) function.variables().size() * function.graph().successors().size() > MAX_SIZE) {
+      addUntracked(context, function);
+      return;
+    }
     TrackingText text = new TrackingText(context.marks());
     function.variables().forEach(each -> new DataFlowProbes(context, function, each, text).add());
     text.insert(function.body());
   }
 
+  /** One target of each kind stands for all pairs, and stays open. */
+  private static void addUntracked(Context context, FunctionEvents function) {
+    for (Decision.Kind kind :
+        context.kinds().stream().filter(Decision.Kind::dataFlow).sorted().toList()) {
+      Probe probe =
+          new Probe(
+              "data flow",
+              Optional.empty(),
+              Optional.of("the function is too large for data-flow criteria"));
+      context.marks().add(kind, function.name(), function.where(), function.spelling(), probe);
+    }
+  }
+
   private HiddenWrites.Kind hidden(Event event) {
-    return context.hidden().of(function, event, variable);
+    return hidden.computeIfAbsent(event, _ -> context.hidden().of(function, event, variable));
   }
 
   private void add() {
@@ -226,10 +250,10 @@ final class DataFlowProbes {
   private String mark(Decision.Kind kind, Pair pair, String path) {
     Optional<Branch> decision = pair.use().decision();
     String outcome =
-        "used from line "
+        "defined in line "
             + place(pair.definition())
             + path
-            + decision.map(each -> ", then " + each.outcome(pair.outcome())).orElse("");
+            + decision.map(each -> " (" + each.outcome(pair.outcome()) + ")").orElse("");
     Probe.Use use = decision.isPresent() ? Probe.Use.PREDICATE : Probe.Use.COMPUTATION;
     boolean provable = !pair.definition().reach().doubtful().contains(pair.use());
     return mark(
@@ -252,6 +276,6 @@ final class DataFlowProbes {
     Probe.DefUse pair =
         new Probe.DefUse(
             variable.name(), id, definition.where().line(), use, variable.staticStorage());
-    return new Probe(outcome, Optional.of(pair), provable);
+    return new Probe(outcome, Optional.of(pair), Optional.of(HIDDEN_WRITE).filter(_ -> !provable));
   }
 }

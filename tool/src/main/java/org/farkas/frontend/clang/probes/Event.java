@@ -21,7 +21,13 @@ sealed interface Event {
       boolean reads,
       boolean writes,
       Optional<Branch> decision)
-      implements Event {}
+      implements Event {
+    /** Accesses are looked up often, and their other components are large. */
+    @Override
+    public int hashCode() {
+      return stretch.hashCode();
+    }
+  }
 
   /**
    * The declaration of a local variable.

@@ -100,12 +100,15 @@ final class EventReader {
         .forEach(each -> parameters.put(each.spelling(), original.whereNamed(each)));
     Map<Integer, Branch> byKey = new LinkedHashMap<>();
     branches.values().forEach(each -> byKey.put(each.key(), each));
+    EventGraph<Event> graph =
+        graphs.read(body, node -> Optional.ofNullable(events.get(Anchor.of(node))));
     return new FunctionEvents(
         name,
         function.spelling(),
         original.whereNamed(function),
         Stretch.of(body),
-        graphs.read(body, node -> Optional.ofNullable(events.get(Anchor.of(node)))),
+        graph,
+        graph.events().values().stream().distinct().toList(),
         variables(),
         byKey,
         comparable,

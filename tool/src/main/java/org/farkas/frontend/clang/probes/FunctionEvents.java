@@ -21,13 +21,14 @@ record FunctionEvents(
     SourceSpan where,
     Stretch body,
     EventGraph<Event> graph,
+    List<Event> all,
     List<Variable> variables,
     Map<Integer, Branch> branches,
     Map<Variable, Integer> comparable,
     Map<String, SourceSpan> parameters) {
 
   Stream<Event> events() {
-    return graph.events().values().stream().distinct();
+    return all.stream();
   }
 
   Stream<Variable> written() {

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -15,8 +16,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class HiddenWrites {
   private final Map<String, FunctionEvents> functions = new LinkedHashMap<>();
-  private final Map<Event.Call, Effects> effects = new HashMap<>();
-  private final Set<Variable> escaped;
+  private final Map<List<Object>, Effects> effects = new HashMap<>();
+  private final Map<String, List<Variable>> escaped;
   private final boolean whole;
 
   /** How an event may change a variable. */
@@ -43,7 +44,7 @@ final class HiddenWrites {
    */
   HiddenWrites(List<FunctionEvents> all, Set<Variable> escaped, boolean whole) {
     all.forEach(each -> functions.put(each.spelling(), each));
-    this.escaped = escaped;
+    this.escaped = escaped.stream().collect(Collectors.groupingBy(Variable::object));
     this.whole = whole;
   }
 
@@ -61,7 +62,10 @@ final class HiddenWrites {
             : Kind.UNKNOWN;
       }
       case Event.Call call -> {
-        Effects found = effects.computeIfAbsent(call, _ -> add(call, new Effects()));
+        Effects found =
+            effects.computeIfAbsent(
+                List.of(call.callee(), call.writablePointers(), call.callbacks()),
+                _ -> add(call, new Effects()));
         boolean changes =
             found.variables.stream().anyMatch(variable::overlaps)
                 || (found.pointers && (shared || escaped(variable)))
@@ -72,7 +76,7 @@ final class HiddenWrites {
   }
 
   private boolean escaped(Variable variable) {
-    return escaped.stream().anyMatch(variable::overlaps);
+    return escaped.getOrDefault(variable.object(), List.of()).stream().anyMatch(variable::overlaps);
   }
 
   /** A parameter that still has the caller's value points to none of this call's locals. */

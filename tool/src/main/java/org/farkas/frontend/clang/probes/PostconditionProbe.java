@@ -116,8 +116,9 @@ final class PostconditionProbe {
             postcondition.function(),
             Probe.of("violated"));
     String check =
-        "if (!%s) { %s__farkas_fail(\"%s\", \"\", 0, \"\"); } "
+        "__farkas_condition(2 * %s); if (!%s) { %s__farkas_fail(\"%s() returns 0\", \"\", 0, \"\"); } "
             .formatted(
+                probe,
                 holds,
                 ProbeMarks.pass("1", probe),
                 Postcondition.ASSERTION + postcondition.function());

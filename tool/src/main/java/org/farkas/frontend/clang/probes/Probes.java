@@ -1,8 +1,12 @@
 package org.farkas.frontend.clang.probes;
 
+import static org.bytedeco.llvm.global.clang.CXCursor_CallExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_DeclRefExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_FunctionDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_VarDecl;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,6 +33,13 @@ public final class Probes {
   private final OriginalText original;
   private final String text;
   private final Set<Decision.Kind> kinds;
+  private final Set<String> units;
+
+  /**
+   * By function, the functions that it names; the empty name stands for file-scope initialisers.
+   */
+  private final Map<String, Set<String>> named = new HashMap<>();
+
   private final boolean dataFlow;
   private final Optional<PostconditionProbe> postcondition;
   private final EventGraph.Reader graphs;
@@ -45,12 +56,18 @@ public final class Probes {
    */
   public record Text(List<Site> sites, String before, String after) {}
 
-  /** Creates the probes of a preprocessed text. */
+  /**
+   * Creates the probes of a preprocessed text.
+   *
+   * @param units data-flow probes stand only in these functions and what they reach; empty for all
+   */
   public Probes(
       OriginalText original,
       String text,
       Set<Decision.Kind> kinds,
-      Optional<Postcondition> postcondition) {
+      Optional<Postcondition> postcondition,
+      Set<String> units) {
+    this.units = units;
     this.original = original;
     this.text = text;
     this.kinds = kinds;
@@ -70,6 +87,7 @@ public final class Probes {
   public void declaration(AstNode node) {
     if (dataFlow && node.kind() == CXCursor_VarDecl) {
       escaped.addAll(EventReader.namedIn(node));
+      addNames("", node);
     }
   }
 
@@ -82,6 +100,7 @@ public final class Probes {
       new BoundaryProbes(marks, original, text).add(name, nodes);
     }
     if (dataFlow) {
+      addNames(definition.spelling(), definition);
       functions.add(
           new EventReader(original, text, escaped)
               .read(name, definition, nodes, finder.switchesByOperand(), graphs));
@@ -97,7 +116,36 @@ public final class Probes {
     DataFlowProbes.Context context =
         new DataFlowProbes.Context(
             marks, kinds, new HiddenWrites(functions, escaped, whole), new AtomicInteger());
-    functions.forEach(each -> DataFlowProbes.add(context, each));
+    Set<String> reached = new HashSet<>();
+    Stream.concat(Stream.of(""), units.stream()).forEach(each -> reach(each, reached));
+    functions.stream()
+        .filter(
+            each ->
+                units.isEmpty() || reached.contains(each.spelling()) || units.contains(each.name()))
+        .forEach(each -> DataFlowProbes.add(context, each));
+  }
+
+  private void addNames(String owner, AstNode declaration) {
+    Set<String> names = named.computeIfAbsent(owner, _ -> new HashSet<>());
+    Syntax.forEach(
+        declaration,
+        node -> {
+          if (node.kind() == CXCursor_DeclRefExpr
+              && node.referenced().kind() == CXCursor_FunctionDecl) {
+            names.add(node.spelling());
+            // A function whose address is taken anywhere may be called through a pointer.
+            AstNode whole = Syntax.converted(node);
+            if (whole.parent().kind() != CXCursor_CallExpr || whole.index() > 0) {
+              named.computeIfAbsent("", _ -> new HashSet<>()).add(node.spelling());
+            }
+          }
+        });
+  }
+
+  private void reach(String function, Set<String> reached) {
+    if (reached.add(function)) {
+      named.getOrDefault(function, Set.of()).forEach(each -> reach(each, reached));
+    }
   }
 
   /**

@@ -1,0 +1,102 @@
+package org.farkas.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import org.farkas.testing.Sampled;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The search on branch distances, alone and in the portfolio. */
+class EvolveStrategyTest extends CommandLineFixture {
+  private static final String BAND =
+      """
+      #include <math.h>
+      int f(double x) { double p = pow(x, 2); if (p > 100.0 && p < 101.0) return 1; return 0; }
+      """;
+
+  private static final String NEST =
+      """
+      int f(int x, int y, int z) {
+        if (y == z) if (y > 1000) if (x == 3 * (y % 1000) + 20) return 1;
+        return 0;
+      }
+      """;
+
+  @Test
+  void thePortfolioReachesABandThatNoSolverFollows() throws IOException {
+    assertThat(notCoveredIn(BAND)).isEmpty();
+  }
+
+  @Test
+  void theRangeOfSineIsANamedAssumptionThatCertifyKnows() throws IOException {
+    assertThat(
+            notCoveredIn(
+                "#include <math.h>\n"
+                    + "int f(double a) { double s = sin(a); if (s > 1.0) return 1; if (s != s)"
+                    + " return 2; return s > 0.99 ? 3 : 0; }"))
+        .containsExactly("f: s > 1.0 true infeasible");
+    assertThat(said()).contains("sin is in [-1, 1] or NaN");
+    assertThat(farkas("certify", results().toString())).as(said()).isZero();
+  }
+
+  @Test
+  void aProgramsOwnSineHasNoKnownRange() throws IOException {
+    assertThat(
+            notCoveredIn(
+                "static double sin(double a) { return a; }\n"
+                    + "int f(double a) { if (sin(a) > 1.0) return 1; return 0; }"))
+        .isEmpty();
+  }
+
+  @Test
+  void stringsSwitchesAndCrashingCandidatesHaveDistances() throws IOException {
+    String text =
+        """
+        #include <string.h>
+        int f(const char *s, int n, int d) {
+          if (n < 0) return -1;
+          switch (n / d) { case 70001: if (strcmp(s, "open") == 0) return 1; break; default: break; }
+          return 0;
+        }
+        """;
+    assertThat(notCoveredIn(text, "--strategy", "evolve", "--not-null", "s", "--budget", "5s"))
+        .isEmpty();
+  }
+
+  @ParameterizedTest
+  @Sampled(every = 4)
+  @ValueSource(
+      strings = {
+        "--algorithm=egaf --hybrid=both",
+        "--algorithm=annealing --hybrid=cpg",
+        "--algorithm=ea --hybrid=cpg",
+        "--algorithm=dcs-et --hybrid=cpg",
+        "--algorithm=avm --fitness=al",
+        "--algorithm=egaf --hybrid=ceo"
+      })
+  void everyAlgorithmAndHybridCoversANest(String options) throws IOException {
+    assertThat(notCoveredIn(NEST, ("--strategy=evolve " + options).split(" "))).isEmpty();
+  }
+
+  @Test
+  void aFailedSearchProvesNothing() throws IOException {
+    assertThat(
+            notCoveredIn(
+                "int f(unsigned char c) { if (c * c == 2) return 1; return 0; }",
+                "--strategy",
+                "evolve",
+                "--budget",
+                "200ms"))
+        .containsExactly("f: c * c == 2 true open");
+  }
+
+  @Test
+  void itsOptionsNeedTheStrategy() throws IOException {
+    assertThat(generate(NEST, "--all", "--fitness", "dl")).isEqualTo(2);
+    assertThat(said()).contains("add --strategy evolve");
+    assertThat(generate(NEST, "--all", "--strategy", "evolve", "--hybrid", "all")).isEqualTo(2);
+    assertThat(said()).contains("take one of none, cpg, ceo, both");
+  }
+}
