@@ -42,7 +42,11 @@ public final class MathRanges {
               new Range(0, INFINITY, "exp", "exp2", "exp10", "hypot", "acosh"),
               new Range(-1, INFINITY, "expm1"),
               new Range(1, INFINITY, "cosh"))
-          .flatMap(range -> range.functions().stream().flatMap(name -> Stream.of(name, name + "f")).map(name -> Map.entry(name, range)))
+          .flatMap(
+              range ->
+                  range.functions().stream()
+                      .flatMap(name -> Stream.of(name, name + "f"))
+                      .map(name -> Map.entry(name, range)))
           .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
 
   private record Range(double low, double high, List<String> functions) {
@@ -53,14 +57,32 @@ public final class MathRanges {
 
   private MathRanges() {}
 
-  /** The assumption of a unit that may call these functions, if any of them has a range. */
+  /** The assumption of a unit that runs these functions, if they call any that has a range. */
   public static Optional<Assumption> assumption(Module module, Set<String> functions) {
     String ranges =
-        functions.stream().sorted()
-            .flatMap(name -> range(module, name).stream().map(each -> "%s is in [%.8g, %.8g] or NaN".formatted(name, each.low(), each.high())))
+        functions.stream()
+            .flatMap(name -> Stream.ofNullable(module.functions().get(name)))
+            .flatMap(function -> function.blocks().stream())
+            .flatMap(block -> block.instructions().stream())
+            .flatMap(
+                each ->
+                    each instanceof Instruction.Call call
+                            && call.callee() instanceof Value.FunctionAddress callee
+                        ? Stream.of(callee.name())
+                        : Stream.empty())
+            .distinct()
+            .sorted()
+            .flatMap(
+                name ->
+                    range(module, name).stream()
+                        .map(
+                            each ->
+                                "%s is in [%.8g, %.8g] or NaN"
+                                    .formatted(name, each.low(), each.high())))
             .map(text -> text.replaceAll("\\.0+\\b", ""))
             .collect(Collectors.joining("; "));
-    return Optional.of(new Assumption(Assumption.Kind.IMPLEMENTATION, SUBJECT, ranges, false)).filter(_ -> !ranges.isEmpty());
+    return Optional.of(new Assumption(Assumption.Kind.IMPLEMENTATION, SUBJECT, ranges, false))
+        .filter(_ -> !ranges.isEmpty());
   }
 
   private static Optional<Range> range(Module module, String function) {
@@ -81,12 +103,18 @@ public final class MathRanges {
     AtomicInteger registers = new AtomicInteger(function.registerCount());
     List<Block> blocks =
         function.blocks().stream()
-            .map(block -> block.withInstructions(block.instructions().stream().flatMap(each -> clamped(module, each, registers).stream()).toList()))
+            .map(
+                block ->
+                    block.withInstructions(
+                        block.instructions().stream()
+                            .flatMap(each -> clamped(module, each, registers).stream())
+                            .toList()))
             .toList();
     return function.withBlocks(blocks, registers.get());
   }
 
-  private static List<Instruction> clamped(Module module, Instruction instruction, AtomicInteger registers) {
+  private static List<Instruction> clamped(
+      Module module, Instruction instruction, AtomicInteger registers) {
     if (!(instruction instanceof Instruction.Call call
         && call.callee() instanceof Value.FunctionAddress callee
         && range(module, callee.name()).orElse(null) instanceof Range range
@@ -102,7 +130,13 @@ public final class MathRanges {
     Value high = constant(type, range.high());
     SourceSpan where = call.where();
     return List.of(
-        new Instruction.Call(Optional.of(raw), callee, call.arguments(), call.byValueBytes(), call.variadic(), where),
+        new Instruction.Call(
+            Optional.of(raw),
+            callee,
+            call.arguments(),
+            call.byValueBytes(),
+            call.variadic(),
+            where),
         new Instruction.FloatCompare(below, Instruction.FloatPredicate.OLT, raw, low, where),
         new Instruction.Select(raised, below, low, raw, where),
         new Instruction.FloatCompare(above, Instruction.FloatPredicate.OGT, raw, high, where),
@@ -110,7 +144,10 @@ public final class MathRanges {
   }
 
   private static Value constant(Type.Float type, double value) {
-    String bits = type.format().bits() == Float.SIZE ? Integer.toUnsignedString(Float.floatToIntBits((float) value)) : Long.toUnsignedString(Double.doubleToLongBits(value));
+    String bits =
+        type.format().bits() == Float.SIZE
+            ? Integer.toUnsignedString(Float.floatToIntBits((float) value))
+            : Long.toUnsignedString(Double.doubleToLongBits(value));
     return new Value.FloatConstant(type, new BigInteger(bits));
   }
 }
