@@ -38,8 +38,10 @@ final class JavaClasses {
 
   public static void main(String[] arguments) throws Exception {
     Map<String, String> options = new HashMap<>();
-    for (int i = 1; i + 1 < arguments.length; i += 2) {
-      options.put(arguments[i], arguments[i + 1]);
+    List<String> words = new ArrayList<>(List.of(arguments));
+    boolean write = words.remove("--write");
+    for (int i = 1; i + 1 < words.size(); i += 2) {
+      options.put(words.get(i), words.get(i + 1));
     }
     JavaClasses benchmark = new JavaClasses(Path.of(arguments[0]), options);
     switch (options.getOrDefault("--table", "coverage")) {
@@ -47,7 +49,8 @@ final class JavaClasses {
       case "components" -> benchmark.components();
       case "hadoop" -> benchmark.hadoop();
       case "mutation" -> benchmark.mutation();
-      default -> System.err.println("--table is coverage, components, hadoop or mutation");
+      case "hybrids" -> benchmark.hybrids(write);
+      default -> System.err.println("--table is coverage, components, hadoop, mutation or hybrids");
     }
   }
 
@@ -176,25 +179,48 @@ final class JavaClasses {
         .forEach(System.out::println);
   }
 
-  /** Runs the classes of some libraries; with {@code names}, only those with these simple names. */
-  private List<JavaRun> generate(
-      JsonNode libraries, List<String> names, String table, String budget, String... more)
-      throws Exception {
+  private void hybrids(boolean write) throws Exception {
+    Map<String, List<Path>> classes = new LinkedHashMap<>();
+    for (JsonNode library : manifest.get("hybrids")) {
+      for (String name : selected(library, List.of())) {
+        classes.put(name, jars(library));
+      }
+    }
+    String table =
+        new JavaHybrids(
+                folder.resolve("hybrids"),
+                Long.parseLong(options.getOrDefault("--millis", "2000")),
+                Integer.parseInt(options.getOrDefault("--seeds", "5")))
+            .table(classes);
+    System.out.println(table);
+    if (write) {
+      Results.writeSectionOf(root.resolve("docs/java-figures.md"), "hybrids", table);
+    }
+  }
+
+  /** The classes of a library that {@code --only} names, or else {@code names}; all for none. */
+  private List<String> selected(JsonNode library, List<String> names) {
     List<String> only =
         options.containsKey("--only")
             ? List.of(options.getOrDefault("--only", "").split(",", -1))
             : names;
+    return texts(library.get("classes")).stream()
+        .filter(name -> only.isEmpty() || only.contains(name.substring(name.lastIndexOf('.') + 1)))
+        .toList();
+  }
+
+  /** Runs the classes of some libraries; with {@code names}, only those with these simple names. */
+  private List<JavaRun> generate(
+      JsonNode libraries, List<String> names, String table, String budget, String... more)
+      throws Exception {
     List<String> arguments =
         Stream.concat(
                 Stream.of("--budget", options.getOrDefault("--budget", budget)), Stream.of(more))
             .toList();
     List<Callable<JavaRun>> tasks = new ArrayList<>();
     for (JsonNode library : libraries) {
-      List<Path> jars =
-          jars(library.get("name").asText().replace(' ', '-'), library.get("artifacts"));
-      texts(library.get("classes")).stream()
-          .filter(
-              name -> only.isEmpty() || only.contains(name.substring(name.lastIndexOf('.') + 1)))
+      List<Path> jars = jars(library);
+      selected(library, names)
           .forEach(
               name ->
                   tasks.add(
@@ -238,6 +264,10 @@ final class JavaClasses {
 
   private static List<String> texts(JsonNode array) {
     return array.valueStream().map(JsonNode::asText).toList();
+  }
+
+  private List<Path> jars(JsonNode library) throws Exception {
+    return jars(library.get("name").asText().replace(' ', '-'), library.get("artifacts"));
   }
 
   /**

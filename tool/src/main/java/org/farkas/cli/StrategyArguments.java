@@ -8,6 +8,9 @@ import java.util.stream.Stream;
 import org.farkas.app.search.Strategies;
 import org.farkas.base.DiagnosticException;
 import org.farkas.criteria.cover.Minimisation;
+import org.farkas.evolve.fitness.EvolutionOptions;
+import org.farkas.evolve.fitness.FitnessFunction;
+import org.farkas.evolve.fitness.Hybrid;
 import org.farkas.jvm.generate.Component;
 import org.farkas.jvm.search.JavaStrategy;
 import org.farkas.search.portfolio.Strategy;
@@ -29,7 +32,7 @@ final class StrategyArguments {
               + " of loops or intervals of numbers exclude (invariants, intervals), or all of these"
               + " in time slices (default: portfolio). For tests without proofs: levelling, cdg,"
               + " levelling-cdg, trees, constraints (constraint programming; also for paths)."
-              + " Java: portfolio (default) or jtexpert.")
+              + " Java: portfolio (default), jtexpert or evolve.")
   String name = Strategies.DEFAULT;
 
   @Option(
@@ -80,10 +83,19 @@ final class StrategyArguments {
   }
 
   JavaStrategy forJava() {
-    if (!List.of(JavaStrategy.PORTFOLIO, JavaStrategy.JTEXPERT).contains(name)) {
+    if (!JavaStrategy.NAMES.contains(name)) {
       throw DiagnosticException.user(
-          "bad-option", "Java has no strategy '" + name + "'", "take portfolio or jtexpert");
+          "bad-option",
+          "Java has no strategy '" + name + "'",
+          "take portfolio, jtexpert or evolve");
     }
+    if (evolution.algorithm.isPresent()) {
+      throw DiagnosticException.user(
+          "bad-option",
+          "--algorithm is for C; for Java, --strategy evolve always runs DynaMOSA",
+          "remove --algorithm");
+    }
+    EvolutionOptions options = evolution.parse(name);
     Set<Component> components = EnumSet.allOf(Component.class);
     for (String part : without) {
       if (!name.equals(JavaStrategy.JTEXPERT)
@@ -97,7 +109,14 @@ final class StrategyArguments {
                     .collect(Collectors.joining(", ")));
       }
     }
-    return new JavaStrategy(name.equals(JavaStrategy.PORTFOLIO), components);
+    return switch (name) {
+      case JavaStrategy.JTEXPERT -> JavaStrategy.jtExpert(components);
+      case JavaStrategy.EVOLVE ->
+          JavaStrategy.evolve(
+              options.fitness().orElse(FitnessFunction.DIFFICULTY_LEVEL),
+              options.hybrid().orElse(Hybrid.BOTH));
+      default -> JavaStrategy.portfolio(Hybrid.NONE);
+    };
   }
 
   /** The chosen strategy for C, with its options applied. */

@@ -151,9 +151,9 @@ public final class ClassUnit {
       }
     }
     Expressions expressions = new Expressions(owner.replace('.', '/'), code);
-    MethodFacts facts = new MethodFacts(owner, code, expressions);
+    MethodFacts facts = new MethodFacts(owner, new MethodCode(code, firstEdges), expressions);
     methods.add(facts);
-    goals.addAll(new GoalFinder(code, facts, flow, expressions, probes, firstEdges).goals());
+    goals.addAll(new GoalFinder(facts, flow, expressions, probes).goals());
     return sites;
   }
 

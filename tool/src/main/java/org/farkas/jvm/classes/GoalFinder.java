@@ -37,39 +37,21 @@ final class GoalFinder {
   private final BitSet reachable = new BitSet();
   private final List<Goal> goals = new ArrayList<>();
 
-  /**
-   * Analyses a method.
-   *
-   * @param firstEdges for each branch instruction, the number of its first edge
-   */
-  GoalFinder(
-      MethodNode method,
-      MethodFacts facts,
-      ProbeFlow flow,
-      Expressions expressions,
-      int firstProbe,
-      Map<AbstractInsnNode, Integer> firstEdges) {
-    this.method = method;
+  GoalFinder(MethodFacts facts, ProbeFlow flow, Expressions expressions, int firstProbe) {
+    this.method = facts.code().node();
     this.facts = facts;
     this.flow = flow;
     this.expressions = expressions;
     this.firstProbe = firstProbe;
-    this.firstEdges = firstEdges;
-    List<List<Integer>> successors = new ArrayList<>();
-    for (AbstractInsnNode each : method.instructions) {
-      List<AbstractInsnNode> next =
-          each.getOpcode() < 0
-              ? Stream.ofNullable(each.getNext()).toList()
-              : ProbeFlow.successors(each);
-      successors.add(next.stream().map(method.instructions::indexOf).toList());
-    }
-    this.dependence = ControlDependence.of(DirectedGraph.of(successors));
+    this.firstEdges = facts.code().firstEdges();
+    DirectedGraph graph = facts.code().graph();
+    this.dependence = ControlDependence.of(graph);
     Deque<Integer> pending = new ArrayDeque<>(List.of(0));
     while (!pending.isEmpty()) {
       int node = pending.pop();
       if (!reachable.get(node)) {
         reachable.set(node);
-        pending.addAll(successors.get(node));
+        pending.addAll(graph.successors(node));
       }
     }
   }

@@ -30,6 +30,7 @@ import org.objectweb.asm.tree.TypeInsnNode;
 @NullMarked
 public final class MethodFacts {
   private final String owner;
+  private final MethodCode code;
   private final MethodNode node;
   private final List<Object> constants = new ArrayList<>();
   private final SequencedSet<String> types = new LinkedHashSet<>();
@@ -42,9 +43,10 @@ public final class MethodFacts {
   /** A method that is called, or referred to by a lambda. */
   public record Call(String owner, String name, String descriptor) {}
 
-  MethodFacts(String owner, MethodNode node, Expressions expressions) {
+  MethodFacts(String owner, MethodCode code, Expressions expressions) {
     this.owner = owner;
-    this.node = node;
+    this.code = code;
+    this.node = code.node();
     for (AbstractInsnNode each : node.instructions) {
       switch (each) {
         case LineNumberNode line -> lines.add(line.line);
@@ -93,6 +95,10 @@ public final class MethodFacts {
   /** The binary name of its class. */
   public String owner() {
     return owner;
+  }
+
+  public MethodCode code() {
+    return code;
   }
 
   public String name() {

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.farkas.base.Budget;
 import org.farkas.evolve.Evaluation;
@@ -46,6 +47,7 @@ public final class ClassFitness implements Fitness<Candidate> {
   private final GoalObstacles obstacles;
   private final Map<Operation, Long> wastedNanos = new HashMap<>();
   private final BiConsumer<Sequence, Messages.Result> learner;
+  private Optional<ChainFitness> chains = Optional.empty();
   private Budget budget;
   private BitSet lastOpen = new BitSet();
   private long fuel = FIRST_FUEL;
@@ -68,6 +70,11 @@ public final class ClassFitness implements Fitness<Candidate> {
     this.obstacles = new GoalObstacles(catalog, goals);
   }
 
+  /** Measures whole chains of branches. To be called before the first evaluation. */
+  void guideBy(ChainFitness fitness) {
+    chains = Optional.of(fitness);
+  }
+
   @Override
   public int goals() {
     return goals.size();
@@ -85,6 +92,7 @@ public final class ClassFitness implements Fitness<Candidate> {
       BitSet edges = new BitSet();
       open.stream()
           .forEach(goal -> goals.ofUnit(goal).ifPresent(each -> each.edges().forEach(edges::set)));
+      chains.ifPresent(each -> edges.or(each.aimAt(open)));
       jvm.want(edges);
     }
     List<Evaluation<Candidate>> all =
@@ -182,11 +190,12 @@ public final class ClassFitness implements Fitness<Candidate> {
         .forEach(step -> goals.ofCall(step.operation()).ifPresent(covered::set));
     Map<Integer, Double> distances = new HashMap<>();
     for (Messages.Comparison each : result.comparisons()) {
-      // An edge that is taken is not yet covered if an exception comes before the next probe.
-      goals
-          .onEdge(each.edge())
-          .forEach(goal -> distances.merge(goal, each.distance() + Double.MIN_NORMAL, Math::min));
+      goals.onEdge(each.edge()).forEach(goal -> distances.merge(goal, each.distance(), Math::min));
     }
+    Map<Integer, Double> fitness =
+        chains.map(each -> each.of(candidate.sequence(), distances)).orElse(distances);
+    // An edge that is taken is not yet covered if an exception comes before the next probe.
+    fitness.replaceAll((_, value) -> value + Double.MIN_NORMAL);
     long detours =
         candidate.sequence().steps().stream()
             .map(Step::operation)
@@ -196,7 +205,7 @@ public final class ClassFitness implements Fitness<Candidate> {
     return new Evaluation<>(
         candidate,
         covered,
-        distances,
+        fitness,
         candidate.sequence().weight() + ending + DETOUR_COST * (int) detours);
   }
 

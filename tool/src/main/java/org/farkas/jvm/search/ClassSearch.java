@@ -36,6 +36,9 @@ public final class ClassSearch {
   /** Runs for the goals that only improve the suite. */
   private static final int RUNS_PER_EXTRA_GOAL = 300;
 
+  /** The portfolio asks the solver about a goal once this many offspring have missed it. */
+  private static final int OFFSPRING_UNTIL_STALLED = 200;
+
   private static final long MIN_RUNS_PER_GOAL = 40;
   private static final long RUNS_UNTIL_RECHECK = 10_000;
 
@@ -90,15 +93,21 @@ public final class ClassSearch {
             Map.of(),
             0));
 
-    Variation<Candidate> variation = variation(new Mutator(catalog, choices));
-    DynaMosa<Candidate> evolution = new DynaMosa<>(fitness, variation, archive, random);
-    JtExpert expert = new JtExpert(catalog, goals, strategy.components(), random, evolution::add);
+    ModelBank models = new ModelBank(catalog, goals, budget);
+    Optional<ChainFitness> chains =
+        strategy.fitness().map(each -> new ChainFitness(catalog, goals, models, each, budget));
+    chains.ifPresent(fitness::guideBy);
+    Variation<Candidate> variation = variation(new Mutator(catalog, choices), chains);
+    int patience = strategy.startsWithJtExpert() ? OFFSPRING_UNTIL_STALLED : 0;
+    HybridVariation hybrid =
+        new HybridVariation(
+            variation, strategy.hybrid(), patience, catalog, goals, models, choices, budget);
+    DynaMosa<Candidate> evolution = new DynaMosa<>(fitness, hybrid, archive, random);
     long millis = budget.remainingMillis();
-    Budget phase = strategy.evolves() ? budget.slice(millis / JTEXPERT_SHARE) : budget;
-    for (int round = 0;
-        (round < JTEXPERT_ROUNDS || !strategy.evolves()) && !phase.exhausted() && !done();
-        round++) {
-      expert.round(archive.open(), phase::exhausted);
+    if (strategy.startsWithJtExpert()) {
+      runJtExpert(strategy, evolution);
+    } else {
+      populate(evolution, hybrid);
     }
     if (strategy.evolves()) {
       for (Budget part : List.of(budget.slice(millis * 3 / 5), budget)) {
@@ -112,6 +121,26 @@ public final class ClassSearch {
       lookForFaults(evolution, variation);
     }
     return archive.tests();
+  }
+
+  private void runJtExpert(JavaStrategy strategy, DynaMosa<Candidate> evolution) {
+    JtExpert expert = new JtExpert(catalog, goals, strategy.components(), random, evolution::add);
+    Budget phase =
+        strategy.evolves() ? budget.slice(budget.remainingMillis() / JTEXPERT_SHARE) : budget;
+    for (int round = 0;
+        (round < JTEXPERT_ROUNDS || !strategy.evolves()) && !phase.exhausted() && !done();
+        round++) {
+      expert.round(archive.open(), phase::exhausted);
+    }
+  }
+
+  /** The first population: tests for each goal that the earlier ones left open. */
+  private void populate(DynaMosa<Candidate> evolution, HybridVariation hybrid) {
+    for (int goal = archive.open().nextSetBit(0);
+        goal >= 0 && !budget.exhausted();
+        goal = archive.open().nextSetBit(goal + 1)) {
+      evolution.add(hybrid.population(goal));
+    }
   }
 
   /** A class that is covered at once would otherwise get too few runs to show its faults. */
@@ -170,7 +199,7 @@ public final class ClassSearch {
     return all == 0 || fitness.runs() - runsAtProgress > patience;
   }
 
-  private Variation<Candidate> variation(Mutator mutator) {
+  private Variation<Candidate> variation(Mutator mutator, Optional<ChainFitness> chains) {
     return new Variation<>() {
       @Override
       public Candidate create(int goal) {
@@ -184,6 +213,7 @@ public final class ClassSearch {
                 .flatMap(result -> result.comparisons().stream())
                 .filter(each -> goals.onEdge(each.edge()).contains(goal))
                 .findFirst()
+                .or(() -> chains.flatMap(each -> each.obstacle(goal, test)))
                 .orElse(null);
         return new Candidate(mutator.mutate(test.sequence(), goals.method(goal), hint), null);
       }

@@ -1,21 +1,48 @@
 package org.farkas.jvm.search;
 
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import org.farkas.evolve.fitness.FitnessFunction;
+import org.farkas.evolve.fitness.Hybrid;
 import org.farkas.jvm.generate.Component;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * How to search a class.
  *
- * @param evolves whether DynaMOSA follows a short phase of JTExpert
  * @param components the parts of JTExpert that are switched on
+ * @param fitness over the chain of a branch; without one, only the branch's own distance counts
+ * @param hybrid where DynaMOSA uses the relaxed model
  */
 @NullMarked
-public record JavaStrategy(boolean evolves, Set<Component> components) {
+public record JavaStrategy(
+    String name, Set<Component> components, Optional<FitnessFunction> fitness, Hybrid hybrid) {
   public static final String JTEXPERT = "jtexpert";
   public static final String PORTFOLIO = "portfolio";
+  public static final String EVOLVE = "evolve";
+  public static final List<String> NAMES = List.of(PORTFOLIO, JTEXPERT, EVOLVE);
 
-  public String name() {
-    return evolves ? PORTFOLIO : JTEXPERT;
+  /** A short phase of JTExpert, then DynaMOSA; the hybrid is only for goals that stall. */
+  public static JavaStrategy portfolio(Hybrid hybrid) {
+    return new JavaStrategy(PORTFOLIO, EnumSet.allOf(Component.class), Optional.empty(), hybrid);
+  }
+
+  public static JavaStrategy jtExpert(Set<Component> components) {
+    return new JavaStrategy(JTEXPERT, components, Optional.empty(), Hybrid.NONE);
+  }
+
+  /** DynaMOSA from a population of its own. */
+  public static JavaStrategy evolve(FitnessFunction fitness, Hybrid hybrid) {
+    return new JavaStrategy(EVOLVE, Set.of(), Optional.of(fitness), hybrid);
+  }
+
+  boolean evolves() {
+    return !name.equals(JTEXPERT);
+  }
+
+  boolean startsWithJtExpert() {
+    return !name.equals(EVOLVE);
   }
 }
