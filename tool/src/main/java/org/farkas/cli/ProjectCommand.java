@@ -47,6 +47,7 @@ final class ProjectCommand {
           "--workers",
           "--config",
           "--framework",
+          "--format",
           "--include",
           "--exclude",
           "--require",
@@ -149,7 +150,7 @@ final class ProjectCommand {
     return DiagnosticException.user(
         "no-function-chosen",
         what + " for single functions, not for a project",
-        "choose with --function NAME, or take --all");
+        "use --function NAME or --all");
   }
 
   /** A criterion that is required is searched for too. */
@@ -162,7 +163,7 @@ final class ProjectCommand {
         .orElseThrow(
             () ->
                 DiagnosticException.user(
-                    "bad-option", "--require exceptions is for Java", "leave it out"));
+                    "bad-option", "--require exceptions is for Java", "remove the option"));
   }
 
   private ModuleOptions optionsOf(Path file) {

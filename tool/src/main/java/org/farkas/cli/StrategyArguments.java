@@ -15,6 +15,7 @@ import org.farkas.jvm.generate.Component;
 import org.farkas.jvm.search.JavaStrategy;
 import org.farkas.search.portfolio.Strategy;
 import org.farkas.strategy.constraints.ConstraintSearch;
+import org.farkas.strategy.evolve.EvolveSearch;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -27,12 +28,11 @@ final class StrategyArguments {
       paramLabel = "NAME",
       defaultValue = Strategies.DEFAULT,
       description =
-          "How to search: path by path (explore), the whole unit as one formula (bounded), by"
-              + " refining a model of it where tests get stuck (refine), only for what invariants"
-              + " of loops or intervals of numbers exclude (invariants, intervals), or all of these"
-              + " in time slices (default: portfolio). For tests without proofs: levelling, cdg,"
-              + " levelling-cdg, trees, constraints (constraint programming; also for paths)."
-              + " Java: portfolio (default), jtexpert or evolve.")
+          "The search strategy. portfolio (default) runs these in time slices: explore (symbolic"
+              + " execution), bounded (bounded model checking), refine (abstraction refinement),"
+              + " invariants and intervals (proofs only). Tests without proofs: levelling, cdg,"
+              + " levelling-cdg, trees, constraints (also for paths). Java: portfolio (default),"
+              + " jtexpert or evolve.")
   String name = Strategies.DEFAULT;
 
   @Option(
@@ -40,8 +40,8 @@ final class StrategyArguments {
       paramLabel = "on|off",
       defaultValue = "on",
       description =
-          "Whether --strategy refine undoes refinements once what they were made for is decided"
-              + " (default: on; off is for comparison).")
+          "Whether --strategy refine undoes a refinement after its target is decided (default: on;"
+              + " off is for comparisons).")
   String coarsening = "on";
 
   @Option(
@@ -49,10 +49,9 @@ final class StrategyArguments {
       paramLabel = "auto|exact|greedy",
       defaultValue = "auto",
       description =
-          "How to make the suite small. exact: ask the solver for tests that cover several targets"
-              + " at once, then take the fewest tests; may take as long again as --budget. greedy:"
-              + " a quick choice among the tests found. auto (default): exact, but for at most a"
-              + " second.")
+          "How to minimise the suite. exact: search for tests that cover several targets, then"
+              + " choose the fewest; can take as long as --budget again. greedy: choose quickly"
+              + " among the tests found. auto (default): exact, limited to one second.")
   String minimise = "auto";
 
   @Option(
@@ -60,7 +59,7 @@ final class StrategyArguments {
       paramLabel = "PART",
       split = ",",
       description =
-          "Parts of --strategy jtexpert to switch off, for comparison: sequences, seeding,"
+          "Parts of --strategy jtexpert to switch off, for comparisons: sequences, seeding,"
               + " seeding-rate, diversification, anonymous.")
   List<String> without = List.of();
 
@@ -78,7 +77,7 @@ final class StrategyArguments {
           throw DiagnosticException.user(
               "bad-option",
               "there is no --minimise '" + minimise + "'",
-              "take one of auto, exact, greedy");
+              "use auto, exact or greedy");
     };
   }
 
@@ -87,7 +86,7 @@ final class StrategyArguments {
       throw DiagnosticException.user(
           "bad-option",
           "Java has no strategy '" + name + "'",
-          "take portfolio, jtexpert or evolve");
+          "use portfolio, jtexpert or evolve");
     }
     if (evolution.algorithm.isPresent()) {
       throw DiagnosticException.user(
@@ -123,14 +122,14 @@ final class StrategyArguments {
   Strategy parse() {
     if (!without.isEmpty()) {
       throw DiagnosticException.user(
-          "bad-option", "--without is for Java's --strategy jtexpert", "leave it out");
+          "bad-option", "--without is for Java's --strategy jtexpert", "remove the option");
     }
     List<Strategy> known =
         Stream.of(
                 Strategies.plain(),
                 levelling.strategies(name),
                 trees.strategies(name),
-                List.of(ConstraintSearch.STRATEGY))
+                List.of(ConstraintSearch.STRATEGY, EvolveSearch.strategy(evolution.parse(name))))
             .flatMap(List::stream)
             .toList();
     for (Strategy each : known) {
@@ -145,6 +144,6 @@ final class StrategyArguments {
     throw DiagnosticException.user(
         "bad-option",
         "there is no strategy '" + name + "'",
-        "take one of " + known.stream().map(Strategy::name).collect(Collectors.joining(", ")));
+        "use one of " + known.stream().map(Strategy::name).collect(Collectors.joining(", ")));
   }
 }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 
@@ -80,6 +81,11 @@ final class Turns<T> {
       long start = headStart.applyAsLong(who);
       this.contenders.add(new Contender<>(who, start));
     }
+  }
+
+  /** Removes the contenders if all that are left only assist others. */
+  synchronized void dropIfAll(Predicate<T> assists) {
+    if (contenders.stream().allMatch(each -> assists.test(each.who))) { contenders.removeIf(each -> !each.working); }
   }
 
   synchronized boolean isEmpty() {

@@ -1,5 +1,7 @@
 package org.farkas.testcase;
 
+import java.util.Optional;
+
 /**
  * Runs input vectors on the natively compiled, instrumented program, each in a process of its own
  * that is thrown away. One thread at a time.
@@ -13,6 +15,8 @@ public interface NativeRunner extends AutoCloseable {
    */
   NativeRun run(InputVector inputs, long timeoutMillis);
 
-  @Override
-  void close();
+  /** Starts a runner for searches, which the caller closes; empty if there can be none. */
+  default Optional<DistanceRunner> distances() { return Optional.empty(); }
+
+  @Override void close();
 }

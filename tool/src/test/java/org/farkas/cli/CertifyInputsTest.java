@@ -27,11 +27,14 @@ class CertifyInputsTest extends CertifyFixture {
     generated(REGISTERS, "send", "--strategy", "explore");
     assertThat(certify()).as(said()).isZero();
     assertThat(out.toString())
-        .contains("`UART->data > 255` true", "volatile objects keep what they hold");
+        .contains(
+            "`UART->data > 255` true", "volatile and atomic objects change only when the program");
     edit(CertifyFixture::turn);
     assertThat(certify()).isEqualTo(1);
     assertThat(out.toString())
-        .contains("`UART->data > 255` false\n    an input may satisfy it", "0 of 1 certificate");
+        .contains(
+            "`UART->data > 255` false\n    the checker found an input that may reach it",
+            "0 of 1 certificate");
   }
 
   @Test
@@ -39,7 +42,7 @@ class CertifyInputsTest extends CertifyFixture {
     generated(REGISTERS, "send", "--volatile-reads", "2", "--strategy", "explore");
     assertThat(certify()).as(said()).isZero();
     assertThat(out.toString())
-        .contains("`(UART->status & 3) > 3` true", "behind the first 2 reads")
+        .contains("`(UART->status & 3) > 3` true", "after the first 2 reads")
         .doesNotContain("UART->data > 255");
     edit(
         root -> {
@@ -48,7 +51,8 @@ class CertifyInputsTest extends CertifyFixture {
           claim.put("line", 6).put("column", 9);
         });
     assertThat(certify()).as(said()).isEqualTo(1);
-    assertThat(out.toString()).contains("`UART->data > 255` true\n    an input may satisfy it");
+    assertThat(out.toString())
+        .contains("`UART->data > 255` true\n    the checker found an input that may reach it");
   }
 
   @Test
@@ -65,8 +69,7 @@ class CertifyInputsTest extends CertifyFixture {
         });
     assertThat(certify()).isEqualTo(2);
     assertThat(out.toString())
-        .contains(
-            "refused: it does not name what verdicts about this source take for granted: volatile");
+        .contains("refused: it omits an assumption that proofs for this source need: volatile");
   }
 
   @Test
@@ -91,6 +94,7 @@ class CertifyInputsTest extends CertifyFixture {
     assertThat(out.toString()).contains("`c > 255` true", "`c - '0' > 9` true");
     edit(CertifyFixture::turn);
     assertThat(certify()).isEqualTo(1);
-    assertThat(out.toString()).contains("`c > 255` false\n    an input may satisfy it");
+    assertThat(out.toString())
+        .contains("`c > 255` false\n    the checker found an input that may reach it");
   }
 }

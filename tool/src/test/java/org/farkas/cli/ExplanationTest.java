@@ -144,7 +144,7 @@ class ExplanationTest extends CommandLineFixture {
             """);
     assertThat(reasons(result))
         .containsExactly(
-            "n > 9: approximation: a decision depends on what printf() gives, which is not"
+            "n > 9: approximation: a decision depends on the result of printf(), which is not"
                 + " computed exactly");
     assertThat(result.get("replayMismatches")).isEmpty();
   }

@@ -17,6 +17,7 @@ import org.farkas.search.spi.Search;
 import org.farkas.solve.chain.SolverStatistics;
 import org.farkas.strategy.bounded.BoundedSearch;
 import org.farkas.strategy.bounded.PairSearch;
+import org.farkas.strategy.evolve.EvolveSearch;
 import org.farkas.strategy.explore.ExploreSearch;
 import org.farkas.strategy.intervals.IntervalSearch;
 import org.farkas.strategy.refine.InvariantSearch;
@@ -60,7 +61,7 @@ public final class Strategies {
                   LateSearch.after(1_500, RefineSearch::new),
                   PairSearch::new,
                   NumeralSearch::new,
-                  TextSearch::new)));
+                  TextSearch::new, EvolveSearch::assisting)));
 
   private Strategies() {}
 
@@ -97,8 +98,9 @@ public final class Strategies {
     if (!coarsening.equals("off") || !strategy.name().equals(REFINE)) {
       throw DiagnosticException.user(
           "bad-option",
-          "--coarsening %s does not go with --strategy %s".formatted(coarsening, strategy.name()),
-          "it is on, or off with --strategy " + REFINE);
+          "--coarsening %s cannot be used with --strategy %s"
+              .formatted(coarsening, strategy.name()),
+          "use on; off needs --strategy " + REFINE);
     }
     return named(UNCOARSENED);
   }

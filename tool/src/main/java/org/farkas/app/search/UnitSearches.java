@@ -9,6 +9,7 @@ import org.farkas.app.UnitEngine;
 import org.farkas.base.Budget;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.cover.Minimisation;
+import org.farkas.exec.library.MathRanges;
 import org.farkas.frontend.clang.Program;
 import org.farkas.report.Report;
 import org.farkas.search.SolverFactory;
@@ -194,7 +195,7 @@ public final class UnitSearches {
     RunUnits.RunUnit run =
         units.of(task.function(), calls, withValues, options.shapes(), options.precondition());
     return new UnitTask(
-        units.module(run),
+        options.paths().isPresent() ? units.module(run) : MathRanges.applied(units.module(run)),
         program.source(),
         run.entry(),
         run.functions(),

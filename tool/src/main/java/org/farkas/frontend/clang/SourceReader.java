@@ -1,6 +1,5 @@
 package org.farkas.frontend.clang;
 
-import static org.bytedeco.llvm.global.clang.*;
 import static org.bytedeco.llvm.global.clang.CXCursor_FunctionDecl;
 
 import java.io.IOException;
@@ -58,6 +57,9 @@ import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
 import org.farkas.source.VolatileReads;
 import org.farkas.source.WeakDefinitions;
+
+import static org.bytedeco.llvm.global.clang.*;
+
 
 /**
  * Reads a C file with libclang: its source model and its instrumented copy. One file at a time in a
@@ -173,7 +175,7 @@ final class SourceReader {
       }
     }
     throw DiagnosticException.internal(
-        "macro-conflict", "can't keep these macros from being expanded twice: " + conflicts);
+        "macro-conflict", "can't prevent these macros from being expanded twice: " + conflicts);
   }
 
   /** Reads a text once more, with the types behind it that the user's list names. */
@@ -266,7 +268,7 @@ final class SourceReader {
     Set<String> evaluationOrder = new LinkedHashSet<>();
     Set<String> openEnds = new LinkedHashSet<>();
     UnorderedEffects effects = new UnorderedEffects();
-    FlowGraphReader flow = new FlowGraphReader(text);
+    FlowGraphReader flow = new FlowGraphReader(text, original);
     PaddedInitialisers padded = new PaddedInitialisers(types);
     for (AstNode node : unit.topLevel()) {
       if (node.usersText()) {

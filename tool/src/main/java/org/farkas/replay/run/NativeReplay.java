@@ -3,10 +3,13 @@ package org.farkas.replay.run;
 import java.nio.BufferUnderflowException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.farkas.base.Category;
 import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
 import org.farkas.replay.build.NativeProgram;
+import org.farkas.testcase.DistanceRunner;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
@@ -26,6 +29,7 @@ public final class NativeReplay implements NativeRunner {
   private final ProgramAddresses symbols;
   private ReplayServer server;
   private InitialVariables initial;
+ private Supplier<Optional<NativeProgram>> forSearches = Optional::empty;
 
   private NativeReplay(NativeProgram program, ReplayOptions options, Path scratch) {
     this.program = program;
@@ -68,11 +72,16 @@ public final class NativeReplay implements NativeRunner {
     if (!container.complete() && !options.allowUncontained()) {
       throw DiagnosticException.resources(
           "container-missing",
-          "this kernel can't contain the code under test: no "
+          "this kernel can't sandbox the code under test: no "
               + String.join(", no ", container.missing()),
           "run on Linux 5.13 or newer with Landlock, or allow it with --allow-uncontained");
     }
   }
+
+  /** Says how to get the build that measures branch distances, and returns this runner. */
+  public NativeReplay measuringWith(Supplier<Optional<NativeProgram>> build) { forSearches = build; return this; }
+
+  @Override public Optional<DistanceRunner> distances() { return forSearches.get().map(build -> new NativeDistances(build, options, scratch)); }
 
   /** What stands around each run. */
   public ContainerReport container() {

@@ -19,6 +19,7 @@ import org.farkas.trace.TraceWord;
 /** Reads what a run left behind; the layout is in {@code shared.h}. */
 final class RunAnswer {
   private static final long NOTHING_RETURNED = -1;
+ static final int TIMED_OUT = 5;
 
   private final NativeProgram program;
   private final ProgramAddresses symbols;
@@ -73,20 +74,19 @@ final class RunAnswer {
       case 2 -> new RunEnd(RunEnd.Kind.EXITED, code);
       case 3 -> new RunEnd(RunEnd.Kind.ABORTED, code);
       case 4 -> new RunEnd(RunEnd.Kind.CRASHED, code);
-      case 5 -> RunEnd.TIMEOUT;
+      case TIMED_OUT -> RunEnd.TIMEOUT;
       case 6 -> OVERWRITTEN;
       case 7 ->
           throw DiagnosticException.resources(
               "container-lost",
-              "a test process could not be contained",
+              "a test process could not be sandboxed",
               "run 'farkas doctor', or allow it with --allow-uncontained");
       case 8 ->
           throw DiagnosticException.resources(
               "no-memory-for-inputs",
               "a test process has no memory for its inputs",
-              "give smaller inputs or free some memory; if the unit has device registers at fixed"
-                  + " addresses: they can't lie where the process itself does (0x400000 and its"
-                  + " stack)");
+              "use smaller inputs or free some memory; device registers at fixed addresses must not"
+                  + " overlap the test process (0x400000 and its stack)");
       default ->
           throw DiagnosticException.internal("replay-protocol", "unknown end of a run: " + end);
     };

@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.exec.library.LeftOpen;
 import org.farkas.exec.library.LibraryNames;
+import org.farkas.exec.library.MathRanges;
 import org.farkas.ir.Block;
 import org.farkas.ir.Function;
 import org.farkas.ir.Instruction;
@@ -56,7 +57,8 @@ final class LibraryAssumptions {
         result);
     found.results.forEach((what, names) -> found.name(names, what.text(), result));
 
-    if (!found.locale.isEmpty()) {
+    MathRanges.assumption(unit.module(), unit.functions()).ifPresent(result::add);
+ if (!found.locale.isEmpty()) {
       String subject = String.join(", ", found.locale);
       result.add(new Assumption(Assumption.Kind.LOCALE, subject, "the locale is C's", false));
     }

@@ -2,7 +2,10 @@ package org.farkas.search.spi;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import org.farkas.base.Budget;
 import org.farkas.certificate.Certificate;
+import org.farkas.criteria.Target;
 import org.farkas.schedule.RefinementCounts;
 import org.farkas.schedule.Schedulable;
 import org.farkas.search.StrategyResult;
@@ -20,6 +23,9 @@ public interface Search extends Schedulable {
   interface Factory {
     Search open(UnitTask task, Confirmer confirmer, SolverStatistics statistics);
   }
+
+  /** Goes on alone with targets that the solvers have given up. */
+ default void continueWith(Predicate<Target> targets, Budget budget) {}
 
   /** Looks for what can go wrong elsewhere, once the targets are done or time is to spare. */
   default void answerSideQuestions() {}

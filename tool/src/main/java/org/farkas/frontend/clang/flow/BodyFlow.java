@@ -1,6 +1,5 @@
 package org.farkas.frontend.clang.flow;
 
-import static org.bytedeco.llvm.global.clang.*;
 import static org.bytedeco.llvm.global.clang.CXCursor_BreakStmt;
 import static org.bytedeco.llvm.global.clang.CXCursor_CStyleCastExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_CallExpr;
@@ -42,14 +41,21 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.farkas.cfg.edges.FlowGraph;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.Expressions;
 import org.farkas.frontend.clang.ast.ForHeader;
+import org.farkas.frontend.clang.ast.OriginalText;
 import org.farkas.frontend.clang.flow.GraphDraft.Exit;
+import org.farkas.model.ControlFlow;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+
+import static org.bytedeco.llvm.global.clang.*;
+
 
 /**
  * Builds the graph of one function body. Where it cannot tell whether code runs, the graph has both
@@ -57,7 +63,10 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class BodyFlow {
+  private static final int MAX_TEXT = 120;
+
   private final String text;
+  private final Optional<OriginalText> original;
   private final NoReturnFunctions noReturn;
   private final Optional<Observer> observer;
   private final GraphDraft graph = new GraphDraft();
@@ -84,21 +93,27 @@ final class BodyFlow {
     }
   }
 
-  private BodyFlow(String text, NoReturnFunctions noReturn, Optional<Observer> observer) {
+  private BodyFlow(
+      String text,
+      Optional<OriginalText> original,
+      NoReturnFunctions noReturn,
+      Optional<Observer> observer) {
+    this.original = original;
     this.observer = observer;
     this.text = text;
     this.noReturn = noReturn;
   }
 
   /** The graph of a body in a preprocessed text. */
-  static GraphDraft of(AstNode body, String text, NoReturnFunctions noReturn) {
-    return of(body, new BodyFlow(text, noReturn, Optional.empty()));
+  static GraphDraft of(
+      AstNode body, String text, OriginalText original, NoReturnFunctions noReturn) {
+    return of(body, new BodyFlow(text, Optional.of(original), noReturn, Optional.empty()));
   }
 
   /** The same for an observer; every operand that may be skipped gets its own path. */
   static GraphDraft observed(
       AstNode body, String text, NoReturnFunctions noReturn, Observer observer) {
-    return of(body, new BodyFlow(text, noReturn, Optional.of(observer)));
+    return of(body, new BodyFlow(text, Optional.empty(), noReturn, Optional.of(observer)));
   }
 
   private static GraphDraft of(AstNode body, BodyFlow flow) {
@@ -142,8 +157,21 @@ final class BodyFlow {
     }
   }
 
+  private void describe(int node, AstNode source, UnaryOperator<String> wording) {
+    if (original.isEmpty()) {
+      return;
+    }
+    String all = wording.apply(original.get().text(source));
+    String start =
+        all.codePoints()
+            .limit(MAX_TEXT)
+            .mapToObj(Character::toString)
+            .collect(Collectors.joining());
+    graph.describe(node, new ControlFlow.Node(original.get().where(source).line(), start));
+  }
+
   private void simpleStatement(AstNode node) {
-    graph.node();
+    describe(graph.node(), node, UnaryOperator.identity());
     expression(node);
     switch (node.kind()) {
       case CXCursor_ReturnStmt -> graph.jumpTo(FlowGraph.STOP);
@@ -179,7 +207,7 @@ final class BodyFlow {
     if (node.kind() == CXCursor_VarDecl
         && clang_Cursor_hasVarDeclGlobalStorage(node.cursor()) == 0
         && clang_Cursor_isNull(clang_Cursor_getVarDeclInitializer(node.cursor())) == 0) {
-      graph.node();
+      describe(graph.node(), node, UnaryOperator.identity());
       expression(node.lastChild());
     }
     observer.ifPresent(each -> each.passed(node, graph));
@@ -232,6 +260,7 @@ final class BodyFlow {
     graph.node();
     expression(node.child(0));
     OpenSwitch open = new OpenSwitch(graph.currentNode(), extent(node.child(0)), new ArrayList<>());
+    describe(open.node(), node.child(0), "switch (%s)"::formatted);
     graph.take();
     switches.push(open);
     breaks.push(new ArrayList<>());
@@ -257,6 +286,7 @@ final class BodyFlow {
   private Sides test(AstNode condition) {
     expression(condition);
     int node = graph.currentNode();
+    describe(node, condition, UnaryOperator.identity());
     List<Exit> plain = graph.take();
     AstNode first = Expressions.seenThrough(condition);
     Optional<Boolean> constant = Expressions.constantTruth(first);

@@ -1,8 +1,10 @@
 package org.farkas.frontend.clang.flow;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -10,8 +12,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.ObjIntConsumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.cfg.edges.FlowGraph;
+import org.farkas.model.ControlFlow;
 import org.farkas.model.EdgeLabel;
 import org.jspecify.annotations.NullMarked;
 
@@ -26,6 +30,7 @@ final class GraphDraft {
 
   private final List<Edge> edges = new ArrayList<>();
   private final SortedMap<Integer, Set<String>> calls = new TreeMap<>();
+  private final Map<Integer, ControlFlow.Node> descriptions = new HashMap<>();
   private int nodes = FlowGraph.STOP + 1;
   private boolean terminates;
 
@@ -69,6 +74,11 @@ final class GraphDraft {
   /** The node at which control stands; a new one after a branch or a join. */
   int currentNode() {
     return current.isPresent() ? current.getAsInt() : node();
+  }
+
+  /** Says what a node stands for in the source, unless that was said before. */
+  void describe(int node, ControlFlow.Node description) {
+    descriptions.putIfAbsent(node, description);
   }
 
   /** Removes the frontier and returns it. */
@@ -137,6 +147,10 @@ final class GraphDraft {
             all.add(new FlowGraph.Edge(node, FlowGraph.STOP, Optional.empty()));
           }
         });
-    return new FlowGraph(all);
+    return new FlowGraph(
+        all,
+        IntStream.range(0, nodes)
+            .mapToObj(node -> descriptions.getOrDefault(node, ControlFlow.Node.UNNAMED))
+            .toList());
   }
 }
