@@ -189,8 +189,8 @@ final class JavaClasses {
     String table =
         new JavaHybrids(
                 folder.resolve("hybrids"),
-                Long.parseLong(options.getOrDefault("--millis", "2000")),
-                Integer.parseInt(options.getOrDefault("--seeds", "5")))
+                Long.parseLong(options.getOrDefault("--millis", "1000")),
+                Integer.parseInt(options.getOrDefault("--seeds", "3")))
             .table(classes);
     System.out.println(table);
     if (write) {
