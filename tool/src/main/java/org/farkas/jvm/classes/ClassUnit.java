@@ -153,12 +153,12 @@ public final class ClassUnit {
       }
     }
     Expressions expressions = new Expressions(owner.replace('.', '/'), code);
-    MethodFacts facts = new MethodFacts(owner, code, expressions);
+    MethodFacts facts = new MethodFacts(owner, new MethodCode(code, firstEdges), expressions);
     methods.add(facts);
     if ((code.access & Opcodes.ACC_BRIDGE) == 0) {
       flows.putIfAbsent(facts.title(), new MethodFlow(code, firstEdges));
     }
-    goals.addAll(new GoalFinder(code, facts, flow, expressions, probes, firstEdges).goals());
+    goals.addAll(new GoalFinder(facts, flow, expressions, probes).goals());
     return sites;
   }
 
