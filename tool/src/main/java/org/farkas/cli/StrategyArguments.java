@@ -84,9 +84,7 @@ final class StrategyArguments {
   JavaStrategy forJava() {
     if (!JavaStrategy.NAMES.contains(name)) {
       throw DiagnosticException.user(
-          "bad-option",
-          "Java has no strategy '" + name + "'",
-          "use portfolio, jtexpert or evolve");
+          "bad-option", "Java has no strategy '" + name + "'", "use portfolio, jtexpert or evolve");
     }
     if (evolution.algorithm.isPresent()) {
       throw DiagnosticException.user(

@@ -19,7 +19,9 @@ public interface Schedulable extends AutoCloseable {
   }
 
   /** Whether it gets time slices only while a search of another kind has work left. */
-  default boolean onlyAssists() { return false; }
+  default boolean onlyAssists() {
+    return false;
+  }
 
   /** How much time each of the other searches gets before this one starts. */
   default long joinsAfterMillis() {

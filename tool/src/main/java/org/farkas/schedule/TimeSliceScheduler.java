@@ -147,7 +147,8 @@ public final class TimeSliceScheduler<S extends Schedulable> implements AutoClos
         helping.forEach(TimeSliceScheduler::await);
       }
     }
-    budget.goOn(); turns.dropIfAll(Schedulable::onlyAssists);
+    budget.goOn();
+    turns.dropIfAll(Schedulable::onlyAssists);
     return turns.isEmpty() && losses.isEmpty();
   }
 
@@ -167,11 +168,14 @@ public final class TimeSliceScheduler<S extends Schedulable> implements AutoClos
   /** Returns false if every search that has work left is already running. */
   private boolean runNextSlice(Turns<S> turns) {
     turns.dropIfAll(Schedulable::onlyAssists);
- Optional<Turns.Turn<S>> next = turns.next();
+    Optional<Turns.Turn<S>> next = turns.next();
     if (next.isEmpty()) {
       return false;
     }
-    long millis = turns.size() == 1 && !next.get().who().onlyAssists() ? budget.remainingMillis() : next.get().millis();
+    long millis =
+        turns.size() == 1 && !next.get().who().onlyAssists()
+            ? budget.remainingMillis()
+            : next.get().millis();
     WorkClock work = budget.workClock();
     int undecided = ledger.undecided().size();
     boolean left = advance(next.get().who(), millis);

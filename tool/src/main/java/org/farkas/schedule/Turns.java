@@ -85,7 +85,9 @@ final class Turns<T> {
 
   /** Removes the contenders if all that are left only assist others. */
   synchronized void dropIfAll(Predicate<T> assists) {
-    if (contenders.stream().allMatch(each -> assists.test(each.who))) { contenders.removeIf(each -> !each.working); }
+    if (contenders.stream().allMatch(each -> assists.test(each.who))) {
+      contenders.removeIf(each -> !each.working);
+    }
   }
 
   synchronized boolean isEmpty() {

@@ -31,7 +31,12 @@ public interface DistanceRunner extends AutoCloseable {
    * @param forced whether a second run, which is forced along the outcomes, measures those that the
    *     first did not reach
    */
-  record Batch(InputVector base, List<Cell> cells, List<Outcome> outcomes, Optional<String> precondition, boolean forced) {}
+  record Batch(
+      InputVector base,
+      List<Cell> cells,
+      List<Outcome> outcomes,
+      Optional<String> precondition,
+      boolean forced) {}
 
   /**
    * The measurements.

@@ -16,7 +16,10 @@ public interface NativeRunner extends AutoCloseable {
   NativeRun run(InputVector inputs, long timeoutMillis);
 
   /** Starts a runner for searches, which the caller closes; empty if there can be none. */
-  default Optional<DistanceRunner> distances() { return Optional.empty(); }
+  default Optional<DistanceRunner> distances() {
+    return Optional.empty();
+  }
 
-  @Override void close();
+  @Override
+  void close();
 }

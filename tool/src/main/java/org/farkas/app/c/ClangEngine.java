@@ -105,7 +105,7 @@ public final class ClangEngine implements UnitEngine {
       new AtomicReference<>(SuiteCompilers.BOTH);
   private final AtomicReference<QuietWarnings> warnings = new AtomicReference<>(QuietWarnings.NONE);
   private Optional<NativeProgram> builtForSearches;
-private NativeProgram built;
+  private NativeProgram built;
   private String othersHash;
   private List<String> missingProtection;
 
@@ -190,7 +190,8 @@ private NativeProgram built;
   @Override
   public NativeReplay runner() {
     ReplayOptions limits = ReplayOptions.DEFAULT.withAllowUncontained(request.allowUncontained());
-    return NativeReplay.start(built(), limits, scratch.path()).measuringWith(this::buildForSearches);
+    return NativeReplay.start(built(), limits, scratch.path())
+        .measuringWith(this::buildForSearches);
   }
 
   @Override
@@ -335,7 +336,9 @@ private NativeProgram built;
   }
 
   private synchronized Optional<NativeProgram> buildForSearches() {
-    if (builtForSearches == null) { builtForSearches = NativeBuild.buildForSearches(replaySource, scratch.path()); }
+    if (builtForSearches == null) {
+      builtForSearches = NativeBuild.buildForSearches(replaySource, scratch.path());
+    }
     return builtForSearches;
   }
 

@@ -73,8 +73,18 @@ final class ClaimsCheck {
   }
 
   private Unit withNamedRanges() {
-    boolean named = certificate.assumptions().stream().anyMatch(each -> each.toString().contains(MathRanges.SUBJECT));
-    return named ? new Unit(MathRanges.applied(unit.module()), unit.source(), unit.function(), unit.variables(), unit.shapes(), unit.precondition()) : unit;
+    boolean named =
+        certificate.assumptions().stream()
+            .anyMatch(each -> each.toString().contains(MathRanges.SUBJECT));
+    return named
+        ? new Unit(
+            MathRanges.applied(unit.module()),
+            unit.source(),
+            unit.function(),
+            unit.variables(),
+            unit.shapes(),
+            unit.precondition())
+        : unit;
   }
 
   private List<Target> open() {
@@ -84,7 +94,9 @@ final class ClaimsCheck {
   private void by(Certificate.Argument argument, long millis) {
     outcome =
         outcome.then(
-            new ProofCheck(argument == certificate.argument() ? withNamedRanges() : unit, solver, millis).check(open(), argument, certificate.assumptions()),
+            new ProofCheck(
+                    argument == certificate.argument() ? withNamedRanges() : unit, solver, millis)
+                .check(open(), argument, certificate.assumptions()),
             ++tries == 1 ? "" : "try-%d-".formatted(tries),
             argument == certificate.argument());
   }

@@ -104,8 +104,8 @@ final class SourceAgreement {
     return ofSource.stream()
         .filter(each -> !isNamed(each) && (each.namedByEveryProof() || !intervals))
         .filter(each -> !oldestFormat || each.kind() != Assumption.Kind.DATA_MODEL)
-// The checker uses these ranges only if the certificate names them.
-.filter(each -> !each.subject().equals(MathRanges.SUBJECT))
+        // The checker uses these ranges only if the certificate names them.
+        .filter(each -> !each.subject().equals(MathRanges.SUBJECT))
         .min(Comparator.comparing(each -> !each.fixedByUser()))
         .map(
             each ->

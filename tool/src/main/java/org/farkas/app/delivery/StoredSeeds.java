@@ -79,7 +79,7 @@ public record StoredSeeds(List<Seed> tests, List<String> messages) {
                           file,
                           source.function(unit).isPresent()
                               ? "it sets values for volatile reads, but --volatile-reads is not"
-                                    + " given"
+                                  + " given"
                               : "it makes %d calls, more than --calls allows".formatted(calls)));
               continue;
             }

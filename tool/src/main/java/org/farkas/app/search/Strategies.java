@@ -61,7 +61,8 @@ public final class Strategies {
                   LateSearch.after(1_500, RefineSearch::new),
                   PairSearch::new,
                   NumeralSearch::new,
-                  TextSearch::new, EvolveSearch::assisting)));
+                  TextSearch::new,
+                  EvolveSearch::assisting)));
 
   private Strategies() {}
 

@@ -49,11 +49,13 @@ public final class NativeBuild {
       Pattern.compile("undefined (?:reference to|symbol:) [`']?([A-Za-z_$.][\\w$.]*)");
 
   private final ReplaySource replaySource;
-  private final Path scratch; private final boolean forSearches;
+  private final Path scratch;
+  private final boolean forSearches;
   private final SortedMap<String, String> omitted = new TreeMap<>();
   private final SortedSet<String> stubs;
 
-  private NativeBuild(ReplaySource replaySource, Path scratch, boolean forSearches) { this.forSearches = forSearches;
+  private NativeBuild(ReplaySource replaySource, Path scratch, boolean forSearches) {
+    this.forSearches = forSearches;
     this.replaySource = replaySource;
     this.scratch = scratch;
     this.stubs = new TreeSet<>(replaySource.stubs());
@@ -67,24 +69,35 @@ public final class NativeBuild {
    *     instrumented text doesn't compile
    */
   public static NativeProgram build(ReplaySource replaySource, Path scratch) {
-    return new NativeBuild(replaySource, scratch, false).build(); }
+    return new NativeBuild(replaySource, scratch, false).build();
+  }
 
-  /** The same with branch distances in place of traces; empty if that fails, since no verdict needs it. */
+  /**
+   * The same with branch distances in place of traces; empty if that fails, since no verdict needs
+   * it.
+   */
   public static Optional<NativeProgram> buildForSearches(ReplaySource replaySource, Path scratch) {
-    try { return Optional.of(new NativeBuild(replaySource, scratch, true).build()); } catch (DiagnosticException _) { return Optional.empty(); }
+    try {
+      return Optional.of(new NativeBuild(replaySource, scratch, true).build());
+    } catch (DiagnosticException _) {
+      return Optional.empty();
+    }
   }
 
   private NativeProgram build() {
     try {
       byte[] unit = Files.readAllBytes(replaySource.instrumentedFile());
-      Path kept = scratch.resolve((forSearches ? "search-" : "build-") + hash(unit).substring(0, 32));
+      Path kept =
+          scratch.resolve((forSearches ? "search-" : "build-") + hash(unit).substring(0, 32));
       if (Files.isRegularFile(kept.resolve(EXECUTABLE))) {
         return BuildNotes.read(replaySource.source(), kept, EXECUTABLE);
       }
       Path folder = Files.createTempDirectory(scratch, "building");
       List<String> runtimeFlags = new ArrayList<>(targetFlags(replaySource.flags()));
- if (forSearches) { runtimeFlags.add("-DFARKAS_SEARCH"); }
- Path runtime = ReplayRuntime.object(replaySource.clang(), runtimeFlags, scratch);
+      if (forSearches) {
+        runtimeFlags.add("-DFARKAS_SEARCH");
+      }
+      Path runtime = ReplayRuntime.object(replaySource.clang(), runtimeFlags, scratch);
       List<Path> objects = new ArrayList<>(companions(folder));
       objects.add(runtime);
       Harness harness = attempts(unit, folder, objects);
@@ -162,22 +175,32 @@ public final class NativeBuild {
       out.write(unit);
       out.write(harness.text().getBytes(StandardCharsets.UTF_8));
     }
-    if (!forSearches) { return compile(file, folder.resolve("unit.o"), folder); }
+    if (!forSearches) {
+      return compile(file, folder.resolve("unit.o"), folder);
+    }
     Path assembly = folder.resolve("unit.ll");
     ToolProcess first = compile(List.of("-x", "c", "-S", "-emit-llvm"), file, assembly, folder);
-    if (!first.succeeded()) { return first; }
-    Files.writeString(assembly, OperandRecording.added(Files.readString(assembly, StandardCharsets.ISO_8859_1)), StandardCharsets.ISO_8859_1);
+    if (!first.succeeded()) {
+      return first;
+    }
+    Files.writeString(
+        assembly,
+        OperandRecording.added(Files.readString(assembly, StandardCharsets.ISO_8859_1)),
+        StandardCharsets.ISO_8859_1);
     return compile(List.of("-x", "ir", "-c"), assembly, folder.resolve("unit.o"), folder);
   }
 
-  private ToolProcess compile(Path file, Path object, Path folder) { return compile(List.of("-x", "c", "-c"), file, object, folder); }
+  private ToolProcess compile(Path file, Path object, Path folder) {
+    return compile(List.of("-x", "c", "-c"), file, object, folder);
+  }
 
   private ToolProcess compile(List<String> mode, Path file, Path object, Path folder) {
     List<String> command = new ArrayList<>(List.of(replaySource.clang().toString()));
     replaySource.flags().stream().filter(NativeBuild::harmless).forEach(command::add);
     command.addAll(Program.semanticsFlags(replaySource.source()));
     command.addAll(BUILD_FLAGS);
-    command.addAll(mode); command.add(file.toString());
+    command.addAll(mode);
+    command.add(file.toString());
     command.addAll(List.of("-o", object.toString()));
     return ToolProcess.run(command, folder.resolve("compiler.txt"), TIMEOUT_MILLIS);
   }

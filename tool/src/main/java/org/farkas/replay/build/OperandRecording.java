@@ -13,9 +13,14 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class OperandRecording {
   private static final Pattern COMPARISON =
-      Pattern.compile("(?m)^  (%[\\w.]+) = [if]cmp (\\w+) (i1|i8|i16|i32|i64|float|double|x86_fp80) ([^,\\s]+), ([^,\\s]+)(?=.*\\n  br i1 \\1,)");
+      Pattern.compile(
+          "(?m)^  (%[\\w.]+) = [if]cmp (\\w+) (i1|i8|i16|i32|i64|float|double|x86_fp80) ([^,\\s]+),"
+              + " ([^,\\s]+)(?=.*\\n"
+              + "  br i1 \\1,)");
   private static final Pattern BYTES =
-      Pattern.compile("(?m)^  %[\\w.]+ = call i32 @(strcmp|strncmp|memcmp)\\(ptr noundef ([^,\\s]+), ptr noundef ([^,\\s)]+)(?:, (i32|i64) noundef ([^,\\s)]+))?\\)");
+      Pattern.compile(
+          "(?m)^  %[\\w.]+ = call i32 @(strcmp|strncmp|memcmp)\\(ptr noundef ([^,\\s]+), ptr"
+              + " noundef ([^,\\s)]+)(?:, (i32|i64) noundef ([^,\\s)]+))?\\)");
 
   private int temporaries;
 
@@ -23,7 +28,10 @@ final class OperandRecording {
 
   static String added(String assembly) {
     OperandRecording recording = new OperandRecording();
-    String compared = COMPARISON.matcher(assembly).replaceAll(match -> before(match, recording.comparison(match)));
+    String compared =
+        COMPARISON
+            .matcher(assembly)
+            .replaceAll(match -> before(match, recording.comparison(match)));
     return BYTES.matcher(compared).replaceAll(match -> before(match, recording.bytes(match)))
         + """
 
@@ -50,17 +58,25 @@ final class OperandRecording {
     String conversion = kind == 2 ? "zext" : "sext";
     String left = converted(conversion, type, match.group(4), "i64", out);
     String right = converted(conversion, type, match.group(5), "i64", out);
-    return out + "  call void @__farkas_compare_integers(%s, %s, i32 %d)\n".formatted(left, right, kind);
+    return out
+        + "  call void @__farkas_compare_integers(%s, %s, i32 %d)\n".formatted(left, right, kind);
   }
 
   private String bytes(MatchResult match) {
     StringBuilder out = new StringBuilder();
-    String size = match.group(4) == null ? "i64 -1" : converted("zext", match.group(4), match.group(5), "i64", out);
-    return out + "  call void @__farkas_compare_bytes(ptr %s, ptr %s, %s, i32 %d)\n".formatted(match.group(2), match.group(3), size, match.group(1).equals("memcmp") ? 0 : 1);
+    String size =
+        match.group(4) == null
+            ? "i64 -1"
+            : converted("zext", match.group(4), match.group(5), "i64", out);
+    return out
+        + "  call void @__farkas_compare_bytes(ptr %s, ptr %s, %s, i32 %d)\n"
+            .formatted(
+                match.group(2), match.group(3), size, match.group(1).equals("memcmp") ? 0 : 1);
   }
 
   /** An operand with its type, after a conversion if one is needed. */
-  private String converted(String conversion, String from, String value, String to, StringBuilder out) {
+  private String converted(
+      String conversion, String from, String value, String to, StringBuilder out) {
     if (from.equals(to)) {
       return to + " " + value;
     }

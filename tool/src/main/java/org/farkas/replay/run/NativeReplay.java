@@ -29,7 +29,7 @@ public final class NativeReplay implements NativeRunner {
   private final ProgramAddresses symbols;
   private ReplayServer server;
   private InitialVariables initial;
- private Supplier<Optional<NativeProgram>> forSearches = Optional::empty;
+  private Supplier<Optional<NativeProgram>> forSearches = Optional::empty;
 
   private NativeReplay(NativeProgram program, ReplayOptions options, Path scratch) {
     this.program = program;
@@ -79,9 +79,15 @@ public final class NativeReplay implements NativeRunner {
   }
 
   /** Says how to get the build that measures branch distances, and returns this runner. */
-  public NativeReplay measuringWith(Supplier<Optional<NativeProgram>> build) { forSearches = build; return this; }
+  public NativeReplay measuringWith(Supplier<Optional<NativeProgram>> build) {
+    forSearches = build;
+    return this;
+  }
 
-  @Override public Optional<DistanceRunner> distances() { return forSearches.get().map(build -> new NativeDistances(build, options, scratch)); }
+  @Override
+  public Optional<DistanceRunner> distances() {
+    return forSearches.get().map(build -> new NativeDistances(build, options, scratch));
+  }
 
   /** What stands around each run. */
   public ContainerReport container() {

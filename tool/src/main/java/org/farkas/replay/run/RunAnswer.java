@@ -19,7 +19,7 @@ import org.farkas.trace.TraceWord;
 /** Reads what a run left behind; the layout is in {@code shared.h}. */
 final class RunAnswer {
   private static final long NOTHING_RETURNED = -1;
- static final int TIMED_OUT = 5;
+  static final int TIMED_OUT = 5;
 
   private final NativeProgram program;
   private final ProgramAddresses symbols;

@@ -33,9 +33,11 @@ final class RunRequest {
     this.addresses = addresses;
   }
 
-  byte[] message(long timeoutMillis) { return writer(timeoutMillis).message(); }
+  byte[] message(long timeoutMillis) {
+    return writer(timeoutMillis).message();
+  }
 
- MessageWriter writer(long timeoutMillis) {
+  MessageWriter writer(long timeoutMillis) {
     MessageWriter message = new MessageWriter();
     message.number(timeoutMillis).number(wrapper()).number(resultBytes());
     message.number(addresses.areaBytes());
@@ -50,7 +52,8 @@ final class RunRequest {
     message.number(inputs.failingAllocations().size());
     inputs.failingAllocations().forEach(message::number);
     writeStreams(message);
-    writeEnvironment(message); return message;
+    writeEnvironment(message);
+    return message;
   }
 
   private long wrapper() {

@@ -58,7 +58,7 @@ final class LibraryAssumptions {
     found.results.forEach((what, names) -> found.name(names, what.text(), result));
 
     MathRanges.assumption(unit.module(), unit.functions()).ifPresent(result::add);
- if (!found.locale.isEmpty()) {
+    if (!found.locale.isEmpty()) {
       String subject = String.join(", ", found.locale);
       result.add(new Assumption(Assumption.Kind.LOCALE, subject, "the locale is C's", false));
     }

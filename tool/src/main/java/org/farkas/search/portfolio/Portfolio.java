@@ -87,7 +87,9 @@ public final class Portfolio {
       boolean complete =
           scheduler.run(use == Strategy.RandomUse.NEVER ? List.of() : List.of(random));
       scheduler.finish(Search::answerSideQuestions);
- if (complete) { continueWithoutSolvers(); }
+      if (complete) {
+        continueWithoutSolvers();
+      }
       afterwards.accept(confirmer, statistics);
       confirmer.creditReserve();
       scheduler.searches().forEach(Search::explainOpenTargets);
@@ -100,11 +102,19 @@ public final class Portfolio {
   /** A target that is open because no solver can follow its path may still be found by running. */
   private void continueWithoutSolvers() {
     Ledger ledger = task.ledger();
-    if (ledger.undecided().isEmpty() || scheduler.searches().stream().noneMatch(Search::onlyAssists)) { return; }
+    if (ledger.undecided().isEmpty()
+        || scheduler.searches().stream().noneMatch(Search::onlyAssists)) {
+      return;
+    }
     scheduler.searches().forEach(Search::explainOpenTargets);
-    Set<Target> left = ledger.undecided().stream()
+    Set<Target> left =
+        ledger.undecided().stream()
             .filter(target -> !confirmer.holdsInReserve(target))
-            .filter(target -> ledger.verdict(target) instanceof Verdict.Open open && (open.kind() == OpenReason.Kind.APPROXIMATION || open.kind() == OpenReason.Kind.SOLVER_UNKNOWN))
+            .filter(
+                target ->
+                    ledger.verdict(target) instanceof Verdict.Open open
+                        && (open.kind() == OpenReason.Kind.APPROXIMATION
+                            || open.kind() == OpenReason.Kind.SOLVER_UNKNOWN))
             .collect(Collectors.toSet());
     scheduler.finish(search -> search.continueWith(left::contains, scheduler.budget()));
   }

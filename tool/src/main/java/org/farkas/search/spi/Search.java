@@ -25,7 +25,7 @@ public interface Search extends Schedulable {
   }
 
   /** Goes on alone with targets that the solvers have given up. */
- default void continueWith(Predicate<Target> targets, Budget budget) {}
+  default void continueWith(Predicate<Target> targets, Budget budget) {}
 
   /** Looks for what can go wrong elsewhere, once the targets are done or time is to spare. */
   default void answerSideQuestions() {}

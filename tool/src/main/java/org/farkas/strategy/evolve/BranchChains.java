@@ -58,8 +58,10 @@ final class BranchChains {
 
   private void add(Place place, Block block) {
     for (Instruction instruction : block.instructions()) {
-      MarkCall.of(instruction).ifPresent(mark -> marks.computeIfAbsent(mark, _ -> new ArrayList<>()).add(place));
-      if (instruction instanceof Instruction.Call call && call.callee() instanceof Value.FunctionAddress callee) {
+      MarkCall.of(instruction)
+          .ifPresent(mark -> marks.computeIfAbsent(mark, _ -> new ArrayList<>()).add(place));
+      if (instruction instanceof Instruction.Call call
+          && call.callee() instanceof Value.FunctionAddress callee) {
         calls.computeIfAbsent(callee.name(), _ -> new ArrayList<>()).add(place);
       }
     }
@@ -69,15 +71,20 @@ final class BranchChains {
   List<Outcome> to(Label label) {
     List<Outcome> own = outcomes(label);
     MarkCall first =
-        own.isEmpty() ? null : switch (own.getFirst()) {
-          case OfCondition each -> new MarkCall(MarkCall.Kind.CONDITION, 2 * each.condition() + (each.value() ? 1 : 0));
-          case OfSwitch each -> new MarkCall(MarkCall.Kind.SWITCH, each.switchId());
-        };
+        own.isEmpty()
+            ? null
+            : switch (own.getFirst()) {
+              case OfCondition each ->
+                  new MarkCall(
+                      MarkCall.Kind.CONDITION, 2 * each.condition() + (each.value() ? 1 : 0));
+              case OfSwitch each -> new MarkCall(MarkCall.Kind.SWITCH, each.switchId());
+            };
     Optional<Place> place = any(marks.getOrDefault(first, List.of()));
     if (place.isEmpty()) {
       return List.of();
     }
-    List<Outcome> chain = Stream.concat(before(place.get(), 0).stream(), own.stream()).distinct().toList();
+    List<Outcome> chain =
+        Stream.concat(before(place.get(), 0).stream(), own.stream()).distinct().toList();
     return chain.subList(Math.max(0, chain.size() - DistanceRunner.MAX_BRANCHES), chain.size());
   }
 
@@ -85,9 +92,11 @@ final class BranchChains {
     String function = place.function().name();
     List<Outcome> chain = new ArrayList<>();
     if (!function.equals(task.function().name()) && depth < MAX_CALL_DEPTH) {
-      any(calls.getOrDefault(function, List.of())).ifPresent(call -> chain.addAll(before(call, depth + 1)));
+      any(calls.getOrDefault(function, List.of()))
+          .ifPresent(call -> chain.addAll(before(call, depth + 1)));
     }
-    controls.computeIfAbsent(function, _ -> new ControllingMarks(place.function(), task.source()))
+    controls
+        .computeIfAbsent(function, _ -> new ControllingMarks(place.function(), task.source()))
         .of(place.block())
         .forEach(label -> chain.addAll(outcomes(label)));
     return chain;
@@ -96,20 +105,33 @@ final class BranchChains {
   private List<Outcome> outcomes(Label label) {
     return switch (label) {
       case Label.Row each -> outcomes(each.row());
-      case Label.DecisionOutcome each -> row(task.source().decisions().get(each.decision()), row -> row.outcome() == each.outcome()).orElse(List.of());
+      case Label.DecisionOutcome each ->
+          row(
+                  task.source().decisions().get(each.decision()),
+                  row -> row.outcome() == each.outcome())
+              .orElse(List.of());
       case Label.ConditionOutcome each -> {
-        Decision decision = task.source().decisions().get(task.source().conditions().get(each.condition()).decision());
+        Decision decision =
+            task.source()
+                .decisions()
+                .get(task.source().conditions().get(each.condition()).decision());
         int position = decision.conditions().indexOf(each.condition());
         ConditionValue value = each.outcome() ? ConditionValue.TRUE : ConditionValue.FALSE;
         Masking masking = Masking.of(decision);
-        yield row(decision, row -> row.values().get(position) == value && (!each.unmasked() || masking.unmasked(row).get(position)))
+        yield row(
+                decision,
+                row ->
+                    row.values().get(position) == value
+                        && (!each.unmasked() || masking.unmasked(row).get(position)))
             .orElse(List.of(new OfCondition(each.condition(), each.outcome())));
       }
       case Label.SwitchCase each -> {
         SwitchInfo info = task.source().switches().get(each.switchId());
         SwitchInfo.CaseLabel chosen = info.cases().get(each.caseIndex());
         yield chosen.isDefault()
-            ? info.valueOfNoLabel().stream().<Outcome>map(value -> new OfSwitch(info.id(), value, value)).toList()
+            ? info.valueOfNoLabel().stream()
+                .<Outcome>map(value -> new OfSwitch(info.id(), value, value))
+                .toList()
             : List.of(new OfSwitch(info.id(), chosen.low(), chosen.high()));
       }
     };
@@ -117,20 +139,27 @@ final class BranchChains {
 
   /** Rows that a test has shown are feasible, so they are preferred. */
   private Optional<List<Outcome>> row(Decision decision, Predicate<DecisionRow> fits) {
-    List<DecisionRow> rows = EvaluationTree.of(decision).rows(MAX_ROWS).orElse(List.of()).stream().filter(fits).toList();
-    Set<DecisionRow> seen = rows.size() > 1 && random.nextInt(4) > 0 ? task.ledger().rows().keySet() : Set.of();
-    return any(rows.stream().filter(seen::contains).toList()).or(() -> any(rows)).map(this::outcomes);
+    List<DecisionRow> rows =
+        EvaluationTree.of(decision).rows(MAX_ROWS).orElse(List.of()).stream().filter(fits).toList();
+    Set<DecisionRow> seen =
+        rows.size() > 1 && random.nextInt(4) > 0 ? task.ledger().rows().keySet() : Set.of();
+    return any(rows.stream().filter(seen::contains).toList())
+        .or(() -> any(rows))
+        .map(this::outcomes);
   }
 
   private List<Outcome> outcomes(DecisionRow row) {
     List<Integer> conditions = task.source().decisions().get(row.decision()).conditions();
     return IntStream.range(0, conditions.size())
         .filter(i -> row.values().get(i).evaluated())
-        .<Outcome>mapToObj(i -> new OfCondition(conditions.get(i), row.values().get(i) == ConditionValue.TRUE))
+        .<Outcome>mapToObj(
+            i -> new OfCondition(conditions.get(i), row.values().get(i) == ConditionValue.TRUE))
         .toList();
   }
 
   private <T> Optional<T> any(List<T> choices) {
-    return choices.isEmpty() ? Optional.empty() : Optional.of(choices.get(random.nextInt(choices.size())));
+    return choices.isEmpty()
+        ? Optional.empty()
+        : Optional.of(choices.get(random.nextInt(choices.size())));
   }
 }

@@ -43,17 +43,26 @@ final class ConstraintBreeder implements Breeder, AutoCloseable {
   private final SolverStatistics statistics;
   private @Nullable ConstraintModel model;
 
-  ConstraintBreeder(UnitTask task, Target target, Genome genome, RandomBreeder fallback, Hybrid hybrid, SolverStatistics statistics) {
+  ConstraintBreeder(
+      UnitTask task,
+      Target target,
+      Genome genome,
+      RandomBreeder fallback,
+      Hybrid hybrid,
+      SolverStatistics statistics) {
     this.task = task;
     this.genome = genome;
     this.fallback = fallback;
     this.hybrid = hybrid;
     this.statistics = statistics;
     this.unit = new UnrolledUnit(task, genome.base().layout(), false, ITERATIONS, true, statistics);
-    boolean usable = unit.build(task.budget().slice(5 * SOLVER_MILLIS)) && unit.terms().size() <= MAX_TERMS;
+    boolean usable =
+        unit.build(task.budget().slice(5 * SOLVER_MILLIS)) && unit.terms().size() <= MAX_TERMS;
     this.edges =
         IntStream.range(0, usable ? unit.outcomes().size() : 0)
-            .filter(edge -> task.ledger().satisfiedBy(unit.outcomes().get(edge).shown()).contains(target))
+            .filter(
+                edge ->
+                    task.ledger().satisfiedBy(unit.outcomes().get(edge).shown()).contains(target))
             .boxed()
             .toList();
   }
@@ -65,7 +74,8 @@ final class ConstraintBreeder implements Breeder, AutoCloseable {
     if (hybrid.populates() && !edges.isEmpty()) {
       model = model == null ? new ConstraintModel(DecisionGraphs.of(unit), task.budget()) : model;
       for (int i = 0; i < Math.min(size, SOLUTIONS); i++) {
-        solve(model, edges.get(random.nextInt(edges.size()))).ifPresent(each -> solutions.add(genome.read(unit.inputs(each))));
+        solve(model, edges.get(random.nextInt(edges.size())))
+            .ifPresent(each -> solutions.add(genome.read(unit.inputs(each))));
       }
       model = solutions.isEmpty() ? model.wider().orElse(model) : model;
     }
@@ -88,13 +98,18 @@ final class ConstraintBreeder implements Breeder, AutoCloseable {
     changed[gene] = candidate[gene] == domain.least() ? domain.greatest() : domain.least();
     Assignment other = InputModels.of(unit.terms(), genome.test(changed));
     Rewriting fixed =
-        new Rewriting(unit.terms(),
-            variable -> given.mentions(variable) && given.value(variable).equals(other.value(variable))
-                    ? unit.terms().constant(variable.widthBits(), given.value(variable)) : variable);
-    ConstraintModel narrow = new ConstraintModel(rewritten(DecisionGraphs.of(unit), fixed), task.budget());
+        new Rewriting(
+            unit.terms(),
+            variable ->
+                given.mentions(variable) && given.value(variable).equals(other.value(variable))
+                    ? unit.terms().constant(variable.widthBits(), given.value(variable))
+                    : variable);
+    ConstraintModel narrow =
+        new ConstraintModel(rewritten(DecisionGraphs.of(unit), fixed), task.budget());
     return solve(narrow, edges.getFirst())
         .or(() -> narrow.wider().flatMap(wider -> solve(wider, edges.getFirst())))
-        .map(solution -> {
+        .map(
+            solution -> {
               changed[gene] = genome.read(unit.inputs(given.overriddenBy(solution)))[gene];
               return changed;
             });
@@ -103,10 +118,22 @@ final class ConstraintBreeder implements Breeder, AutoCloseable {
   private static DecisionGraph rewritten(DecisionGraph graph, Rewriting rewriting) {
     List<DecisionGraph.Node> nodes = new ArrayList<>();
     for (DecisionGraph.Node node : graph.nodes()) {
-      nodes.add(new DecisionGraph.Node(node.after(), node.first(),
-              node.edges().stream().map(edge -> new DecisionGraph.Edge(edge.number(), rewriting.of(edge.taken()), edge.outcome(), edge.clauses())).toList()));
+      nodes.add(
+          new DecisionGraph.Node(
+              node.after(),
+              node.first(),
+              node.edges().stream()
+                  .map(
+                      edge ->
+                          new DecisionGraph.Edge(
+                              edge.number(),
+                              rewriting.of(edge.taken()),
+                              edge.outcome(),
+                              edge.clauses()))
+                  .toList()));
     }
-    return new DecisionGraph(graph.entry().stream().map(rewriting::of).toList(), nodes, rewriting.of(graph.returns()));
+    return new DecisionGraph(
+        graph.entry().stream().map(rewriting::of).toList(), nodes, rewriting.of(graph.returns()));
   }
 
   private Optional<Assignment> solve(ConstraintModel program, int edge) {

@@ -37,7 +37,9 @@ final class ControllingMarks {
     this.predecessors = graph.reversed();
     for (Block block : function.blocks()) {
       block.phis().forEach(phi -> phis.put(phi.result(), phi));
-      block.instructions().forEach(each -> each.defines().ifPresent(result -> instructions.put(result, each)));
+      block
+          .instructions()
+          .forEach(each -> each.defines().ifPresent(result -> instructions.put(result, each)));
     }
   }
 
@@ -70,13 +72,21 @@ final class ControllingMarks {
     if (!(from.terminator() instanceof Terminator.Switch choice)) {
       return Optional.empty();
     }
-    Optional<Long> value = choice.cases().stream().filter(each -> each.target() == to).map(each -> each.value().longValue()).findFirst();
+    Optional<Long> value =
+        choice.cases().stream()
+            .filter(each -> each.target() == to)
+            .map(each -> each.value().longValue())
+            .findFirst();
     return from.instructions().reversed().stream()
         .flatMap(each -> MarkCall.of(each).stream())
         .filter(mark -> mark.kind() == MarkCall.Kind.SWITCH)
         .findFirst()
         .map(mark -> source.switches().get(mark.number()))
-        .flatMap(info -> value.or(info::valueOfNoLabel).map(each -> new Label.SwitchCase(info.id(), info.select(each))));
+        .flatMap(
+            info ->
+                value
+                    .or(info::valueOfNoLabel)
+                    .map(each -> new Label.SwitchCase(info.id(), info.select(each))));
   }
 
   /** A branch tests the result of a mark: {@code (c ? mark(true) : mark(false)) != 0}. */
@@ -90,7 +100,9 @@ final class ControllingMarks {
         .flatMap(value -> Stream.ofNullable(instructions.get(value)))
         .flatMap(each -> MarkCall.of(each).stream())
         .findFirst()
-        .map(mark -> mark.kind() == MarkCall.Kind.END
+        .map(
+            mark ->
+                mark.kind() == MarkCall.Kind.END
                     ? new Label.DecisionOutcome(mark.number() >> 1, outcome)
                     : new Label.ConditionOutcome(mark.number() >> 1, outcome, false));
   }

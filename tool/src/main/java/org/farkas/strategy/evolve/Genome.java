@@ -14,7 +14,9 @@ import org.farkas.testcase.ScalarCell;
 import org.farkas.testcase.ShapeOptions;
 import org.jspecify.annotations.NullMarked;
 
-/** The numbers and characters of one test as genes; its pointers and stub calls stay as they are. */
+/**
+ * The numbers and characters of one test as genes; its pointers and stub calls stay as they are.
+ */
 @NullMarked
 final class Genome {
   private static final int MAX_GENES = 400;
@@ -36,12 +38,18 @@ final class Genome {
       List<ScalarCell> all = ScalarCell.of(object);
       all.stream()
           .limit(Math.clamp(all.size() - (object.terminated() ? 1L : 0L), 0, MAX_GENES_PER_OBJECT))
-          .filter(cell -> cell.bitOffset() % Byte.SIZE == 0 && cell.bitWidth() % Byte.SIZE == 0 && cell.bitWidth() <= Long.SIZE)
+          .filter(
+              cell ->
+                  cell.bitOffset() % Byte.SIZE == 0
+                      && cell.bitWidth() % Byte.SIZE == 0
+                      && cell.bitWidth() <= Long.SIZE)
           .filter(cell -> object.slots().stream().noneMatch(slot -> slot.hides(cell, value)))
           .takeWhile(_ -> genes.size() < MAX_GENES)
           .forEachOrdered(
               cell -> {
-                cells.add(new DistanceRunner.Cell(object.id(), cell.bitOffset() / Byte.SIZE, cell.bitWidth() / Byte.SIZE));
+                cells.add(
+                    new DistanceRunner.Cell(
+                        object.id(), cell.bitOffset() / Byte.SIZE, cell.bitWidth() / Byte.SIZE));
                 scalars.add(cell);
                 genes.add(gene(cell, options.rangeAt(cell.path())));
               });
@@ -58,8 +66,17 @@ final class Genome {
           Math.min(most, range.map(each -> Double.parseDouble(each.high())).orElse(most)));
     }
     BigInteger most = cell.greatest().min(BigInteger.valueOf(Long.MAX_VALUE));
-    long low = range.map(ShapeOptions.Range::lowInteger).orElse(cell.least()).max(cell.least()).min(most).longValue();
-    return Gene.integer(low, Math.max(low, range.map(ShapeOptions.Range::highInteger).orElse(most).min(most).longValue()));
+    long low =
+        range
+            .map(ShapeOptions.Range::lowInteger)
+            .orElse(cell.least())
+            .max(cell.least())
+            .min(most)
+            .longValue();
+    return Gene.integer(
+        low,
+        Math.max(
+            low, range.map(ShapeOptions.Range::highInteger).orElse(most).min(most).longValue()));
   }
 
   InputVector base() {
@@ -90,10 +107,14 @@ final class Genome {
     Gene gene = genes.get(index);
     if (gene.kind() == Gene.Kind.INTEGER) {
       int unused = Long.SIZE - scalars.get(index).valueBits();
-      long value = scalars.get(index).signed() ? bits << unused >> unused : bits << unused >>> unused;
+      long value =
+          scalars.get(index).signed() ? bits << unused >> unused : bits << unused >>> unused;
       return Math.clamp(value, gene.least(), gene.greatest());
     }
-    double number = gene.kind() == Gene.Kind.FLOAT ? Float.intBitsToFloat((int) bits) : Double.longBitsToDouble(bits);
+    double number =
+        gene.kind() == Gene.Kind.FLOAT
+            ? Float.intBitsToFloat((int) bits)
+            : Double.longBitsToDouble(bits);
     return gene.nearest(Double.isNaN(number) ? 0 : number);
   }
 
@@ -116,6 +137,7 @@ final class Genome {
       int id = cells.get(i).object();
       values.set(id, values.get(id).withBits(cell.bitOffset(), cell.bitWidth(), bits[i]));
     }
-    return new InputVector(base.layout(), base.dynamicObjects(), values, base.stubCalls(), base.failingAllocations());
+    return new InputVector(
+        base.layout(), base.dynamicObjects(), values, base.stubCalls(), base.failingAllocations());
   }
 }

@@ -36,11 +36,17 @@ final class NativeProblem implements Problem {
   private final List<Branch> branches = new ArrayList<>();
   private DistanceRunner.Batch batch;
 
-  NativeProblem(DistanceRunner runner, Genome genome, List<DistanceRunner.Outcome> outcomes, Optional<String> precondition, Budget budget) {
+  NativeProblem(
+      DistanceRunner runner,
+      Genome genome,
+      List<DistanceRunner.Outcome> outcomes,
+      Optional<String> precondition,
+      Budget budget) {
     this.runner = runner;
     this.genome = genome;
     this.budget = budget;
-    this.batch = new DistanceRunner.Batch(genome.base(), genome.cells(), outcomes, precondition, true);
+    this.batch =
+        new DistanceRunner.Batch(genome.base(), genome.cells(), outcomes, precondition, true);
   }
 
   /** Measures the branches. Call it once, before a search. */
@@ -49,8 +55,16 @@ final class NativeProblem implements Problem {
     samples.set(0, breeder.start());
     List<double[]> distances = signed(samples);
     int count = batch.outcomes().size();
-    List<Set<Integer>> influence = Stream.<Set<Integer>>generate(TreeSet::new).limit(count).toList();
-    List<Integer> deepest = IntStream.range(0, SAMPLES).boxed().sorted(Comparator.comparingLong(i -> Arrays.stream(distances.get(i)).filter(Double::isInfinite).count())).limit(PROBED_SAMPLES).toList();
+    List<Set<Integer>> influence =
+        Stream.<Set<Integer>>generate(TreeSet::new).limit(count).toList();
+    List<Integer> deepest =
+        IntStream.range(0, SAMPLES)
+            .boxed()
+            .sorted(
+                Comparator.comparingLong(
+                    i -> Arrays.stream(distances.get(i)).filter(Double::isInfinite).count()))
+            .limit(PROBED_SAMPLES)
+            .toList();
     List<long[]> variants = new ArrayList<>();
     int genes = genes().size();
     for (int i = 0; i < PROBED_SAMPLES * genes; i++) {
@@ -65,19 +79,29 @@ final class NativeProblem implements Problem {
         }
       }
       int at = branch;
-      double satisfied = distances.stream().filter(each -> each[at] <= 0).count() / (double) SAMPLES;
+      double satisfied =
+          distances.stream().filter(each -> each[at] <= 0).count() / (double) SAMPLES;
       // Without a visible influence, the branch tests a flag that any gene may set.
-      Set<Integer> own = influence.get(branch).isEmpty() && satisfied < 1 ? IntStream.range(0, genes).boxed().collect(Collectors.toCollection(TreeSet::new)) : influence.get(branch);
+      Set<Integer> own =
+          influence.get(branch).isEmpty() && satisfied < 1
+              ? IntStream.range(0, genes).boxed().collect(Collectors.toCollection(TreeSet::new))
+              : influence.get(branch);
       branches.add(new Branch(own, own.size(), satisfied));
     }
   }
 
   private List<double[]> signed(List<long[]> candidates) {
-    DistanceRunner.Distances found = runner.run(batch, candidates.stream().map(genome::bits).toList());
-    budget.spend((1 + found.crashes()) * BATCH_NANOS + candidates.size() * (CANDIDATE_NANOS + STEP_NANOS * genes().size()) + found.marks() * STEP_NANOS);
+    DistanceRunner.Distances found =
+        runner.run(batch, candidates.stream().map(genome::bits).toList());
+    budget.spend(
+        (1 + found.crashes()) * BATCH_NANOS
+            + candidates.size() * (CANDIDATE_NANOS + STEP_NANOS * genes().size())
+            + found.marks() * STEP_NANOS);
     if (batch.forced() && found.crashes() > 2) {
       // A forced run skips the checks that guard it.
-      batch = new DistanceRunner.Batch(batch.base(), batch.cells(), batch.outcomes(), batch.precondition(), false);
+      batch =
+          new DistanceRunner.Batch(
+              batch.base(), batch.cells(), batch.outcomes(), batch.precondition(), false);
     }
     return found.distances();
   }

@@ -22,7 +22,16 @@ final class RandomBreeder implements Breeder {
     this.genome = genome;
     this.start = genome.read(genome.base());
     this.integers = constants.integers().values().stream().flatMap(List::stream).toList();
-    constants.floats().forEach((width, all) -> all.forEach(bits -> floats.add(width == Float.SIZE ? Float.intBitsToFloat(bits.intValue()) : Double.longBitsToDouble(bits))));
+    constants
+        .floats()
+        .forEach(
+            (width, all) ->
+                all.forEach(
+                    bits ->
+                        floats.add(
+                            width == Float.SIZE
+                                ? Float.intBitsToFloat(bits.intValue())
+                                : Double.longBitsToDouble(bits))));
     floats.removeIf(each -> !Double.isFinite(each));
   }
 
@@ -33,7 +42,9 @@ final class RandomBreeder implements Breeder {
 
   @Override
   public List<long[]> population(int size, RandomGenerator random) {
-    return Stream.generate(() -> random.nextInt(4) == 0 ? mutated(start, random) : drawn(random)).limit(size).toList();
+    return Stream.generate(() -> random.nextInt(4) == 0 ? mutated(start, random) : drawn(random))
+        .limit(size)
+        .toList();
   }
 
   long[] drawn(RandomGenerator random) {
@@ -60,12 +71,19 @@ final class RandomBreeder implements Breeder {
       return gene.nearest(gene.number(gene.least()) + span * random.nextDouble());
     }
     if (gene.kind() == Gene.Kind.INTEGER) {
-      return genome.fromBits(index, choice < 6 && !integers.isEmpty() ? integers.get(random.nextInt(integers.size())) : random.nextLong() >> random.nextInt(choice < 9 ? 48 : 0, 64));
+      return genome.fromBits(
+          index,
+          choice < 6 && !integers.isEmpty()
+              ? integers.get(random.nextInt(integers.size()))
+              : random.nextLong() >> random.nextInt(choice < 9 ? 48 : 0, 64));
     }
     if (choice < 4 && !floats.isEmpty()) {
-      return gene.nearest(floats.get(random.nextInt(floats.size())) * (random.nextBoolean() ? 1 : random.nextDouble(-2, 2)));
+      return gene.nearest(
+          floats.get(random.nextInt(floats.size()))
+              * (random.nextBoolean() ? 1 : random.nextDouble(-2, 2)));
     }
-    return gene.nearest(switch (choice) {
+    return gene.nearest(
+        switch (choice) {
           case 4 -> random.nextInt(-10, 11);
           case 5 -> Math.scalb(random.nextDouble(-1, 1), random.nextInt(-40, 40));
           default -> Math.scalb(random.nextDouble(-1, 1), random.nextInt(0, 11));

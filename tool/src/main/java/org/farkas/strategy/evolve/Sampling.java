@@ -38,18 +38,25 @@ final class Sampling {
 
   /** Tries all values of the genes that matter, if they have about 16 bits; says whether it did. */
   boolean enumerate() {
-    List<Integer> genes = problem.branches().stream().flatMap(each -> each.genes().stream()).distinct().toList();
+    List<Integer> genes =
+        problem.branches().stream().flatMap(each -> each.genes().stream()).distinct().toList();
     double size = 1;
     for (int index : genes) {
       Gene gene = problem.genes().get(index);
-      size *= gene.kind() == Gene.Kind.INTEGER ? (double) gene.greatest() - (double) gene.least() + 1 : Double.POSITIVE_INFINITY;
+      size *=
+          gene.kind() == Gene.Kind.INTEGER
+              ? (double) gene.greatest() - (double) gene.least() + 1
+              : Double.POSITIVE_INFINITY;
     }
     if (size > MAX_ENUMERATED) {
       return false;
     }
     long[] start = best;
     for (long from = 0; from < size && !hit() && !problem.exhausted(); from += BATCH) {
-      offer(LongStream.range(from, Math.min((long) size, from + BATCH)).mapToObj(number -> numbered(start, genes, number)).toList());
+      offer(
+          LongStream.range(from, Math.min((long) size, from + BATCH))
+              .mapToObj(number -> numbered(start, genes, number))
+              .toList());
     }
     return true;
   }

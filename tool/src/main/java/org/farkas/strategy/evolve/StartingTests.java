@@ -32,29 +32,44 @@ final class StartingTests {
     this.random = random;
   }
 
-  /** In turn: a test that reaches the goal's decision, a random one with larger inputs, any other. */
+  /**
+   * In turn: a test that reaches the goal's decision, a random one with larger inputs, any other.
+   */
   InputVector next(Label goal, int attempt) {
     List<Candidate> tests = confirmer.candidates();
-    List<Candidate> near = tests.stream().filter(test -> reaches(task.ledger().observations(test.number()), goal)).toList();
+    List<Candidate> near =
+        tests.stream()
+            .filter(test -> reaches(task.ledger().observations(test.number()), goal))
+            .toList();
     List<Candidate> choices = near.isEmpty() ? tests : near;
     if (attempt % 2 == 0 && !choices.isEmpty()) {
       return choices.get(random.nextInt(choices.size())).inputs();
     }
     ShapeGuess guess = attempt % 4 == 1 ? ShapeGuess.ROOMY.withSharing(false) : ShapeGuess.FIRST;
-    SeedVectors vectors = seeds.computeIfAbsent(guess, _ -> SeedVectors.of(task, FirstGuess.enlarged(task, guess), task.seed()));
-    return Stream.generate(vectors::next).limit(4).min(Comparator.comparingLong(StartingTests::nulls)).orElseThrow();
+    SeedVectors vectors =
+        seeds.computeIfAbsent(
+            guess, _ -> SeedVectors.of(task, FirstGuess.enlarged(task, guess), task.seed()));
+    return Stream.generate(vectors::next)
+        .limit(4)
+        .min(Comparator.comparingLong(StartingTests::nulls))
+        .orElseThrow();
   }
 
   private static long nulls(InputVector test) {
-    return test.values().stream().flatMap(value -> value.pointers().values().stream()).filter(PointerTarget.Null.class::isInstance).count();
+    return test.values().stream()
+        .flatMap(value -> value.pointers().values().stream())
+        .filter(PointerTarget.Null.class::isInstance)
+        .count();
   }
 
   private boolean reaches(Observations seen, Label goal) {
     return switch (goal) {
-      case Label.SwitchCase each -> seen.selections().stream().anyMatch(other -> other.switchId() == each.switchId());
+      case Label.SwitchCase each ->
+          seen.selections().stream().anyMatch(other -> other.switchId() == each.switchId());
       case Label.Row each -> evaluates(seen, each.row().decision());
       case Label.DecisionOutcome each -> evaluates(seen, each.decision());
-      case Label.ConditionOutcome each -> evaluates(seen, task.source().conditions().get(each.condition()).decision());
+      case Label.ConditionOutcome each ->
+          evaluates(seen, task.source().conditions().get(each.condition()).decision());
     };
   }
 

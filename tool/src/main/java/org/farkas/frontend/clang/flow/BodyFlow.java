@@ -1,5 +1,6 @@
 package org.farkas.frontend.clang.flow;
 
+import static org.bytedeco.llvm.global.clang.*;
 import static org.bytedeco.llvm.global.clang.CXCursor_BreakStmt;
 import static org.bytedeco.llvm.global.clang.CXCursor_CStyleCastExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_CallExpr;
@@ -53,9 +54,6 @@ import org.farkas.frontend.clang.flow.GraphDraft.Exit;
 import org.farkas.model.ControlFlow;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-
-import static org.bytedeco.llvm.global.clang.*;
-
 
 /**
  * Builds the graph of one function body. Where it cannot tell whether code runs, the graph has both
