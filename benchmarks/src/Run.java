@@ -123,7 +123,8 @@ public final class Run {
           root,
           "# Results\n\nWritten by `benchmarks/run "
               + (options.figures ? "--figures " : "")
-              + "--write`. Times are from one run on a shared machine, so compare ratios. [README.md](README.md) describes the benchmarks.\n\n"
+              + "--write`. Times are from one run on a shared machine, so compare ratios."
+              + " [README.md](README.md) describes the benchmarks.\n\n"
               + text);
     }
     return rows.stream().allMatch(row -> row.wrong.isEmpty());
