@@ -416,7 +416,7 @@ public final class Ledger {
   private static DiagnosticException contradiction(Target target, String certificate, int test) {
     return DiagnosticException.internal(
         "verdict-contradiction",
-        "%s: `%s` %s (%s) is infeasible by certificate %s, and test %d covers it"
+        "%s: `%s` %s (%s) is proved infeasible by certificate %s, but test %d covers it"
             .formatted(
                 target.where(), target.text(), target.outcome(), target.id(), certificate, test));
   }

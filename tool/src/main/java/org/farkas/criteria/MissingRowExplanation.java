@@ -6,7 +6,7 @@ import org.farkas.trace.DecisionRow;
 @FunctionalInterface
 public interface MissingRowExplanation {
   /** Nobody asked for rows beyond the criterion's labels. */
-  MissingRowExplanation NOT_REQUIRED = _ -> "not needed by the criterion and not looked for";
+  MissingRowExplanation NOT_REQUIRED = _ -> "not required by the criterion, so not searched for";
 
   /** One phrase for a reader. */
   String explain(DecisionRow missing);

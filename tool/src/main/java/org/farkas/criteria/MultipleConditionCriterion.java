@@ -33,8 +33,8 @@ public final class MultipleConditionCriterion implements Criterion {
   private static DiagnosticException tooMany(Decision decision) {
     return DiagnosticException.user(
         "too-many-rows",
-        "%s: the decision of %d conditions has more than %d rows"
+        "%s: the decision has %d conditions and more than %d truth table rows"
             .formatted(decision.where(), decision.conditions().size(), MAX_ROWS),
-        "take --criterion mcdc, or leave the function out");
+        "use --criterion mcdc, or do not test this function");
   }
 }

@@ -98,7 +98,7 @@ public final class PairVerdicts {
     }
     return new Verdict.Open(
         new OpenReason.OtherBound(
-            "the decision has more than %d rows: no pair was found, and that there is none is not proved row by row"
+            "the decision has more than %d rows, too many to check one by one; no pair was found"
                 .formatted(UniqueCauseMcdcCriterion.MAX_ROWS)),
         SourceSpan.UNKNOWN);
   }

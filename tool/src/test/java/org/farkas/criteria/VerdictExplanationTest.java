@@ -47,7 +47,7 @@ class VerdictExplanationTest {
   void aMaskedConditionsVerdictSaysNothing() {
     ledger.credit(1, trace("b0 c0- e0- b0 c0+ c1- e0-"));
     ledger.markInfeasible(target("c0.true"), "exhaustion-1", List.of());
-    assertThat(explain("TF")).isEqualTo("not needed by the criterion and not looked for");
+    assertThat(explain("TF")).isEqualTo("not required by the criterion, so not searched for");
     assertThat(explain("TT")).startsWith("infeasible: needs `a` true");
   }
 }

@@ -89,7 +89,7 @@ final class SwitchReader {
     long low = operand.extend(value(first, where));
     long high = operand.extend(value(last, where));
     if (!operand.signed() && low >= 0 && high < 0) {
-      throw unsupported(where, "a case range that crosses the middle of a 64-bit unsigned type");
+      throw unsupported(where, "an unsigned 64-bit case range that crosses 2^63");
     }
     String text = "case " + original.text(first);
     if (first != last) {
@@ -100,7 +100,7 @@ final class SwitchReader {
 
   private static long value(AstNode node, SourceSpan where) {
     return node.integerValue()
-        .orElseThrow(() -> unsupported(where, "a case label that does not fold to an integer"));
+        .orElseThrow(() -> unsupported(where, "a case label that is not an integer constant"));
   }
 
   private static DiagnosticException unsupported(SourceSpan where, String what) {
