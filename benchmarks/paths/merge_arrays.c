@@ -1,4 +1,8 @@
 /* The merge step on three separate arrays, which are variables for the data-flow criteria. */
+#ifndef N
+#define N 2
+#endif
+
 int a[N];
 int b[N];
 int out[2 * N];

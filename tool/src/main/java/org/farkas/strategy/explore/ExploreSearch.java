@@ -14,9 +14,11 @@ import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.farkas.base.Budget;
 import org.farkas.base.SourceSpan;
 import org.farkas.certificate.Certificate;
+import org.farkas.criteria.Label;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
 import org.farkas.model.Assumption;
@@ -93,7 +95,7 @@ public final class ExploreSearch implements Search {
     }
   }
 
-  private Round open(ShapeGuess guess, boolean merged, Optional<Target> focus) {
+  private Round open(ShapeGuess guess, boolean merged, Optional<Set<Target>> focus) {
     Round round = Round.open(task, confirmer, statistics, guess, merged, focus);
     rounds.add(round);
     return round;
@@ -112,7 +114,8 @@ public final class ExploreSearch implements Search {
       current = Optional.of(open(firstGuess, false, Optional.empty()));
     }
     Round round = current.get();
-    long sliceMillis = Math.max(500, task.budget().remainingMillis() / 15);
+    long sliceMillis =
+        Math.max(500, task.budget().remainingMillis() / 15) / (repeatsOthers(round) ? 8 : 1);
     int before = task.ledger().coveredCount();
     round.exploration().advance(budget.slice(sliceMillis));
     boolean closed = round.exploration().closed();
@@ -154,7 +157,7 @@ public final class ExploreSearch implements Search {
       return Optional.of(open(current.guess(), true, Optional.empty()));
     }
     if (room) {
-      Optional<Target> focus = nextFocus();
+      Optional<Set<Target>> focus = nextFocus();
       if (focus.isPresent()) {
         return Optional.of(open(firstGuess, true, focus));
       }
@@ -170,7 +173,19 @@ public final class ExploreSearch implements Search {
     return Optional.empty();
   }
 
-  private Optional<Target> nextFocus() {
+  /** Whether each open target has a round of its own over the same shapes, with fewer paths. */
+  private boolean repeatsOthers(Round round) {
+    Set<Target> focused = new HashSet<>();
+    rounds.stream()
+        .filter(each -> each.guess().equals(round.guess()) && !each.exploration().closed())
+        .forEach(each -> each.focus().ifPresent(focused::addAll));
+    return round.focus().isEmpty()
+        && !focused.isEmpty()
+        && focused.containsAll(task.ledger().undecided());
+  }
+
+  /** The targets of one decision lie at the end of the same paths, so they share a round. */
+  private Optional<Set<Target>> nextFocus() {
     if (unfocused.isEmpty()) {
       unfocused = Optional.of(new ArrayDeque<>(task.ledger().undecided()));
     }
@@ -186,16 +201,38 @@ public final class ExploreSearch implements Search {
         && rounds.size() * blocks < MAX_BLOCKS) {
       Target target = unfocused.get().poll();
       if (open.contains(target)) {
-        return Optional.of(target);
+        Set<Target> together =
+            open.stream()
+                .filter(
+                    each ->
+                        each.equals(target)
+                            || (decision(each).isPresent()
+                                && decision(each).equals(decision(target))))
+                .collect(Collectors.toSet());
+        unfocused.get().removeAll(together);
+        return Optional.of(together);
       }
     }
     return Optional.empty();
   }
 
+  private Optional<Integer> decision(Target target) {
+    return switch (target.label()) {
+      case Label.ConditionOutcome each ->
+          Optional.of(task.source().conditions().get(each.condition()).decision());
+      case Label.DecisionOutcome each -> Optional.of(each.decision());
+      case Label.Row each -> Optional.of(each.row().decision());
+      case Label.SwitchCase _ -> Optional.empty();
+    };
+  }
+
   /** Rounds about a target that somebody has decided keep their states no longer. */
   private void dropDecided(Round current) {
     Set<Target> open = new HashSet<>(task.ledger().undecided());
-    drop(round -> round != current && !round.focus().map(open::contains).orElse(true));
+    drop(
+        round ->
+            round != current
+                && round.focus().filter(each -> Collections.disjoint(each, open)).isPresent());
   }
 
   private void drop(Predicate<Round> unneeded) {

@@ -3,6 +3,7 @@ package org.farkas.strategy.explore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.farkas.criteria.Target;
 import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.MachineOptions;
@@ -25,13 +26,13 @@ import org.farkas.testcase.ShapeGuess;
  * One exploration with what belongs to it.
  *
  * @param merged whether decided branches were merged before it
- * @param focus the one target it is about; empty if it is about all
+ * @param focus the targets it is about, all of one decision; empty if it is about all
  */
 record Round(
     ShapeGuess guess,
     InputLayout layout,
     boolean merged,
-    Optional<Target> focus,
+    Optional<Set<Target>> focus,
     TargetReach reach,
     TargetGuide guide,
     Machine machine,
@@ -46,7 +47,7 @@ record Round(
       SolverStatistics statistics,
       ShapeGuess guess,
       boolean merged,
-      Optional<Target> focus) {
+      Optional<Set<Target>> focus) {
     InputLayout layout =
         LayoutBuilder.build(
             task.source(), task.function(), task.variables(), task.options(), guess);
@@ -63,7 +64,8 @@ record Round(
     Solver solver = task.solvers().open(terms, statistics);
     TargetReach reach = new TargetReach(module, task.source());
     TargetGuide guide =
-        new TargetGuide(reach, task.ledger(), target -> focus.map(target::equals).orElse(true));
+        new TargetGuide(
+            reach, task.ledger(), target -> focus.map(each -> each.contains(target)).orElse(true));
     UnitEntrance entrance = UnitEntrance.of(task, machine, layout, guess.sharing(), terms, solver);
     Exploration exploration =
         new Exploration(task, machine, terms, solver, confirmer, guide, entrance);
@@ -88,7 +90,7 @@ record Round(
 
   /** Whether the round looks for this target. */
   boolean about(Target target) {
-    return focus.map(target::equals).orElse(true);
+    return focus.map(each -> each.contains(target)).orElse(true);
   }
 
   /** Whether there is nothing left to do in it. */
