@@ -181,7 +181,7 @@ class StubEmissionTest {
       String text = trial.passes("divide", vectors);
 
       assertThat(text)
-          .contains("/* fatal(): it never returns, so it ends the test. */")
+          .contains("/* Stub for fatal(): it never returns, so it ends the test. */")
           .contains("FARKAS_RETURNS, 0}")
           .contains("FARKAS_EXITS, 0}");
       EmittedFile file =
