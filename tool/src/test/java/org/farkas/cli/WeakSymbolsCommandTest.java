@@ -78,7 +78,7 @@ class WeakSymbolsCommandTest extends CommandLineFixture {
                 "mcdc"))
         .as(said())
         .containsExactly("use: vectors[n] false infeasible");
-    assertThat(out.toString()).contains("weak definitions of scaled: no other");
+    assertThat(out.toString()).contains("no other file overrides the weak definitions of scaled");
     assertThat(farkas("certify", results().resolve("use").toString())).as(said()).isZero();
   }
 
@@ -168,13 +168,13 @@ class WeakSymbolsCommandTest extends CommandLineFixture {
       Files.writeString(other, "inline __attribute__((" + kind + ")) " + body);
       assertThat(generate(text, linked.toArray(String[]::new))).as(said()).isZero();
       assertThat(result("use").toString())
-          .contains("infeasible", "weak definitions of scaled: no other file");
+          .contains("infeasible", "no other file overrides the weak definitions of scaled file");
     }
     // An inline definition may be one for other files, which the linker would prefer.
     Files.writeString(other, "extern inline int scaled(int a) { return 7 + (a & 1); }\n");
     String weak = "__attribute__((weak)) " + body + use;
     assertThat(generate(weak, linked.toArray(String[]::new))).as(said()).isZero();
     assertThat(result("use").toString())
-        .contains("infeasible", "weak definitions of scaled: no other file");
+        .contains("infeasible", "no other file overrides the weak definitions of scaled file");
   }
 }

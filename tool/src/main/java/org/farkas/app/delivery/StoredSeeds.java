@@ -14,6 +14,7 @@ import org.farkas.job.output.Manifest;
 import org.farkas.replay.store.StoredSuite;
 import org.farkas.replay.store.StoredTest;
 import org.farkas.replay.store.SuiteStore;
+import org.farkas.report.Outline;
 import org.farkas.report.json.ResultJson;
 import org.farkas.search.Candidate;
 import org.farkas.search.Finding;
@@ -116,6 +117,7 @@ public record StoredSeeds(List<Seed> tests, List<String> messages) {
         file ->
             !Files.isRegularFile(file)
                 || file.endsWith(ResultJson.FILE_NAME)
+                || file.endsWith(Outline.FILE_NAME)
                 || file.endsWith(Manifest.FILE_NAME));
     return files;
   }

@@ -48,6 +48,8 @@ public final class EvolveSearch implements Search {
 
   private static final long FIRST_EVALUATIONS = 6_000;
   private static final int MAX_DOUBLINGS = 5;
+  private static final int MAX_FUTILE = 4;
+
   private static final long ATTEMPT_MILLIS = 400;
   private static final long JOINS_AFTER_MILLIS = 500;
   private static final long JOINS_WITH_FLOATS_AFTER_MILLIS = 100;
@@ -59,6 +61,7 @@ public final class EvolveSearch implements Search {
   private final boolean alone;
   private final SplittableRandom random;
   private final Map<Label, Integer> attempts = new HashMap<>();
+  private final Map<Label, Integer> futile = new HashMap<>();
   private Predicate<Target> wanted = _ -> true;
   private @Nullable Tools tools;
   private boolean unavailable;
@@ -123,12 +126,16 @@ public final class EvolveSearch implements Search {
   public boolean advance(Budget budget) {
     while (!budget.exhausted()) {
       Optional<Label> next =
-          goals().min(Comparator.comparingInt(each -> attempts.getOrDefault(each, 0)));
+          goals()
+              .filter(each -> alone || futile.getOrDefault(each, 0) < MAX_FUTILE)
+              .min(Comparator.comparingInt(each -> attempts.getOrDefault(each, 0)));
       Optional<Tools> ready = next.flatMap(_ -> tools());
       if (ready.isEmpty()) {
         return false;
       }
-      attempt(ready.get(), next.get(), attempts.merge(next.get(), 1, Integer::sum) - 1);
+      if (!attempt(ready.get(), next.get(), attempts.merge(next.get(), 1, Integer::sum) - 1)) {
+        futile.merge(next.get(), 1, Integer::sum);
+      }
     }
     return true;
   }
@@ -177,13 +184,14 @@ public final class EvolveSearch implements Search {
     return Stream.concat(open.stream().map(Target::label), ofCallees);
   }
 
-  private void attempt(Tools ready, Label goal, int number) {
+  /** Returns whether more evaluations might help: there is a distance to lower, and no hit yet. */
+  private boolean attempt(Tools ready, Label goal, int number) {
     Budget budget = task.budget().slice(ATTEMPT_MILLIS << Math.min(number / 2, MAX_DOUBLINGS));
     Genome genome = new Genome(ready.starts().next(goal, number), task.options());
     List<DistanceRunner.Outcome> chain = ready.chains().to(goal);
     if (confirmer.candidates().isEmpty() || chain.isEmpty() || genome.genes().isEmpty()) {
       confirmer.confirm(genome.base());
-      return;
+      return false;
     }
     NativeProblem problem =
         new NativeProblem(
@@ -199,24 +207,24 @@ public final class EvolveSearch implements Search {
       if (sampling.hit()) {
         confirm(genome.test(sampling.best()));
       }
-      if (sampling.hit() || enumerated) {
-        return;
+      if (sampling.hit() || enumerated || problem.flat()) {
+        return false;
       }
     }
     Hybrid hybrid = options.hybrid().orElse(Hybrid.NONE);
     Optional<Target> target =
         task.ledger().undecided().stream().filter(each -> each.label().equals(goal)).findFirst();
     if (hybrid == Hybrid.NONE || target.isEmpty()) {
-      optimise(problem, genome, breeder, number);
-      return;
+      return !optimise(problem, genome, breeder, number);
     }
     try (ConstraintBreeder solving =
         new ConstraintBreeder(task, target.get(), genome, breeder, hybrid, statistics)) {
-      optimise(problem, genome, solving, number);
+      return !optimise(problem, genome, solving, number);
     }
   }
 
-  private void optimise(Problem problem, Genome genome, Breeder breeder, int number) {
+  /** Returns whether it hit the goal. */
+  private boolean optimise(Problem problem, Genome genome, Breeder breeder, int number) {
     Algorithm algorithm =
         Stream.of(Algorithm.values())
             .filter(each -> options.algorithm().equals(Optional.of(each.label())))
@@ -239,6 +247,7 @@ public final class EvolveSearch implements Search {
     if (result.hit()) {
       confirm(genome.test(result.best()));
     }
+    return result.hit();
   }
 
   private void confirm(InputVector test) {

@@ -35,6 +35,7 @@ final class NativeProblem implements Problem {
   private final Budget budget;
   private final List<Branch> branches = new ArrayList<>();
   private DistanceRunner.Batch batch;
+  private boolean flat;
 
   NativeProblem(
       DistanceRunner runner,
@@ -86,8 +87,14 @@ final class NativeProblem implements Problem {
           influence.get(branch).isEmpty() && satisfied < 1
               ? IntStream.range(0, genes).boxed().collect(Collectors.toCollection(TreeSet::new))
               : influence.get(branch);
+      flat |= influence.get(branch).isEmpty() && satisfied == 0;
       branches.add(new Branch(own, own.size(), satisfied));
     }
+  }
+
+  /** Whether some branch always failed, and no gene changed its distance. */
+  boolean flat() {
+    return flat;
   }
 
   private List<double[]> signed(List<long[]> candidates) {
