@@ -39,7 +39,7 @@ final class SourceFiles {
     this.sourceRoot = sourceRoot;
     // The version on disk wins over the others; if no result is about it, the newest result does.
     Comparator<StoredUnit> age =
-        Comparator.comparing(
+        Comparator.comparingLong(
             unit -> unit.folder().resolve(ResultJson.FILE_NAME).toFile().lastModified());
     for (StoredUnit unit : units.stream().sorted(age).toList()) {
       unit.hashes()

@@ -117,11 +117,12 @@ public final class MathRanges {
       Module module, Instruction instruction, AtomicInteger registers) {
     if (!(instruction instanceof Instruction.Call call
         && call.callee() instanceof Value.FunctionAddress callee
-        && range(module, callee.name()).orElse(null) instanceof Range range
-        && call.result().orElse(null) instanceof Value.Register result
-        && result.type() instanceof Type.Float type)) {
+        && range(module, callee.name()).isPresent()
+        && call.result().map(Value::type).orElse(null) instanceof Type.Float type)) {
       return List.of(instruction);
     }
+    Range range = range(module, callee.name()).orElseThrow();
+    Value.Register result = call.result().orElseThrow();
     Value.Register raw = new Value.Register(registers.getAndIncrement(), type, "");
     Value.Register raised = new Value.Register(registers.getAndIncrement(), type, "");
     Value.Register below = new Value.Register(registers.getAndIncrement(), new Type.Int(1), "");

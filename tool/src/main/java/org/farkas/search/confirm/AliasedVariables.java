@@ -53,9 +53,10 @@ final class AliasedVariables {
             target ->
                 target instanceof PointerTarget.Variable
                     || (target instanceof PointerTarget.Into into
-                        && inputs.object(into.object()).origin()
-                            instanceof InputObject.Origin origin
-                        && (origin instanceof InputObject.Global
-                            || origin instanceof InputObject.InitialVariable)));
+                        && isVariable(inputs.object(into.object()).origin())));
+  }
+
+  private static boolean isVariable(InputObject.Origin origin) {
+    return origin instanceof InputObject.Global || origin instanceof InputObject.InitialVariable;
   }
 }

@@ -92,11 +92,11 @@ final class ControllingMarks {
   /** A branch tests the result of a mark: {@code (c ? mark(true) : mark(false)) != 0}. */
   private Optional<Label> label(Value tested, boolean outcome) {
     if (!(instructions.get(tested) instanceof Instruction.Compare compare
-        && compare.predicate() == Instruction.Predicate.NE
-        && phis.get(compare.left()) instanceof Block.Phi phi)) {
+        && compare.predicate() == Instruction.Predicate.NE)) {
       return Optional.empty();
     }
-    return phi.incoming().values().stream()
+    return Stream.ofNullable(phis.get(compare.left()))
+        .flatMap(phi -> phi.incoming().values().stream())
         .flatMap(value -> Stream.ofNullable(instructions.get(value)))
         .flatMap(each -> MarkCall.of(each).stream())
         .findFirst()

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.frontend.clang.ast.AstNode;
@@ -85,7 +86,7 @@ final class BoundaryProbes {
       return mask(node.child(0), relations);
     }
     if (!Expressions.and(node) && !Expressions.or(node)) {
-      return Stream.ofNullable(relations.get(node)).toList();
+      return Optional.ofNullable(relations.get(node)).stream().toList();
     }
     List<String> left = mask(node.child(0), relations);
     String clear = left.stream().map(each -> each + " = 0; ").collect(Collectors.joining());
