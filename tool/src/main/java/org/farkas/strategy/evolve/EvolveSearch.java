@@ -51,7 +51,7 @@ public final class EvolveSearch implements Search {
   private static final int MAX_FUTILE = 4;
 
   private static final long ATTEMPT_MILLIS = 400;
-  private static final long JOINS_AFTER_MILLIS = 500;
+  private static final long JOINS_AFTER_MILLIS = 200;
   private static final long JOINS_WITH_FLOATS_AFTER_MILLIS = 100;
 
   private final UnitTask task;
@@ -98,6 +98,12 @@ public final class EvolveSearch implements Search {
   /** The search as a member of the portfolio. */
   public static Search assisting(UnitTask task, Confirmer confirmer, SolverStatistics statistics) {
     return new EvolveSearch(task, confirmer, statistics, EvolutionOptions.DEFAULT, false);
+  }
+
+  /** A stalled solver seldom recovers, while this search improves step by step. */
+  @Override
+  public double chargedInVain() {
+    return 0.5;
   }
 
   @Override
@@ -203,6 +209,10 @@ public final class EvolveSearch implements Search {
       boolean enumerated = sampling.enumerate();
       if (!enumerated) {
         sampling.climb(breeder, random);
+        if (!sampling.hit() && sampling.improving()) {
+          ready.starts().resume(goal, genome.test(sampling.best()));
+          return true;
+        }
       }
       if (sampling.hit()) {
         confirm(genome.test(sampling.best()));

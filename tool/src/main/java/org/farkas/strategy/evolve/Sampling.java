@@ -20,6 +20,7 @@ final class Sampling {
   private final Problem problem;
   private final BranchFitness fitness;
   private long[] best;
+  private int fruitless;
   private double bestFitness = Double.POSITIVE_INFINITY;
 
   Sampling(Problem problem, long[] start) {
@@ -30,6 +31,11 @@ final class Sampling {
 
   long[] best() {
     return best;
+  }
+
+  /** Whether {@link #climb} was cut by the budget while it still made progress. */
+  boolean improving() {
+    return fruitless < PATIENCE;
   }
 
   boolean hit() {
@@ -75,7 +81,7 @@ final class Sampling {
 
   /** Replaces single values of the best candidate, as long as that helps. It finds delimiters. */
   void climb(RandomBreeder breeder, RandomGenerator random) {
-    int fruitless = 0;
+
     int size = Math.min(BATCH, 64 * best.length);
     while (fruitless < PATIENCE && !hit() && !problem.exhausted()) {
       double before = bestFitness;

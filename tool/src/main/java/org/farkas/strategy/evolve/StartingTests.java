@@ -12,6 +12,7 @@ import org.farkas.search.UnitTask;
 import org.farkas.search.confirm.Confirmer;
 import org.farkas.search.entry.FirstGuess;
 import org.farkas.search.random.SeedVectors;
+import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.PointerTarget;
 import org.farkas.testcase.ShapeGuess;
@@ -26,6 +27,8 @@ final class StartingTests {
   private final RandomGenerator random;
   private final Map<ShapeGuess, SeedVectors> seeds = new HashMap<>();
 
+  private final Map<Label, InputVector> resumed = new HashMap<>();
+
   StartingTests(UnitTask task, Confirmer confirmer, RandomGenerator random) {
     this.task = task;
     this.confirmer = confirmer;
@@ -35,13 +38,24 @@ final class StartingTests {
   /**
    * In turn: a test that reaches the goal's decision, a random one with larger inputs, any other.
    */
-  InputVector next(Label goal, int attempt) {
+  InputVector next(Label goal, int number) {
+    InputVector unfinished = resumed.remove(goal);
+    if (unfinished != null) {
+      return unfinished;
+    }
     List<Candidate> tests = confirmer.candidates();
     List<Candidate> near =
         tests.stream()
             .filter(test -> reaches(task.ledger().observations(test.number()), goal))
             .toList();
     List<Candidate> choices = near.isEmpty() ? tests : near;
+    // The solvers have tried short strings already, so long ones come first.
+    boolean strings =
+        choices.stream()
+            .limit(1)
+            .flatMap(test -> test.inputs().layout().objects().stream())
+            .anyMatch(InputObject::terminated);
+    int attempt = number + (strings ? 1 : 0);
     if (attempt % 2 == 0 && !choices.isEmpty()) {
       return choices.get(random.nextInt(choices.size())).inputs();
     }
@@ -53,6 +67,11 @@ final class StartingTests {
         .limit(4)
         .min(Comparator.comparingLong(StartingTests::nulls))
         .orElseThrow();
+  }
+
+  /** Makes a test the start of the goal's next attempt. */
+  void resume(Label goal, InputVector test) {
+    resumed.put(goal, test);
   }
 
   private static long nulls(InputVector test) {
