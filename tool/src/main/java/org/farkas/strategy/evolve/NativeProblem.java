@@ -28,7 +28,7 @@ final class NativeProblem implements Problem {
   private static final int PROBED_SAMPLES = 6;
   private static final long BATCH_NANOS = 400_000;
   private static final long CANDIDATE_NANOS = 1_500;
-  private static final long STEP_NANOS = 30;
+  private static final long STEP_NANOS = 12;
 
   private final DistanceRunner runner;
   private final Genome genome;

@@ -1,5 +1,6 @@
 package org.farkas.strategy.evolve;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.NullMarked;
 final class Sampling {
   private static final int BATCH = 2_048;
   private static final long MAX_ENUMERATED = 1 << 17;
-  private static final int PATIENCE = 3;
+  private static final int PATIENCE = 12;
 
   private final Problem problem;
   private final BranchFitness fitness;
@@ -82,12 +83,31 @@ final class Sampling {
   /** Replaces single values of the best candidate, as long as that helps. It finds delimiters. */
   void climb(RandomBreeder breeder, RandomGenerator random) {
 
-    int size = Math.min(BATCH, 64 * best.length);
+    int size = Math.min(BATCH, 16 * best.length);
+    int changed = 0;
     while (fruitless < PATIENCE && !hit() && !problem.exhausted()) {
       double before = bestFitness;
-      offer(Stream.generate(() -> breeder.mutated(best, random)).limit(size).toList());
+      long[] parent = best;
+      int last = changed;
+      offer(
+          Stream.generate(
+                  () ->
+                      random.nextBoolean()
+                          ? breeder.mutated(parent, random)
+                          : changedAfter(last, breeder, random))
+              .limit(size)
+              .toList());
+      changed = Arrays.equals(parent, best) ? changed : Arrays.mismatch(parent, best);
       fruitless = bestFitness < before - 1e-6 ? 0 : fruitless + 1;
     }
+  }
+
+  /** A parser reads from left to right, so the next useful change is near the last one. */
+  private long[] changedAfter(int last, RandomBreeder breeder, RandomGenerator random) {
+    long[] child = best.clone();
+    int gene = Math.min(child.length - 1, last + 1 + random.nextInt(2));
+    child[gene] = breeder.value(gene, random);
+    return child;
   }
 
   private void offer(List<long[]> candidates) {
