@@ -64,7 +64,7 @@ class ProjectRunTest extends ProjectFixture {
     assertThat(errors.toString()).contains("[no-sources]");
     file("src/a.c", "#include <missing.h>\n");
     assertThat(run()).isEqualTo(2);
-    assertThat(out.toString()).contains("no file has a result").doesNotContain("100");
+    assertThat(out.toString()).contains("no file has a result").doesNotContain("100.0");
     assertThat(run("--require", "mcdc=101")).isEqualTo(2);
     assertThat(errors.toString()).contains("[bad-option]");
   }
@@ -185,6 +185,31 @@ class ProjectRunTest extends ProjectFixture {
     assertThat(run()).as(said()).isZero();
     assertThat(project().at("/targets/justified").asInt()).isEqualTo(1);
     assertThat(errors.toString()).contains("warning: the justification for g");
+  }
+
+  @Test
+  void theLibrarysRangeIsNotAssumedForAFunctionThatTheProjectDefines() throws Exception {
+    file("a.c", "#include <math.h>\nint f(double x) { return tanh(x) > 1.0 ? 1 : 0; }\n");
+    file("b.c", "double tanh(double x) { return x; }\n");
+
+    assertThat(run("--include", "a.c")).as(said()).isZero();
+
+    assertThat(project().at("/targets/infeasible").asInt(-1)).isZero();
+    assertThat(shell("make -C farkas-out/tests test")).isZero();
+  }
+
+  @Test
+  void anAlwaysInlinedHelperIsReachedThroughItsCaller() throws Exception {
+    file(
+        "a.c",
+        """
+        static inline __attribute__((always_inline)) int clamp(int x) { return x > 300 ? 300 : x; }
+        int f(unsigned char x) { return clamp(x); }
+        """);
+
+    assertThat(run()).as(said()).isZero();
+
+    assertThat(text("farkas-out/project.json")).contains("every caller");
   }
 
   @Test

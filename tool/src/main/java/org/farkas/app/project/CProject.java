@@ -45,7 +45,7 @@ public final class CProject implements Project {
   /** The options of a source file. */
   final Function<Path, ModuleOptions> optionsOf;
 
-  /** Present under {@code --callees real}. */
+  /** Present if modules are linked with other files of the project. */
   final Optional<LinkedFiles> linked;
 
   /** The functions of headers that a module has claimed, by file and name. */
@@ -98,13 +98,11 @@ public final class CProject implements Project {
     this.files = new EditableFiles(options.out(), options.force());
     this.sources = found.files().stream().map(ModuleSource::file).collect(Collectors.toSet());
     this.linked =
-        selection.realCallees()
-            ? Optional.of(
-                new LinkedFiles(
-                    layout,
-                    found.files().stream().filter(each -> !filter.excludes(each.file())).toList(),
-                    user))
-            : Optional.empty();
+        LinkedFiles.of(
+            layout,
+            found.files().stream().filter(each -> !filter.excludes(each.file())).toList(),
+            selection.realCallees(),
+            user);
     this.modules = chosen.stream().map(each -> new CModule(this, each)).toList();
     noteRenamed(chosen);
   }

@@ -1,5 +1,8 @@
 package org.farkas.app.project;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -11,9 +14,12 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.app.GeneratedFrom;
 import org.farkas.app.SourceRequest;
@@ -21,6 +27,7 @@ import org.farkas.app.c.ClangEngine;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.base.DiagnosticException;
+import org.farkas.exec.library.MathRanges;
 import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.job.UserInterface;
 import org.farkas.source.FunctionInfo;
@@ -31,6 +38,9 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class LinkedFiles {
   private static final String WRAPPERS = "generated/linked/";
+  private static final Pattern MATH_DEFINITION =
+      Pattern.compile(
+          "\\b(?:" + String.join("|", MathRanges.functions()) + ")\\s*\\([^;{}()]*\\)\\s*\\{");
 
   /** The functions and variables that a file defines for others, and those that it needs. */
   private record Symbols(Set<String> defined, Set<String> needed) {}
@@ -41,9 +51,43 @@ final class LinkedFiles {
   private final ProjectLayout layout;
   private final List<ModuleSource> files;
   private final UserInterface user;
+  private final Predicate<String> wanted;
+
   private final Map<Path, Symbols> symbols = new HashMap<>();
 
-  LinkedFiles(ProjectLayout layout, List<ModuleSource> files, UserInterface user) {
+  /**
+   * The files that a project's modules may be linked with. With stubs, those are only the files
+   * that replace a function of {@code math.h}, because the library's ranges do not hold for them.
+   */
+  static Optional<LinkedFiles> of(
+      ProjectLayout layout, List<ModuleSource> files, boolean realCallees, UserInterface user) {
+    if (realCallees) {
+      return Optional.of(new LinkedFiles(layout, files, _ -> true, user));
+    }
+    List<ModuleSource> definers =
+        files.stream()
+            .filter(each -> definesMathematics(layout.root().resolve(each.file())))
+            .toList();
+    return definers.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new LinkedFiles(layout, definers, MathRanges.functions()::contains, user));
+  }
+
+  private static boolean definesMathematics(Path file) {
+    try {
+      return MATH_DEFINITION.matcher(Files.readString(file, StandardCharsets.ISO_8859_1)).find();
+    } catch (IOException _) {
+      return false; // as a module it reports the error
+    }
+  }
+
+  private LinkedFiles(
+      ProjectLayout layout,
+      List<ModuleSource> files,
+      Predicate<String> wanted,
+      UserInterface user) {
+    this.wanted = wanted;
+
     this.layout = layout;
     this.files = files;
     this.user = user;
@@ -60,7 +104,7 @@ final class LinkedFiles {
     Deque<String> needed = new ArrayDeque<>(symbols(module).needed());
     while (!needed.isEmpty()) {
       String symbol = needed.remove();
-      if (!defined.contains(symbol)) {
+      if (!defined.contains(symbol) && wanted.test(symbol)) {
         // A file that defines something a second time cannot be linked.
         files.stream()
             .filter(
@@ -145,7 +189,7 @@ final class LinkedFiles {
       Set<String> needed = new TreeSet<>();
       for (FunctionInfo each : engine.source().functions()) {
         if (!each.fileLocal()
-            && !each.fromSystemHeader()
+            && (!each.fromSystemHeader() || MathRanges.functions().contains(each.name()))
             && !each.inline()
             && !each.name().equals("main")
             && engine.program().module().functions().containsKey(each.name())) {

@@ -85,6 +85,11 @@ public final class MathRanges {
         .filter(_ -> !ranges.isEmpty());
   }
 
+  /** The functions that have a range. */
+  public static Set<String> functions() {
+    return RANGES.keySet();
+  }
+
   private static Optional<Range> range(Module module, String function) {
     return Optional.ofNullable(RANGES.get(function)).filter(_ -> !module.defines(function));
   }

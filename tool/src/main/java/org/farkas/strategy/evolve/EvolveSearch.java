@@ -276,7 +276,8 @@ public final class EvolveSearch implements Search {
                   ? new OpenReason.Unsupported(
                       "the program could not be built with branch distances")
                   : new OpenReason.OutOfBudget(
-                      "the search found no test, which proves nothing; try the default strategy"),
+                      "the search found no test, which proves nothing; try a larger --budget"
+                          + " or the default strategy"),
               SourceSpan.UNKNOWN);
     }
   }

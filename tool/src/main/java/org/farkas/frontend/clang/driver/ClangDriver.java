@@ -99,6 +99,8 @@ public final class ClangDriver {
     command.addAll(COMMON);
     command.addAll(BuildSettings.SEMANTICS_FLAGS);
     command.addAll(List.of("-Xclang", "-disable-O0-optnone", "-g", "-fno-discard-value-names"));
+    // Without LLVM's passes, an always_inline function stays a function with targets of its own.
+    command.addAll(List.of("-Xclang", "-disable-llvm-passes"));
     command.addAll(List.of("-fbracket-depth=100000", "-c", "-emit-llvm"));
     if (!FlagMeanings.allowsNull(flags)) {
       command.addAll(BuildSettings.SANITIZER_FLAGS);
