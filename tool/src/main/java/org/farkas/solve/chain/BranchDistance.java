@@ -1,7 +1,9 @@
 package org.farkas.solve.chain;
 
 import java.math.BigInteger;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.farkas.expr.Bits;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
@@ -16,14 +18,18 @@ import org.farkas.expr.eval.Evaluator;
 final class BranchDistance {
   private static final int MAX_DEPTH = 40;
 
+  /** Terms share operands, so each is measured once. Only its other outcome has a distance. */
+  private final Map<Term, Double> known = new HashMap<>();
+
   private BranchDistance() {}
 
   /** The sum over all constraints, each below 1. */
   static double of(List<Term> constraints, Evaluator evaluator) {
+    BranchDistance measure = new BranchDistance();
     double sum = 0;
     for (Term constraint : constraints) {
       if (!evaluator.holds(constraint)) {
-        sum += normalised(distance(constraint, true, evaluator, 0));
+        sum += normalised(measure.distance(constraint, true, evaluator, 0));
       }
     }
     return sum;
@@ -35,13 +41,22 @@ final class BranchDistance {
     return magnitude / (magnitude + 50);
   }
 
-  private static double distance(Term bool, boolean wanted, Evaluator evaluator, int depth) {
+  private double distance(Term bool, boolean wanted, Evaluator evaluator, int depth) {
     if (evaluator.holds(bool) == wanted) {
       return 0;
     }
     if (depth > MAX_DEPTH) {
       return 1;
     }
+    Double distance = known.get(bool);
+    if (distance == null) {
+      distance = measured(bool, wanted, evaluator, depth);
+      known.put(bool, distance);
+    }
+    return distance;
+  }
+
+  private double measured(Term bool, boolean wanted, Evaluator evaluator, int depth) {
     return switch (bool.operator()) {
       case NOT -> distance(bool.operand(0), !wanted, evaluator, depth + 1);
       case AND, OR -> {
