@@ -29,6 +29,7 @@ static int farkas_run(const struct farkas_finding *finding)
         farkas_print("# exited with status %d\n", status >> 8 & 0xff);
     } else {
         farkas_print("# returned; use a sanitizer to detect the undefined behaviour\n");
+        farkas_print("# (for an uninitialised read, use MemorySanitizer or Valgrind)\n");
     }
     return 1;
 }
