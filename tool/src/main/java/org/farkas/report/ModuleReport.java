@@ -13,6 +13,7 @@ import org.jspecify.annotations.NullMarked;
  * @param gaps the targets that the suite does not cover, in source order
  * @param changes stored tests that give other results now
  * @param dataModel the sizes of the basic types, in words; empty if the language fixes them
+ * @param coveredOnlyDirectly how many targets only direct calls of static helpers cover
  */
 @NullMarked
 public record ModuleReport(
@@ -24,7 +25,8 @@ public record ModuleReport(
     List<Gap> gaps,
     List<RankedFinding> findings,
     List<Change> changes,
-    String dataModel) {
+    String dataModel,
+    int coveredOnlyDirectly) {
 
   /**
    * A function and its own targets.
@@ -69,6 +71,7 @@ public record ModuleReport(
   public enum Rank {
     FAULT(1, "ordinary arguments"),
     STATE(2, "a state that may never occur"),
+    HELPER(2, "a direct call of a static function"),
     STUB(3, "a stub that misbehaves"),
     EXTREME(4, "extreme values"),
     NULL(4, "a null argument");
@@ -112,6 +115,15 @@ public record ModuleReport(
             .map(each -> new FunctionEntry(each.name(), each.file(), each.targets(), true))
             .toList();
     return new ModuleReport(
-        file, suite, tests, all, byCriterion, gaps, findings, List.of(), dataModel);
+        file,
+        suite,
+        tests,
+        all,
+        byCriterion,
+        gaps,
+        findings,
+        List.of(),
+        dataModel,
+        coveredOnlyDirectly);
   }
 }

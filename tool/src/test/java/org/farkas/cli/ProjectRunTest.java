@@ -24,6 +24,7 @@ class ProjectRunTest extends ProjectFixture {
         .containsExactlyInAnyOrder(
             "clamp", "set_vent", "climate_step", "frame_apply", "sensor_temperature");
     assertThat(project().findValuesAsText("provedFor")).containsExactly("every caller");
+    assertThat(out.toString()).doesNotContain("only by a direct call");
     assertThat(shell("make -C farkas-out/tests test")).isZero();
     assertThat(farkas("certify", output().toString())).as(said()).isZero();
   }
@@ -165,6 +166,34 @@ class ProjectRunTest extends ProjectFixture {
     assertThat(findings.findValuesAsText("needs"))
         .containsExactly("ordinary arguments", "extreme values");
     assertThat(findings.at("/0/message").asText()).isEqualTo("division by zero: 100 / 0");
+  }
+
+  @Test
+  void whatOnlyADirectCallOfAHelperShowsIsSaidAlsoByALaterRun() throws IOException {
+    file(
+        "a.c",
+        """
+        static int share(int n) { return n == 7 ? 1 : 100 / n; }
+        int f(void) { __asm__ volatile("cpuid" ::: "eax", "ebx", "ecx", "edx"); return share(1); }
+        """);
+
+    for (int i = 0; i < 2; i++) {
+      run("--budget", "1s");
+      assertThat(out.toString().replaceAll("\\s+", " "))
+          .contains("covered only by a direct call of a static function: try a larger --budget")
+          .contains("(needs a direct call of a static function)");
+    }
+  }
+
+  @Test
+  void theReportListsARequiredPreconditionOnce() throws IOException {
+    Path source = file("a.c", "int get(int *p) { return *p; }\n");
+    assertThat(run()).as(said()).isZero();
+    assertThat(run(source, "--function", "get")).as(said()).isZero();
+
+    assertThat(text("farkas-out/report/index.html"))
+        .containsOnlyOnce("must not be NULL")
+        .contains("<li>get: p must not be NULL (used at ");
   }
 
   @Test

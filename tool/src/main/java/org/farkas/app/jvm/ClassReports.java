@@ -90,7 +90,8 @@ final class ClassReports {
         gaps,
         findings,
         changes,
-        "");
+        "",
+        0);
   }
 
   private static List<String> criteria(Report.Item item) {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +32,9 @@ final class CoverageReader {
   private final Map<String, JsonNode> ranked = new HashMap<>();
   private final List<Coverage.Run> runs = new ArrayList<>();
   private final SequencedSet<String> warnings = new LinkedHashSet<>();
-  private final SequencedSet<String> preconditions = new LinkedHashSet<>();
+
+  /** By file, function, parameter and message, so that two results of a function give one entry. */
+  private final Map<List<String>, String> preconditions = new LinkedHashMap<>();
 
   /** The site of a decision, and the ids of its conditions in one result. */
   private record Owner(SiteMerge site, List<String> conditions) {}
@@ -79,14 +82,29 @@ final class CoverageReader {
       JsonNode rank = ranked.getOrDefault(findingKey(each), MissingNode.getInstance());
       file(unit, each).addFinding(unit, each, rank);
     }
-    for (JsonNode each : unit.get("requiredPreconditions")) {
-      String file = sources.name(sources.find(unit, each.path("file").asText()));
-      SourceSpan where = new SourceSpan(file, each.path("line").asInt(), 0);
-      preconditions.add(
-          PreconditionText.of(
-              each.path("parameter").asText(), each.path("message").asText(), where));
-    }
+    unit.get("requiredPreconditions").forEach(each -> addPrecondition(unit, each));
     addWarnings(unit);
+  }
+
+  /** The result of a module names a parameter as {@code function: parameter}. */
+  private void addPrecondition(StoredUnit unit, JsonNode entry) {
+    String function = unit.function();
+    String parameter = entry.path("parameter").asText();
+    int colon = parameter.indexOf(": ");
+    if (function.isEmpty() && colon >= 0) {
+      function = parameter.substring(0, colon);
+      parameter = parameter.substring(colon + 2);
+    }
+    int line = entry.path("line").asInt();
+    SourceSpan where =
+        line == 0
+            ? SourceSpan.UNKNOWN
+            : new SourceSpan(
+                sources.name(sources.find(unit, entry.path("file").asText())), line, 0);
+    String message = entry.path("message").asText();
+    preconditions.putIfAbsent(
+        List.of(sources.name(sources.find(unit, unit.file())), function, parameter, message),
+        function + ": " + PreconditionText.of(parameter, message, where).replace("`", ""));
   }
 
   /** Returns the decisions by their own ids and by those of their conditions. */
@@ -156,6 +174,7 @@ final class CoverageReader {
 
   private Coverage coverage(Proofs proofs) {
     Map<String, String> justified = ProjectChecks.justifications(project);
+    boolean awaitsAccept = ProjectChecks.hasChanges(project);
     List<FileCoverage> all =
         files.entrySet().stream()
             .sorted(Comparator.comparing(each -> sources.name(each.getKey())))
@@ -164,7 +183,7 @@ final class CoverageReader {
                     each.getValue()
                         .coverage(
                             sources.name(each.getKey()),
-                            sources.read(each.getKey()),
+                            sources.read(each.getKey(), awaitsAccept),
                             justified,
                             proofs))
             .toList();
@@ -178,7 +197,7 @@ final class CoverageReader {
         all,
         runs,
         List.copyOf(warnings),
-        List.copyOf(preconditions),
+        List.copyOf(preconditions.values()),
         ProjectChecks.of(project));
   }
 

@@ -26,6 +26,11 @@ final class ProjectChecks {
     return reasons;
   }
 
+  /** Whether the run found changed behaviour that was not accepted. */
+  static boolean hasChanges(JsonNode project) {
+    return project.path("files").valueStream().anyMatch(file -> !file.path("changes").isEmpty());
+  }
+
   static List<Coverage.Check> of(JsonNode project) {
     List<Coverage.Check> checks = new ArrayList<>();
     for (JsonNode each : project.path("requirements")) {

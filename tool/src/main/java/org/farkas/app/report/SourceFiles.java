@@ -102,17 +102,26 @@ final class SourceFiles {
         .findFirst();
   }
 
-  SourceText read(Path file) {
+  /**
+   * The text of a file, if it is still the tested version.
+   *
+   * @param awaitsAccept whether the last run kept older results, because behaviour has changed
+   */
+  SourceText read(Path file, boolean awaitsAccept) {
     String tested = testedHashes.getOrDefault(file, "");
     Optional<byte[]> bytes = bytes(file);
     if (bytes.isEmpty()) {
       return SourceText.unavailable(
           tested, "The source file was not found. Give its folder with --source-root.");
     }
+    String advice =
+        awaitsAccept
+            ? "If the changed behaviour is intended, run farkas generate with --accept."
+            : "Run farkas generate again.";
     return tested.isEmpty() || tested.equals(ContentHash.ofBytes(bytes.get()))
         ? SourceText.of(tested, bytes.get())
         : SourceText.unavailable(
-            tested, "The source file has changed since it was tested. Run farkas generate again.");
+            tested, "The source file has changed since it was tested. " + advice);
   }
 
   private String hash(Path file) {

@@ -85,7 +85,7 @@ final class StoredUnit {
         number,
         test.path("id").asText(),
         name(),
-        values,
+        InputDisplay.of(values),
         isJava() ? test.at("/inputs/source").asText() : "",
         !test.hasNonNull("fault") && program.endsWith("compared"),
         note);

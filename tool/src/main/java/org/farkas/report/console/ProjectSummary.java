@@ -134,7 +134,19 @@ public final class ProjectSummary {
       notes.add(style.attention("interrupted: run the same command to continue"));
     }
     line(String.join("; ", notes));
+    directCalls();
     dataModels();
+  }
+
+  /** With more time, the search of a caller may reach these targets or prove them infeasible. */
+  private void directCalls() {
+    int targets = report.modules().stream().mapToInt(ModuleReport::coveredOnlyDirectly).sum();
+    if (targets > 0) {
+      line(
+          Phrases.count(targets, "target")
+              + " covered only by a direct call of a static function: try a larger --budget and a"
+              + " new --out");
+    }
   }
 
   /** Files are named only if they differ. */

@@ -37,11 +37,14 @@ final class FindingRanks {
         .anyMatch(id -> !isZero(inputs.values().get(id)))) {
       return ModuleReport.Rank.STUB;
     }
+    if (helper) {
+      return ModuleReport.Rank.HELPER;
+    }
     boolean state =
         IntStream.range(0, own)
             .filter(id -> inputs.object(id).origin() instanceof InputObject.Global)
             .anyMatch(id -> !isZero(inputs.values().get(id)));
-    return helper || state ? ModuleReport.Rank.STATE : ModuleReport.Rank.FAULT;
+    return state ? ModuleReport.Rank.STATE : ModuleReport.Rank.FAULT;
   }
 
   private static boolean isExtreme(InputValue value) {

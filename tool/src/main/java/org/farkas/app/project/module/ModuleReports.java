@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
@@ -17,6 +18,7 @@ import org.farkas.report.ModuleReport;
 import org.farkas.report.Reasons;
 import org.farkas.report.Report;
 import org.farkas.report.Totals;
+import org.farkas.search.Candidate;
 import org.farkas.search.Finding;
 import org.jspecify.annotations.NullMarked;
 
@@ -74,7 +76,25 @@ final class ModuleReports {
         report.items().stream().flatMap(item -> gap(item, tests, layout).stream()).toList(),
         findings,
         changes,
-        module.engine.source().dataModel().assumption().subject());
+        module.engine.source().dataModel().assumption().subject(),
+        coveredOnlyDirectly(module, suite));
+  }
+
+  /** Counts the covered targets that no test of an entry point reaches. */
+  private static int coveredOnlyDirectly(OpenModule module, ModuleSuite suite) {
+    Set<Integer> direct =
+        suite.found().candidates().stream()
+            .filter(test -> module.helpers.isHelper(SuiteSelection.functionOf(test.inputs())))
+            .map(Candidate::number)
+            .collect(Collectors.toSet());
+    return (int)
+        suite.report().items().stream()
+            .filter(item -> module.helpers.isHelper(item.function()))
+            .filter(
+                item ->
+                    item.verdict() instanceof Verdict.Covered covered
+                        && direct.containsAll(covered.tests()))
+            .count();
   }
 
   private static Optional<ModuleReport.Gap> gap(
