@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.farkas.cfg.regions.MemoryRegions;
 import org.farkas.cfg.regions.Region;
+import org.farkas.expr.Bits;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
@@ -99,7 +100,7 @@ final class FlatMemory {
     long bytes = read.span().bytes();
     Term distance = Terms.difference(terms, read.span().address(), write.span().get().address());
     if (distance.isConstant()) {
-      return at(write, distance.value(), read, before);
+      return at(write, Bits.signed(distance.value(), distance.widthBits()), read, before);
     }
     Term meets =
         terms.and(

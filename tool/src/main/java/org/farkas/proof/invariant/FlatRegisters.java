@@ -67,7 +67,7 @@ public final class FlatRegisters {
   }
 
   Term value(Activation activation, Value value) {
-    int width = Data.bits(value.type());
+    int width = data.bits(value.type());
     return switch (value) {
       case Value.Register register -> register(activation, register.index(), width);
       case Value.IntConstant c -> terms.constant(width, c.value());
@@ -82,7 +82,7 @@ public final class FlatRegisters {
 
   /** The address of a function or a variable; one that is not defined here may be weak. */
   Term symbol(String name) {
-    Term any = variable("&" + URLEncoder.encode(name, StandardCharsets.UTF_8), Data.POINTER_BITS);
+    Term any = variable("&" + URLEncoder.encode(name, StandardCharsets.UTF_8), data.pointerBits());
     return module.defines(name) ? address(any) : any;
   }
 
@@ -157,9 +157,9 @@ public final class FlatRegisters {
       case Instruction.Convert i
           when i.operand().type() instanceof Type.Pointer
               || i.result().type() instanceof Type.Pointer ->
-          total(resized(Operator.ZERO_EXTEND, first, Data.bits(i.result().type())));
+          total(resized(Operator.ZERO_EXTEND, first, data.bits(i.result().type())));
       case Instruction.Convert i ->
-          ConversionSemantics.convert(terms, i.conversion(), first, Data.bits(i.result().type()));
+          ConversionSemantics.convert(terms, i.conversion(), first, data.bits(i.result().type()));
       case Instruction.PointerAdd i -> total(moved(i, operands));
       default -> throw new IllegalArgumentException("computes nothing: " + instruction);
     };
@@ -172,7 +172,7 @@ public final class FlatRegisters {
   private Term moved(Instruction.PointerAdd add, List<Term> operands) {
     Term result = terms.make(Operator.ADD, operands.getFirst(), data.offset(add.constantBytes()));
     for (int i = 0; i < add.indices().size(); i++) {
-      Term index = resized(Operator.SIGN_EXTEND, operands.get(i + 1), Data.POINTER_BITS);
+      Term index = resized(Operator.SIGN_EXTEND, operands.get(i + 1), data.pointerBits());
       result =
           terms.make(
               Operator.ADD,

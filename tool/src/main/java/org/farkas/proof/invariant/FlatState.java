@@ -76,7 +76,7 @@ final class FlatState {
       case Instruction i when FlatRegisters.computes(i) ->
           registers.meaning(at, i).requirements().forEach(each -> require(each.holds()));
       case Instruction.Load i when !i.isVolatile() && FlatRegisters.isScalar(i.result().type()) -> {
-        int width = Data.bits(i.result().type());
+        int width = data.bits(i.result().type());
         give(at, i, terms.extract(read(accessed(at, i.address(), width)), 0, width));
       }
       case Instruction.Store i when FlatRegisters.isScalar(i.value().type()) -> {
@@ -116,7 +116,7 @@ final class FlatState {
         .filter(result -> FlatRegisters.isScalar(result.type()))
         .ifPresent(
             result -> {
-              int width = Data.bits(result.type());
+              int width = data.bits(result.type());
               registers.assign(
                   at,
                   result,
@@ -134,7 +134,9 @@ final class FlatState {
     for (Value index : regions.wideIndexes(at.function(), pointer)) {
       require(
           terms.make(
-              Operator.SLT, registers.value(at, index), data.offset(MemoryRegions.INDEX_LIMIT)));
+              Operator.SLT,
+              registers.value(at, index),
+              terms.constant(Long.SIZE, MemoryRegions.INDEX_LIMIT)));
     }
     int bytes = (widthBits + 7) / 8;
     return new FlatMemory.Span(regions.of(at, pointer, bytes), registers.value(at, pointer), bytes);
@@ -171,8 +173,8 @@ final class FlatState {
       return;
     }
     Map<FlatMemory.Span, Term> pieces = new LinkedHashMap<>();
-    for (long done = 0; done < bytes; done += 8) {
-      long piece = Math.min(8, bytes - done);
+    for (long done = 0; done < bytes; done += data.pointerBytes()) {
+      long piece = Math.min(data.pointerBytes(), bytes - done);
       pieces.put(span(taker, to, done, piece), read(span(giver, from, done, piece)));
     }
     pieces.forEach((span, value) -> memory.write(guard, span, Optional.of(value)));
@@ -183,7 +185,8 @@ final class FlatState {
     List<Value> arguments = call.arguments();
     String intrinsic = name.startsWith("llvm.") ? name.split("\\.")[1] : "";
     Optional<BitFunction> bits = BitFunction.named(intrinsic);
-    if (!LibraryCalls.fits(name, arguments.stream().map(Value::type).toList(), Data.POINTER_BITS)) {
+    if (!LibraryCalls.fits(
+        name, arguments.stream().map(Value::type).toList(), data.pointerBits())) {
       throw new Unrepresented(
           "a call of " + LibraryNames.spelled(name) + " with other types", call.where());
     } else if (OpaqueCalls.endsRun(name)) {

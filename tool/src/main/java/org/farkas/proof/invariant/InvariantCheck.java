@@ -49,9 +49,8 @@ public final class InvariantCheck {
 
   private final Unit unit;
   private final TermContext terms = Simplifications.newContext();
-  private final Data data = new Data(terms);
-  private final Remainders remainders =
-      new Remainders(terms, bits -> data.anything("remainder", bits));
+  private final Data data;
+  private final Remainders remainders;
   private final MemoryRegions regions;
   private final Refutations refutations;
   private final Map<Target, List<Term>> satisfied = new HashMap<>();
@@ -72,6 +71,8 @@ public final class InvariantCheck {
    */
   public InvariantCheck(Unit unit, TextSolver solver, long timeoutMillis, boolean typed) {
     this.unit = unit;
+    this.data = new Data(terms, unit.module().pointerBytes());
+    this.remainders = new Remainders(terms, bits -> data.anything("remainder", bits));
     this.regions =
         typed
             ? new MemoryRegions(unit.module(), unit.source(), unit.function())
@@ -97,7 +98,7 @@ public final class InvariantCheck {
 
   /** Initiation and consecution; why not, if they are not shown. */
   private Optional<String> inductive(List<Target> targets, Certificate.Invariant invariant) {
-    if (8 * unit.module().pointerBytes() != Data.POINTER_BITS || !unit.module().littleEndian()) {
+    if (!unit.module().littleEndian()) {
       return Optional.of(Attempt.OTHER_MACHINE);
     }
     CallTree calls = new CallTree(unit.module(), UnsupportedFunctions::contains);
@@ -108,7 +109,7 @@ public final class InvariantCheck {
             data,
             calls,
             new LabelConditions(terms, unit.source(), targets),
-            new ListedInvariant(terms, calls, root, invariant));
+            new ListedInvariant(data, calls, root, invariant));
     List<Stretch.Start> starts = new ArrayList<>(List.of(new Stretch.Start(root, 0)));
     for (int i = 0; i < starts.size(); i++) {
       Stretch.Start start = starts.get(i);

@@ -49,9 +49,8 @@ final class ListedInvariant {
     }
   }
 
-  ListedInvariant(
-      TermContext terms, CallTree calls, Activation root, Certificate.Invariant invariant) {
-    this.terms = terms;
+  ListedInvariant(Data data, CallTree calls, Activation root, Certificate.Invariant invariant) {
+    this.terms = data.terms();
     this.calls = calls;
     this.root = root;
     this.variables = invariant.variables();
@@ -70,7 +69,7 @@ final class ListedInvariant {
                     invariant.facts().stream().map(Certificate.Fact::holds))
                 .toList());
     for (String name : cells.keySet()) {
-      Term address = ofWidth(roots.next(), Data.POINTER_BITS);
+      Term address = ofWidth(roots.next(), data.pointerBits());
       if (Terms.variables(address).stream()
           .map(Term::name)
           .anyMatch(each -> cells.containsKey(each) && !addresses.containsKey(each))) {

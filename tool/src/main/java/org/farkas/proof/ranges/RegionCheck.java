@@ -25,7 +25,6 @@ import org.farkas.ir.Function;
 import org.farkas.ir.Instruction;
 import org.farkas.ir.MarkCall;
 import org.farkas.ir.Terminator;
-import org.farkas.ir.Type;
 import org.farkas.ir.Value;
 import org.farkas.model.SwitchInfo;
 import org.farkas.proof.invariant.FlatRegisters;
@@ -53,7 +52,6 @@ final class RegionCheck {
   private final Data data;
   private final TermContext terms;
   private final Refutations refutations;
-  private final boolean pointersKnown;
 
   /** Where pieces of code begin that control may come to. */
   private final Deque<CodePoint> open = new ArrayDeque<>();
@@ -66,18 +64,10 @@ final class RegionCheck {
   /** When control comes to what is not represented. */
   private final List<Term> left = new ArrayList<>();
 
-  /**
-   * @param pointersKnown whether pointers have the width that is known here; where they have
-   *     another one, each is anything wherever it is looked at
-   */
+  /** */
   RegionCheck(
-      SourceModel source,
-      Function function,
-      Regions regions,
-      Data data,
-      Refutations refutations,
-      boolean pointersKnown) {
-    this.pointersKnown = pointersKnown;
+      SourceModel source, Function function, Regions regions, Data data, Refutations refutations) {
+
     this.source = source;
     this.function = function;
     this.regions = regions;
@@ -184,31 +174,29 @@ final class RegionCheck {
 
     private void begin(Value.Register register) {
       if (FlatRegisters.isScalar(register.type())) {
-        int width = Data.bits(register.type());
+        int width = data.bits(register.type());
         registers.put(Regions.register(register.index(), width), data.anything("register", width));
       }
     }
 
     private Term value(Value value) {
-      if (!pointersKnown && value.type() instanceof Type.Pointer) {
-        return data.anything("pointer", Data.POINTER_BITS);
-      }
+
       return switch (value) {
         case Value.Register register -> {
-          int width = Data.bits(register.type());
+          int width = data.bits(register.type());
           yield registers.get(Regions.register(register.index(), width));
         }
         case Value.IntConstant c -> terms.constant(c.type().bits(), c.value());
-        case Value.FloatConstant c -> terms.constant(Data.bits(c.type()), c.bits());
-        case Value.Null _ -> terms.constant(Data.POINTER_BITS, 0);
+        case Value.FloatConstant c -> terms.constant(data.bits(c.type()), c.bits());
+        case Value.Null _ -> terms.constant(data.pointerBits(), 0);
         case Value.GlobalAddress g ->
             terms.make(
                 Operator.ADD,
-                terms.variable("&" + g.name(), Data.POINTER_BITS, Term.VariableKind.INPUT),
+                terms.variable("&" + g.name(), data.pointerBits(), Term.VariableKind.INPUT),
                 data.offset(g.offsetBytes()));
         case Value.FunctionAddress f ->
-            terms.variable("&&" + f.name(), Data.POINTER_BITS, Term.VariableKind.INPUT);
-        case Value.Undefined u -> data.anything("undefined", Data.bits(u.type()));
+            terms.variable("&&" + f.name(), data.pointerBits(), Term.VariableKind.INPUT);
+        case Value.Undefined u -> data.anything("undefined", data.bits(u.type()));
         case Value.AggregateConstant a -> throw new Unrepresented("an aggregate", function.where());
       };
     }
@@ -233,7 +221,7 @@ final class RegionCheck {
         return true;
       }
       Value.Register result = instruction.defines().get();
-      int width = Data.bits(result.type());
+      int width = data.bits(result.type());
       Term value =
           switch (instruction) {
             case Instruction.Binary i ->
@@ -330,7 +318,7 @@ final class RegionCheck {
       Map<String, Term> after = new LinkedHashMap<>(registers);
       for (Block.Phi phi : function.blocks().get(to).phis()) {
         if (FlatRegisters.isScalar(phi.result().type())) {
-          int width = Data.bits(phi.result().type());
+          int width = data.bits(phi.result().type());
           after.put(
               Regions.register(phi.result().index(), width),
               value(phi.incoming().get(block.index())));

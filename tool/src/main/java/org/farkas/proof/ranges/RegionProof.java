@@ -38,7 +38,7 @@ public final class RegionProof {
     this.unit = unit;
     this.argument = argument;
     this.terms = terms;
-    this.data = new Data(terms);
+    this.data = new Data(terms, unit.module().pointerBytes());
     this.refutations = refutations;
     for (Function function : unit.module().functions().values()) {
       for (Block block : function.blocks()) {
@@ -85,9 +85,8 @@ public final class RegionProof {
     }
     Regions regions = Regions.of(terms, function.name(), argument);
     try {
-      boolean pointersKnown = 8 * unit.module().pointerBytes() == Data.POINTER_BITS;
-      return new RegionCheck(unit.source(), function, regions, data, refutations, pointersKnown)
-          .shown(goals);
+
+      return new RegionCheck(unit.source(), function, regions, data, refutations).shown(goals);
     } catch (Unrepresented e) {
       return List.of();
     }

@@ -17,16 +17,26 @@ import org.farkas.proof.value.Datum.Pointer;
 
 /** Makes, converts and merges {@link Datum}s. */
 public final class Data {
-  public static final int POINTER_BITS = 64;
 
   private static final int MOST_UNKNOWN = 40;
 
   private final TermContext terms;
   private final Map<Place, Term> addresses = new HashMap<>();
+  private final int pointerBits;
   private int variables;
 
-  public Data(TermContext terms) {
+  public Data(TermContext terms, int pointerBytes) {
     this.terms = terms;
+    this.pointerBits = Byte.SIZE * pointerBytes;
+  }
+
+  /** Width of pointers, and of offsets. */
+  public int pointerBits() {
+    return pointerBits;
+  }
+
+  public int pointerBytes() {
+    return pointerBits / Byte.SIZE;
   }
 
   public TermContext terms() {
@@ -60,15 +70,15 @@ public final class Data {
   }
 
   public Term offset(long value) {
-    return terms.constant(POINTER_BITS, value);
+    return terms.constant(pointerBits, value);
   }
 
   /** Width of a scalar type. */
-  public static int bits(Type type) {
+  public int bits(Type type) {
     return switch (type) {
       case Type.Int integer -> integer.bits();
       case Type.Float floating -> floating.format().bits();
-      case Type.Pointer _ -> POINTER_BITS;
+      case Type.Pointer _ -> pointerBits;
       case Type.Aggregate _, Type.Void _, Type.Unsupported _ ->
           throw new Unrepresented("a value of type " + type, SourceSpan.UNKNOWN);
     };
@@ -88,7 +98,7 @@ public final class Data {
           Term value = plain ? lead.offset() : address(lead);
           result = result == null ? value : terms.ite(lead.when(), value, result);
         }
-        yield result == null ? anything("address", POINTER_BITS) : result;
+        yield result == null ? anything("address", pointerBits) : result;
       }
       case Members _ -> throw new Unrepresented("an aggregate as a number", SourceSpan.UNKNOWN);
     };
@@ -99,9 +109,9 @@ public final class Data {
       case VARIABLE, POINTEE ->
           terms.make(
               Operator.ADD,
-              addresses.computeIfAbsent(lead.place(), _ -> anything("address", POINTER_BITS)),
+              addresses.computeIfAbsent(lead.place(), _ -> anything("address", pointerBits)),
               lead.offset());
-      case NULL, NUMBER, ANYWHERE, FUNCTION, STREAM, NEW -> anything("address", POINTER_BITS);
+      case NULL, NUMBER, ANYWHERE, FUNCTION, STREAM, NEW -> anything("address", pointerBits);
     };
   }
 
@@ -112,9 +122,9 @@ public final class Data {
       case Number number -> {
         Term term = number.term();
         Term wide =
-            term.widthBits() < POINTER_BITS
-                ? terms.convert(Operator.ZERO_EXTEND, term, POINTER_BITS)
-                : terms.extract(term, 0, POINTER_BITS);
+            term.widthBits() < pointerBits
+                ? terms.convert(Operator.ZERO_EXTEND, term, pointerBits)
+                : terms.extract(term, 0, pointerBits);
         boolean zero = wide.isConstant() && wide.value() == 0;
         yield lead(zero ? Place.NULL : Place.NUMBER, wide);
       }

@@ -29,7 +29,7 @@ public sealed interface Datum {
   /**
    * One way a pointer may lead.
    *
-   * @param offset in bytes, 64 bits
+   * @param offset in bytes, as wide as a pointer
    */
   record Lead(Term when, Place place, Term offset) {}
 }

@@ -61,7 +61,7 @@ final class Accesses {
       }
       return new Datum.Members(members);
     }
-    int width = Data.bits(type);
+    int width = data.bits(type);
     int bytes = (width + 7) / 8;
     Datum loaded = load(state, address, bytes, type instanceof Type.Pointer, here, where);
     if (type instanceof Type.Pointer) {
@@ -214,7 +214,7 @@ final class Accesses {
       }
       return;
     }
-    int width = Data.bits(type);
+    int width = data.bits(type);
     int bytes = (width + 7) / 8;
     Datum whole = value;
     if (width != 8 * bytes) {

@@ -35,8 +35,7 @@ import org.farkas.testcase.UntypedOverlaps;
 
 /** One walk through a unit, as some hints say, and what it shows of targets. */
 public final class Attempt {
-  public static final String OTHER_MACHINE =
-      "not supported by the checker: a machine other than x86-64";
+  public static final String OTHER_MACHINE = "not supported by the checker: a big-endian machine";
   public static final String NO_INPUT =
       "no input satisfies the given options, so the claim is vacuous";
 
@@ -101,7 +100,7 @@ public final class Attempt {
       return Outcome.failed(targets, obstacle.get());
     }
     TermContext terms = Simplifications.newContext();
-    Data data = new Data(terms);
+    Data data = new Data(terms, unit.module().pointerBytes());
     Formula formula =
         new Formula(unit.source().compilerChoices(), unit.source().weakDefinitions(), named);
     Inputs inputs =
@@ -287,7 +286,7 @@ public final class Attempt {
 
   /** What keeps the whole unit from being represented. */
   private Optional<String> obstacle() {
-    if (unit.module().pointerBytes() != 8 || !unit.module().littleEndian()) {
+    if (!unit.module().littleEndian()) {
       return Optional.of(OTHER_MACHINE);
     }
     InputLayout layout = layout();

@@ -73,7 +73,7 @@ final class BlockCopies {
     List<Datum> pieces = new ArrayList<>();
     List<Integer> widths = new ArrayList<>();
     for (int at = 0; at < size; ) {
-      int width = Math.min(8, size - at);
+      int width = Math.min(data.pointerBytes(), size - at);
       Pointer piece = accesses.moved(from, data.offset(at));
       pieces.add(accesses.load(state, piece, width, false, here, call.where()));
       widths.add(width);

@@ -219,7 +219,7 @@ final class CalledFunctions {
     }
   }
 
-  private static Optional<Place> passed(
+  private Optional<Place> passed(
       PathState entry, Instruction.Call call, List<Datum> arguments, int first) {
     boolean copied = false;
     for (int i = first; i < call.byValueBytes().size(); i++) {
@@ -228,6 +228,7 @@ final class CalledFunctions {
     return copied
         ? Optional.empty()
         : VariableArguments.passed(
+            data,
             entry,
             arguments.subList(first, arguments.size()),
             call.arguments().subList(first, arguments.size()).stream().map(Value::type).toList());

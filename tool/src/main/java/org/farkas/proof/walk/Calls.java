@@ -283,7 +283,7 @@ public final class Calls {
     for (Lead lead : data.pointer(result).leads()) {
       Place place = lead.place();
       for (int at = 0, width; place.isObject() && at < place.sizeBytes(); at += width) {
-        width = Math.min(8, place.sizeBytes() - at);
+        width = Math.min(data.pointerBytes(), place.sizeBytes() - at);
         for (Lead from : old) {
           int behind = from.place().sizeBytes() - at;
           width = behind > 0 ? Math.min(width, behind) : width;

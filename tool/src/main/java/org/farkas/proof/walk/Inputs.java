@@ -223,7 +223,7 @@ final class Inputs {
       case Value.IntConstant constant ->
           new Number(terms.constant(constant.type().bits(), constant.value()));
       case Value.FloatConstant constant ->
-          new Number(terms.constant(Data.bits(constant.type()), constant.bits()));
+          new Number(terms.constant(data.bits(constant.type()), constant.bits()));
       case Value.Null _ -> data.lead(Place.NULL, data.offset(0));
       case Value.GlobalAddress address -> variable(address.name(), address.offsetBytes());
       case Value.FunctionAddress address -> data.lead(function(address.name()), data.offset(0));

@@ -60,7 +60,12 @@ final class Intrinsics {
       }
       case "va_copy" -> {
         copies.copy(
-            state, arguments.get(0), arguments.get(1), VariableArguments.LIST_BYTES, call, here);
+            state,
+            arguments.get(0),
+            arguments.get(1),
+            VariableArguments.listBytes(data),
+            call,
+            here);
         return Optional.empty();
       }
       case "stacksave" -> {

@@ -83,7 +83,7 @@ final class Operations {
       return Optional.of(accesses.moved(pointer, negative));
     }
     if (left instanceof Pointer one && right instanceof Pointer other) {
-      Term result = data.anything("difference", Data.POINTER_BITS);
+      Term result = data.anything("difference", data.pointerBits());
       for (Lead l : one.leads()) {
         for (Lead r : other.leads()) {
           boolean plain = isNumber(l) && isNumber(r);
@@ -240,11 +240,11 @@ final class Operations {
   Datum convert(PathState state, Instruction.Convert i, Datum operand) {
     return switch (i.conversion()) {
       case POINTER_TO_INT -> {
-        int width = Data.bits(i.result().type());
-        if (width == Data.POINTER_BITS) {
+        int width = data.bits(i.result().type());
+        if (width == data.pointerBits()) {
           yield operand;
         }
-        yield width < Data.POINTER_BITS
+        yield width < data.pointerBits()
             ? new Number(terms.extract(data.number(operand), 0, width))
             : new Number(terms.convert(Operator.ZERO_EXTEND, data.number(operand), width));
       }
@@ -273,7 +273,7 @@ final class Operations {
   }
 
   private Datum plain(PathState state, Instruction.Convert i, Datum operand) {
-    int width = Data.bits(i.result().type());
+    int width = data.bits(i.result().type());
     return defined(
         state, ConversionSemantics.convert(terms, i.conversion(), data.number(operand), width));
   }
@@ -287,9 +287,9 @@ final class Operations {
     for (int k = 0; k < indices.size(); k++) {
       Term index = data.number(indices.get(k));
       Term wide =
-          index.widthBits() < Data.POINTER_BITS
-              ? terms.convert(Operator.SIGN_EXTEND, index, Data.POINTER_BITS)
-              : terms.extract(index, 0, Data.POINTER_BITS);
+          index.widthBits() < data.pointerBits()
+              ? terms.convert(Operator.SIGN_EXTEND, index, data.pointerBits())
+              : terms.extract(index, 0, data.pointerBits());
       Term scale = data.offset(i.indices().get(k).scaleBytes());
       by = terms.make(Operator.ADD, by, terms.make(Operator.MUL, wide, scale));
     }

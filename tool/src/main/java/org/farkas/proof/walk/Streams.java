@@ -67,11 +67,11 @@ final class Streams {
     inputs.streams().forEach(stream -> states.put(stream, state(inputs.memory())));
     for (String name : OF_EVERY_PROGRAM) {
       for (Lead variable : inputs.variable(name, 0).leads()) {
-        boolean whole = 8 * variable.place().sizeBytes() == Data.POINTER_BITS;
+        boolean whole = 8 * variable.place().sizeBytes() == data.pointerBits();
         if (variable.place().isObject() && whole) {
           Place stream = Place.stream(name);
           Pointer leads = data.lead(stream, data.offset(0));
-          inputs.memory().store(variable.place(), 0, Data.POINTER_BITS / 8, leads);
+          inputs.memory().store(variable.place(), 0, data.pointerBytes(), leads);
           if (name.equals("stdin")) {
             standardInput = Optional.of(stream);
           }

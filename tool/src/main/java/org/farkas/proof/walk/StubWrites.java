@@ -37,19 +37,26 @@ final class StubWrites {
       CType.Function type,
       List<FunctionInfo.Parameter> parameters,
       boolean library,
-      Instruction.Call call) {
+      Instruction.Call call,
+      int pointerBytes) {
     this.type = type;
     this.parameters = parameters;
     this.library = library;
     // Small ones come in registers, or not: which operand is which parameter is not asked then.
     boolean record = type.result() instanceof CType.Record && call.result().isEmpty();
-    this.hiddenResult = record && type.result().sizeBytes() > LARGEST_IN_REGISTERS;
+    this.hiddenResult =
+        record
+            && type.result().sizeBytes() > (pointerBytes == Long.BYTES ? LARGEST_IN_REGISTERS : 0);
     int first = hiddenResult ? 1 : 0;
     // Others may be passed as several operands, or as none.
     this.direct =
         record == hiddenResult
             && type.parameters().stream()
-                .allMatch(each -> each.sizeBytes() > 0 && each.sizeBytes() <= 8)
+                .allMatch(
+                    each ->
+                        each.sizeBytes() > 0
+                            && each.sizeBytes()
+                                <= (each instanceof CType.Record ? pointerBytes : Long.BYTES))
             && call.arguments().size() - first >= type.parameters().size();
   }
 

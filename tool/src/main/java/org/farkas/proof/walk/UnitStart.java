@@ -73,7 +73,7 @@ final class UnitStart {
     for (int i = 0; i < further.size(); i++) {
       values.add(load(state.memory, objects.get(further.get(i).id()), 0, types.get(i)));
     }
-    return VariableArguments.passed(state, values, types);
+    return VariableArguments.passed(data, state, values, types);
   }
 
   private Pointer fresh(PathState state, String name, long size) {
@@ -102,7 +102,7 @@ final class UnitStart {
       long width =
           type instanceof Type.Aggregate aggregate
               ? aggregate.sizeBytes()
-              : (Data.bits(type) + 7) / 8;
+              : (data.bits(type) + 7) / 8;
       long step = pointerBytes;
       at += (width + step - 1) / step * step;
     }
@@ -118,7 +118,7 @@ final class UnitStart {
       }
       return new Datum.Members(members);
     }
-    int width = Data.bits(type);
+    int width = data.bits(type);
     int bytes = (width + 7) / 8;
     boolean pointer = type instanceof Type.Pointer;
     Datum value = from.load(place, (int) offset, bytes, pointer);

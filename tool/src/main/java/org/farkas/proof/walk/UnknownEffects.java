@@ -81,7 +81,11 @@ final class UnknownEffects {
         type.map(
             each ->
                 new StubWrites(
-                    each, info.map(FunctionInfo::parameters).orElse(List.of()), system, call));
+                    each,
+                    info.map(FunctionInfo::parameters).orElse(List.of()),
+                    system,
+                    call,
+                    source.pointerBytes()));
     errorNumber(state);
     Set<Place> seen = new HashSet<>();
     for (int i = 0; i < arguments.size(); i++) {

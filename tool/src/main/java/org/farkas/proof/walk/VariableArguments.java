@@ -21,35 +21,46 @@ import org.farkas.source.CType;
  * program does.
  */
 final class VariableArguments {
-  /** Size of a {@code va_list}. */
-  static final int LIST_BYTES = 24;
-
-  private static final int SLOT_BYTES = 8;
+  private static final int WIDE_LIST_BYTES = 24;
   private static final int REGISTERS_USED_UP = 48;
   private static final int FLOAT_REGISTERS_USED_UP = 176;
 
   private VariableArguments() {}
+
+  /** Size of a {@code va_list}. On 32-bit x86 it is a pointer to the next argument. */
+  static int listBytes(Data data) {
+    return narrow(data) ? data.pointerBytes() : WIDE_LIST_BYTES;
+  }
+
+  private static boolean narrow(Data data) {
+    return data.pointerBytes() == Integer.BYTES;
+  }
+
+  /** The room that an argument takes: whole words. */
+  private static int slotBytes(Data data, Type type) {
+    return Math.ceilDiv(data.bits(type), data.pointerBits()) * data.pointerBytes();
+  }
 
   /**
    * Makes memory of them in an activation that begins.
    *
    * @return empty if there is one that is no scalar of at most 8 bytes
    */
-  static Optional<Place> passed(PathState state, List<Datum> values, List<Type> types) {
+  static Optional<Place> passed(Data data, PathState state, List<Datum> values, List<Type> types) {
     for (Type type : types) {
       boolean scalar =
           type instanceof Type.Pointer || type instanceof Type.Int || type instanceof Type.Float;
-      if (!scalar || Data.bits(type) > 8 * SLOT_BYTES) {
+      if (!scalar || data.bits(type) > Long.SIZE) {
         return Optional.empty();
       }
     }
-    Place area =
-        Place.object(
-            Place.Kind.NEW, "variable arguments", SLOT_BYTES * values.size(), false, false);
+    int size = types.stream().mapToInt(type -> slotBytes(data, type)).sum();
+    Place area = Place.object(Place.Kind.NEW, "variable arguments", size, false, false);
     state.memory.add(area);
-    for (int i = 0; i < values.size(); i++) {
-      int bytes = (Data.bits(types.get(i)) + 7) / 8;
-      state.memory.store(area, SLOT_BYTES * i, bytes, values.get(i));
+    for (int i = 0, at = 0; i < values.size(); i++) {
+      int bytes = (data.bits(types.get(i)) + 7) / 8;
+      state.memory.store(area, at, bytes, values.get(i));
+      at += slotBytes(data, types.get(i));
     }
     return Optional.of(area);
   }
@@ -82,6 +93,11 @@ final class VariableArguments {
       SourceSpan where) {
     Place area =
         state.passed.orElseThrow(() -> new Unrepresented("unknown variable arguments", where));
+    if (narrow(data)) {
+      accesses.store(
+          state, list, data.pointerBytes(), data.lead(area, data.offset(0)), here, where);
+      return;
+    }
     Datum used = new Number(data.terms().constant(32, REGISTERS_USED_UP));
     Datum floatsUsed = new Number(data.terms().constant(32, FLOAT_REGISTERS_USED_UP));
     accesses.store(state, list, 4, used, here, where);

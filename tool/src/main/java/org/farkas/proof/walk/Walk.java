@@ -531,7 +531,7 @@ final class Walk {
     Place place = Place.object(Place.Kind.NEW, "an argument", Math.toIntExact(size), false, false);
     state.memory.add(place);
     for (int at = 0; at < size; ) {
-      int width = (int) Math.min(8, size - at);
+      int width = (int) Math.min(data.pointerBytes(), size - at);
       Pointer piece = accesses.moved(from, data.offset(at));
       Datum value = accesses.load(state, piece, width, false, here, call.where());
       state.memory.store(place, at, width, value);

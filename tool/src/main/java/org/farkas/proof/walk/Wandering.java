@@ -88,7 +88,7 @@ record Wandering(Map<Place, Offsets> places, boolean anywhere) {
         }
         return result;
       }
-      Term high = data.anything("loop", Data.POINTER_BITS - zeros);
+      Term high = data.anything("loop", data.pointerBits() - zeros);
       return zeros == 0
           ? high
           : data.terms().make(Operator.CONCAT, high, data.terms().constant(zeros, 0));

@@ -56,7 +56,7 @@ public final class Aliasing {
     }
     Term distance = distance(span, read);
     if (distance.isConstant()) {
-      return overlapping(span, read, distance.value(), before);
+      return overlapping(span, read, words.signed(distance.value()), before);
     }
     Term otherwise = terms.ite(apart(span, read), before.get(), words.unknown(8 * read.bytes()));
     if (span.bytes() < read.bytes()) {
@@ -103,6 +103,6 @@ public final class Aliasing {
   }
 
   private Term offset(long bytes) {
-    return terms.constant(Vocabulary.POINTER_BITS, bytes);
+    return terms.constant(words.pointerBits(), bytes);
   }
 }

@@ -53,15 +53,4 @@ sealed interface Datum {
     return type instanceof Type.Float floating
         && (floating.format() == Type.Format.SINGLE || floating.format() == Type.Format.DOUBLE);
   }
-
-  /** Width of a scalar in bits. */
-  static int bits(Type type) {
-    return switch (type) {
-      case Type.Int integer -> integer.bits();
-      case Type.Float floating -> floating.format().bits();
-      case Type.Pointer _ -> Vocabulary.POINTER_BITS;
-      case Type.Aggregate _, Type.Void _, Type.Unsupported _ ->
-          throw new Leave("a value of type " + type);
-    };
-  }
 }

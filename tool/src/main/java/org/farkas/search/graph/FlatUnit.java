@@ -40,10 +40,10 @@ public record FlatUnit(
   public static Optional<FlatUnit> of(
       UnitCode code, Collection<Target> targets, TermContext terms) {
     Module module = code.module();
-    if (8 * module.pointerBytes() != Vocabulary.POINTER_BITS || !module.littleEndian()) {
+    if (!module.littleEndian()) {
       return Optional.empty();
     }
-    Vocabulary words = new Vocabulary(terms);
+    Vocabulary words = new Vocabulary(terms, module.pointerBytes());
     CallTree calls = new CallTree(module, UnsupportedFunctions::contains);
     MemoryRegions regions =
         VerdictAssumptions.keptApartByTypes(code)
@@ -105,7 +105,7 @@ public record FlatUnit(
   }
 
   private static Term variable(Vocabulary words, Activation activation, Value.Register register) {
-    return words.register(activation, register.index(), Datum.bits(register.type()));
+    return words.register(activation, register.index(), words.bits(register.type()));
   }
 
   /** Whether a loop begins at a place. Every cycle of the graph passes such a place. */

@@ -118,7 +118,7 @@ public final class Preimage {
       return aliasing.behind(write, read, before);
     }
     Term distance = aliasing.distance(span, read);
-    Optional<Long> there = run.get().value(distance);
+    Optional<Long> there = run.get().value(distance).map(words::signed);
     if (there.isEmpty()) {
       return aliasing.behind(write, read, before);
     }
@@ -126,7 +126,7 @@ public final class Preimage {
       seen.add(aliasing.apart(span, read));
       return before.get();
     }
-    seen.add(terms.eq(distance, terms.constant(Vocabulary.POINTER_BITS, there.get())));
+    seen.add(terms.eq(distance, terms.constant(words.pointerBits(), there.get())));
     return aliasing.overlapping(span, read, there.get(), before);
   }
 }

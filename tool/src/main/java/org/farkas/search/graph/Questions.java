@@ -74,7 +74,7 @@ public final class Questions {
       if (words.name(variable).orElse(null) instanceof Vocabulary.Read) {
         reads.add(variable);
       } else if (unit.addressOfObject(variable)) {
-        Term page = terms.constant(Vocabulary.POINTER_BITS, MemoryRegions.NULL_PAGE_BYTES);
+        Term page = terms.constant(words.pointerBits(), MemoryRegions.NULL_PAGE_BYTES);
         result.add(terms.make(Operator.ULE, page, variable));
         result.add(terms.make(Operator.ULE, variable, terms.not(page)));
       }
@@ -101,7 +101,7 @@ public final class Questions {
     }
     Term distance = Terms.difference(terms, first.address(), second.address());
     return terms.or(
-        terms.not(terms.eq(distance, terms.constant(Vocabulary.POINTER_BITS, 0))),
+        terms.not(terms.eq(distance, terms.constant(words.pointerBits(), 0))),
         terms.eq(one, other));
   }
 }

@@ -162,7 +162,7 @@ final class Segment {
 
   private Datum convert(Instruction.Convert i) {
     Term operand = state.number(i.operand());
-    int width = Datum.bits(i.result().type());
+    int width = words.bits(i.result().type());
     return switch (i.conversion()) {
       case POINTER_TO_INT, INT_TO_POINTER ->
           new Datum.Scalar(
@@ -204,11 +204,11 @@ final class Segment {
         if (call.result().isPresent() && Datum.isScalar(call.result().get().type())) {
           Type type = call.result().get().type();
           result.put(
-              words.register(outer, call.result().get().index(), Datum.bits(type)),
+              words.register(outer, call.result().get().index(), words.bits(type)),
               t.value()
                   .filter(value -> value.type().equals(type))
                   .map(state::number)
-                  .orElseGet(() -> words.unknown(Datum.bits(type))));
+                  .orElseGet(() -> words.unknown(words.bits(type))));
         }
         state.go(
             new Place.Code(outer, behind.block(), behind.instruction()), state.guard(), result);
@@ -247,7 +247,7 @@ final class Segment {
     for (Block.Phi phi : state.function.blocks().get(target).phis()) {
       if (Datum.isScalar(phi.result().type())) {
         phis.put(
-            words.register(state.activation, phi.result().index(), Datum.bits(phi.result().type())),
+            words.register(state.activation, phi.result().index(), words.bits(phi.result().type())),
             state.number(phi.incoming().get(state.block.index())));
       }
     }

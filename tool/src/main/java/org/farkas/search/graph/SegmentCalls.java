@@ -110,7 +110,7 @@ final class SegmentCalls {
             register ->
                 state.put(
                     register,
-                    new Datum.Scalar(terms.constant(Datum.bits(register.type()), value))));
+                    new Datum.Scalar(terms.constant(words.bits(register.type()), value))));
   }
 
   private boolean mark(Instruction.Call call, String name) {
@@ -210,7 +210,7 @@ final class SegmentCalls {
     for (int i = 0; i < call.arguments().size(); i++) {
       Value argument = call.arguments().get(i);
       if (Datum.isScalar(argument.type())) {
-        Term parameter = words.register(inner, i, Datum.bits(argument.type()));
+        Term parameter = words.register(inner, i, words.bits(argument.type()));
         if (inner.copiedBytes(i) > 0) {
           memory.copy(new Region.Local(inner, i), parameter, argument, inner.copiedBytes(i));
         } else {

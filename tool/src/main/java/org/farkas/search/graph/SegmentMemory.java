@@ -49,10 +49,13 @@ final class SegmentMemory {
     }
     for (Value index : regions.wideIndexes(state.function, pointer)) {
       state.require(
-          terms.make(Operator.SLT, state.number(index), offset(MemoryRegions.INDEX_LIMIT)));
+          terms.make(
+              Operator.SLT,
+              state.number(index),
+              terms.constant(Long.SIZE, MemoryRegions.INDEX_LIMIT)));
     }
     return Datum.isScalar(type)
-        ? regions.of(state.activation, pointer, (Datum.bits(type) + 7) / 8)
+        ? regions.of(state.activation, pointer, (words.bits(type) + 7) / 8)
         : region;
   }
 
@@ -82,7 +85,7 @@ final class SegmentMemory {
       }
       return new Datum.Members(members);
     }
-    int width = Datum.bits(type);
+    int width = words.bits(type);
     return new Datum.Scalar(
         terms.extract(read(new Vocabulary.Read(region, address, (width + 7) / 8)), 0, width));
   }
@@ -189,26 +192,26 @@ final class SegmentMemory {
   }
 
   private Term offset(long bytes) {
-    return terms.constant(Vocabulary.POINTER_BITS, bytes);
+    return terms.constant(words.pointerBits(), bytes);
   }
 
   Term moved(Instruction.PointerAdd i) {
     Term base = state.number(i.base());
-    Term result = state.sum(base, terms.constant(64, i.constantBytes()));
+    Term result = state.sum(base, offset(i.constantBytes()));
     for (Instruction.ScaledIndex index : i.indices()) {
       Term number = state.number(index.index());
       Term wide =
-          number.widthBits() < 64
-              ? terms.convert(Operator.SIGN_EXTEND, number, 64)
-              : terms.extract(number, 0, 64);
-      Term by = terms.make(Operator.MUL, wide, terms.constant(64, index.scaleBytes()));
+          number.widthBits() < words.pointerBits()
+              ? terms.convert(Operator.SIGN_EXTEND, number, words.pointerBits())
+              : terms.extract(number, 0, words.pointerBits());
+      Term by = terms.make(Operator.MUL, wide, offset(index.scaleBytes()));
       result = state.sum(result, by);
     }
     if (i.inBounds() && comparesAddresses) {
       // An object does not go round the end of memory, and no further than to its own ends a
       // pointer may be moved (C17 6.5.6p8).
       Term distance = terms.make(Operator.SUB, result, base);
-      Term forward = terms.make(Operator.SLE, terms.constant(64, 0), distance);
+      Term forward = terms.make(Operator.SLE, offset(0), distance);
       state.require(
           terms.ite(
               forward,

@@ -87,15 +87,16 @@ final class SegmentState {
         }
         yield Datum.isScalar(register.type())
             ? new Datum.Scalar(
-                words.register(activation, register.index(), Datum.bits(register.type())))
+                words.register(activation, register.index(), words.bits(register.type())))
             : unknown(register.type());
       }
       case Value.IntConstant c -> new Datum.Scalar(terms.constant(c.type().bits(), c.value()));
       case Value.FloatConstant c ->
-          new Datum.Scalar(terms.constant(Datum.bits(c.type()), c.bits()));
-      case Value.Null _ -> new Datum.Scalar(terms.constant(Vocabulary.POINTER_BITS, 0));
+          new Datum.Scalar(terms.constant(words.bits(c.type()), c.bits()));
+      case Value.Null _ -> new Datum.Scalar(terms.constant(words.pointerBits(), 0));
       case Value.GlobalAddress g ->
-          new Datum.Scalar(sum(words.variable(g.name()), terms.constant(64, g.offsetBytes())));
+          new Datum.Scalar(
+              sum(words.variable(g.name()), terms.constant(words.pointerBits(), g.offsetBytes())));
       case Value.FunctionAddress f -> new Datum.Scalar(words.function(f.name()));
       case Value.Undefined u -> unknown(u.type());
       case Value.AggregateConstant a ->
@@ -110,7 +111,7 @@ final class SegmentState {
   Datum unknown(Type type) {
     return switch (type) {
       case Type.Int _, Type.Float _, Type.Pointer _ ->
-          new Datum.Scalar(words.unknown(Datum.bits(type)));
+          new Datum.Scalar(words.unknown(words.bits(type)));
       case Type.Aggregate a -> new Datum.Members(a.members().stream().map(this::unknown).toList());
       case Type.Void _, Type.Unsupported _ -> throw new Leave("a value of type " + type);
     };

@@ -7,23 +7,46 @@ import java.util.Map;
 import java.util.Optional;
 import org.farkas.cfg.regions.Activation;
 import org.farkas.cfg.regions.Region;
+import org.farkas.expr.Bits;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
 import org.farkas.expr.Terms;
+import org.farkas.ir.Type;
 
 /** The variables that predicates are about, and what each stands for. */
 public final class Vocabulary {
-  public static final int POINTER_BITS = 64;
 
   private final TermContext terms;
   private final Map<Term, Name> names = new HashMap<>();
   private final Map<Read, Term> reads = new HashMap<>();
+  private final int pointerBits;
   private int late;
   private int unknown;
 
-  Vocabulary(TermContext terms) {
+  Vocabulary(TermContext terms, int pointerBytes) {
     this.terms = terms;
+    this.pointerBits = Byte.SIZE * pointerBytes;
+  }
+
+  public int pointerBits() {
+    return pointerBits;
+  }
+
+  /** Width of a scalar in bits. */
+  int bits(Type type) {
+    return switch (type) {
+      case Type.Int integer -> integer.bits();
+      case Type.Float floating -> floating.format().bits();
+      case Type.Pointer _ -> pointerBits;
+      case Type.Aggregate _, Type.Void _, Type.Unsupported _ ->
+          throw new Leave("a value of type " + type);
+    };
+  }
+
+  /** A difference of addresses, with its sign. */
+  long signed(long distance) {
+    return Bits.signed(distance, pointerBits);
   }
 
   /** What a variable stands for. */
@@ -74,11 +97,11 @@ public final class Vocabulary {
   }
 
   Term variable(String name) {
-    return named("&" + name, POINTER_BITS, new Variable(name));
+    return named("&" + name, pointerBits, new Variable(name));
   }
 
   Term function(String name) {
-    return named("&&" + name, POINTER_BITS, new FunctionAddress(name));
+    return named("&&" + name, pointerBits, new FunctionAddress(name));
   }
 
   Term mark(Activation activation, int condition) {

@@ -45,6 +45,8 @@ final class Runs {
   private static final long COMING_LOCALS = 0x7000_0000_0000L;
 
   private static final long COMING_BYTES = 1L << 24;
+  private static final long NARROW_COMING_LOCALS = 0xf000_0000L;
+  private static final long NARROW_COMING_BYTES = 1L << 14;
 
   private final Machine machine;
   private final StateReader reader;
@@ -287,10 +289,13 @@ final class Runs {
   private Term made(Activation activation, int register, Term value) {
     boolean coming =
         value.isConstant() && value.value() == 0 && regions.isLocal(activation, register);
+    long number = 64L * activation.depth() + register;
     return coming
         ? terms.constant(
-            Vocabulary.POINTER_BITS,
-            COMING_LOCALS + COMING_BYTES * (64L * activation.depth() + register))
+            words.pointerBits(),
+            words.pointerBits() == Long.SIZE
+                ? COMING_LOCALS + COMING_BYTES * number
+                : NARROW_COMING_LOCALS + NARROW_COMING_BYTES * number)
         : value;
   }
 

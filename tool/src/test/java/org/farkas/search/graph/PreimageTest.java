@@ -34,7 +34,7 @@ class PreimageTest {
           """);
 
   private final TermContext terms = Simplifications.newContext();
-  private final Vocabulary words = new Vocabulary(terms);
+  private final Vocabulary words = new Vocabulary(terms, Long.BYTES);
   private final Aliasing aliasing = new Aliasing(words, new MemoryRegions(MODULE));
   private final Activation activation =
       new Activation(0, MODULE.functions().get("f"), Optional.empty(), Optional.empty());
