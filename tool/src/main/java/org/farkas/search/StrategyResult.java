@@ -89,10 +89,15 @@ public record StrategyResult(
     if (mismatches.isEmpty()) {
       return withoutUnfoundedProofs(ledger);
     }
-    ledger.withdrawProofs(
-        _ -> true,
+    return withoutProofs(
+        ledger,
         new OpenReason.NativeMismatch(
             "its proof was discarded, because a native run differed from the predicted run"));
+  }
+
+  /** The same without proofs; the proved targets are open again in the ledger. */
+  public StrategyResult withoutProofs(Ledger ledger, OpenReason reason) {
+    ledger.withdrawProofs(_ -> true, reason);
     return withCertificates(List.of());
   }
 

@@ -1,6 +1,8 @@
 package org.farkas.source;
 
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
@@ -17,16 +19,19 @@ import java.util.function.UnaryOperator;
  *     (C11 6.2.6.1p6)
  * @param openEnds those that may reach their closing brace, where only a function with the name
  *     {@code main} has a result (C11 6.9.1p12, 5.1.2.2.3)
+ * @param targetDifferences those that use a type which differs on the embedded target, each with
+ *     the reason
  */
 public record CompilerChoices(
     Set<String> wideBitFields,
     Set<String> wideEnumerators,
     Set<String> evaluationOrder,
     Set<String> padding,
-    Set<String> openEnds) {
+    Set<String> openEnds,
+    Map<String, String> targetDifferences) {
   /** Nothing of that kind. */
   public static final CompilerChoices NONE =
-      new CompilerChoices(Set.of(), Set.of(), Set.of(), Set.of(), Set.of());
+      new CompilerChoices(Set.of(), Set.of(), Set.of(), Set.of(), Set.of(), Map.of());
 
   public CompilerChoices {
     wideBitFields = Set.copyOf(wideBitFields);
@@ -34,26 +39,35 @@ public record CompilerChoices(
     evaluationOrder = Set.copyOf(evaluationOrder);
     padding = Set.copyOf(padding);
     openEnds = Set.copyOf(openEnds);
+    targetDifferences = Map.copyOf(targetDifferences);
   }
 
   /** These and those of another file. */
   public CompilerChoices and(CompilerChoices other) {
+    Map<String, String> differences = new HashMap<>(other.targetDifferences);
+    differences.putAll(targetDifferences);
     return new CompilerChoices(
         both(wideBitFields, other.wideBitFields),
         both(wideEnumerators, other.wideEnumerators),
         both(evaluationOrder, other.evaluationOrder),
         both(padding, other.padding),
-        both(openEnds, other.openEnds));
+        both(openEnds, other.openEnds),
+        differences);
   }
 
   /** The same of functions that have other names. */
   public CompilerChoices renamed(UnaryOperator<Set<String>> names) {
+    Map<String, String> differences = new HashMap<>();
+    targetDifferences.forEach(
+        (function, why) ->
+            names.apply(Set.of(function)).forEach(name -> differences.put(name, why)));
     return new CompilerChoices(
         names.apply(wideBitFields),
         names.apply(wideEnumerators),
         names.apply(evaluationOrder),
         names.apply(padding),
-        names.apply(openEnds));
+        names.apply(openEnds),
+        differences);
   }
 
   /** Whether numbers in a function's expressions may have other types than clang gives them. */

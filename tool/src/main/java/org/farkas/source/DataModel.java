@@ -1,6 +1,7 @@
 package org.farkas.source;
 
 import java.util.List;
+import java.util.Optional;
 import org.farkas.model.Assumption;
 import org.jspecify.annotations.NullMarked;
 
@@ -8,9 +9,20 @@ import org.jspecify.annotations.NullMarked;
  * The properties of the basic types that differ between targets.
  *
  * @param pointerBytes size of a data pointer, and of {@code long}
+ * @param target the embedded processor that the model stands for; empty if there is none
+ * @param proofObstacle why no proof in this model holds for that processor
  */
 @NullMarked
-public record DataModel(int pointerBytes, boolean signedChar) {
+public record DataModel(
+    int pointerBytes,
+    boolean signedChar,
+    boolean shortEnums,
+    String target,
+    Optional<String> proofObstacle) {
+  public DataModel(int pointerBytes, boolean signedChar) {
+    this(pointerBytes, signedChar, false, "", Optional.empty());
+  }
+
   /** The model of an x86 program that is compiled with these flags. */
   public static DataModel of(int pointerBytes, List<String> flags) {
     boolean signedChar = true;
@@ -22,14 +34,23 @@ public record DataModel(int pointerBytes, boolean signedChar) {
             default -> signedChar;
           };
     }
-    return new DataModel(pointerBytes, signedChar);
+    boolean shortEnums = flags.lastIndexOf("-fshort-enums") > flags.lastIndexOf("-fno-short-enums");
+    return new DataModel(pointerBytes, signedChar, shortEnums, "", Optional.empty());
+  }
+
+  /** The same model as a stand-in for an embedded processor. */
+  public DataModel standingFor(String processor, Optional<String> obstacle) {
+    return new DataModel(pointerBytes, signedChar, shortEnums, processor, obstacle);
   }
 
   /** The assumption of every proof. The model is its subject, so {@code certify} compares it. */
   public Assumption assumption() {
     String model =
         "32-bit int, %d-bit long, %s char"
-            .formatted(Byte.SIZE * pointerBytes, signedChar ? "signed" : "unsigned");
+                .formatted(Byte.SIZE * pointerBytes, signedChar ? "signed" : "unsigned")
+            + (shortEnums ? ", short enums" : "")
+            + (target.isEmpty() ? "" : ", for " + target)
+            + proofObstacle.map(" (no proofs, because %s)"::formatted).orElse("");
     return new Assumption(Assumption.Kind.DATA_MODEL, model, "", false);
   }
 }

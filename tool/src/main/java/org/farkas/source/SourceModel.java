@@ -3,6 +3,7 @@ package org.farkas.source;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -94,6 +95,19 @@ public record SourceModel(
         List.of(),
         Imports.NONE,
         EdgeModel.NONE);
+  }
+
+  /** Why proofs about runs of these functions would not hold for the embedded target, if so. */
+  public Optional<String> proofObstacle(Set<String> run) {
+    return dataModel
+        .proofObstacle()
+        .or(
+            () ->
+                run.stream()
+                    .sorted()
+                    .map(compilerChoices.targetDifferences()::get)
+                    .filter(Objects::nonNull)
+                    .findFirst());
   }
 
   /** Size of a data pointer on the target. */

@@ -53,6 +53,7 @@ import org.farkas.expr.TermContext;
 import org.farkas.expr.simplify.Simplifications;
 import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.frontend.clang.Program;
+import org.farkas.frontend.clang.driver.CrossFlags;
 import org.farkas.ir.Instruction;
 import org.farkas.job.Delivered;
 import org.farkas.job.output.OutputFile;
@@ -139,8 +140,9 @@ public final class ClangEngine implements UnitEngine {
   }
 
   private static void requireRunnable(SourceRequest request, Path scratch) {
-    ClangFrontEnd.requireTargetOfThisMachine(request.clangFlags());
-    NarrowTarget.requireRunnable(request.clangFlags(), scratch);
+    List<String> flags = CrossFlags.forHost(request.clangFlags());
+    ClangFrontEnd.requireTargetOfThisMachine(flags);
+    NarrowTarget.requireRunnable(flags, scratch);
   }
 
   private static List<String> flags(List<String> clangFlags, boolean wrap) {

@@ -107,16 +107,18 @@ public final class TestDelivery {
         releasesMemory
             || !program.companions().isEmpty()
                 && suite.stream().anyMatch(test -> !test.inputs().failingAllocations().isEmpty());
-    List<OtherFile> others = otherFiles(tests, replaced, allocations);
+    SuiteSources sources = SuiteSources.delivered(program.copies(), order);
+    SuiteSources trialSources = sources.writtenTo(scratch);
+    List<OtherFile> others = otherFiles(sources, replaced, allocations);
     TrialSource tried =
         new TrialSource(
             program.clangExecutable(),
             compilers.get(),
             tests,
-            source,
-            others,
+            tests.resolve(trialSources.pathOf(source)).normalize(),
+            otherFiles(trialSources, replaced, allocations),
             inline(),
-            flags(order),
+            trialSources.flags(flags(order)),
             scratch);
 
     Map<String, Remark> remarks = new HashMap<>(); // by the tests' ids
@@ -128,10 +130,10 @@ public final class TestDelivery {
               order.function(),
               order.unit(),
               suite,
-              includePath(tests, source),
+              program.copies().nameOf(source).orElseGet(() -> includePath(tests, source)),
               others,
               tried.suited(),
-              flags(order),
+              sources.flags(flags(order)),
               replaced,
               endingStubs,
               allocations,
@@ -156,7 +158,8 @@ public final class TestDelivery {
       if (trial.failedTests().isEmpty()) {
         warnings.set(quiet.ofEverySuite());
         return new Result(
-            delivered(order.plan(), suite, outcome(request, tried, emitted, trial), remarks),
+            delivered(
+                order.plan(), suite, outcome(request, tried, emitted, trial), remarks, sources),
             request);
       }
       // Each round makes a test weaker or leaves one out, so these rounds end, too.
@@ -189,7 +192,7 @@ public final class TestDelivery {
         .collect(Collectors.toSet());
   }
 
-  private List<OtherFile> otherFiles(Path tests, Set<String> stubs, boolean allocations) {
+  private List<OtherFile> otherFiles(SuiteSources sources, Set<String> stubs, boolean allocations) {
     List<OtherFile> others = new ArrayList<>();
     SourceWords words = program.words();
     ReplacedFunctions replaced = ReplacedFunctions.of(program.source(), words, stubs, allocations);
@@ -199,7 +202,7 @@ public final class TestDelivery {
         renamings.add(OtherFile.RENAMES_MAIN);
       }
       Path file = each.originalFile().toAbsolutePath().normalize();
-      others.add(OtherFile.behind(others, tests.relativize(file).toString(), renamings));
+      others.add(OtherFile.behind(others, sources.pathOf(file).toString(), renamings));
     }
     return others;
   }
@@ -219,13 +222,17 @@ public final class TestDelivery {
       SuitePlan plan,
       List<EmissionTest> suite,
       SuiteOutput.Suite outcome,
-      Map<String, Remark> remarks) {
+      Map<String, Remark> remarks,
+      SuiteSources sources) {
     List<OutputFile> files = new ArrayList<>();
     Set<EmittedFile.Kind> kinds = EnumSet.noneOf(EmittedFile.Kind.class);
     for (EmittedFile file : outcome.files()) {
       kinds.add(file.kind());
       files.add(OutputFile.text("tests/" + file.name(), file.content(), true));
       file.leftOut().forEach(each -> remarks.put(each.id(), new Remark.LeftOut(each.reason())));
+    }
+    if (!files.isEmpty()) {
+      files.addAll(sources.files());
     }
     for (EmissionTest test : suite) {
       boolean shown = test.finding().isPresent();

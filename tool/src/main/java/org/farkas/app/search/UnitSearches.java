@@ -11,6 +11,7 @@ import org.farkas.criteria.Ledger;
 import org.farkas.criteria.cover.Minimisation;
 import org.farkas.exec.library.MathRanges;
 import org.farkas.frontend.clang.Program;
+import org.farkas.model.OpenReason;
 import org.farkas.report.Report;
 import org.farkas.search.SolverFactory;
 import org.farkas.search.StrategyResult;
@@ -155,14 +156,20 @@ public final class UnitSearches {
 
   private StrategyResult strategy(UnitTask unit) {
     GenerateOptions options = task.options();
-    return Strategies.run(
-        options.strategy(),
-        unit,
-        options.work().workers(),
-        (confirmer, statistics) -> {
-          compact(unit, confirmer, statistics);
-          observeBoundaries(unit, confirmer);
-        });
+    StrategyResult found =
+        Strategies.run(
+            options.strategy(),
+            unit,
+            options.work().workers(),
+            (confirmer, statistics) -> {
+              compact(unit, confirmer, statistics);
+              observeBoundaries(unit, confirmer);
+            });
+    return unit.source()
+        .proofObstacle(unit.functions())
+        .map(why -> new OpenReason.Approximation("unreachable on this machine, but " + why))
+        .map(reason -> found.withoutProofs(unit.ledger(), reason))
+        .orElse(found);
   }
 
   /** Searches with a ledger of their own find only a part of the suite, so they are left out. */

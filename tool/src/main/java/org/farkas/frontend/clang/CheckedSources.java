@@ -15,9 +15,15 @@ import java.util.Optional;
 import java.util.Set;
 import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
+import org.farkas.frontend.clang.dialect.Dialect;
+import org.farkas.frontend.clang.dialect.HostCopies;
+import org.farkas.frontend.clang.dialect.KeywordHint;
 import org.farkas.frontend.clang.driver.ClangDriver;
 import org.farkas.frontend.clang.driver.ClangFlags;
+import org.farkas.frontend.clang.driver.CrossFlags;
+import org.farkas.frontend.clang.driver.CrossTarget;
 import org.farkas.frontend.clang.text.ContinuedComments;
+import org.farkas.source.DataModel;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -26,6 +32,8 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class CheckedSources {
+  private static final String SCANNED = "scanned.c";
+
   private final ClangDriver driver;
   private final Path scratch;
   private final FileOverlay overlay;
@@ -35,6 +43,12 @@ final class CheckedSources {
   /** For each file that needs one, a header in the overlay with {@link OldStyleC#declarations}. */
   private final Map<Path, Path> preludes = new HashMap<>();
 
+  private final Dialect dialect;
+  private final List<String> targetMacros;
+
+  /** The texts of the files that {@link #dialect} changes, from before it did. */
+  private final Map<Path, String> unchanged = new HashMap<>();
+
   private ClangFlags flags;
   private boolean oldStyle;
 
@@ -43,6 +57,9 @@ final class CheckedSources {
     this.flags = flags;
     this.scratch = scratch;
     this.overlay = new FileOverlay(scratch);
+    this.dialect = new Dialect(flags.target());
+    this.targetMacros =
+        flags.target().map(target -> CrossFlags.macros(target, driver)).orElse(List.of());
   }
 
   /**
@@ -56,12 +73,47 @@ final class CheckedSources {
     for (Path file : files) {
       sources.check(file);
     }
+    HostCopies copies = sources.copies();
+    for (Path file : files) {
+      if (copies.nameOf(file.toAbsolutePath().normalize()).isPresent()) {
+        sources.notes.add(
+            "suites compile an adapted copy of %s; generate them again when it changes"
+                .formatted(file));
+      }
+    }
     return sources;
   }
 
-  /** The user's flags, with those for old-style C if a file needs them. */
+  /** The user's flags, with those for the target, its dialect and old-style C. */
   ClangFlags flags() {
-    return flags;
+    return flags.with(dialect.layoutFlags()).around(targetMacros, dialect.flags());
+  }
+
+  /** The model of the files as this machine compiles them. */
+  DataModel dataModel(int pointerBytes) {
+    return DataModel.of(pointerBytes, flags.original())
+        .standingFor(flags.target().map(CrossTarget::name).orElse(""), dialect.proofObstacle());
+  }
+
+  /** What a suite compiles in place of the user's files. */
+  HostCopies copies() throws IOException {
+    if (!dialect.rewrites() && dialect.headerFolder().isEmpty()) {
+      return HostCopies.NONE;
+    }
+    Map<Path, String> texts = new HashMap<>();
+    Map<Path, String> changed = new HashMap<>();
+    for (Path file : seen) {
+      if (Files.isRegularFile(file)) {
+        // Not from the overlay: the suite's flags still name the encoding of the originals.
+        String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+        texts.put(file, text);
+        if (unchanged.containsKey(file)) {
+          changed.put(file, dialect.rewritten(text));
+        }
+      }
+    }
+    texts.putAll(changed);
+    return HostCopies.of(texts, changed.keySet(), dialect.headerFolder());
   }
 
   FileOverlay overlay() {
@@ -70,7 +122,7 @@ final class CheckedSources {
 
   /** All flags with which clang reads one of the original files. */
   List<String> flagsFor(Path file) throws IOException {
-    List<String> all = new ArrayList<>(flags.original());
+    List<String> all = new ArrayList<>(flags().original());
     all.addAll(overlay.flags());
     Path prelude = preludes.get(file);
     if (prelude != null) {
@@ -93,7 +145,13 @@ final class CheckedSources {
 
   private void check(Path file) throws IOException {
     List<String> warnings = new ArrayList<>();
-    for (Path each : scan(file)) {
+    List<Path> found = new ArrayList<>();
+    Optional<Diagnostic> errors;
+    do {
+      found.addAll(scan(file));
+      errors = errors(file);
+    } while (adapt(errors));
+    for (Path each : found) {
       for (int line : ContinuedComments.swallowedLines(overlay.text(each))) {
         warnings.add(
             ("%s:%d: warning: this line is part of the // comment above it, which ends in a"
@@ -102,20 +160,43 @@ final class CheckedSources {
                 .formatted(each, line));
       }
     }
-    Optional<Diagnostic> errors = errors(file);
     if (errors.isPresent() && OldStyleC.mayExplain(errors.get())) {
       errors = errorsAsOldStyle(file, errors.get());
     }
     if (errors.isPresent()) {
-      throw new DiagnosticException(withWarnings(errors.get(), warnings));
+      Diagnostic error = errors.get();
+      String text = overlay.text(Path.of(error.where().file()));
+      throw new DiagnosticException(withWarnings(KeywordHint.added(error, text), warnings));
     }
     notes.addAll(warnings);
+  }
+
+  /** Adapts flags and files to the dialect of the last scan. Returns whether anything changed. */
+  private boolean adapt(Optional<Diagnostic> errors) throws IOException {
+    if (errors.isEmpty() && !dialect.rewrites()) {
+      return false;
+    }
+    ClangFlags before = flags();
+    String scanned = Files.readString(scratch.resolve(SCANNED), StandardCharsets.ISO_8859_1);
+    dialect.learn(scanned, seen, errors.map(Diagnostic::message).orElse(""));
+    boolean changed = !before.equals(flags());
+    for (Path file : seen) {
+      String current = overlay.text(file);
+      String original = unchanged.getOrDefault(file, current);
+      String rewritten = dialect.rewritten(original);
+      if (!rewritten.equals(current)) {
+        unchanged.put(file, original);
+        overlay.put(file, rewritten);
+        changed = true;
+      }
+    }
+    return changed;
   }
 
   /** Checks the size and converts the encoding. Returns the user's files that were not yet seen. */
   private List<Path> scan(Path file) throws IOException {
     SourceSizeLimit.checkBytes(file, file);
-    Path output = scratch.resolve("scanned.c");
+    Path output = scratch.resolve(SCANNED);
     List<Path> found = new ArrayList<>();
     add(List.of(file), found);
     boolean converted;
@@ -125,6 +206,8 @@ final class CheckedSources {
       String text = Files.readString(output, StandardCharsets.ISO_8859_1);
       SourceSizeLimit.checkLines(file, text);
       converted = add(UserFiles.named(text), found);
+      // CMSIS calls itself a system header, which would hide the assembly that it includes.
+      converted |= flags.target().isPresent() && SystemHeaderPragmas.remove(text, overlay);
     } while (converted);
     return found;
   }

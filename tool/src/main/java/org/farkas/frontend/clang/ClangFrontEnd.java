@@ -142,7 +142,8 @@ public final class ClangFrontEnd {
           bitcodeFiles,
           module,
           sources.notes(),
-          sources.clangRefusal());
+          sources.clangRefusal(),
+          sources.copies());
     } catch (IOException e) {
       if (FullDisk.caused(e, scratchDir)) {
         throw FullDisk.failure(

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.farkas.exec.library.LibraryModels;
+import org.farkas.frontend.clang.dialect.HostCopies;
 import org.farkas.frontend.clang.driver.BuildSettings;
 import org.farkas.ir.Module;
 import org.farkas.source.SourceModel;
@@ -32,6 +33,7 @@ import org.farkas.source.SourceWords;
  * @param module all of it, linked with the models of library functions
  * @param notes what the user should know about how the files were read
  * @param clangRefusal why only gcc compiles the original files, if that is so
+ * @param copies what suites compile in place of the original files
  */
 public record Program(
     SourceModel source,
@@ -44,7 +46,8 @@ public record Program(
     List<Path> bitcodeFiles,
     Module module,
     List<String> notes,
-    Optional<String> clangRefusal) {
+    Optional<String> clangRefusal,
+    HostCopies copies) {
 
   /**
    * The same of a program; what a file defines by itself, the compiler must not take for what it

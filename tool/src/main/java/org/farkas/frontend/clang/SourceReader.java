@@ -21,6 +21,7 @@ import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
 import org.farkas.frontend.clang.ast.LargeStack;
 import org.farkas.frontend.clang.ast.OriginalText;
+import org.farkas.frontend.clang.ast.TargetLayouts;
 import org.farkas.frontend.clang.ast.TranslationUnit;
 import org.farkas.frontend.clang.ast.TranslationUnit.MacroUse;
 import org.farkas.frontend.clang.declarations.ContainerUses;
@@ -50,7 +51,6 @@ import org.farkas.frontend.clang.text.PreprocessedText;
 import org.farkas.model.Decision;
 import org.farkas.source.CallCounts;
 import org.farkas.source.CompilerChoices;
-import org.farkas.source.DataModel;
 import org.farkas.source.FurtherArguments;
 import org.farkas.source.Imports;
 import org.farkas.source.SourceModel;
@@ -267,12 +267,14 @@ final class SourceReader {
     UnorderedEffects effects = new UnorderedEffects();
     FlowGraphReader flow = new FlowGraphReader(text, original);
     PaddedInitialisers padded = new PaddedInitialisers(types);
+    TargetLayouts layouts = new TargetLayouts(flags.target(), unit, text);
     for (AstNode node : unit.topLevel()) {
       if (node.usersText()) {
         try (PointerScope _ = new PointerScope()) {
           reader.add(node);
           probes.declaration(node);
           addresses.add(node, DeclarationDescriber.irName(node));
+          layouts.add(node, DeclarationDescriber.irName(node));
           if (node.kind() == CXCursor_FunctionDecl && DeclarationDescriber.definition(node)) {
             finder.function(DeclarationDescriber.irName(node), node);
             probes.function(DeclarationDescriber.irName(node), node, finder);
@@ -309,10 +311,15 @@ final class SourceReader {
             finder.decisions(),
             finder.conditions(),
             finder.switches(),
-            DataModel.of(unit.pointerBytes(), flags.original()),
+            sources.dataModel(unit.pointerBytes()),
             flags.effectiveTypes() && !ALIASING.matcher(text).find(),
             new CompilerChoices(
-                wideBitFields, wideEnumerators, evaluationOrder, padded.functions(), openEnds),
+                wideBitFields,
+                wideEnumerators,
+                evaluationOrder,
+                padded.functions(),
+                openEnds,
+                layouts.differences()),
             WeakDefinitions.NONE,
             pointees.types(containers, written),
             addresses.all(),

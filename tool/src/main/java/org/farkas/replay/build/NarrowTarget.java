@@ -51,6 +51,8 @@ public final class NarrowTarget {
     return DiagnosticException.user(
         "foreign-target",
         "programs for 32-bit x86 can't be " + what + " on this machine",
-        advice + ", or remove the flag: Farkas confirms every test by running it on this machine");
+        advice
+            + ": with -m32 or a cross-compiler's flags, Farkas confirms every test by running such"
+            + " a program");
   }
 }

@@ -110,6 +110,7 @@ public final class AllPathsSearch {
     this.sideQuestions = new SideQuestions(solver, confirmer);
     this.answers = new SideAnswers(solver, terms, task.budget());
     this.account = new PathAccount(sink, new SourcePath.Names(task.source()));
+    task.source().proofObstacle(task.functions()).ifPresent(account::withholdProofs);
     this.ends = new RunEnds(task, options, sink, machine, confirmer, account);
   }
 

@@ -38,10 +38,16 @@ final class PathAccount implements EarlierPaths.Reader {
   private long infeasible;
   private long infeasibleCharacters;
   private long cut;
+  private Optional<String> proofObstacle = Optional.empty();
 
   PathAccount(PathSink sink, SourcePath.Names names) {
     this.sink = sink;
     this.names = names;
+  }
+
+  /** From now on a refuted prefix is not called infeasible, and makes the result incomplete. */
+  void withholdProofs(String why) {
+    proofObstacle = Optional.of("some paths are impossible on this machine, but " + why);
   }
 
   SourcePath.Names names() {
@@ -158,6 +164,10 @@ final class PathAccount implements EarlierPaths.Reader {
   }
 
   private void refuted(Supplier<SourcePath> prefix) {
+    if (proofObstacle.isPresent()) {
+      incomplete(proofObstacle.get());
+      return;
+    }
     infeasible++;
     if (infeasibleCharacters < MAX_INFEASIBLE_CHARACTERS) {
       SourcePath path = prefix.get();

@@ -22,6 +22,7 @@ import org.farkas.criteria.VerdictExplanation;
 import org.farkas.emit.frameworks.TestFramework;
 import org.farkas.job.Delivered;
 import org.farkas.job.Version;
+import org.farkas.job.output.OutputFile;
 import org.farkas.model.RunEnd;
 import org.farkas.report.Remark;
 import org.farkas.report.Report;
@@ -79,6 +80,7 @@ record ModuleSuite(
       delivered = result.delivered();
       List<String> files =
           delivered.files().stream()
+              .filter(OutputFile::forUser)
               .map(file -> Path.of(file.path()).getFileName().toString())
               .filter(file -> !file.startsWith("findings_"))
               .toList();

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.farkas.frontend.clang.driver.BuildFlags;
 import org.farkas.frontend.clang.driver.ClangFlags;
+import org.farkas.frontend.clang.driver.CrossTarget;
 import org.farkas.frontend.clang.driver.ResponseFiles;
 import org.jspecify.annotations.NullMarked;
 
@@ -27,10 +28,9 @@ final class CompileCommand {
   private CompileCommand() {}
 
   static List<String> flags(List<String> command, Path directory) {
-    List<String> words =
-        ResponseFiles.expand(
-            command.stream().dropWhile(word -> LAUNCHER.matcher(word).matches()).skip(1).toList(),
-            directory);
+    List<String> call =
+        command.stream().dropWhile(word -> LAUNCHER.matcher(word).matches()).toList();
+    List<String> words = ResponseFiles.expand(call.stream().skip(1).toList(), directory);
     List<String> flags = new ArrayList<>();
     for (Iterator<String> all = words.iterator(); all.hasNext(); ) {
       String word = all.next();
@@ -42,6 +42,7 @@ final class CompileCommand {
         flags.add(word); // other words are the source itself, or other inputs
       }
     }
-    return BuildFlags.normalize(flags, directory);
+    return CrossTarget.withImpliedFlags(
+        call.isEmpty() ? "" : call.getFirst(), BuildFlags.normalize(flags, directory));
   }
 }

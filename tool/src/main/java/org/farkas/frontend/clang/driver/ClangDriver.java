@@ -110,6 +110,21 @@ public final class ClangDriver {
     run(command);
   }
 
+  /** The {@code #define} lines of the macros that clang predefines with these flags. */
+  String predefinedMacros(List<String> flags) {
+    try {
+      Path output = Files.createTempFile(scratch, "macros", ".h");
+      List<String> command = new ArrayList<>(List.of(clang.toString()));
+      command.addAll(flags);
+      command.addAll(COMMON);
+      command.addAll(List.of("-E", "-dM", "-o", output.toString(), "-x", "c", "/dev/null"));
+      run(command);
+      return text(output);
+    } catch (IOException e) {
+      throw notStarted(e);
+    }
+  }
+
   private static String argument(Path file) {
     String name = file.toString();
     return name.startsWith("-") ? "./" + name : name;

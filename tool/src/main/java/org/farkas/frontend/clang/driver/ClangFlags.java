@@ -19,9 +19,13 @@ import org.farkas.base.DiagnosticException;
  *     without flags about warnings
  * @param inputCharset the value of {@code -finput-charset}, unless it is UTF-8; clang does not take
  *     that flag, so neither list has it
+ * @param target what the user compiles for, if not this machine; the lists are for this machine
  */
 public record ClangFlags(
-    List<String> original, List<String> preprocessed, Optional<String> inputCharset) {
+    List<String> original,
+    List<String> preprocessed,
+    Optional<String> inputCharset,
+    Optional<CrossTarget> target) {
   private static final String INPUT_CHARSET = "-finput-charset=";
 
   private static final Set<String> INCLUDES = Set.of("-include", "-imacros", "-include-pch");
@@ -87,7 +91,8 @@ public record ClangFlags(
    * @throws DiagnosticException for another language, an argument that is no flag, a flag without
    *     its value, or one by which floats would not be exact
    */
-  public static ClangFlags of(List<String> flags) {
+  public static ClangFlags of(List<String> given) {
+    List<String> flags = CrossFlags.forHost(given);
     List<String> original = new ArrayList<>();
     List<String> preprocessed = new ArrayList<>();
     Optional<String> charset = Optional.empty();
@@ -122,7 +127,7 @@ public record ClangFlags(
       original.addAll(SSE_FLOATS);
       preprocessed.addAll(SSE_FLOATS);
     }
-    return new ClangFlags(original, preprocessed, charset);
+    return new ClangFlags(original, preprocessed, charset, CrossTarget.of(given));
   }
 
   /** Adds flags to both lists. */
@@ -130,7 +135,17 @@ public record ClangFlags(
     return new ClangFlags(
         Stream.concat(original.stream(), more.stream()).toList(),
         Stream.concat(preprocessed.stream(), more.stream()).toList(),
-        inputCharset);
+        inputCharset,
+        target);
+  }
+
+  /** Adds flags for the original file alone, such as macros, before and after the user's. */
+  public ClangFlags around(List<String> before, List<String> after) {
+    return new ClangFlags(
+        Stream.of(before, original, after).flatMap(List::stream).toList(),
+        preprocessed,
+        inputCharset,
+        target);
   }
 
   /** The flags with which a suite includes the original file. */

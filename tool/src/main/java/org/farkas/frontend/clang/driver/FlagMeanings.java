@@ -74,6 +74,19 @@ public final class FlagMeanings {
    * @throws DiagnosticException if there is one that no later flag takes back
    */
   static void requireExactFloats(List<String> flags) {
+    Optional<String> inexact = inexactFloats(flags);
+    if (inexact.isPresent()) {
+      throw DiagnosticException.user(
+          "inexact-floats",
+          inexact.get()
+              + " allows floating-point results that differ from IEEE 754, which Farkas does not"
+              + " support",
+          "remove the flag; tests and verdicts then use IEEE 754 arithmetic");
+    }
+  }
+
+  /** The first such flag that no later one takes back. */
+  static Optional<String> inexactFloats(List<String> flags) {
     SequencedSet<String> inexact = new LinkedHashSet<>();
     for (String flag : expanded(flags, 0)) {
       if (flag.startsWith("-O")) {
@@ -89,14 +102,7 @@ public final class FlagMeanings {
         inexact.remove(opposite(flag));
       }
     }
-    if (!inexact.isEmpty()) {
-      throw DiagnosticException.user(
-          "inexact-floats",
-          inexact.getFirst()
-              + " allows floating-point results that differ from IEEE 754, which Farkas does not"
-              + " support",
-          "remove the flag; tests and verdicts then use IEEE 754 arithmetic");
-    }
+    return inexact.stream().findFirst();
   }
 
   /**

@@ -178,7 +178,7 @@ class CTypeReaderTest {
     SourceModel model =
         model(
             "struct { char c; long long l; } s; long w; long double x; char *p;",
-            "--target=arm-none-eabi");
+            "--target=mipsel-none-elf");
     assertThat(model.pointerBytes()).isEqualTo(4);
     assertThat(type(model, "w").sizeBytes()).isEqualTo(4);
     assertThat(type(model, "p").sizeBytes()).isEqualTo(4);

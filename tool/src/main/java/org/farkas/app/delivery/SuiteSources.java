@@ -1,0 +1,61 @@
+package org.farkas.app.delivery;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.farkas.frontend.clang.dialect.HostCopies;
+import org.farkas.job.output.OutputFile;
+import org.farkas.replay.build.NativeBuild;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Where a suite finds the program's files: in their places, or as {@link HostCopies}.
+ *
+ * @param tests the folder of the suite, absolute
+ * @param folder of the copies, as it reads from there
+ */
+@NullMarked
+record SuiteSources(HostCopies copies, Path tests, Path folder) {
+  /** The copies as they are delivered with a suite. */
+  static SuiteSources delivered(HostCopies copies, SuiteOrder order) {
+    return new SuiteSources(copies, order.folder(), Path.of("host_" + order.unit()));
+  }
+
+  /** The same copies in a scratch folder, because a suite is tried before it is delivered. */
+  SuiteSources writtenTo(Path scratch) {
+    try {
+      Path place = Files.createTempDirectory(scratch, "copies").toRealPath();
+      for (Map.Entry<String, String> each : copies.files(place, tests).entrySet()) {
+        Path file = place.resolve(each.getKey());
+        Files.createDirectories(file.resolveSibling(""));
+        Files.writeString(file, each.getValue(), StandardCharsets.ISO_8859_1);
+      }
+      return new SuiteSources(copies, tests, place);
+    } catch (IOException e) {
+      throw NativeBuild.scratchFailure(scratch, e);
+    }
+  }
+
+  /** The file to compile for one of the user's, as it reads from the suite's folder. */
+  Path pathOf(Path original) {
+    return copies.nameOf(original).map(folder::resolve).orElse(tests.relativize(original));
+  }
+
+  List<String> flags(List<String> flags) {
+    return copies.flags(flags, folder, tests);
+  }
+
+  List<OutputFile> files() {
+    return copies.files(tests.resolve(folder), tests).entrySet().stream()
+        .map(
+            each ->
+                new OutputFile(
+                    "tests/" + folder.resolve(each.getKey()),
+                    each.getValue().getBytes(StandardCharsets.ISO_8859_1),
+                    false))
+        .toList();
+  }
+}

@@ -1,0 +1,95 @@
+package org.farkas.frontend.clang.dialect;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.farkas.base.ContentHash;
+import org.farkas.base.DiagnosticException;
+import org.farkas.base.NativeLibraries;
+import org.jspecify.annotations.NullMarked;
+
+/** The headers that stand in for those of a target's toolchain. */
+@NullMarked
+final class HostHeaders {
+  static final String INTRINSICS = "farkas_intrinsics.h";
+  static final String ASSEMBLY = "farkas_assembly.h";
+
+  private static final SortedMap<String, String> TEXTS = texts();
+
+  private HostHeaders() {}
+
+  private static SortedMap<String, String> texts() {
+    SortedMap<String, String> texts = new TreeMap<>();
+    texts.put(INTRINSICS, resource(INTRINSICS));
+    texts.put(ASSEMBLY, resource(ASSEMBLY));
+    texts.put("sys/reent.h", resource("reent.h"));
+    Map.of(
+            "reent.h", "sys/reent.h",
+            "newlib.h", "stddef.h",
+            "_ansi.h", "stddef.h",
+            "machine/endian.h", "endian.h",
+            "sys/_stdint.h", "stdint.h",
+            "sys/_types.h", "sys/types.h",
+            "intrinsics.h", INTRINSICS,
+            "cmsis_compiler.h", INTRINSICS,
+            "cmsis_gcc.h", INTRINSICS)
+        .forEach((name, other) -> texts.put(name, "#include <" + other + ">\n"));
+    return texts;
+  }
+
+  private static String resource(String name) {
+    try (InputStream in = Objects.requireNonNull(HostHeaders.class.getResourceAsStream(name))) {
+      return new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  static boolean has(String header) {
+    return TEXTS.containsKey(header);
+  }
+
+  static boolean declaresIntrinsic(String name) {
+    return Pattern.compile("[ (]" + Pattern.quote(name) + "[(,]")
+            .matcher(TEXTS.getOrDefault(INTRINSICS, ""))
+            .find()
+        && name.startsWith("__");
+  }
+
+  /** The folder in the cache that holds them. */
+  static synchronized Path folder() {
+    ContentHash hash = new ContentHash();
+    TEXTS.forEach((name, text) -> hash.add(name).add(text));
+    Path folder =
+        NativeLibraries.cacheDirectory()
+            .resolve("headers")
+            .resolve(hash.toString().substring(0, 16))
+            .normalize();
+    try {
+      for (Map.Entry<String, String> header : TEXTS.entrySet()) {
+        Path file = folder.resolve(header.getKey());
+        if (!Files.isRegularFile(file) || Files.size(file) != header.getValue().length()) {
+          Files.createDirectories(file.resolveSibling(""));
+          Path part = file.resolveSibling(ProcessHandle.current().pid() + ".part");
+          Files.writeString(part, header.getValue(), StandardCharsets.ISO_8859_1);
+          Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+        }
+      }
+      return folder;
+    } catch (IOException e) {
+      throw DiagnosticException.resources(
+          "cache-not-writable",
+          "can't write headers into " + folder + ": " + e.getMessage(),
+          "set FARKAS_CACHE to a writable folder with enough free space");
+    }
+  }
+}
