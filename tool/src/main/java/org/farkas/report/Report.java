@@ -75,7 +75,38 @@ public record Report(
       Optional<String> precondition,
       int calls,
       int volatileReads,
-      Optional<List<String>> missingProtection) {}
+      Optional<List<String>> missingProtection,
+      Optional<String> targetModel) {
+    /** The header of code for this machine, which needs no model of an embedded target. */
+    public Header(
+        String toolVersion,
+        String language,
+        String file,
+        String sourceHash,
+        String function,
+        String criterion,
+        String strategy,
+        long seed,
+        Optional<String> precondition,
+        int calls,
+        int volatileReads,
+        Optional<List<String>> missingProtection) {
+      this(
+          toolVersion,
+          language,
+          file,
+          sourceHash,
+          function,
+          criterion,
+          strategy,
+          seed,
+          precondition,
+          calls,
+          volatileReads,
+          missingProtection,
+          Optional.empty());
+    }
+  }
 
   /**
    * A target with its verdict.

@@ -43,6 +43,13 @@ public record DataModel(
     return new DataModel(pointerBytes, signedChar, shortEnums, processor, obstacle);
   }
 
+  /** The model in words, if it stands for an embedded processor. */
+  public Optional<String> ofTarget() {
+    return target.isEmpty() && proofObstacle.isEmpty()
+        ? Optional.empty()
+        : Optional.of(assumption().subject());
+  }
+
   /** The assumption of every proof. The model is its subject, so {@code certify} compares it. */
   public Assumption assumption() {
     String model =

@@ -4,11 +4,16 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.farkas.base.ContentHash;
 import org.farkas.frontend.clang.dialect.HostCopies;
 import org.farkas.job.output.OutputFile;
 import org.farkas.replay.build.NativeBuild;
+import org.farkas.replay.store.StoredSuite;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -19,9 +24,10 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 record SuiteSources(HostCopies copies, Path tests, Path folder) {
+
   /** The copies as they are delivered with a suite. */
   static SuiteSources delivered(HostCopies copies, SuiteOrder order) {
-    return new SuiteSources(copies, order.folder(), Path.of("host_" + order.unit()));
+    return new SuiteSources(copies, order.folder(), Path.of(HostCopies.folderOf(order.unit())));
   }
 
   /** The same copies in a scratch folder, because a suite is tried before it is delivered. */
@@ -49,13 +55,36 @@ record SuiteSources(HostCopies copies, Path tests, Path folder) {
   }
 
   List<OutputFile> files() {
-    return copies.files(tests.resolve(folder), tests).entrySet().stream()
+    List<OutputFile> files = new ArrayList<>();
+    copies.files(tests.resolve(folder), tests).entrySet().stream()
         .map(
             each ->
                 new OutputFile(
                     "tests/" + folder.resolve(each.getKey()),
                     each.getValue().getBytes(StandardCharsets.ISO_8859_1),
                     false))
-        .toList();
+        .forEach(files::add);
+    if (!files.isEmpty()) {
+      files.add(
+          OutputFile.text("tests/" + folder.resolve(HostCopies.CHECKSUMS), checksums(), false));
+    }
+    return files;
+  }
+
+  /** For {@code sha256sum --check}, which then notices that a copy is out of date. */
+  private String checksums() {
+    Stream<String> originals =
+        copies.copies().keySet().stream()
+            .map(file -> StoredSuite.hashOf(file) + "  " + tests.relativize(file));
+    // sha256sum refuses an empty list.
+    Stream<String> headers =
+        copies.headers().entrySet().stream()
+            .map(
+                each ->
+                    ContentHash.ofBytes(each.getValue().getBytes(StandardCharsets.ISO_8859_1))
+                        + "  "
+                        + folder.resolve(each.getKey()));
+    return (copies.copies().isEmpty() ? headers : originals)
+        .collect(Collectors.joining("\n", "", "\n"));
   }
 }

@@ -134,7 +134,8 @@ final class PathsUnit implements UnitOutcome {
         options.precondition(),
         1,
         0,
-        engine.missingProtection());
+        engine.missingProtection(),
+        engine.source().dataModel().ofTarget());
   }
 
   @Override

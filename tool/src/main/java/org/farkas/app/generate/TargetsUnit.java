@@ -154,7 +154,8 @@ final class TargetsUnit implements UnitOutcome {
         options.precondition(),
         options.source().calls().of(unit.function()),
         engine.volatileReads(unit.function()),
-        engine.missingProtection());
+        engine.missingProtection(),
+        engine.source().dataModel().ofTarget());
   }
 
   @Override

@@ -218,7 +218,7 @@ final class CModule implements Project.Source {
       // A #line directive may name a file that does not exist.
       if (file.equals(source.file()) || !Files.exists(layout.root().resolve(file))) {
         functions.add(each.name());
-      } else if (project.isOwnHeader(file)) {
+      } else if (project.isOwnHeader(file) && !isSystemHeader(file)) {
         String key = file + ":" + each.name();
         boolean claimed = project.headerFunctions.add(key);
         headerFunctions.put(key, claimed);
@@ -228,6 +228,12 @@ final class CModule implements Project.Source {
       }
     }
     return functions;
+  }
+
+  /** Whether {@code -isystem} names its folder; a cross-compiler's headers are all read alike. */
+  private boolean isSystemHeader(Path file) {
+    return LinkedFiles.joined(source.flags(), "-isystem").stream()
+        .anyMatch(flag -> file.startsWith(flag.substring("-isystem".length())));
   }
 
   private Project.Done write(

@@ -163,7 +163,7 @@ final class LinkedFiles {
   }
 
   /** The flags of some names, each joined with its value. */
-  private static List<String> joined(List<String> flags, String names) {
+  static List<String> joined(List<String> flags, String names) {
     List<String> found = new ArrayList<>();
     for (Iterator<String> all = flags.iterator(); all.hasNext(); ) {
       String flag = all.next();

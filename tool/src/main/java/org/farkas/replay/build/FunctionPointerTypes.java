@@ -37,6 +37,7 @@ final class FunctionPointerTypes {
       }
     }
     source.pointees().all().forEach(types::add);
+    source.fixedMemory().forEach(memory -> types.add(memory.type())); // a vector table
     return types.found;
   }
 

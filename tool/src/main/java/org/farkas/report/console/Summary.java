@@ -54,6 +54,9 @@ public final class Summary {
                 criterion(header.criterion()),
                 Style.duration(report.effort().wallMillis()),
                 report.interrupted() ? ", " + style.attention("interrupted") : ""));
+    header
+        .targetModel()
+        .ifPresent(model -> out.append(style.wrap("data model: " + model, "  ", "      ")));
     header.precondition().ifPresent(name -> line("  for inputs that satisfy '" + name + "'"));
     if (header.calls() > 1) {
       line("  with tests of up to %d calls".formatted(header.calls()));

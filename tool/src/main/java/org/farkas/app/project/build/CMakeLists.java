@@ -92,6 +92,13 @@ public final class CMakeLists {
         "target_link_libraries(%s PRIVATE%s %s)\n"
             .formatted(name, framework, String.join(" ", linked)));
     out.append("add_test(NAME %s COMMAND %s)\n".formatted(suite.program(), name));
+    suite
+        .checksums()
+        .ifPresent(
+            file ->
+                out.append(
+                    "add_test(NAME %s_copies COMMAND sha256sum --check %s WORKING_DIRECTORY %s)\n"
+                        .formatted(suite.program(), file, quoted(HERE))));
     out.append(suite.needsClang() ? "endif()\n" : "");
   }
 

@@ -44,6 +44,17 @@ public final class Makefile {
       -include $(wildcard obj/*.d)
       """;
 
+  private static final String COPIES =
+      """
+
+      # A suite that compiles copies must not pass after their originals have changed.
+      .PHONY: copies
+      test: copies
+      copies:
+      \t@for sums in %s; do sha256sum --check --quiet $$sums || \\
+      \t    { echo "copies are out of date: run farkas generate again"; exit 1; }; done
+      """;
+
   private Makefile() {}
 
   public static String of(List<SuiteBuild> suites) {
@@ -63,6 +74,11 @@ public final class Makefile {
     StringBuilder out = new StringBuilder(HEAD).append(unityLines).append("PROGRAMS =");
     suites.forEach(suite -> out.append(' ').append(suite.program()));
     out.append('\n').append(RULES);
+    String checksums =
+        suites.stream()
+            .flatMap(suite -> suite.checksums().stream())
+            .collect(Collectors.joining(" "));
+    out.append(checksums.isEmpty() ? "" : COPIES.formatted(checksums));
     suites.forEach(suite -> rules(suite, out));
     return out.toString();
   }

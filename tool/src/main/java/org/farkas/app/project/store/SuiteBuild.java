@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.farkas.emit.frameworks.TestFramework;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.frontend.clang.ClangFrontEnd;
+import org.farkas.frontend.clang.dialect.HostCopies;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -76,6 +77,14 @@ public record SuiteBuild(
     return part.cpp()
         ? widthFlags()
         : Stream.concat(flags.stream(), part.flags().stream()).toList();
+  }
+
+  /** The checksums of the files that the suite compiles copies of, if there are any. */
+  public Optional<String> checksums() {
+    String folder = HostCopies.folderOf(program.substring("test_".length()));
+    return flags.contains("-I" + folder)
+        ? Optional.of(folder + "/" + HostCopies.CHECKSUMS)
+        : Optional.empty();
   }
 
   public List<String> widthFlags() {

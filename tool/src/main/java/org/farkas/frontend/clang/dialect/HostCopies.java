@@ -36,10 +36,18 @@ public record HostCopies(
   public static final HostCopies NONE =
       new HostCopies(new TreeMap<>(), Set.of(), new TreeMap<>(), Optional.empty());
 
+  /** The file with the checksums of the originals, in the folder of the copies. */
+  public static final String CHECKSUMS = "originals.sha256";
+
   private static final String MIRROR = "source";
   private static final Pattern INCLUDE =
       Pattern.compile("^(\\h*#\\h*include\\h*\")([^\"\n]+)\"", Pattern.MULTILINE);
   private static final Pattern SEARCH_FLAG = Pattern.compile("(-I|-iquote|-isystem)(.*)");
+
+  /** The folder of a suite's copies, next to the suite. */
+  public static String folderOf(String unit) {
+    return "host_" + unit;
+  }
 
   /**
    * Chooses the copies.

@@ -1,0 +1,150 @@
+package org.farkas.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.abort;
+
+import java.io.IOException;
+import java.util.List;
+import org.farkas.base.DiagnosticException;
+import org.farkas.replay.build.NarrowTarget;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Firmware with the flags, keywords and assembly of its own compiler. */
+class CrossCompilerTest extends ProjectFixture {
+  @BeforeEach
+  void thisMachineRuns32BitPrograms() {
+    try {
+      NarrowTarget.requireRunnable(List.of("-m32"), folder);
+    } catch (DiagnosticException e) {
+      abort(e.getMessage());
+    }
+  }
+
+  @Test
+  void aDatabaseForCortexMWorksUnchanged() throws Exception {
+    file("cmsis/core.h", "#pragma GCC system_header\n#include \"cmsis_gcc.h\"\n");
+    file(
+        "cmsis/cmsis_gcc.h",
+        """
+        #ifndef __CMSIS_GCC_H
+        #define __CMSIS_GCC_H
+        static inline unsigned __get_PRIMASK(void) { unsigned r; __asm("mrs %0, primask" : "=l"(r)); return r; }
+        #endif
+        """);
+    file("port/rtos.h", "#include \"port.h\"\n#include \"kinds.h\"\n");
+    file("port/port.h", "#define LOCK() __asm volatile(\"cpsid i\" ::: \"memory\")\n");
+    file("port/kinds.h", "#include <reent.h>\nenum kind { IDLE, BUSY };\n");
+    file(
+        "uart.c",
+        """
+        #include "core.h"
+        #include "rtos.h"
+        #if !defined(__arm__) || !defined(__ARM_ARCH_7EM__)
+        #error wrong target
+        #endif
+        int receive(char c) {
+          LOCK();
+          if (c < 0 || sizeof(enum kind) + sizeof(long) != 5) return -1;
+          if (__get_PRIMASK()) return 0;
+          return __CLZ(*(volatile unsigned *)0x40011000) == 32 ? 1 : 2;
+        }
+        """);
+    file(
+        "compile_commands.json",
+        """
+        [{"directory": ".", "file": "uart.c", "command": "arm-none-eabi-gcc -mcpu=cortex-m4 -mthumb \
+        -mfpu=fpv4-sp-d16 -mfloat-abi=hard --specs=nano.specs -Tlink.ld -Wl,--gc-sections -Os \
+        -fno-tree-loop-distribute-patterns -isystem cmsis -Iport -c uart.c"}]
+        """);
+    assertThat(run("--budget", "5s")).as(said()).isZero();
+    assertThat(said()).contains("32-bit long, unsigned char, short enums, for Arm cortex-m4");
+    assertThat(project().findValue("infeasible").asInt()).isEqualTo(2);
+    assertThat(farkas("certify", output().toString())).as(said()).isZero();
+    assertThat(shell("make -C farkas-out/tests test")).isZero();
+    edit("port/port.h", "cpsid", "cpsie");
+    assertThat(shell("make -C farkas-out/tests test")).isNotZero();
+  }
+
+  @Test
+  void nothingIsInfeasibleWith16BitInt() throws IOException {
+    String text = "int f(unsigned char a) { return a * 256 < 0 ? 1 : 0; }\n";
+    assertThat(notCoveredIn(text, "--", "-mmcu=atmega328p"))
+        .containsExactly("f: a * 256 < 0 true open");
+    assertThat(said()).contains("data model:", "AVR atmega328p");
+    assertThat(result("f").toString()).contains("int has 16 bits on the target");
+    assertThat(results().resolve("f/certificates")).doesNotExist();
+    generate(text, "--function", "f", "--criterion", "paths", "--", "-mmcu=atmega328p");
+    assertThat(result("f").at("/paths/infeasible").asInt(-1)).isZero();
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void onlyFunctionsWithTheTargetsLayoutsGetProofs() throws IOException {
+    String text =
+        """
+        #include <time.h>
+        struct padded { char c; long long n; };
+        struct same { long long n; int a, b; };
+        struct __attribute__((packed)) tight { char c; long long n; };
+        static int size(void) { return sizeof(struct padded); }
+        int a_padded(int x) { return x + 0u == 0 && size() == 16; }
+        int b_same(struct same *p) { return p->a > 0 && sizeof *p == 12; }
+        int c_tight(int x) { return x > 0 && sizeof(struct tight) == 16; }
+        int d_extended(int x) { return x > 0 && sizeof(long double) == 8; }
+        int e_time(int x) { return x > 0 && sizeof(time_t) == 8; }
+        """;
+    assertThat(notCoveredIn(text, "--", "-mcpu=cortex-m3"))
+        .filteredOn(target -> target.contains("size") && target.contains(" true "))
+        .map(target -> target.replaceFirst(": .* ", " "))
+        .containsExactly(
+            "a_padded open",
+            "b_same infeasible",
+            "c_tight infeasible",
+            "d_extended open",
+            "e_time open");
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void aStaticAssertionGetsTheTargetsAlignment() throws IOException {
+    String text =
+        """
+        struct padded { char c; long long n; };
+        _Static_assert(sizeof(struct padded) == 16, "");
+        #ifdef __linux__
+        #error not the target
+        #endif
+        int f(struct padded *p) { return p->n == 1LL << 40 && p->n < 0; }
+        """;
+    assertThat(notCoveredIn(text, "--", "-march=rv32imac", "-mabi=ilp32"))
+        .contains("f: p->n < 0 true infeasible");
+    assertThat(farkas("replay", results().resolve("f").toString())).as(said()).isZero();
+  }
+
+  @Test
+  void vendorKeywordsNeedNoFlags() throws IOException {
+    String text =
+        """
+        __no_init const volatile unsigned char PORTB @ 0x25;
+        typedef __packed struct { char kind; int value; } frame;
+        static unsigned char ticks;
+        #pragma vector = 0x1A
+        __interrupt void __attribute__((interrupt("IRQ"), section(".ramfunc"))) isr(void) {
+          __disable_irq();
+          if (++ticks >= 10 && (PORTB & 1) && sizeof(frame) == 5) ticks = 0;
+          __DSB();
+        }
+        """;
+    assertThat(notCoveredIn(text)).containsExactly("isr: sizeof(frame) == 5 false infeasible");
+    assertThat(suite("isr")).contains("clang takes the same flags as gcc");
+  }
+
+  @Test
+  void anUnknownKeywordGetsTheHintToDefineItAway() throws IOException {
+    assertThat(generate("__fastcode int f(int x) { return x; }\n", "--all")).isEqualTo(2);
+    assertThat(said()).contains("define it away: -- -D__fastcode=");
+  }
+}
