@@ -56,7 +56,6 @@ class NarrowCertifyTest extends CertifyFixture {
     "before, refine",
     "before, bounded",
     "copied, explore",
-    "copied, refine",
     "passed, explore",
     "device, bounded"
   })

@@ -46,6 +46,7 @@ import org.farkas.testcase.ObservedCall;
 
 /** Turns a planned suite into test programs. */
 public final class TestDelivery {
+  private static final Pattern ASSEMBLER_ERROR = Pattern.compile("instruction|token in expression");
   private static final Pattern INCLUDES_ITSELF = Pattern.compile("#\\s*include\\s+__FILE__");
 
   private final Program program;
@@ -181,7 +182,11 @@ public final class TestDelivery {
             "source-not-compilable",
             "no test program can be written: neither gcc nor clang can build the unchanged file: "
                 + refusal.why(),
-            "the tests are stored as data; run them with 'farkas replay'"));
+            "the tests are stored as data; run them with 'farkas replay'"
+                + (ASSEMBLER_ERROR.matcher(refusal.why()).find()
+                    ? ". If the file has assembly for a microcontroller, name it: --"
+                          + " -mcpu=cortex-m4"
+                    : "")));
   }
 
   /** Functions that others see, but that need not be defined for them (C11 6.7.4p7). */

@@ -178,7 +178,8 @@ final class CheckedSources {
     }
     ClangFlags before = flags();
     String scanned = Files.readString(scratch.resolve(SCANNED), StandardCharsets.ISO_8859_1);
-    dialect.learn(scanned, seen, errors.map(Diagnostic::message).orElse(""));
+    dialect.learn(
+        scanned, seen, errors.map(error -> error.where() + ": " + error.message()).orElse(""));
     boolean changed = !before.equals(flags());
     for (Path file : seen) {
       String current = overlay.text(file);

@@ -64,6 +64,7 @@ public final class Dialect {
   public void learn(String preprocessed, Set<Path> files, String errors) {
 
     if (files.stream().anyMatch(f -> CMSIS_HEADER.matcher("" + f.getFileName()).matches())
+        || CMSIS_HEADER.matcher(errors).find()
         || UNDECLARED
             .matcher(errors)
             .results()
@@ -130,7 +131,7 @@ public final class Dialect {
       return text;
     }
     TokenEdits tokens = new TokenEdits(text);
-    TargetAssembly.replace(tokens, target.isPresent());
+    TargetAssembly.replace(tokens);
     target.ifPresent(each -> VendorSyntax.hideHost(tokens, each.bareMetal()));
     if (vendorSyntax) {
       VendorSyntax.removeAttributes(tokens, macros.keySet());

@@ -37,20 +37,14 @@ final class TargetAssembly {
   private static final Pattern BIT_OPERATION = Pattern.compile("(clz|rbit|rev) %0 ?, ?%1");
 
   private final TokenEdits tokens;
-  private final boolean trapsOthers;
 
-  private TargetAssembly(TokenEdits tokens, boolean trapsOthers) {
+  private TargetAssembly(TokenEdits tokens) {
     this.tokens = tokens;
-    this.trapsOthers = trapsOthers;
   }
 
-  /**
-   * Adds the replacements.
-   *
-   * @param trapsOthers whether all other assembly is the target's too; it becomes a trap
-   */
-  static void replace(TokenEdits tokens, boolean trapsOthers) {
-    TargetAssembly assembly = new TargetAssembly(tokens, trapsOthers);
+  /** Adds the replacements. Assembly that is not translated becomes a trap. */
+  static void replace(TokenEdits tokens) {
+    TargetAssembly assembly = new TargetAssembly(tokens);
     for (int i = 0; i < tokens.size(); i++) {
       if (KEYWORDS.contains(tokens.at(i)) && tokens.isCode(i)) {
         assembly.replace(i);
@@ -69,10 +63,8 @@ final class TargetAssembly {
     }
     boolean plain = open == keyword + 1 && close == open + 2;
     if (plain && REGISTER.matcher(tokens.at(open + 1)).matches()) {
-      if (trapsOthers) {
-        String value = "= (__typeof__(%s))%sresult()".formatted(tokens.at(keyword - 1), PREFIX);
-        tokens.replace(keyword, close, tokens.at(close + 1).equals("=") ? "" : value);
-      }
+      String value = "= (__typeof__(%s))%sresult()".formatted(tokens.at(keyword - 1), PREFIX);
+      tokens.replace(keyword, close, tokens.at(close + 1).equals("=") ? "" : value);
       return;
     }
     Statement statement = read(open, close);
@@ -80,9 +72,7 @@ final class TargetAssembly {
         || open == keyword + 1 && isSymbolName(keyword, statement)) {
       return;
     }
-    translation(statement)
-        .or(() -> Optional.of("__asm__(\"ud2\")").filter(_ -> trapsOthers))
-        .ifPresent(text -> tokens.replace(keyword, close, text));
+    tokens.replace(keyword, close, translation(statement).orElse("__asm__(\"ud2\")"));
   }
 
   /** Whether it names the symbol of a declaration: {@code int f(void) asm("g")}. */

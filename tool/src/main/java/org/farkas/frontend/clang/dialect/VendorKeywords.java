@@ -101,6 +101,7 @@ final class VendorKeywords {
         && (afterType
             || tokens.at(at - 1).equals("*")
             || TYPE.matcher(tokens.at(at + 1)).matches()
+            || TYPE.matcher(tokens.at(at + 2)).matches()
             || tokens.isIdentifier(at + 2) && !tokens.at(at + 1).matches("const|volatile"));
   }
 
