@@ -64,7 +64,8 @@ public final class SuiteFile {
     List<SuiteTests.Entry> candidates = new ArrayList<>();
     for (EmissionTest test : request.tests()) {
       String id = identifier(test.id());
-      RunEnd end = test.run().end();
+      // A test that stops its call goes on as if the call had returned.
+      RunEnd end = test.run().end().equals(RunEnd.STOPPED) ? RunEnd.RETURNED : test.run().end();
       boolean alone = keepsState || end.kind() != RunEnd.Kind.RETURNED;
       String function =
           names.fresh(!request.ofModule() ? name + "_" + id : findings ? id : "test_" + id);
@@ -220,6 +221,9 @@ public final class SuiteFile {
     out.line("static void " + OwnNames.mark("farkas_reset(void)")).open("{");
     style.resets().forEach(each -> out.line(OwnNames.markAll(each)));
     out.lines(StubDefinitions.resets(stubs));
+    if (stubs.stopTests()) {
+      out.line(OwnNames.mark("farkas_calls_left = 0;"));
+    }
     if (watching) {
       out.line(OwnNames.mark("farkas_watch_list = 0;"));
     }
@@ -241,6 +245,7 @@ public final class SuiteFile {
     RunEnd end = test.run().end();
     switch (end.kind()) {
       case RETURNED, TIMEOUT -> {}
+      case STOPPED -> lines.add("The call does not return, so the test stops it.");
       case EXITED -> lines.add("The call exits with status " + end.code() + ".");
       case ABORTED, CRASHED -> lines.add("The call ends with signal " + end.code() + ".");
     }

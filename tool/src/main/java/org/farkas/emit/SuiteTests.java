@@ -53,7 +53,7 @@ public record SuiteTests(
     /** How its call ends, as arguments of the C machinery. */
     public String ending() {
       return switch (end.kind()) {
-        case RETURNED, TIMEOUT -> OwnNames.mark("FARKAS_RETURNS, 0");
+        case RETURNED, TIMEOUT, STOPPED -> OwnNames.mark("FARKAS_RETURNS, 0");
         case EXITED -> OwnNames.mark("FARKAS_EXITS, ") + status();
         case ABORTED, CRASHED -> OwnNames.mark("FARKAS_IS_KILLED, ") + end.code();
       };

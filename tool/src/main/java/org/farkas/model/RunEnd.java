@@ -12,9 +12,12 @@ public record RunEnd(Kind kind, int code) {
     EXITED,
     ABORTED,
     CRASHED,
-    TIMEOUT
+    TIMEOUT,
+    /** The test left a function that had not returned. */
+    STOPPED
   }
 
   public static final RunEnd RETURNED = new RunEnd(Kind.RETURNED, 0);
+  public static final RunEnd STOPPED = new RunEnd(Kind.STOPPED, 0);
   public static final RunEnd TIMEOUT = new RunEnd(Kind.TIMEOUT, 0);
 }

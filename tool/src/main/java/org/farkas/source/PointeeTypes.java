@@ -26,10 +26,12 @@ public record PointeeTypes(
     Map<Member, CType> members,
     Map<String, CType> results,
     Map<Argument, CType> written,
-    Map<CType.Record, List<Container>> containers) {
+    Map<CType.Record, List<Container>> containers,
+    PointeeGuesses guesses) {
   /** Nothing is known. */
   public static final PointeeTypes NONE =
-      new PointeeTypes(Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of());
+      new PointeeTypes(
+          Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), PointeeGuesses.NONE);
 
   public PointeeTypes {
     parameters = Map.copyOf(parameters);
@@ -38,6 +40,11 @@ public record PointeeTypes(
     results = Map.copyOf(results);
     written = Map.copyOf(written);
     containers = Map.copyOf(containers);
+  }
+
+  /** The same with other guesses. */
+  public PointeeTypes with(PointeeGuesses others) {
+    return new PointeeTypes(parameters, variables, members, results, written, containers, others);
   }
 
   /** A parameter of a function that the file defines. */
@@ -109,7 +116,9 @@ public record PointeeTypes(
 
   /** All types that such pointers lead to. */
   public Stream<CType> all() {
-    return Stream.of(parameters, variables, members, results, written)
-        .flatMap(each -> each.values().stream());
+    return Stream.concat(
+        Stream.of(parameters, variables, members, results, written)
+            .flatMap(each -> each.values().stream()),
+        guesses.all());
   }
 }

@@ -141,7 +141,8 @@ public record SourceModel(
   }
 
   /** The same with what the program's other files say of the outside. */
-  public SourceModel withImports(Imports theirs, List<FixedMemory> allMemory) {
+  public SourceModel withImports(
+      Imports theirs, List<FixedMemory> allMemory, PointeeGuesses guesses) {
     return new SourceModel(
         file,
         functions,
@@ -153,7 +154,7 @@ public record SourceModel(
         effectiveTypes,
         compilerChoices,
         weakDefinitions,
-        pointees,
+        pointees.with(guesses),
         allMemory,
         otherFunctions,
         hiddenVariables,

@@ -22,7 +22,9 @@ public record InputVector(
     List<InputObject> dynamicObjects,
     List<ObjectValue> values,
     List<StubCall> stubCalls,
-    List<Integer> failingAllocations) {
+    List<Integer> failingAllocations,
+    Stop stop) {
+
   public InputVector {
     dynamicObjects = List.copyOf(dynamicObjects);
     values = List.copyOf(values);
@@ -31,6 +33,21 @@ public record InputVector(
     if (values.size() != layout.objects().size() + dynamicObjects.size()) {
       throw new IllegalArgumentException("one value per object is needed");
     }
+  }
+
+  /** Inputs of a run that goes on to its own end. */
+  public InputVector(
+      InputLayout layout,
+      List<InputObject> dynamicObjects,
+      List<ObjectValue> values,
+      List<StubCall> stubCalls,
+      List<Integer> failingAllocations) {
+    this(layout, dynamicObjects, values, stubCalls, failingAllocations, Stop.NONE);
+  }
+
+  /** The same with another end. */
+  public InputVector with(Stop other) {
+    return new InputVector(layout, dynamicObjects, values, stubCalls, failingAllocations, other);
   }
 
   public InputObject object(int id) {
@@ -82,7 +99,7 @@ public record InputVector(
     List<ObjectValue> all = new ArrayList<>(values);
     all.set(id, value);
     return new InputVector(
-        layout.with(layout.function(), objects), dynamic, all, stubCalls, failingAllocations);
+        layout.with(layout.function(), objects), dynamic, all, stubCalls, failingAllocations, stop);
   }
 
   /**
@@ -111,7 +128,8 @@ public record InputVector(
             dynamicObjects.subList(0, objects - layout.objects().size()),
             values.subList(0, objects),
             stubCalls.subList(0, calls),
-            failingAllocations);
+            failingAllocations,
+            stop);
   }
 
   private boolean leadsBehind(int objects) {

@@ -8,6 +8,7 @@ import org.farkas.base.DiagnosticException;
 import org.farkas.source.CType;
 import org.farkas.source.CallSequence;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.PointeeGuesses;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
 import org.farkas.source.VolatileReads;
@@ -87,6 +88,7 @@ public final class LayoutBuilder {
           drafts.add(new InputObject.Parameter(i), name, type, 1, ObjectDraft.Sizing.FIXED, 0);
       draft.declared = declared;
       draft.pointee = pointee(function, i);
+      draft.guesses = guesses(function, i);
     }
     for (VariableInfo variable : source.variables()) {
       if (!variables.contains(variable.irName()) || variable.constant()) {
@@ -127,6 +129,7 @@ public final class LayoutBuilder {
         draft = drafts.add(origin, variable.name(), type, 1, ObjectDraft.Sizing.FIXED, 0);
       }
       draft.pointee = source.pointees().variable(variable.irName());
+      draft.guesses = source.pointees().guesses().of(variable.name());
     }
     FixedObjects fixed = new FixedObjects(source, options, guess);
     for (FixedObjects.Piece piece : fixed.pieces(List.copyOf(drafts.all()), variables)) {
@@ -170,6 +173,14 @@ public final class LayoutBuilder {
     }
     largeBytes += bytes;
     return true;
+  }
+
+  private List<CType.Record> guesses(FunctionInfo function, int parameter) {
+    int ofOneCall = function.parameters().size() / CallSequence.callsOf(function.name());
+    return source
+        .pointees()
+        .guesses()
+        .of(PointeeGuesses.parameter(CallSequence.unitOf(function.name()), parameter % ofOneCall));
   }
 
   /** What the file says that a parameter without a type of its own leads to. */

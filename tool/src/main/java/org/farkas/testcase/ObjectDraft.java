@@ -30,6 +30,9 @@ final class ObjectDraft {
 
   Optional<CType> pointee = Optional.empty();
 
+  /** What else its {@code void *} may lead to. */
+  List<CType.Record> guesses = List.of();
+
   /** Of what a parameter leads to that is declared as an array: the array's size, else 0. */
   long declaredBytes;
 

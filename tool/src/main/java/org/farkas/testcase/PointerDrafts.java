@@ -1,10 +1,12 @@
 package org.farkas.testcase;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.PointeeGuesses;
 import org.farkas.source.PointeeTypes;
 import org.farkas.source.SourceModel;
 
@@ -32,6 +34,9 @@ final class PointerDrafts {
 
   /** Whether the pointers that are added lie far into an array of a large variable. */
   private boolean far;
+
+  /** What the program takes the {@code void *} for that is being added. */
+  private List<CType.Record> guesses = List.of();
 
   /**
    * @param rooms of what parameters lead to that are declared as arrays, by their numbers
@@ -62,6 +67,7 @@ final class PointerDrafts {
     long count = contents.count();
     long stride = contents.element().sizeBytes();
     for (long i = 0; i < count && draft.slots.size() < MAX_SLOTS_PER_OBJECT; i++) {
+      guesses = draft.guesses;
       String path = count == 1 ? draft.name : ScalarCell.elementName(draft.name, i);
       addElement(draft, i, contents.element(), i * stride, path, draft.pointee);
     }
@@ -115,6 +121,8 @@ final class PointerDrafts {
   private void addMemberSlots(
       ObjectDraft draft, CType.Record record, CType.Field field, long offset, String path) {
     if (!field.bitField()) {
+      guesses =
+          source.pointees().guesses().of(PointeeGuesses.member(record.declared(), field.name()));
       addSlots(
           draft,
           field.type(),
@@ -141,6 +149,7 @@ final class PointerDrafts {
   }
 
   private SlotDraft slot(ObjectDraft draft, UnionSlots.Leaf leaf, long start) {
+    guesses = List.of();
     return slot(draft, pointer(leaf), start + leaf.offset(), leaf.path());
   }
 
@@ -190,7 +199,9 @@ final class PointerDrafts {
         pointee(owner, pointer, offset, path)
             .<PointerTarget>map(target -> new PointerTarget.Into(target.id, target.before))
             .orElseGet(PointerTarget.Beyond::new));
-    source.pointees().around(pointer.pointee()).stream()
+    (pointer.pointee() instanceof CType.Void
+            ? guesses.stream().map(each -> new PointeeTypes.Container(each, 0))
+            : source.pointees().around(pointer.pointee()).stream())
         .limit(MOST_CONTAINERS)
         .forEach(around -> addContainer(owner, slot, around));
     return slot;

@@ -85,7 +85,8 @@ public final class SeedFit {
         objects.subList(own, objects.size()),
         stored.values(),
         stored.stubCalls(),
-        stored.failingAllocations());
+        stored.failingAllocations(),
+        stored.stop());
   }
 
   private void checkParameters() throws Misfit {
@@ -211,6 +212,13 @@ public final class SeedFit {
     List<CType> possible = new ArrayList<>();
     for (CType.Pointer pointer : pointersAt(owner, offset)) {
       possible.add(pointer.pointee());
+      if (pointer.pointee() instanceof CType.Void) {
+        source
+            .pointees()
+            .all()
+            .filter(each -> holdsRecord(each) || CType.Opaque.isStream(each))
+            .forEach(possible::add);
+      }
       source.pointees().around(pointer.pointee()).forEach(each -> possible.add(each.type()));
     }
     return firstLike(object, possible);

@@ -48,7 +48,7 @@ public final class ChangedBehaviour {
   public static String text(RunEnd end) {
     String kind = end.kind().name().toLowerCase(Locale.ROOT);
     return switch (end.kind()) {
-      case RETURNED, TIMEOUT -> kind;
+      case RETURNED, TIMEOUT, STOPPED -> kind;
       case EXITED -> kind + " with status " + end.code();
       case ABORTED, CRASHED -> kind + " with signal " + end.code();
     };

@@ -258,8 +258,9 @@ public final class TestBody {
   private void call(Watches watches, boolean compare) {
     UnitCalls calls = UnitCalls.of(function, test.inputs(), objects, addresses, names);
     boolean returns = compare && test.run().end().kind() == RunEnd.Kind.RETURNED;
+    boolean stops = compare && test.run().end().equals(RunEnd.STOPPED);
     StateChecks state = new StateChecks(request, test, objects, addresses, names, out);
-    if (returns) {
+    if (returns || stops) {
       statements.addAll(state.watch(watches));
     }
     if (!out.toString().endsWith("{\n")) {
@@ -268,6 +269,14 @@ public final class TestBody {
     out.lines(statements);
     if (!statements.isEmpty()) {
       out.blank();
+    }
+    if (!test.inputs().stop().none()) {
+      calls.writeUntil(test.inputs().stop(), out);
+      if (stops) {
+        out.blank().line(OwnNames.markAll("expect_int(farkas_stopped, 1);"));
+        state.write(stubs);
+      }
+      return;
     }
     Optional<OracleCall> oracle =
         test.oracle()

@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.farkas.emit.syntax.CodeText;
 import org.farkas.emit.syntax.Declarators;
 import org.farkas.emit.syntax.Names;
+import org.farkas.emit.syntax.OwnNames;
 import org.farkas.emit.syntax.RunTimeLengths;
 import org.farkas.emit.values.Addresses;
 import org.farkas.emit.values.ObjectInitialisers;
@@ -17,6 +18,7 @@ import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.PointerTarget;
+import org.farkas.testcase.Stop;
 
 /** The calls of the function under test that a test makes, one or a sequence. */
 final class UnitCalls {
@@ -59,6 +61,18 @@ final class UnitCalls {
     for (Call call : calls) {
       out.call(declared(call, callee) + callee, call.arguments(), ";");
     }
+  }
+
+  /** Writes them in a block that the test leaves before they return. */
+  void writeUntil(Stop stop, CodeText out) {
+    out.open(
+        OwnNames.mark(
+            stop.timer()
+                ? "FARKAS_UNTIL_IDLE(20) {"
+                : "FARKAS_UNTIL_STUB_CALL(%d) {".formatted(stop.stubCall())));
+    write(out);
+    results().forEach(each -> out.line("(void)" + each + ";"));
+    out.close("}");
   }
 
   /** Writes the call of a {@code main} whose result must not be read, and 0 in place of that. */

@@ -101,7 +101,7 @@ final class Check extends TestFramework {
   private static void add(SuiteTests.Entry test, CodeText out) {
     String title = test.quotedTitle();
     switch (test.end().kind()) {
-      case RETURNED, TIMEOUT ->
+      case RETURNED, TIMEOUT, STOPPED ->
           out.line(
               "tcase_add_test(%s(suite, %s), %s);"
                   .formatted(marked("farkas_case"), title, test.function()));

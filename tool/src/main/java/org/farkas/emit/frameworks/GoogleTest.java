@@ -79,7 +79,7 @@ final class GoogleTest extends CppStyle {
   private static String expectation(SuiteTests.Entry test) {
     String function = test.function();
     return switch (test.end().kind()) {
-      case RETURNED, TIMEOUT -> marked("farkas_expect_return(") + function + ");";
+      case RETURNED, TIMEOUT, STOPPED -> marked("farkas_expect_return(") + function + ");";
       case EXITED -> marked("farkas_expect_exit(") + "%s, %d);".formatted(function, test.status());
       case ABORTED, CRASHED ->
           marked("farkas_expect_signal(") + "%s, %d);".formatted(function, test.end().code());

@@ -62,11 +62,13 @@ public final class StubDefinitions {
     if (flexible) {
       out.raw(QUIET_ABOUT_FLEXIBLE_ARRAYS);
     }
+    List<String> count =
+        stubs.stopTests() ? List.of(OwnNames.mark("farkas_count_down();")) : List.of();
     for (Stub stub : stubs.all()) {
       if (stub.planned()) {
-        planned(stub, out);
+        planned(stub, count, out);
       } else {
-        counted(stub, out);
+        counted(stub, count, out);
       }
       out.blank();
     }
@@ -104,7 +106,7 @@ public final class StubDefinitions {
     return statements;
   }
 
-  private static void counted(Stub stub, CodeText out) {
+  private static void counted(Stub stub, List<String> count, CodeText out) {
     String does =
         stub.ending()
             ? "it never returns, so it ends the test"
@@ -124,6 +126,7 @@ public final class StubDefinitions {
     }
     arguments.record(out);
     out.line(stub.calls() + "++;");
+    out.lines(count);
     if (stub.endsIfZero()) {
       out.open("if (!%s) {".formatted(stub.parameterNames().getFirst()));
       out.line(OwnNames.mark("farkas_end();"));
@@ -135,7 +138,7 @@ public final class StubDefinitions {
     out.close("}");
   }
 
-  private static void planned(Stub stub, CodeText out) {
+  private static void planned(Stub stub, List<String> count, CodeText out) {
     out.line("/*");
     out.line(
         stub.fileLocal()
@@ -161,10 +164,10 @@ public final class StubDefinitions {
     StubRecord arguments = new StubRecord(stub);
     arguments.declare(out);
     out.blank();
-    body(stub, arguments, out);
+    body(stub, arguments, count, out);
   }
 
-  private static void body(Stub stub, StubRecord arguments, CodeText out) {
+  private static void body(Stub stub, StubRecord arguments, List<String> count, CodeText out) {
     String call = OwnNames.mark("farkas_call");
     label(stub, out);
     out.line(head(stub)).open("{");
@@ -198,6 +201,7 @@ public final class StubDefinitions {
     out.close("}");
     arguments.record(out);
     out.line(stub.calls() + "++;");
+    out.lines(count);
     for (int parameter : stub.outputs().keySet()) {
       String member = call + "->" + stub.outputMember(parameter);
       out.open("if (" + call + "->" + stub.writesMember(parameter) + ") {");

@@ -39,11 +39,21 @@ public final class Stubs {
 
   private final Map<String, Stub> byIrName = new LinkedHashMap<>();
 
-  private Stubs() {}
+  private final boolean stopTests;
+
+  private Stubs(boolean stopTests) {
+    this.stopTests = stopTests;
+  }
+
+  /** Whether some test ends in a stub call, so that all stubs count down to it. */
+  public boolean stopTests() {
+    return stopTests;
+  }
 
   /** The stubs that a request's tests need. */
   public static Stubs of(EmissionRequest request, Names fileNames) {
-    Stubs stubs = new Stubs();
+    Stubs stubs =
+        new Stubs(request.tests().stream().anyMatch(test -> test.inputs().stop().stubCall() > 0));
     for (String name : request.stubs()) {
       FunctionInfo function = declared(request.source(), name);
       boolean sayable = IDENTIFIER.matcher(name).matches();

@@ -28,6 +28,7 @@ import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObservedCall;
 import org.farkas.testcase.ShapeOptions;
+import org.farkas.testcase.Stop;
 import org.farkas.trace.Trace;
 import org.farkas.trace.TraceWord;
 
@@ -247,6 +248,14 @@ public final class Machine {
         return result;
       }
       if (state.repeats(before)) {
+        Stop stop = Stops.of(state);
+        if (stop.stubCall() > 0
+            && !state.inputState().callCounts().equals(before.inputState().callCounts())) {
+          return result; // a later stub call ends it
+        }
+        if (stop.timer() && Stops.isIdle(state, i + 1, interpreter)) {
+          return new StepResult.Ended(Stops.end(program, state));
+        }
         return new StepResult.Ended(
             new PathEnd.Cut(
                 PathEnd.Limit.REPEATED_STATE, new OpenReason.EndlessRun().text(), state.where()));

@@ -20,12 +20,13 @@ public record MachineOptions(
     int maxSymbolicElements,
     boolean allocationsMayFail,
     boolean enumerateOffsets,
-    boolean presume) {
+    boolean presume,
+    boolean quietStubs) {
   /** Each byte takes five where an object holds a value of an input, and two states may differ. */
   private static final long HEAP_PER_OBJECT = 64;
 
   public static final MachineOptions DEFAULT =
-      new MachineOptions(false, 2_000, largestObject(), 4_096, true, false, true);
+      new MachineOptions(false, 2_000, largestObject(), 4_096, true, false, true, false);
 
   /** No single object brings the heap near its end. */
   private static long largestObject() {
@@ -40,13 +41,21 @@ public record MachineOptions(
         maxSymbolicElements,
         allocationsMayFail,
         enumerateOffsets,
-        presume);
+        presume,
+        quietStubs);
   }
 
   /** The same with offsets that are fixed where they are met. */
   public MachineOptions withEnumeratedOffsets() {
     return new MachineOptions(
-        wrap, maxCallDepth, maxObjectBytes, maxSymbolicElements, allocationsMayFail, true, presume);
+        wrap,
+        maxCallDepth,
+        maxObjectBytes,
+        maxSymbolicElements,
+        allocationsMayFail,
+        true,
+        presume,
+        quietStubs);
   }
 
   /** The same for paths that are to depend on nothing but the inputs. */
@@ -58,6 +67,20 @@ public record MachineOptions(
         maxSymbolicElements,
         allocationsMayFail,
         enumerateOffsets,
-        false);
+        false,
+        quietStubs);
+  }
+
+  /** The same with a second kind of path, on which stubs write only what tests can plan. */
+  public MachineOptions withQuietStubs() {
+    return new MachineOptions(
+        wrap,
+        maxCallDepth,
+        maxObjectBytes,
+        maxSymbolicElements,
+        allocationsMayFail,
+        enumerateOffsets,
+        presume,
+        true);
   }
 }

@@ -61,6 +61,11 @@ public sealed interface PathEnd {
 
   /** A limit of the machine's own was reached. */
   record Cut(Limit limit, String reason, SourceSpan where) implements PathEnd {
+    /** Whether the run ends here because its inputs say so. */
+    public boolean stopped() {
+      return limit == Limit.STOPPED || limit == Limit.STOPPED_IN_ENDLESS_LOOP;
+    }
+
     /** Why targets after this place stay open. */
     public OpenReason openReason() {
       return limit == Limit.REPEATED_STATE
@@ -75,6 +80,10 @@ public sealed interface PathEnd {
     LOOP_ITERATIONS,
     /** The path returns to an earlier state, so it never ends. */
     REPEATED_STATE,
+    /** The inputs stop the run at a place from which it could still return. */
+    STOPPED,
+    /** The inputs stop the run in a loop that has no exit. */
+    STOPPED_IN_ENDLESS_LOOP,
     /** Calls are nested too deeply. */
     CALL_DEPTH,
     /** The run executes too many instructions. */

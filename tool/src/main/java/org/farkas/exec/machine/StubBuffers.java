@@ -76,6 +76,11 @@ final class StubBuffers {
     CType element = untyped ? StubObjects.OCTET : pointee;
     MemoryObject object = (MemoryObject) x.reference(operand);
     int at = (int) x.bits(operand);
+    if (untyped
+        && name(function, parameter + 1).isEmpty()
+        && !x.memory().find(object).pointers().isEmpty()) {
+      return Optional.empty(); // a context, and the number is no length
+    }
     long size = element.sizeBytes();
     int fitting = (int) ((object.sizeBytes() - at) / size);
     // Behind a register another one may follow at once.

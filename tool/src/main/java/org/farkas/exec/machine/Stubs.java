@@ -234,6 +234,7 @@ final class Stubs {
       Op.Call op,
       List<Optional<StubBuffers.Extent>> targets,
       boolean hidden) {
+    Stops.atStubCall(x, name);
     InputState inputs = x.state.inputState();
     Optional<StubCall> call = inputs.nextPlanned(name);
     inputs.countCall(name);

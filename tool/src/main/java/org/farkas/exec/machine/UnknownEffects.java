@@ -10,6 +10,7 @@ import java.util.Set;
 import org.farkas.exec.memory.Contents;
 import org.farkas.exec.memory.MemoryObject;
 import org.farkas.exec.memory.SymbolicPointer;
+import org.farkas.expr.Term;
 import org.farkas.ir.Type;
 import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
@@ -80,6 +81,9 @@ final class UnknownEffects {
         add(places, function, pointers.resolve(operand, false), 0, false);
       }
     }
+    if (!library && places.stream().anyMatch(this::matters) && quiet()) {
+      places.replaceAll(each -> new Place(function, each.object(), each.from(), true));
+    }
     if (library) {
       Set<MemoryObject> seen = new LinkedHashSet<>();
       for (int i = first; i < op.arguments().length; i++) {
@@ -89,6 +93,30 @@ final class UnknownEffects {
     }
     x.program.errorNumber().ifPresent(object -> places.add(new Place(function, object, 0, false)));
     return places;
+  }
+
+  /** Whether a write may change memory that the program knows more of than its bytes. */
+  private boolean matters(Place place) {
+    return !place.unsetOnly()
+        && (x.state.inputState().concrete().isPresent()
+            || place
+                .object()
+                .input()
+                .filter(input -> input.elementType().equals(StubObjects.OCTET))
+                .isEmpty());
+  }
+
+  /**
+   * Whether the user's stubs write only what is planned, as they do in every test. A symbolic run
+   * forks once: tests come from the quiet side, and proofs must hold on both.
+   */
+  private boolean quiet() {
+    return x.state.inputState().concrete().isPresent()
+        || x.options.quietStubs()
+            && x.decisions.ask(
+                x.terms.eq(
+                    x.terms.variable("stubs.write", 1, Term.VariableKind.INPUT),
+                    x.terms.constant(1, 0)));
   }
 
   /** Adds everything from so many bytes behind a pointer on, with the registers that follow it. */

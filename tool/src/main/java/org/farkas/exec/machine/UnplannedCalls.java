@@ -112,7 +112,12 @@ final class UnplannedCalls {
 
     InputVector inputs() {
       return new InputVector(
-          original.layout(), objects, values, planned, original.failingAllocations());
+          original.layout(),
+          objects,
+          values,
+          planned,
+          original.failingAllocations(),
+          original.stop());
     }
   }
 }

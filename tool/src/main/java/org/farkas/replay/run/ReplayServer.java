@@ -19,7 +19,7 @@ import org.farkas.replay.build.NativeProgram;
 
 /** The running fork server of a native program. One thread at a time. */
 final class ReplayServer implements AutoCloseable {
-  private static final int PROTOCOL_VERSION = 3;
+  private static final int PROTOCOL_VERSION = 4;
   private static final long GRACE_MILLIS = 10_000;
   private static final long MAX_ANSWER_BYTES = 1L << 30;
 

@@ -76,6 +76,7 @@ final class RunAnswer {
       case 4 -> new RunEnd(RunEnd.Kind.CRASHED, code);
       case TIMED_OUT -> RunEnd.TIMEOUT;
       case 6 -> OVERWRITTEN;
+      case 9 -> RunEnd.STOPPED;
       case 7 ->
           throw DiagnosticException.resources(
               "container-lost",

@@ -49,6 +49,7 @@ final class RunRequest {
     writeObjects(message);
     writeReads(message);
     writeStubCalls(message);
+    message.number(inputs.stop().stubCall()).number(inputs.stop().timer() ? 1 : 0);
     message.number(inputs.failingAllocations().size());
     inputs.failingAllocations().forEach(message::number);
     writeStreams(message);

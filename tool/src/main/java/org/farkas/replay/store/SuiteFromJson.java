@@ -23,6 +23,7 @@ import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.PointerSlot;
 import org.farkas.testcase.PointerTarget;
 import org.farkas.testcase.ShapeGuess;
+import org.farkas.testcase.Stop;
 import org.farkas.testcase.StubCall;
 
 /** Rebuilds a suite from its JSON; see {@link SuiteToJson}. */
@@ -86,7 +87,10 @@ final class SuiteFromJson {
             dynamic,
             values,
             calls,
-            members.list(node, "failingAllocations", JsonNode::intValue));
+            members.list(node, "failingAllocations", JsonNode::intValue),
+            new Stop(
+                node.has("stopInStubCall") ? members.index(node, "stopInStubCall") : 0,
+                node.has("stopWhenIdle") && members.truth(node, "stopWhenIdle")));
     RunEnd end =
         new RunEnd(members.constant(node, "end", RunEnd.Kind.class), members.index(node, "code"));
     Optional<StoredResults> results = Optional.ofNullable(node.get("results")).map(this::results);

@@ -61,6 +61,12 @@ final class SuiteToJson {
     inputs.stubCalls().forEach(call -> calls.add(stubCall(call)));
     ArrayNode failing = node.putArray("failingAllocations");
     inputs.failingAllocations().forEach(failing::add);
+    if (inputs.stop().stubCall() > 0) {
+      node.put("stopInStubCall", inputs.stop().stubCall());
+    }
+    if (inputs.stop().timer()) {
+      node.put("stopWhenIdle", true);
+    }
     test.results().ifPresent(results -> node.set("results", results(results)));
     return node;
   }

@@ -72,6 +72,11 @@ public final class Confirmer {
   private final SequencedMap<Target, Held> reserve = new LinkedHashMap<>();
   private final Faults faults;
   private final RoomierInputs rooms;
+  private final EndlessRuns endless;
+
+  /** Whether a run had to be stopped. Then others probably spin too, and are stopped sooner. */
+  private boolean spins;
+
   private final List<ReplayMismatch> mismatches = new ArrayList<>();
   private final Map<Target, String> mismatchedTargets = new HashMap<>();
   private long nativeRuns;
@@ -90,6 +95,7 @@ public final class Confirmer {
     this.crediting = crediting;
     this.faults = new Faults(task);
     this.rooms = new RoomierInputs(task, machine, faults);
+    this.endless = new EndlessRuns(machine, each -> runNatively(each, task.testTimeoutMillis()));
     this.neverReturns = neverReturns(task.module().functions().get(task.function().name()));
   }
 
@@ -139,7 +145,28 @@ public final class Confirmer {
     if (!meant(inputs)) {
       return false;
     }
-    NativeRun first = runNatively(inputs, Math.min(FIRST_MILLIS, task.testTimeoutMillis()));
+    if (!inputs.stop().none()) {
+      return rerun(inputs, false);
+    }
+    long millis = Math.min(FIRST_MILLIS, task.testTimeoutMillis());
+    boolean probing = spins && !forFinding;
+    NativeRun first = probing ? endless.probe(inputs) : runNatively(inputs, millis);
+    NativeRun probe =
+        crediting && !forFinding && !probing && first.end().equals(RunEnd.TIMEOUT)
+            ? endless.probe(inputs)
+            : first;
+    if (probe.end().equals(RunEnd.STOPPED)) {
+      if (probing && gain(probe.trace()) == 0) {
+        endlessRuns += probe.stubCalls().isEmpty() ? 1 : 0;
+        return false;
+      }
+      Optional<InputVector> test = endless.stopped(inputs, probe, this::gain);
+      if (test.isPresent() && (probing || gain(probe.trace()) > 0)) {
+        spins = true;
+        return rerun(test.get(), false);
+      }
+      first = probing ? runNatively(inputs, millis) : first;
+    }
     boolean stopped =
         first.end().kind() == RunEnd.Kind.TIMEOUT && FIRST_MILLIS < task.testTimeoutMillis();
     boolean mayGoOn = stopped && !first.trace().truncated();
@@ -238,6 +265,17 @@ public final class Confirmer {
     if (task.refused().contains(inputs)) {
       return false;
     }
+    if (!keep
+        && concrete.end() instanceof PathEnd.Cut cut
+        && cut.limit() == PathEnd.Limit.STOPPED) {
+      // The function may yet return, and a test that sees it return checks more.
+      Held held =
+          new Held(new Candidate(-1, inputs, run, unknown, usable, Optional.empty()), cut, false);
+      credit.newlyCovered().stream()
+          .filter(each -> !holdsCleanRun(each))
+          .forEach(each -> reserve.put(each, held));
+      return false;
+    }
     credit(new Candidate(candidates.size(), inputs, run, unknown, usable, Optional.empty()));
     return !credit.newlyCovered().isEmpty();
   }
@@ -283,6 +321,18 @@ public final class Confirmer {
     nativeRuns++;
     task.budget().spend(Effort.NATIVE_RUN_NANOS);
     return task.runner().run(inputs, timeoutMillis);
+  }
+
+  /** How many open targets a trace covers that no stopped test in reserve does. */
+  private int gain(Trace trace) {
+    return (int)
+        task.ledger().preview(trace).newlyCovered().stream()
+            .filter(each -> !holdsCleanRun(each))
+            .count();
+  }
+
+  private boolean holdsCleanRun(Target target) {
+    return reserve.containsKey(target) && reserve.get(target).candidate().clean();
   }
 
   private boolean promising(Trace trace) {

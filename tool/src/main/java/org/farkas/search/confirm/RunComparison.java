@@ -19,11 +19,8 @@ public final class RunComparison {
     return switch (end) {
       case PathEnd.Returned _, PathEnd.Exited _ -> true;
       case PathEnd.Aborted aborted -> !aborted.failedAssertion();
-      case PathEnd.Undefined _,
-          PathEnd.Unsupported _,
-          PathEnd.Bound _,
-          PathEnd.Approximate _,
-          PathEnd.Cut _ ->
+      case PathEnd.Cut cut -> cut.stopped();
+      case PathEnd.Undefined _, PathEnd.Unsupported _, PathEnd.Bound _, PathEnd.Approximate _ ->
           false;
     };
   }
@@ -36,11 +33,8 @@ public final class RunComparison {
           run.kind() == RunEnd.Kind.EXITED && (exited.code() & 0xff) == (run.code() & 0xff);
       case PathEnd.Aborted aborted ->
           run.kind() == RunEnd.Kind.ABORTED || isTrap(aborted) && TRAPS.contains(run);
-      case PathEnd.Undefined _,
-          PathEnd.Unsupported _,
-          PathEnd.Bound _,
-          PathEnd.Approximate _,
-          PathEnd.Cut _ ->
+      case PathEnd.Cut cut -> !cut.stopped() || run.equals(RunEnd.STOPPED);
+      case PathEnd.Undefined _, PathEnd.Unsupported _, PathEnd.Bound _, PathEnd.Approximate _ ->
           true;
     };
   }

@@ -60,7 +60,11 @@ record Round(
               module, task.source(), task.functions(), task.ledger().undecided(), task.budget());
     }
     Machine machine =
-        new Machine(module, task.source(), terms, MachineOptions.DEFAULT.withWrap(task.wrap()));
+        new Machine(
+            module,
+            task.source(),
+            terms,
+            MachineOptions.DEFAULT.withWrap(task.wrap()).withQuietStubs());
     Solver solver = task.solvers().open(terms, statistics);
     TargetReach reach = new TargetReach(module, task.source());
     TargetGuide guide =

@@ -64,7 +64,8 @@ final class Shortening {
             vector.dynamicObjects(),
             values,
             vector.stubCalls(),
-            vector.failingAllocations()));
+            vector.failingAllocations(),
+            vector.stop()));
   }
 
   /** Whether a pointer leads behind so many bytes of an object. Asked for each length of each. */

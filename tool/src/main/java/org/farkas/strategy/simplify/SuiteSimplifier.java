@@ -132,6 +132,7 @@ public final class SuiteSimplifier {
                 && u.kind() == o.kind()
                 && u.where().equals(o.where())
                 && u.guessedSubject().equals(o.guessedSubject());
+        case PathEnd.Cut cut when cut.stopped() -> one.equals(other);
         // Where the machine itself gave up there is nothing to compare.
         case PathEnd.Unsupported _, PathEnd.Bound _, PathEnd.Approximate _, PathEnd.Cut _ -> false;
       };

@@ -103,7 +103,12 @@ final class VectorShrinker {
       others.remove(allocation);
       attempt(
           new InputVector(
-              best.layout(), best.dynamicObjects(), best.values(), best.stubCalls(), others));
+              best.layout(),
+              best.dynamicObjects(),
+              best.values(),
+              best.stubCalls(),
+              others,
+              best.stop()));
     }
   }
 
@@ -442,6 +447,11 @@ final class VectorShrinker {
 
   private InputVector with(List<ObjectValue> values) {
     return new InputVector(
-        best.layout(), best.dynamicObjects(), values, best.stubCalls(), best.failingAllocations());
+        best.layout(),
+        best.dynamicObjects(),
+        values,
+        best.stubCalls(),
+        best.failingAllocations(),
+        best.stop());
   }
 }

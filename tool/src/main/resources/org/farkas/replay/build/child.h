@@ -17,6 +17,8 @@ static uint64_t *farkas_stub_calls; /* six numbers each */
 static uint64_t farkas_stub_call_count;
 static uint64_t farkas_stub_cursor;
 static uint64_t *farkas_outputs; /* three numbers each */
+static uint64_t farkas_calls_left; /* of stubs, until the run is stopped; 0 for no limit */
+static uint64_t farkas_timed;
 static uint64_t *farkas_failing;
 static uint64_t farkas_failing_count;
 static uint64_t farkas_allocation_count;
@@ -78,12 +80,16 @@ static void farkas_put_state(void) {
 }
 
 static __attribute__((noreturn)) void farkas_finish(enum farkas_end end, int code) {
+  if (farkas_timed) {
+    long off[4] = {0, 0, 0, 0};
+    farkas_call3(__NR_setitimer, 1 /* ITIMER_VIRTUAL */, off, 0);
+  }
 #ifdef FARKAS_SEARCH
   if (farkas_distances != 0) {
     farkas_end_run();
   }
 #endif
-  if (end == farkas_end_returned || end == farkas_end_exited) {
+  if (end == farkas_end_returned || end == farkas_end_exited || end == farkas_end_stopped) {
     farkas_put_state();
     farkas_recorder.shared->result_size = farkas_result_used;
   }
@@ -95,6 +101,20 @@ static __attribute__((noreturn)) void farkas_finish(enum farkas_end end, int cod
 /* Called by the harness's stubs of functions that never return. */
 void __farkas_exit(int code) {
   farkas_finish(farkas_end_exited, code & 0xff);
+}
+
+static void farkas_stop(int signal) {
+  (void)signal;
+  farkas_finish(farkas_end_stopped, 0);
+}
+
+/* Stops the run after 10 ms of processor time, so a busy machine does not stop it early. */
+static void farkas_start_timer(void) {
+  /* The kernel requires a restorer, although the handler never returns. */
+  long action[5] = {(long)farkas_stop, 0x04000000 /* SA_RESTORER */, (long)farkas_stop, 0, 0};
+  long timer[4] = {0, 0, 0, 10000};
+  farkas_call4(__NR_rt_sigaction, 26 /* SIGVTALRM */, action, 0, 8);
+  farkas_call3(__NR_setitimer, 1 /* ITIMER_VIRTUAL */, timer, 0);
 }
 
 /* The arena, its objects, and the variables that are inputs. Writes to the arena are in ascending
@@ -141,6 +161,8 @@ static void farkas_parse_rest(void) {
   uint64_t outputs = farkas_next();
   farkas_outputs = farkas_cursor;
   farkas_cursor += 3 * outputs;
+  farkas_calls_left = farkas_next();
+  farkas_timed = farkas_next();
   farkas_failing_count = farkas_next();
   farkas_failing = farkas_cursor;
   farkas_cursor += farkas_failing_count;
@@ -201,6 +223,9 @@ int __wrap_main(void) {
   farkas_recorder.shared->word_count = 0;
   farkas_recorder.shared->truncated = 0;
   farkas_log_word(farkas_kind_enter, 0);
+  if (farkas_timed) {
+    farkas_start_timer();
+  }
   farkas_wrapper(farkas_arguments);
   farkas_finish(farkas_end_returned, 0);
 }
@@ -208,6 +233,9 @@ int __wrap_main(void) {
 /* Called by the harness's stubs: fills the result and writes through the arguments. */
 void __farkas_stub(int stub, void *result, unsigned long size, void **arguments) {
   uint64_t call = farkas_recorder.stub_counts[stub]++;
+  if (farkas_calls_left > 0 && --farkas_calls_left == 0) {
+    farkas_stop(0);
+  }
   farkas_fill(result, 0, size);
   for (uint64_t i = 0; i < farkas_stub_call_count; i++) {
     uint64_t index = (farkas_stub_cursor + i) % farkas_stub_call_count;

@@ -59,7 +59,7 @@ static uint32_t farkas_allowed_calls[] = {
     __NR_getegid,       __NR_clock_gettime,   __NR_clock_getres,  __NR_gettimeofday,
     __NR_nanosleep,     __NR_clock_nanosleep, __NR_restart_syscall, __NR_getrandom,
     __NR_futex,         __NR_sched_yield,     __NR_uname,         __NR_getrusage,
-    __NR_times,         __NR_rseq,
+    __NR_times,         __NR_rseq,            __NR_setitimer,
 #ifdef __NR_time
     __NR_time,
 #endif
@@ -70,7 +70,7 @@ static uint32_t farkas_allowed_calls[] = {
 #endif
 #ifdef FARKAS_CONTAINER_FOR_TRIALS
     __NR_clone,         __NR_wait4,           __NR_waitid,        __NR_dup,
-    __NR_dup3,          __NR_setitimer,       __NR_set_robust_list, __NR_pipe2,
+    __NR_dup3,          __NR_set_robust_list, __NR_pipe2,
     __NR_tgkill, /* abort() in a child of the test program: the filter knows only its parent */
 #ifdef __NR_fork
     __NR_fork,          __NR_vfork,           __NR_dup2,          __NR_alarm,

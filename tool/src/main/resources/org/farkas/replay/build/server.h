@@ -168,7 +168,7 @@ static uint64_t farkas_end_of(int status, int timed_out, uint64_t *code) {
     *code = (uint64_t)signal;
     return signal == farkas_sigabrt ? farkas_end_aborted : farkas_end_crashed;
   }
-  if (end == farkas_end_none || end > farkas_end_memory) {
+  if (end == farkas_end_none || end > farkas_end_stopped) {
     *code = (uint64_t)(status >> 8 & 0xff); /* left by a system call of its own */
     return farkas_end_exited;
   }
@@ -186,7 +186,7 @@ static void farkas_answer(int status, int timed_out, uint64_t guard, uint64_t na
     end = farkas_end_damaged;
     words = 0;
   }
-  if (end != farkas_end_returned && end != farkas_end_exited) {
+  if (end != farkas_end_returned && end != farkas_end_exited && end != farkas_end_stopped) {
     results = 0;
   }
   uint64_t counts = farkas_padded(4 * farkas_stub_count);

@@ -11,7 +11,8 @@
  *   pages at fixed addresses (count, then address, size), arguments (count, addresses), standard input
  *   (bytes, then they), writes (count, then address, size, bytes), reads (count, then
  *   address, size), stub calls (count, then stub, call, address and size of the result, index of
- *   the first output, number of outputs), outputs (count, then parameter, address, size), failing
+ *   the first output, number of outputs), outputs (count, then parameter, address, size), the stub
+ *   call that ends the run (0 for none), whether a timer ends it, failing
  *   allocations (count, numbers), environment variables (count, then address of the pointer to the
  *   value, bytes of the name with its NUL, they).
  * Answer to a run: end, code, truncated, trace words, nanoseconds, bytes of results, then the calls
@@ -19,7 +20,7 @@
  * Results: bytes returned (all ones for none) and the bytes, for each read its bytes, number of
  *   changed variables, then index and bytes of each; everything padded to 8.
  */
-enum { farkas_version = 3 };
+enum { farkas_version = 4 };
 
 enum farkas_end {
   farkas_end_none,
@@ -30,7 +31,8 @@ enum farkas_end {
   farkas_end_timeout,
   farkas_end_damaged,   /* the unit overwrote the recorder */
   farkas_end_container, /* the child could not be contained */
-  farkas_end_memory     /* no memory for the inputs */
+  farkas_end_memory,    /* no memory for the inputs */
+  farkas_end_stopped    /* by the request's stub call or timer */
 };
 
 enum { farkas_container_landlock = 1, farkas_container_seccomp = 2, farkas_container_limits = 4 };

@@ -1,6 +1,58 @@
 package org.farkas.frontend.clang.declarations;
 
 import static org.bytedeco.llvm.global.clang.*;
+import static org.bytedeco.llvm.global.clang.CXBinaryOperator_Assign;
+import static org.bytedeco.llvm.global.clang.CXBinaryOperator_Comma;
+import static org.bytedeco.llvm.global.clang.CXCursor_ArraySubscriptExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_BinaryOperator;
+import static org.bytedeco.llvm.global.clang.CXCursor_CStyleCastExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_CallExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_CaseStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_CompoundStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_ConditionalOperator;
+import static org.bytedeco.llvm.global.clang.CXCursor_DeclRefExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_DefaultStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_DoStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_FieldDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_ForStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_FunctionDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_IfStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_LabelStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_MemberRefExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_ParenExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_ParmDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_ReturnStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_StmtExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_TranslationUnit;
+import static org.bytedeco.llvm.global.clang.CXCursor_UnaryExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_UnaryOperator;
+import static org.bytedeco.llvm.global.clang.CXCursor_UnexposedExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_VarDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_WhileStmt;
+import static org.bytedeco.llvm.global.clang.CXLinkage_Internal;
+import static org.bytedeco.llvm.global.clang.CXType_Bool;
+import static org.bytedeco.llvm.global.clang.CXType_Invalid;
+import static org.bytedeco.llvm.global.clang.CXType_Pointer;
+import static org.bytedeco.llvm.global.clang.CXType_Record;
+import static org.bytedeco.llvm.global.clang.CXType_Void;
+import static org.bytedeco.llvm.global.clang.clang_Cursor_getArgument;
+import static org.bytedeco.llvm.global.clang.clang_Cursor_getNumArguments;
+import static org.bytedeco.llvm.global.clang.clang_Cursor_isNull;
+import static org.bytedeco.llvm.global.clang.clang_Location_isInSystemHeader;
+import static org.bytedeco.llvm.global.clang.clang_Type_getSizeOf;
+import static org.bytedeco.llvm.global.clang.clang_getArrayElementType;
+import static org.bytedeco.llvm.global.clang.clang_getCanonicalCursor;
+import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
+import static org.bytedeco.llvm.global.clang.clang_getCursorDefinition;
+import static org.bytedeco.llvm.global.clang.clang_getCursorLinkage;
+import static org.bytedeco.llvm.global.clang.clang_getCursorLocation;
+import static org.bytedeco.llvm.global.clang.clang_getCursorSemanticParent;
+import static org.bytedeco.llvm.global.clang.clang_getCursorSpelling;
+import static org.bytedeco.llvm.global.clang.clang_getCursorType;
+import static org.bytedeco.llvm.global.clang.clang_getPointeeType;
+import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
+import static org.bytedeco.llvm.global.clang.clang_getTypeSpelling;
+import static org.bytedeco.llvm.global.clang.clang_getUnqualifiedType;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -30,6 +82,7 @@ import org.farkas.source.PointeeTypes;
 public final class PointeeUses {
   private final CTypeReader types;
   private final boolean whole;
+  private final PointeeCasts casts;
   private final Map<Long, Uses> uses = new HashMap<>();
   private final Map<Long, PointeeTypes.Parameter> parameters = new LinkedHashMap<>();
   private final Map<Long, String> variables = new LinkedHashMap<>();
@@ -46,6 +99,7 @@ public final class PointeeUses {
   public PointeeUses(CTypeReader types, boolean whole) {
     this.types = types;
     this.whole = whole;
+    this.casts = new PointeeCasts(types);
   }
 
   /** What is done with one pointer. */
@@ -74,6 +128,7 @@ public final class PointeeUses {
     }
     parametersOf.put(key(function), keys);
     visit(definition);
+    casts.add(definition);
   }
 
   private void visit(AstNode node) {
@@ -227,7 +282,8 @@ public final class PointeeUses {
     }
     CXType pointee = clang_getUnqualifiedType(clang_getPointeeType(canonical));
     CType type = types.pointee(conversion.type());
-    if (clang_Type_getSizeOf(pointee) <= 0 || !nameable(pointee, type)) {
+    if (!CType.Opaque.isStream(type)
+        && (clang_Type_getSizeOf(pointee) <= 0 || !nameable(pointee, type))) {
       return notUnderstood(uses);
     }
     uses.converted.putIfAbsent(clang_getTypeSpelling(pointee).getString(), type);
@@ -321,7 +377,8 @@ public final class PointeeUses {
         ofMembers,
         ofResults,
         whole ? written.all() : Map.of(),
-        containers.all());
+        containers.all(),
+        casts.all());
   }
 
   private Optional<CType> type(long key) {

@@ -18,6 +18,7 @@ import org.farkas.source.CType;
 import org.farkas.source.FixedMemory;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.Imports;
+import org.farkas.source.PointeeGuesses;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
 
@@ -60,7 +61,9 @@ public final class OutsideImport {
             .filter(each -> each.defined() && !each.fileLocal())
             .map(FunctionInfo::name)
             .collect(Collectors.toSet());
+    PointeeGuesses guesses = unit.pointees().guesses();
     for (SourceModel other : others) {
+      guesses = guesses.with(other.pointees().guesses(), all.types::of);
       other.functions().stream()
           .filter(each -> !each.defined() && !each.fileLocal() && !defined.contains(each.name()))
           .filter(each -> module.functions().containsKey(each.name()))
@@ -73,7 +76,9 @@ public final class OutsideImport {
     return unit.withFunctions(List.copyOf(all.functions.values()))
         .withVariables(all.variables)
         .withImports(
-            new Imports(all.imported, all.types.records()), FixedMemory.joined(all.memory));
+            new Imports(all.imported, all.types.records()),
+            FixedMemory.joined(all.memory),
+            guesses);
   }
 
   private void add(FunctionInfo function) {

@@ -28,6 +28,7 @@ final class TypeImport {
   TypeImport(SourceModel unit) {
     this.pointerBytes = unit.pointerBytes();
     unit.functions().forEach(each -> collect(each.type()));
+    unit.pointees().guesses().all().forEach(this::collect);
     unit.variables().stream()
         .filter(each -> each.enclosingFunction().isEmpty() && !each.hidden())
         .forEach(each -> collect(each.type()));
