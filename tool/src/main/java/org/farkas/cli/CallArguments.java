@@ -2,8 +2,8 @@ package org.farkas.cli;
 
 import java.util.List;
 import org.farkas.base.DiagnosticException;
-import org.farkas.source.CallSequence;
 import org.farkas.source.FurtherArguments;
+import org.farkas.source.RepeatedCalls;
 import org.farkas.source.VolatileReads;
 import picocli.CommandLine.Option;
 
@@ -16,7 +16,7 @@ final class CallArguments {
       description =
           "Let a test call the function up to N times, to reach state that is kept between calls,"
               + " such as static locals. Longer sequences are tried only for targets that shorter"
-              + " ones leave undecided (default: 1).")
+              + " ones leave undecided. Above 32, tests also repeat a call in a loop (default: 1).")
   int calls = 1;
 
   @Option(
@@ -55,8 +55,8 @@ final class CallArguments {
 
   private void checkCalls(
       List<String> functions, boolean ofPaths, boolean countPaths, boolean testComp) {
-    if (calls < 1 || calls > CallSequence.MOST_CALLS) {
-      throw bad("--calls must be between 1 and " + CallSequence.MOST_CALLS, "");
+    if (calls < 1 || calls > RepeatedCalls.MOST_CALLS) {
+      throw bad("--calls must be between 1 and " + RepeatedCalls.MOST_CALLS, "");
     }
     if (calls > 1 && ofPaths) {
       throw bad(

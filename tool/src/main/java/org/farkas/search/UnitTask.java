@@ -60,6 +60,29 @@ public record UnitTask(
     return with(budget, other, timeoutMillis);
   }
 
+  /** The same with another account, whose progress is not shown. */
+  public UnitTask with(Ledger account, Budget time, ShapeOptions shapes) {
+    return new UnitTask(
+        module,
+        source,
+        function,
+        functions,
+        variables,
+        shapes,
+        account,
+        runner,
+        solvers,
+        time,
+        seed,
+        testTimeoutMillis,
+        countPaths,
+        wrap,
+        (_, _, _, _) -> {},
+        precondition,
+        seeds,
+        refused);
+  }
+
   private UnitTask with(Budget newBudget, NativeRunner newRunner, long timeoutMillis) {
     return new UnitTask(
         module,

@@ -14,8 +14,9 @@ import java.util.regex.Pattern;
  *
  * @param function that is called
  * @param calls how often, at least 2
+ * @param repeated whether each call is a step of {@link RepeatedCalls}
  */
-public record CallSequence(String function, int calls) {
+public record CallSequence(String function, int calls, boolean repeated) {
   /** More calls than anybody can read are no test. */
   public static final int MOST_CALLS = 32;
 
@@ -44,11 +45,20 @@ public record CallSequence(String function, int calls) {
     }
   }
 
+  public CallSequence(String function, int calls) {
+    this(function, calls, false);
+  }
+
   /**
    * The sequence that is the function of this name, with {@linkplain VolatileReads values} for
    * volatile objects or without; empty for the user's functions.
    */
   public static Optional<CallSequence> named(String name) {
+    if (RepeatedCalls.isEntry(name)) {
+      return Optional.of(
+          new CallSequence(
+              name.substring(RepeatedCalls.PREFIX.length()), RepeatedCalls.STEPS, true));
+    }
     Matcher matcher = NAME.matcher(VolatileReads.runBy(name));
     return matcher.matches()
         ? Optional.of(new CallSequence(matcher.group(2), Integer.parseInt(matcher.group(1))))
@@ -112,12 +122,12 @@ public record CallSequence(String function, int calls) {
 
   /** Its name in the program. */
   public String name() {
-    return nameOf(function, calls);
+    return repeated ? RepeatedCalls.nameOf(function) : nameOf(function, calls);
   }
 
   /** The name of the structure that holds the results. */
   public String nameOfResults() {
-    return "__farkas_results_" + calls + "_" + function;
+    return "__farkas_results_" + (repeated ? "steps" : calls) + "_" + function;
   }
 
   /** The name of the member that holds a call's result, from call 1. */
@@ -203,7 +213,7 @@ public record CallSequence(String function, int calls) {
   }
 
   /** The definition of the structure of its results, if it has some. */
-  private String resultsType(FunctionInfo unit) {
+  String resultsType(FunctionInfo unit) {
     CType result = unit.type().result();
     if (result instanceof CType.Void) {
       return "";
@@ -310,12 +320,21 @@ public record CallSequence(String function, int calls) {
       SourceModel source, CallCounts counts, UnaryOperator<String> nativeName, StringBuilder text) {
     Additions additions = new Additions(text);
     int reads = counts.volatileReads();
+    boolean repeats = counts.repeats(RepeatedCalls.areUseful(source));
+    if (repeats) {
+      text.append(HEAD).append(RepeatedCalls.declaration());
+    }
     for (FunctionInfo function : source.functions()) {
       boolean unit = function.defined() && !function.fromSystemHeader();
       String name = nativeName.apply(function.name());
       if (unit && reads > 0) {
         additions.add(
             VolatileReads.definition(function, name, reads), VolatileReads.entry(function));
+      }
+      if (unit && repeats && counts.repeated(function.name()) > 0) {
+        additions.add(
+            RepeatedCalls.definition(function, name),
+            new CallSequence(function.name(), RepeatedCalls.STEPS, true).info(function));
       }
       int most = unit ? counts.of(function.name()) : 1;
       for (int calls = 2; calls <= Math.min(most, MOST_CALLS); calls++) {
@@ -340,6 +359,7 @@ public record CallSequence(String function, int calls) {
     }
     SourceModel result =
         additions.functions.isEmpty() ? source : source.withSequences(additions.functions);
+    result = repeats ? result.withVariable(RepeatedCalls.variable()) : result;
     return reads > 0 ? result.withVariable(VolatileReads.variable(reads)) : result;
   }
 

@@ -115,7 +115,8 @@ public record InputVector(
       StubCall last = stubCalls.get(calls - 1);
       if (last.call() < made.getOrDefault(last.function(), 0)
           || last.result().isEmpty()
-          || !last.outputs().isEmpty()) {
+          || !last.outputs().isEmpty()
+          || calls > 1 && stubCalls.get(calls - 2).result().equals(last.result())) {
         break;
       }
       calls--;

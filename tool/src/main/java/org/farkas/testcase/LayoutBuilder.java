@@ -9,6 +9,7 @@ import org.farkas.source.CType;
 import org.farkas.source.CallSequence;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.PointeeGuesses;
+import org.farkas.source.RepeatedCalls;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
 import org.farkas.source.VolatileReads;
@@ -101,7 +102,9 @@ public final class LayoutBuilder {
         continue; // no test can set it, and there is no initialiser
       }
       boolean input =
-          (options.globalsAreInputs() || VolatileReads.isArray(variable))
+          (options.globalsAreInputs()
+                  || VolatileReads.isArray(variable)
+                  || variable.irName().equals(RepeatedCalls.TIMES))
               && variable.writable()
               && variable.enclosingFunction().isEmpty()
               && !variable.leftToLibrary()

@@ -64,6 +64,13 @@ public record ShapeOptions(
     return new Postcondition(unit, function, elements);
   }
 
+  /** The same with one more range. */
+  public ShapeOptions withRange(String path, Range range) {
+    SortedMap<String, Range> all = new TreeMap<>(ranges);
+    all.put(path, range);
+    return new ShapeOptions(all, lengths, strings, buffers, notNull, globalsAreInputs, aliases);
+  }
+
   /** The same where more pointers are never NULL. */
   public ShapeOptions withNotNull(Set<String> more) {
     SortedSet<String> all = new TreeSet<>(notNull);

@@ -19,11 +19,11 @@ import org.farkas.report.json.ResultJson;
 import org.farkas.search.Candidate;
 import org.farkas.search.Finding;
 import org.farkas.search.StrategyResult;
-import org.farkas.source.CallSequence;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VolatileReads;
 import org.farkas.testcase.InputVector;
+import org.farkas.testcase.Repetitions;
 import org.farkas.testcase.SeedFit;
 
 /**
@@ -68,8 +68,8 @@ public record StoredSeeds(List<Seed> tests, List<String> messages) {
           for (StoredTest test : suite.tests()) {
             boolean clean = !unclean.contains(test.id());
             String entry = test.inputs().layout().function();
-            int calls = CallSequence.callsOf(entry);
-            String unit = CallSequence.nameOf(function, calls);
+            int calls = Repetitions.calls(test.inputs());
+            String unit = VolatileReads.runBy(entry);
             Optional<FunctionInfo> run =
                 source.function(VolatileReads.isEntry(entry) ? VolatileReads.nameOf(unit) : unit);
             if (run.isEmpty()) {

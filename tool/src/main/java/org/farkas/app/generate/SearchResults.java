@@ -12,9 +12,9 @@ import org.farkas.search.Candidate;
 import org.farkas.search.Effort;
 import org.farkas.search.Finding;
 import org.farkas.search.StrategyResult;
-import org.farkas.source.CallSequence;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
+import org.farkas.testcase.Repetitions;
 import org.jspecify.annotations.NullMarked;
 
 /** Translates what the C strategies found into the form that planning and reports take. */
@@ -70,7 +70,7 @@ public final class SearchResults {
   private static SearchResult.Run run(InputVector inputs, NativeRun run) {
     return new SearchResult.Run(
         () -> InputListing.of(inputs),
-        CallSequence.callsOf(inputs.layout().function()),
+        Repetitions.calls(inputs),
         ReadSearch.needsValues(inputs),
         run.end().kind());
   }

@@ -152,7 +152,7 @@ final class TargetsUnit implements UnitOutcome {
         options.strategy().name(),
         options.work().seed(),
         options.precondition(),
-        options.source().calls().of(unit.function()),
+        options.source().calls().asked(unit.function()),
         engine.volatileReads(unit.function()),
         engine.missingProtection());
   }

@@ -140,7 +140,7 @@ final class CModule implements Project.Source {
             others.stream().map(layout.root()::resolve).toList(),
             new GeneratedFrom(layout.root(), true).flags(complete.flags(), own.file()),
             asked.onRequest(),
-            asked.calls(),
+            asked.calls().automatic(),
             asked.wrap(),
             asked.allowUncontained());
     // Hashed first, so that an edit during the run is noticed by the next one.

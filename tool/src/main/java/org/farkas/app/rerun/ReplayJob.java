@@ -34,6 +34,7 @@ import org.farkas.report.json.StoredResult;
 import org.farkas.source.CallCounts;
 import org.farkas.source.CallSequence;
 import org.farkas.source.FurtherArguments;
+import org.farkas.source.RepeatedCalls;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VolatileReads;
 import org.farkas.testcase.NativeRun;
@@ -125,7 +126,12 @@ public final class ReplayJob {
   private CallCounts calls(StoredSuite suite) {
     int most =
         suite.tests().stream()
-            .mapToInt(test -> CallSequence.callsOf(test.inputs().layout().function()))
+            .map(test -> test.inputs().layout().function())
+            .mapToInt(
+                entry ->
+                    RepeatedCalls.isEntry(entry)
+                        ? RepeatedCalls.MOST_CALLS
+                        : CallSequence.callsOf(entry))
             .max()
             .orElse(1);
     String variadic = suite.settings().getOrDefault(InputsFile.VARIADIC, "");

@@ -79,6 +79,13 @@ final class Gathered {
     add(found.with(List.of(), found.findings(), found.mismatches()));
   }
 
+  /** Starts from a result whose tests the ledger has already, with its certificates. */
+  void start(StrategyResult found) {
+    candidates.addAll(found.candidates());
+    certificates.addAll(found.certificates());
+    addFaults(found);
+  }
+
   /** Adds tests that were confirmed without a search. */
   void add(Confirmer confirmer) {
     add(

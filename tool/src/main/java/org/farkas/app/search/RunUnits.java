@@ -18,6 +18,7 @@ import org.farkas.search.Precondition;
 import org.farkas.search.assume.VerdictAssumptions;
 import org.farkas.source.CallSequence;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.RepeatedCalls;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VolatileReads;
 import org.farkas.testcase.LayoutBuilder;
@@ -84,7 +85,39 @@ public final class RunUnits {
       ShapeOptions shapes,
       Optional<String> precondition) {
     FunctionInfo unit = source().function(function).orElseThrow();
-    FunctionInfo entry = reads ? withValues(entry(unit, number)) : entry(unit, number);
+    return of(
+        unit, reads ? withValues(entry(unit, number)) : entry(unit, number), shapes, precondition);
+  }
+
+  /**
+   * Repeated calls of a function; empty if the program has no such entry, or they change nothing.
+   */
+  Optional<RunUnit> repeated(String function, ShapeOptions shapes, Optional<String> precondition) {
+    return source()
+        .function(RepeatedCalls.nameOf(function))
+        .filter(
+            _ ->
+                precondition.stream()
+                    .allMatch(
+                        name ->
+                            source()
+                                .function(CallSequence.nameOfAll(name, RepeatedCalls.STEPS))
+                                .isPresent()))
+        .filter(
+            _ ->
+                source().variables().stream()
+                    .anyMatch(
+                        each ->
+                            !each.constant()
+                                && reach(function).variables().contains(each.irName())
+                                && (each.enclosingFunction().isPresent()
+                                    || !shapes.globalsAreInputs())))
+        .map(entry -> of(source().function(function).orElseThrow(), entry, shapes, precondition));
+  }
+
+  private RunUnit of(
+      FunctionInfo unit, FunctionInfo entry, ShapeOptions shapes, Optional<String> precondition) {
+    int number = CallSequence.callsOf(entry.name());
     Optional<Precondition> meant =
         precondition
             .map(name -> Precondition.checked(source(), unit, name))
@@ -92,11 +125,11 @@ public final class RunUnits {
     UnitReach reach = reach(entry.name());
     Set<String> variables = new LinkedHashSet<>(reach.variables());
     meant.ifPresent(each -> variables.addAll(reach(each.name()).variables()));
-    if (!reads) {
+    if (!VolatileReads.isEntry(entry.name())) {
       variables.remove(VolatileReads.VALUES);
     }
     ShapeOptions promised =
-        shapes.withNotNull(NotNull.parameters(program.module().functions().get(function)));
+        shapes.withNotNull(NotNull.parameters(program.module().functions().get(unit.name())));
     return new RunUnit(
         entry, reach.functions(), variables, promised.inEachCall(unit, number), meant);
   }

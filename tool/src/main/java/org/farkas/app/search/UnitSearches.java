@@ -70,7 +70,8 @@ public final class UnitSearches {
     }
     UnitEngine.Simplification after = task.simplification();
     int calls = request.calls().of(task.function());
-    ReadSearch.Searches searches = calls > 1 ? new Sequences(calls) : new SingleCalls();
+    ReadSearch.Searches searches =
+        withRepeatedCalls(calls > 1 ? new Sequences(calls) : new SingleCalls());
     int reads = units.volatileReads(task.function());
     if (reads > 0) {
       unitTask(1, true, task.ledger(), task.budget(), List.of()); // sees that it can be run so
@@ -85,6 +86,22 @@ public final class UnitSearches {
     StrategyResult result =
         searches.simplified(false, found, after.kept().apply(found), after.budget());
     return new UnitEngine.Outcome(result, paths(result));
+  }
+
+  private ReadSearch.Searches withRepeatedCalls(ReadSearch.Searches searches) {
+    int most = request.calls().repeated(task.function());
+    return units
+        .repeated(task.function(), task.options().shapes(), task.options().precondition())
+        .filter(_ -> most > 0)
+        .<ReadSearch.Searches>map(
+            run ->
+                new RepeatingSearches(
+                    searches,
+                    unitTask(run, task.ledger(), task.budget(), List.of()),
+                    task.options().criterion(),
+                    most,
+                    this::strategy))
+        .orElse(searches);
   }
 
   private AllPathsSearch.Result allPaths(UnitTask unit, AllPathsOptions options) {
@@ -192,8 +209,16 @@ public final class UnitSearches {
   private UnitTask unitTask(
       int calls, boolean withValues, Ledger ledger, Budget budget, List<InputVector> seeds) {
     GenerateOptions options = task.options();
-    RunUnits.RunUnit run =
-        units.of(task.function(), calls, withValues, options.shapes(), options.precondition());
+    return unitTask(
+        units.of(task.function(), calls, withValues, options.shapes(), options.precondition()),
+        ledger,
+        budget,
+        seeds);
+  }
+
+  private UnitTask unitTask(
+      RunUnits.RunUnit run, Ledger ledger, Budget budget, List<InputVector> seeds) {
+    GenerateOptions options = task.options();
     return new UnitTask(
         options.paths().isPresent() ? units.module(run) : MathRanges.applied(units.module(run)),
         program.source(),

@@ -290,7 +290,7 @@ public final class TestBody {
     }
     if (returns) {
       out.blank();
-      compare(calls.results());
+      compare(calls);
       state.write(stubs);
       if (oracle.isPresent()) {
         out.line(oracle.get().statement(calls.lastResult()));
@@ -315,17 +315,12 @@ public final class TestBody {
         && test.run().returned().filter(value -> value.bits(0, Integer.SIZE) == 0).isPresent();
   }
 
-  /**
-   * Compares what the run has left.
-   *
-   * @param results the variables that hold what the calls returned, in their order
-   */
-  private void compare(List<String> results) {
+  /** Compares what the run has left. */
+  private void compare(UnitCalls calls) {
     NativeRun run = test.run();
     CType type = function.type().result();
-    for (int i = 0; i < results.size(); i++) {
-      String result = results.get(i);
-      long offset = i * type.sizeBytes();
+    for (String result : calls.results()) {
+      long offset = calls.numberOf(result) * type.sizeBytes();
       CodeText checks = new CodeText(out);
       run.returned()
           .filter(_ -> !mayReturnImplicitZero())

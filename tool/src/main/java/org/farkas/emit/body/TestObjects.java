@@ -17,11 +17,13 @@ import org.farkas.emit.values.FlexibleArrays;
 import org.farkas.emit.values.Place;
 import org.farkas.emit.values.Subobjects;
 import org.farkas.source.CType;
+import org.farkas.source.RepeatedCalls;
 import org.farkas.source.VariableInfo;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.PointerSlot;
 import org.farkas.testcase.PointerTarget;
+import org.farkas.testcase.Repetitions;
 import org.farkas.testcase.StubCall;
 
 /**
@@ -45,7 +47,7 @@ final class TestObjects {
     TestObjects objects = new TestObjects(inputs);
     Map<String, VariableInfo> fileScope = new LinkedHashMap<>();
     request.source().variables().stream()
-        .filter(v -> v.enclosingFunction().isEmpty())
+        .filter(v -> v.enclosingFunction().isEmpty() && !v.irName().equals(RepeatedCalls.TIMES))
         .forEach(v -> fileScope.put(v.irName(), v));
     for (int id = 0; id < inputs.objectCount(); id++) {
       if (inputs.object(id).origin() instanceof InputObject.Fixed fixed) {
@@ -78,7 +80,7 @@ final class TestObjects {
                 InputObject.StubOutput _ ->
                 false;
           };
-      if (root) {
+      if (root && !Repetitions.holdsTimes(inputs.object(id))) {
         objects.visit(id, names, seen);
       }
     }

@@ -18,6 +18,7 @@ import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.PointerTarget;
+import org.farkas.testcase.Repetitions;
 import org.farkas.testcase.Stop;
 
 /** The calls of the function under test that a test makes, one or a sequence. */
@@ -27,9 +28,10 @@ final class UnitCalls {
   private final TestObjects objects;
   private final Addresses addresses;
   private final List<Call> calls = new ArrayList<>();
+  private String counter = "";
 
   /** A call of the unit, and where its result stays; no name if there is none. */
-  private record Call(List<String> arguments, String result) {}
+  private record Call(List<String> arguments, String result, int times) {}
 
   private UnitCalls(
       FunctionInfo function, InputVector inputs, TestObjects objects, Addresses addresses) {
@@ -50,8 +52,11 @@ final class UnitCalls {
     boolean nothing = function.type().result() instanceof CType.Void;
     for (int i = 0; i < count; i++) {
       String name = count == 1 ? "result" : CallSequence.resultOf(i + 1);
-      all.calls.add(new Call(all.arguments(i), nothing ? "" : names.fresh(name)));
+      int times = Repetitions.times(inputs, i);
+      all.calls.add(
+          new Call(all.arguments(i), nothing || times == 0 ? "" : names.fresh(name), times));
     }
+    all.counter = all.calls.stream().anyMatch(call -> call.times() > 1) ? names.fresh("i") : "";
     return all;
   }
 
@@ -59,7 +64,16 @@ final class UnitCalls {
   void write(CodeText out) {
     String callee = SourceInclude.nameOf(function.name());
     for (Call call : calls) {
-      out.call(declared(call, callee) + callee, call.arguments(), ";");
+      // The last call of a step stands apart, because its result is checked.
+      int looped = call.result().isEmpty() && call.times() > 1 ? call.times() : call.times() - 1;
+      if (looped > 0) {
+        out.open("for (int %1$s = 0; %1$s < %2$d; %1$s++) {".formatted(counter, looped));
+        out.call((call.result().isEmpty() ? "" : "(void)") + callee, call.arguments(), ";");
+        out.close("}");
+      }
+      if (Math.max(0, looped) < call.times()) {
+        out.call(declared(call, callee) + callee, call.arguments(), ";");
+      }
     }
   }
 
@@ -86,6 +100,11 @@ final class UnitCalls {
   /** The variables that hold the results, in the order of the calls. */
   List<String> results() {
     return calls.stream().map(Call::result).filter(name -> !name.isEmpty()).toList();
+  }
+
+  /** The number from 0 of the call whose result a variable holds. */
+  int numberOf(String result) {
+    return calls.stream().map(Call::result).toList().indexOf(result);
   }
 
   String lastResult() {

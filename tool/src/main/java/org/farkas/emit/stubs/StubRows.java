@@ -1,6 +1,7 @@
 package org.farkas.emit.stubs;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,21 +60,35 @@ public final class StubRows {
     List<Initialiser.Item> rows = new ArrayList<>();
     IntPredicate declared = _ -> true;
     int last = calls.stream().mapToInt(StubCall::call).max().orElse(-1);
-    for (int i = 0; i <= last; i++) {
-      int number = i;
-      Optional<StubCall> call = calls.stream().filter(c -> c.call() == number).findFirst();
+    Map<Integer, StubCall> byNumber = new HashMap<>();
+    calls.forEach(call -> byNumber.putIfAbsent(call.call(), call));
+    for (int i = 0; i <= last; ) {
+      StubCall call = byNumber.get(i);
+      int end = i + 1;
+      while (call != null && repeats(call, byNumber.get(end))) {
+        end++;
+      }
       rows.add(
           new Initialiser.Item(
-              "",
-              call.isEmpty()
+              end > i + 1 ? "[%d ... %d]".formatted(i, end - 1) : "",
+              call == null
                   ? Initialiser.ZERO
-                  : row(stub, call.get(), inputs, addresses, declared, name + "[" + i + "]")));
+                  : row(stub, call, inputs, addresses, declared, name + "[" + i + "]")));
+      i = end;
     }
     String head = "%s %s[] = ".formatted(stub.rowType(), name);
     Initialiser all = new Initialiser.Braces(rows);
     declarations.add(head + all.layOut(indent + head.length(), indent) + ";");
     statements.add("%s = %s;".formatted(stub.plan(), name));
     statements.add("%s = %d;".formatted(stub.plannedCalls(), last + 1));
+  }
+
+  /** Repeated calls share the objects of their stubs' answers. */
+  private static boolean repeats(StubCall call, StubCall next) {
+    return next != null
+        && (call.result().isPresent() || !call.outputs().isEmpty())
+        && call.result().equals(next.result())
+        && call.outputs().equals(next.outputs());
   }
 
   private Initialiser row(

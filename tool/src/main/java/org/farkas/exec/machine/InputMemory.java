@@ -30,7 +30,7 @@ final class InputMemory {
   private final Execution x;
   private final StreamStates streams;
 
-  private static final String ONE_CALL = "one call, starting as initialised";
+  private static final String ONE_CALL = "one call, starting as initialised; try --calls";
 
   InputMemory(Execution x) {
     this.x = x;

@@ -9,6 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.farkas.emit.request.SkippedBytes;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.RepeatedCalls;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
 import org.farkas.source.VolatileReads;
@@ -73,7 +74,9 @@ public record StoredResults(SortedMap<String, Value> values) {
     }
     for (VariableInfo variable : source.variables()) {
       ObjectValue value = run.variables().get(variable.irName());
-      if (value != null && !VolatileReads.isArray(variable)) {
+      if (value != null
+          && !VolatileReads.isArray(variable)
+          && !variable.irName().equals(RepeatedCalls.TIMES)) {
         BitSet bytes = skipped.ofVariable(variable.irName()).bytes();
         words
             .of(variable.type(), value, bytes)

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import org.farkas.model.RunEnd;
 import org.farkas.source.CType;
 import org.farkas.source.CallSequence;
+import org.farkas.source.RepeatedCalls;
 import org.farkas.source.VolatileReads;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputObject;
@@ -218,7 +219,11 @@ final class SuiteFromJson {
     if (calls < 1 || calls > CallSequence.MOST_CALLS) {
       throw members.damaged("there are no tests of " + calls + " calls");
     }
-    String run = CallSequence.nameOf(members.text(node, "function"), calls);
+    String function = members.text(node, "function");
+    String run =
+        node.path("repeated").asBoolean(false)
+            ? RepeatedCalls.nameOf(function)
+            : CallSequence.nameOf(function, calls);
     return new InputLayout(
         node.path("instrumented").asBoolean(false) ? VolatileReads.nameOf(run) : run,
         members.list(node, "objects", this::object),

@@ -8,6 +8,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.TreeMap;
 import org.farkas.source.CallSequence;
+import org.farkas.source.RepeatedCalls;
 import org.farkas.source.VolatileReads;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputObject;
@@ -151,6 +152,9 @@ final class SuiteToJson {
     }
     if (CallSequence.named(layout.function()).isPresent()) {
       node.put("calls", CallSequence.callsOf(layout.function()));
+    }
+    if (RepeatedCalls.isEntry(layout.function())) {
+      node.put("repeated", true);
     }
     if (VolatileReads.isEntry(layout.function())) {
       node.put("instrumented", true);

@@ -1,0 +1,2 @@
+/** Tests that repeat calls, for state that only many calls reach. */
+package org.farkas.strategy.repeat;
