@@ -20,7 +20,7 @@ public final class UnitSelection {
   public static List<String> select(DecisionModel source, List<String> names, boolean all) {
     List<String> own = ownFunctions(source);
     if (all) {
-      return own;
+      return own.stream().filter(name -> !source.function(name).orElseThrow().helper()).toList();
     }
     if (names.isEmpty()) {
       throw DiagnosticException.user(
@@ -28,7 +28,8 @@ public final class UnitSelection {
           "no function chosen; %s defines %s".formatted(source.file(), Suggestions.listing(own)),
           "use --function NAME or --all");
     }
-    for (String name : names) {
+    List<String> resolved = names.stream().map(name -> resolved(source, name)).toList();
+    for (String name : resolved) {
       Optional<? extends SourceFunction> function = source.function(name);
       if (function.isEmpty() || function.get().fromSystemHeader()) {
         throw DiagnosticException.user(
@@ -43,7 +44,31 @@ public final class UnitSelection {
             "give the file that defines it");
       }
     }
-    return List.copyOf(new LinkedHashSet<>(names));
+    return List.copyOf(new LinkedHashSet<>(resolved));
+  }
+
+  /**
+   * The unique name of the function with this qualified name or signature; else the text itself.
+   */
+  private static String resolved(DecisionModel source, String text) {
+    if (source.function(text).isPresent()) {
+      return text;
+    }
+    String wanted = text.replace(" ", "");
+    List<? extends SourceFunction> matches =
+        source.functions().stream()
+            .filter(
+                f ->
+                    f.qualifiedName().equals(text) || f.signature().replace(" ", "").equals(wanted))
+            .toList();
+    if (matches.size() > 1) {
+      throw DiagnosticException.user(
+          "unknown-function",
+          "'%s' is overloaded in %s".formatted(text, source.file()),
+          "give one of: "
+              + String.join("; ", matches.stream().map(SourceFunction::signature).toList()));
+    }
+    return matches.isEmpty() ? text : matches.getFirst().name();
   }
 
   /** Functions with a body in the file itself, or anywhere but system headers if it has none. */

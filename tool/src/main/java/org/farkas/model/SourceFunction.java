@@ -9,6 +9,21 @@ public interface SourceFunction {
   /** The name that is unique within its {@link DecisionModel}. */
   String name();
 
+  /** The name with its scopes, which overloads share. */
+  default String qualifiedName() {
+    return name();
+  }
+
+  /** The name for readers, which tells overloads apart. */
+  default String signature() {
+    return name();
+  }
+
+  /** Whether it is tested only through its callers. */
+  default boolean helper() {
+    return false;
+  }
+
   SourceSpan where();
 
   /** Whether only code of the same file can name it. */

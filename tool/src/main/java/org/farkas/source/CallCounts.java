@@ -65,7 +65,7 @@ public record CallCounts(
   }
 
   /** The largest number of calls of any function. */
-  int most() {
+  public int most() {
     return Stream.concat(Stream.of(general), own.values().stream()).max(Integer::compare).orElse(1);
   }
 }

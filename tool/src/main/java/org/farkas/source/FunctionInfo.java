@@ -1,6 +1,7 @@
 package org.farkas.source;
 
 import java.util.List;
+import java.util.Optional;
 import org.farkas.base.SourceSpan;
 import org.farkas.model.SourceFunction;
 
@@ -19,6 +20,7 @@ import org.farkas.model.SourceFunction;
  * @param addressTaken whether its address is used other than for a direct call
  * @param inline whether it is declared {@code inline}: of one that is not file-local C may expect
  *     another definition elsewhere (C11 6.7.4p7)
+ * @param cpp present for a C++ function; name, type and parameters are then those of its entry
  */
 public record FunctionInfo(
     String name,
@@ -30,8 +32,50 @@ public record FunctionInfo(
     boolean fromSystemHeader,
     boolean addressTaken,
     boolean inline,
-    SourceSpan where)
+    SourceSpan where,
+    Optional<CppFunction> cpp)
     implements SourceFunction {
+  /** A function of C. */
+  public FunctionInfo(
+      String name,
+      String spelling,
+      CType.Function type,
+      List<Parameter> parameters,
+      boolean fileLocal,
+      boolean defined,
+      boolean fromSystemHeader,
+      boolean addressTaken,
+      boolean inline,
+      SourceSpan where) {
+    this(
+        name,
+        spelling,
+        type,
+        parameters,
+        fileLocal,
+        defined,
+        fromSystemHeader,
+        addressTaken,
+        inline,
+        where,
+        Optional.empty());
+  }
+
+  @Override
+  public String signature() {
+    return cpp.map(CppFunction::signature).orElse(name);
+  }
+
+  @Override
+  public String qualifiedName() {
+    return cpp.map(CppFunction::qualifiedName).orElse(name);
+  }
+
+  @Override
+  public boolean helper() {
+    return cpp.filter(CppFunction::helper).isPresent();
+  }
+
   /** A function that is not inline, and has one name. */
   public FunctionInfo(
       String name,
@@ -81,7 +125,8 @@ public record FunctionInfo(
         fromSystemHeader,
         taken,
         inline,
-        where);
+        where,
+        cpp);
   }
 
   /** Whether some parameter is such that C wants a pointer of another type than its own. */

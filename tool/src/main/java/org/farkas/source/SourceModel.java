@@ -96,6 +96,11 @@ public record SourceModel(
         EdgeModel.NONE);
   }
 
+  /** Whether the file is C++. */
+  public boolean isCpp() {
+    return !functions.isEmpty() && functions.getFirst().cpp().isPresent();
+  }
+
   /** Size of a data pointer on the target. */
   public int pointerBytes() {
     return dataModel.pointerBytes();

@@ -20,6 +20,7 @@ import org.farkas.app.ScratchFolder;
 import org.farkas.app.SourceRequest;
 import org.farkas.app.StoredPaths;
 import org.farkas.app.UnitEngine;
+import org.farkas.app.delivery.CppDelivery;
 import org.farkas.app.delivery.FrameworkSuite;
 import org.farkas.app.delivery.InputsFile;
 import org.farkas.app.delivery.SuiteOrder;
@@ -390,8 +391,11 @@ public final class ClangEngine implements UnitEngine {
   public Delivered deliver(Delivery delivery) {
     List<OutputFile> files = new ArrayList<>();
     try {
+      SuiteOrder order = SuiteOrder.of(delivery, program);
       Delivered programs =
-          programs(SuiteOrder.of(delivery, program), delivery.options()).delivered();
+          source().isCpp()
+              ? cppProgram(order, delivery.options())
+              : programs(order, delivery.options()).delivered();
       files.add(inputs(delivery, programs.remarks()));
       files.addAll(programs.files());
       if (delivery.options().format().filter(TestComp.class::isInstance).isPresent()) {
@@ -404,8 +408,18 @@ public final class ClangEngine implements UnitEngine {
     }
   }
 
+  private Delivered cppProgram(SuiteOrder order, GenerateOptions options) {
+    boolean stateful = !unit(order.function(), options.shapes()).variables().isEmpty();
+    return new CppDelivery(program, scratch.path())
+        .deliver(order, stateful, options.format().isPresent());
+  }
+
   @Override
   public Optional<String> remark(GenerateOptions options) {
+    if (source().isCpp()) {
+      CppDelivery.requireSupported(options.format());
+      return Optional.empty();
+    }
     return options.format().flatMap(each -> output(each, options.criterion()).remark());
   }
 

@@ -23,6 +23,9 @@ public final class ScopeCallees {
   private ScopeCallees() {}
 
   public static Set<String> of(Program program, CallGraph calls, String function) {
+    if (program.source().isCpp()) {
+      return CppCallees.of(program, calls, function);
+    }
     Set<String> callees = new LinkedHashSet<>(calls.callees(function));
     for (String library : COMPARING) {
       boolean own =

@@ -103,7 +103,7 @@ final class CheckedSources {
       }
     }
     Optional<Diagnostic> errors = errors(file);
-    if (errors.isPresent() && OldStyleC.mayExplain(errors.get())) {
+    if (errors.isPresent() && driver.language().equals("c") && OldStyleC.mayExplain(errors.get())) {
       errors = errorsAsOldStyle(file, errors.get());
     }
     if (errors.isPresent()) {

@@ -38,7 +38,7 @@ import org.farkas.source.CallSequence;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
 
-/** From a C file and its flags to a {@link Program}. */
+/** From a C or C++ file and its flags to a {@link Program}. */
 public final class ClangFrontEnd {
   private static final List<String> CPLUSPLUS =
       List.of(".cpp", ".cc", ".cxx", ".c++", ".cp", ".hpp", ".hh", ".hxx", ".tpp", ".ipp");
@@ -74,22 +74,30 @@ public final class ClangFrontEnd {
       Set<Decision.Kind> onRequest,
       CallCounts calls,
       Path scratchDir) {
-    requireC(file);
-    others.forEach(ClangFrontEnd::requireC);
-    ClangFlags given = ClangFlags.of(clangFlags);
+    requireReadable(file);
+    others.forEach(ClangFrontEnd::requireReadable);
+    if (!others.isEmpty() && (isCpp(file) || others.stream().anyMatch(ClangFrontEnd::isCpp))) {
+      throw ClangFlags.notForCpp(
+          "--with is not supported for C++ files", "test one file at a time");
+    }
+    ClangFlags given = isCpp(file) ? ClangFlags.ofCpp(clangFlags) : ClangFlags.of(clangFlags);
     ClangTools tools = ClangTools.unpacked();
     ClangDriver driver = new ClangDriver(tools.clang(), scratchDir);
     String stem = stem(file);
     Path instrumented = scratchDir.resolve(stem + ".instrumented.c");
     Path bitcode = scratchDir.resolve(stem + ".c" + BitcodeFile.SUFFIX);
     try (Background<?> _ = tools.loadLibrariesAhead()) {
+      if (isCpp(file)) {
+        return new CppFrontEnd(tools, driver.forCpp(), scratchDir)
+            .load(file, given, onRequest, calls);
+      }
       List<Path> files = Stream.concat(Stream.of(file), others.stream()).toList();
       CheckedSources sources = CheckedSources.of(files, driver, given, scratchDir);
       ClangFlags flags = sources.flags();
       ReadSource source =
           SourceReader.ofUnit(tools, driver, sources, onRequest, others.isEmpty(), calls)
               .read(file, scratchDir.resolve(stem + ".preprocessed.c"));
-      requireFunctions(file, source);
+      requireFunctions(file, source.model());
       StringBuilder text = new StringBuilder(source.instrumented());
       SourceModel model = CallSequence.added(source.model(), calls, Program::nativeName, text);
       Files.writeString(instrumented, text, StandardCharsets.ISO_8859_1);
@@ -176,7 +184,7 @@ public final class ClangFrontEnd {
     return model.function("main").filter(FunctionInfo::defined).isPresent();
   }
 
-  private static String stem(Path file) {
+  static String stem(Path file) {
     return file.getFileName().toString().replaceAll("\\.[^.]*$|[^\\w.-]", "");
   }
 
@@ -217,7 +225,7 @@ public final class ClangFrontEnd {
         StaticLocals.named(model.variables(), source.staticLocalLines(), bitcode));
   }
 
-  private static void requireC(Path file) {
+  private static void requireReadable(Path file) {
     if (Files.isDirectory(file)) {
       throw DiagnosticException.user(
           "not-a-file", file + " is a folder", "give one C file, such as " + file.resolve("x.c"));
@@ -228,17 +236,18 @@ public final class ClangFrontEnd {
     if (!Files.isReadable(file)) {
       throw DiagnosticException.user("file-unreadable", file + " can't be read", "");
     }
-    String name = file.getFileName().toString();
-    if (CPLUSPLUS.stream().anyMatch(name.toLowerCase(Locale.ROOT)::endsWith)
-        || name.endsWith(".C")
-        || name.endsWith(".H")) {
-      throw ClangFlags.cPlusPlus();
-    }
   }
 
-  private static void requireFunctions(Path file, ReadSource source) {
+  private static boolean isCpp(Path file) {
+    String name = file.getFileName().toString();
+    return CPLUSPLUS.stream().anyMatch(name.toLowerCase(Locale.ROOT)::endsWith)
+        || name.endsWith(".C")
+        || name.endsWith(".H");
+  }
+
+  static void requireFunctions(Path file, SourceModel model) {
     boolean any =
-        source.model().functions().stream()
+        model.functions().stream()
             .anyMatch(function -> function.defined() && !function.fromSystemHeader());
     if (!any) {
       throw new DiagnosticException(

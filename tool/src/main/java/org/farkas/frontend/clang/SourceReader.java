@@ -23,6 +23,7 @@ import org.farkas.frontend.clang.ast.LargeStack;
 import org.farkas.frontend.clang.ast.OriginalText;
 import org.farkas.frontend.clang.ast.TranslationUnit;
 import org.farkas.frontend.clang.ast.TranslationUnit.MacroUse;
+import org.farkas.frontend.clang.cpp.CppSource;
 import org.farkas.frontend.clang.declarations.ContainerUses;
 import org.farkas.frontend.clang.declarations.DeclarationDescriber;
 import org.farkas.frontend.clang.declarations.DeclarationReader;
@@ -144,19 +145,47 @@ final class SourceReader {
    * @param preprocessed where to put the preprocessed text
    */
   ReadSource read(Path file, Path preprocessed) throws IOException {
+    return parsed(
+        file,
+        preprocessed,
+        (text, unit) ->
+            further.none()
+                ? read(file, text, unit, Optional.empty())
+                : readWithFurther(file, preprocessed, text));
+  }
+
+  /** Reads a C++ file that has been checked to compile. */
+  CppSource readCpp(Path file, Path preprocessed) throws IOException {
+    return parsed(
+        file,
+        preprocessed,
+        (text, unit) -> {
+          try (TranslationUnit original = parse(file, sources.flagsFor(file), false)) {
+            OriginalText places = new OriginalText(unit, original, sources.overlay()::text);
+            return CppSource.read(unit, places, text, onRequest, flags);
+          }
+        });
+  }
+
+  /** Makes something of a preprocessed text and its tree. */
+  private interface Reading<T> {
+    T of(String text, TranslationUnit unit) throws IOException;
+  }
+
+  private <T> T parsed(Path file, Path preprocessed, Reading<T> reading) throws IOException {
     String raw = preprocess(file, preprocessed);
     ClangTools.loadLibraries();
     synchronized (SourceReader.class) {
       return LargeStack.call(
           () -> {
             try (PointerScope _ = new PointerScope()) {
-              return readScoped(file, preprocessed, raw);
+              return readScoped(preprocessed, raw, reading);
             }
           });
     }
   }
 
-  private ReadSource readScoped(Path file, Path preprocessed, String raw) throws IOException {
+  private <T> T readScoped(Path preprocessed, String raw, Reading<T> reading) throws IOException {
     Set<String> conflicts = new LinkedHashSet<>();
     for (int round = 0; round < MAX_ROUNDS; round++) {
       String text = PreprocessedText.of(raw, conflicts);
@@ -164,10 +193,7 @@ final class SourceReader {
       try (TranslationUnit unit = parse(preprocessed, flags.preprocessed(), true)) {
         if (!conflicts.addAll(expandedTwice(unit, text))) {
           unit.requireNoErrors();
-          if (!further.none()) {
-            return readWithFurther(file, preprocessed, text);
-          }
-          return read(file, text, unit, Optional.empty());
+          return reading.of(text, unit);
         }
       }
     }
@@ -228,7 +254,7 @@ final class SourceReader {
     List<String> arguments = new ArrayList<>();
     arguments.addAll(List.of("-resource-dir", tools.resourceDirectory().toString()));
     arguments.addAll(userFlags);
-    arguments.addAll(List.of("-w", "-x", "c", "-ferror-limit=1"));
+    arguments.addAll(List.of("-w", "-x", driver.language(), "-ferror-limit=1"));
     return TranslationUnit.parse(file, arguments, recordMacros);
   }
 

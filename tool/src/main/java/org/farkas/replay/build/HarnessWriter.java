@@ -17,6 +17,8 @@ import org.farkas.frontend.clang.Program;
 import org.farkas.source.AbiTypes;
 import org.farkas.source.CType;
 import org.farkas.source.CallSequence;
+import org.farkas.source.CppEntry;
+import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.FurtherArguments;
 import org.farkas.source.SourceModel;
@@ -64,6 +66,7 @@ final class HarnessWriter {
   }
 
   private Harness write(SortedSet<String> stubNames) {
+    text.append(source.isCpp() ? "extern \"C\" {\n" : "");
     text.append(
         """
 
@@ -94,6 +97,7 @@ final class HarnessWriter {
         writeStorage(variable);
       }
     }
+    text.append(source.isCpp() ? "}\n" : "");
     return new Harness(text.toString(), List.copyOf(stubs), unsupported);
   }
 
@@ -107,8 +111,16 @@ final class HarnessWriter {
       unsupported.put(function.name(), "it can't be called: " + omitted.get(item));
       return;
     }
+    Optional<CppFunction> cpp = function.cpp();
+    if (cpp.isPresent() && cpp.get().entry().isEmpty()) {
+      unsupported.put(
+          function.name(),
+          "%s can't be tested: %s".formatted(function.signature(), cpp.get().obstacle()));
+      return;
+    }
     String name = Program.nativeName(function.name());
-    StringBuilder call = new StringBuilder(name).append('(');
+    StringBuilder call =
+        new StringBuilder(cpp.isPresent() ? CppEntry.identifier(name) : name).append('(');
     List<CType> parameters = CallSequence.parameterTypes(function);
     for (int i = 0; i < parameters.size(); i++) {
       Optional<String> spelling = AbiTypes.spell(parameters.get(i));
@@ -129,7 +141,7 @@ final class HarnessWriter {
     }
     call.append(')');
     marker(item);
-    if (!function.fileLocal()) {
+    if (!function.fileLocal() && cpp.isEmpty()) {
       // makes an inline definition an external one (C11 6.7.4p7), so that the call links
       text.append("extern __typeof__(%s) %s;\n".formatted(name, name));
     }

@@ -43,6 +43,16 @@ public final class NativeBuild {
   private static final List<String> BUILD_FLAGS =
       List.of("-w", "-fno-pic", "-fno-pie", "-ferror-limit=0", "-mllvm", "-trap-unreachable");
 
+  /**
+   * The instrumented text defines the wrapped operators new and delete. What nobody defines gets
+   * the address 0: the machine does not go past it, and a native run ends there.
+   */
+  private static final List<String> CPP_LINK_FLAGS =
+      List.of(
+          "-Wl,--wrap=_Znwm,--wrap=_Znam,--wrap=_ZdlPv,--wrap=_ZdaPv,--wrap=_ZdlPvm,--wrap=_ZdaPvm",
+          "-Wl,--unresolved-symbols=ignore-all",
+          "-lstdc++");
+
   private static final Pattern HARNESS_ERROR =
       Pattern.compile(Harness.MARKER + "(\\S+?):\\d+:\\d+: (?:fatal )?error: (.*)");
   private static final Pattern UNDEFINED =
@@ -179,7 +189,8 @@ public final class NativeBuild {
       return compile(file, folder.resolve("unit.o"), folder);
     }
     Path assembly = folder.resolve("unit.ll");
-    ToolProcess first = compile(List.of("-x", "c", "-S", "-emit-llvm"), file, assembly, folder);
+    ToolProcess first =
+        compile(List.of("-x", language(), "-S", "-emit-llvm"), file, assembly, folder);
     if (!first.succeeded()) {
       return first;
     }
@@ -191,7 +202,11 @@ public final class NativeBuild {
   }
 
   private ToolProcess compile(Path file, Path object, Path folder) {
-    return compile(List.of("-x", "c", "-c"), file, object, folder);
+    return compile(List.of("-x", language(), "-c"), file, object, folder);
+  }
+
+  private String language() {
+    return replaySource.source().isCpp() ? "c++" : "c";
   }
 
   private ToolProcess compile(List<String> mode, Path file, Path object, Path folder) {
@@ -239,6 +254,9 @@ public final class NativeBuild {
     wrapped.forEach(name -> objects.add("-Wl,--wrap=" + name));
     if (!replaySource.companions().isEmpty()) {
       objects.add("-Wl,-z,muldefs"); // inline functions; the unit's come first
+    }
+    if (replaySource.source().isCpp()) {
+      objects.addAll(CPP_LINK_FLAGS);
     }
     return new LinkCommand(replaySource.clang(), targetFlags(replaySource.flags()))
         .runWithAtomics(objects, folder.resolve(EXECUTABLE), folder.resolve("linker.txt"));

@@ -38,7 +38,7 @@ public final class SourceListing {
   }
 
   private void summary(List<String> functions) {
-    int width = functions.stream().mapToInt(String::length).max().orElse(0);
+    int width = functions.stream().map(this::signature).mapToInt(String::length).max().orElse(0);
     width = Math.max(width, "function".length());
     String left = "%-" + width + "s  %9s  %10s%s";
     line(style.bold(left.formatted("", "", "", heads(0)).stripTrailing()));
@@ -49,8 +49,13 @@ public final class SourceListing {
       String targets =
           Criterion.ALL.stream().map(c -> count(c, name)).collect(Collectors.joining());
       line(
-          ("%-" + width + "s  %9d  %10d%s").formatted(name, decisions.size(), conditions, targets));
+          ("%-" + width + "s  %9d  %10d%s")
+              .formatted(signature(name), decisions.size(), conditions, targets));
     }
+  }
+
+  private String signature(String name) {
+    return source.function(name).orElseThrow().signature();
   }
 
   /** One of the two lines that hold the criteria's names. */
@@ -102,7 +107,7 @@ public final class SourceListing {
     line(
         "%s%s, %s"
             .formatted(
-                style.bold(function.name()),
+                style.bold(function.signature()),
                 function.fileLocal() ? " (static)" : "",
                 function.where()));
     decisions.forEach(this::decision);

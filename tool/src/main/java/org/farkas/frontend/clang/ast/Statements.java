@@ -34,13 +34,20 @@ public final class Statements {
    * @param text the preprocessed text
    */
   public static List<Statement> within(AstNode node, String text) {
+    return within(node, text, 1);
+  }
+
+  /** The same where an {@code if} may have more than its condition before its first branch. */
+  public static List<Statement> within(AstNode node, String text, int firstBranch) {
     Statements statements = new Statements(text);
     List<AstNode> children = node.children();
     switch (node.kind()) {
       case CXCursor_CompoundStmt -> children.forEach(each -> statements.add(each, false));
       case CXCursor_IfStmt ->
-          children.subList(1, children.size()).forEach(each -> statements.add(each, true));
-      case CXCursor_WhileStmt, CXCursor_ForStmt, CXCursor_SwitchStmt ->
+          children
+              .subList(firstBranch, children.size())
+              .forEach(each -> statements.add(each, true));
+      case CXCursor_WhileStmt, CXCursor_ForStmt, CXCursor_CXXForRangeStmt, CXCursor_SwitchStmt ->
           statements.add(node.lastChild(), true);
       case CXCursor_DoStmt -> statements.add(node.child(0), true);
       default -> {}
@@ -98,6 +105,7 @@ public final class Statements {
           CXCursor_WhileStmt,
           CXCursor_DoStmt,
           CXCursor_ForStmt,
+          CXCursor_CXXForRangeStmt,
           CXCursor_SwitchStmt,
           CXCursor_ReturnStmt,
           CXCursor_BreakStmt,
@@ -123,10 +131,12 @@ public final class Statements {
   /** Empty if what ends it is not found. */
   private OptionalInt end(AstNode node) {
     return switch (node.kind()) {
-      case CXCursor_CompoundStmt, CXCursor_NullStmt -> OptionalInt.of(node.end());
+      case CXCursor_CompoundStmt, CXCursor_NullStmt, CXCursor_CXXTryStmt ->
+          OptionalInt.of(node.end());
       case CXCursor_IfStmt,
           CXCursor_WhileStmt,
           CXCursor_ForStmt,
+          CXCursor_CXXForRangeStmt,
           CXCursor_SwitchStmt,
           CXCursor_LabelStmt,
           CXCursor_CaseStmt,

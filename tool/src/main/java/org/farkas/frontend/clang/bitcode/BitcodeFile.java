@@ -28,6 +28,9 @@ public final class BitcodeFile implements AutoCloseable {
   /** How the files' names end, behind the name of the C file. */
   public static final String SUFFIX = ".bc";
 
+  /** How the name ends if the source is C++. */
+  public static final String CPP_SUFFIX = ".cpp" + SUFFIX;
+
   private static final String TEXT_SUFFIX = ".ll";
   private static final byte[] MAGIC = {'B', 'C', (byte) 0xC0, (byte) 0xDE};
 

@@ -14,6 +14,7 @@ import org.bytedeco.llvm.LLVM.LLVMValueRef;
 import org.bytedeco.llvm.global.LLVM;
 import org.farkas.base.DiagnosticException;
 import org.farkas.frontend.clang.link.ModuleLinker;
+import org.farkas.frontend.clang.lowering.CppLowering;
 import org.farkas.frontend.clang.text.Columns;
 import org.farkas.ir.Function;
 import org.farkas.ir.Global;
@@ -113,6 +114,9 @@ public final class BitcodeReader {
     try (PointerScope _ = new PointerScope();
         BitcodeFile file = BitcodeFile.load(path)) {
       TypeReader types = new TypeReader(LLVM.LLVMGetModuleDataLayout(file.module()));
+      if (path.toString().endsWith(BitcodeFile.CPP_SUFFIX)) {
+        CppLowering.apply(file.module());
+      }
       CompilerKnowledge.resolve(file.module(), types);
       Promises.check(file);
       Lowering.apply(file);
@@ -158,6 +162,7 @@ public final class BitcodeReader {
     for (LLVMValueRef function : Llvm.functions(file.module())) {
       boolean hidden =
           context.uninitialised().isMarker(function)
+              || Llvm.name(function).startsWith(CppLowering.UNSUPPORTED)
               || Intrinsics.withoutMeaning(Llvm.name(function));
       if (!hidden) {
         Function read = FunctionReader.read(context, function);

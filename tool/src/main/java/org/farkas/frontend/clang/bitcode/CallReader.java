@@ -7,6 +7,7 @@ import org.bytedeco.javacpp.SizeTPointer;
 import org.bytedeco.llvm.LLVM.LLVMValueRef;
 import org.bytedeco.llvm.global.LLVM;
 import org.farkas.base.SourceSpan;
+import org.farkas.frontend.clang.lowering.CppLowering;
 import org.farkas.ir.Instruction;
 import org.farkas.ir.Type;
 import org.farkas.ir.Value;
@@ -33,6 +34,11 @@ final class CallReader {
     LLVMValueRef callee = LLVM.LLVMGetCalledValue(call);
     if (Llvm.exists(LLVM.LLVMIsAInlineAsm(callee))) {
       assembler(call, callee, out);
+      return;
+    }
+    String name = Llvm.name(callee);
+    if (name.startsWith(CppLowering.UNSUPPORTED)) {
+      out.add(function.unsupported(call, name.substring(CppLowering.UNSUPPORTED.length())));
       return;
     }
     String intrinsic = Intrinsics.name(call);

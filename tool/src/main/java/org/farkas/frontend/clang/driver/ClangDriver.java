@@ -33,15 +33,31 @@ public final class ClangDriver {
   private final Path clang;
   private final Path scratch;
   private final long timeoutMillis;
+  private final String language;
 
   public ClangDriver(Path clang, Path scratch) {
     this(clang, scratch, TIMEOUT_MILLIS);
   }
 
   ClangDriver(Path clang, Path scratch, long timeoutMillis) {
+    this(clang, scratch, timeoutMillis, "c");
+  }
+
+  private ClangDriver(Path clang, Path scratch, long timeoutMillis, String language) {
+    this.language = language;
     this.clang = clang;
     this.scratch = scratch;
     this.timeoutMillis = timeoutMillis;
+  }
+
+  /** A driver that reads every file as C++. */
+  public ClangDriver forCpp() {
+    return new ClangDriver(clang, scratch, timeoutMillis, "c++");
+  }
+
+  /** The language, as {@code -x} names it. */
+  public String language() {
+    return language;
   }
 
   /** Compiles the user's file and drops the result: all of the user's errors appear here. */
@@ -50,7 +66,7 @@ public final class ClangDriver {
         new ArrayList<>(List.of("sh", "-c", WITH_SMALL_STACK, "sh", clang.toString()));
     command.addAll(flags);
     command.addAll(COMMON);
-    command.addAll(List.of("-O0", "-c", "-emit-llvm", "-o", "/dev/null", "-x", "c"));
+    command.addAll(List.of("-O0", "-c", "-emit-llvm", "-o", "/dev/null", "-x", language));
     command.add(argument(file));
     run(command);
   }
@@ -68,7 +84,7 @@ public final class ClangDriver {
     if (keepSystemIncludes) {
       command.add("-fkeep-system-includes");
     }
-    command.addAll(List.of("-o", output.toString(), "-x", "c", argument(file)));
+    command.addAll(List.of("-o", output.toString(), "-x", language, argument(file)));
     run(command);
   }
 
@@ -78,7 +94,7 @@ public final class ClangDriver {
     List<String> command = new ArrayList<>(List.of(clang.toString()));
     command.addAll(flags);
     command.addAll(COMMON);
-    command.addAll(List.of("-E", "-fkeep-system-includes", "-x", "c", argument(file)));
+    command.addAll(List.of("-E", "-fkeep-system-includes", "-x", language, argument(file)));
     Files.write(output, new byte[0]);
     try {
       // After an error clang deletes a file named with -o, so it writes to standard output.
@@ -104,7 +120,7 @@ public final class ClangDriver {
       command.addAll(BuildSettings.SANITIZER_FLAGS);
     }
     defines.forEach(define -> command.add("-D" + define));
-    command.addAll(List.of("-o", output.toString(), "-x", "c", argument(text)));
+    command.addAll(List.of("-o", output.toString(), "-x", language, argument(text)));
     run(command);
   }
 

@@ -125,6 +125,23 @@ public record ClangFlags(
     return new ClangFlags(original, preprocessed, charset);
   }
 
+  /** Sorts the flags of a C++ file. Compilers differ in their default standard, so one is named. */
+  public static ClangFlags ofCpp(List<String> flags) {
+    List<String> others = new ArrayList<>();
+    String standard = "-std=gnu++17";
+    for (int i = 0; i < flags.size(); i++) {
+      String flag = flags.get(i);
+      if (flag.matches("-?-std=.*")) {
+        standard = flag;
+      } else if (flag.equals("-x") && value(flags, i).equals("c++")) {
+        i++;
+      } else if (!flag.equals("-xc++")) {
+        others.add(flag);
+      }
+    }
+    return of(others).with(List.of(standard));
+  }
+
   /** Adds flags to both lists. */
   public ClangFlags with(List<String> more) {
     return new ClangFlags(
@@ -174,9 +191,14 @@ public record ClangFlags(
     }
   }
 
-  public static DiagnosticException cPlusPlus() {
+  private static DiagnosticException cPlusPlus() {
+    return notForCpp("C++ flags for a C file are not supported", "name the file *.cpp");
+  }
+
+  /** The refusal of something that works for C only. */
+  public static DiagnosticException notForCpp(String message, String advice) {
     return new DiagnosticException(
-        Diagnostic.of(Category.UNSUPPORTED, "cplusplus", "C++ is not supported yet", ""));
+        Diagnostic.of(Category.UNSUPPORTED, "cplusplus", message, advice));
   }
 
   private static DiagnosticException badFlag(String message) {

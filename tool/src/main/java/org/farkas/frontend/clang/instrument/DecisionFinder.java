@@ -82,7 +82,9 @@ public final class DecisionFinder {
   private final Set<Extent> statementsDone = new HashSet<>();
   private final RequestedMarks requested = new RequestedMarks(decisions, conditions, sites);
   private Consumer<AstNode> observer = _ -> {};
+  private final List<String> skipped = new ArrayList<>();
   private String function = "";
+  private boolean cpp;
 
   private record Extent(int start, int end) {}
 
@@ -101,6 +103,19 @@ public final class DecisionFinder {
     this.original = original;
     this.preprocessed = preprocessed;
     this.switchReader = new SwitchReader(original);
+  }
+
+  /** A finder for a C++ text. Lambdas and local classes count as parts of their function. */
+  public static DecisionFinder ofCpp(
+      OriginalText original, String preprocessed, Set<Decision.Kind> onRequest) {
+    DecisionFinder finder = new DecisionFinder(original, preprocessed, onRequest, false);
+    finder.cpp = true;
+    return finder;
+  }
+
+  /** A note for each decision that cannot be marked. */
+  public List<String> skipped() {
+    return skipped;
   }
 
   public List<Decision> decisions() {
@@ -135,9 +150,14 @@ public final class DecisionFinder {
     function = name;
     foldedOperations.startFunction();
     volatileAccesses.ifPresent(each -> each.startFunction(declaration));
-    for (AstNode child : declaration.children()) {
+    for (AstNode child : cpp ? CppSyntax.code(declaration) : declaration.children()) {
       if (child.kind() == CXCursor_CompoundStmt) {
         entry(declaration, child);
+        visit(child);
+      } else if (cpp) {
+        if (child.kind() == CXCursor_CXXTryStmt) {
+          entry(declaration, child.child(0));
+        }
         visit(child);
       }
     }
@@ -161,7 +181,12 @@ public final class DecisionFinder {
     foldedOperations.look(node);
     volatileAccesses.ifPresent(each -> each.look(node));
     if (onRequest.contains(Decision.Kind.STATEMENT)) {
-      Statements.within(node, preprocessed).forEach(this::statement);
+      int branch =
+          cpp && node.kind() == CXCursor_IfStmt ? CppSyntax.firstBranch(node, preprocessed) : 1;
+      Statements.within(node, preprocessed, branch).forEach(this::statement);
+    }
+    if (cpp && visitCpp(node)) {
+      return;
     }
     switch (node.kind()) {
       case CXCursor_IfStmt -> {
@@ -210,6 +235,67 @@ public final class DecisionFinder {
     }
   }
 
+  /** Returns false for a node that is visited as in C. */
+  private boolean visitCpp(AstNode node) {
+    int kind = node.kind();
+    if (kind == CXCursor_IfStmt) {
+      visitCppIf(node);
+      return true;
+    }
+    if (kind == CXCursor_ConditionalOperator
+        && node.child(1).truthValue().isPresent()
+        && node.child(2).truthValue().isPresent()) {
+      // Clang evaluates both constants whatever the condition is, so marks in them would lie.
+      decision(node, node.child(0), Decision.Kind.CONDITIONAL_OPERATOR, false);
+      return true;
+    }
+    if (Expressions.elvis(node)) {
+      skipped.add(
+          original.where(node) + ": warning: GNU a ?: b is not supported, and has no targets");
+      return true;
+    }
+    boolean headed =
+        kind == CXCursor_WhileStmt || kind == CXCursor_ForStmt || kind == CXCursor_SwitchStmt;
+    if (headed && CppSyntax.declaresCondition(node)) {
+      skip(node, "a declaration as the condition of a loop or switch");
+      return true;
+    }
+    if (kind == CXCursor_SwitchStmt && !CppSyntax.concreteSwitch(node)) {
+      skip(node, "a switch that depends on a template parameter");
+      return true;
+    }
+    Optional<List<AstNode>> evaluated = CppSyntax.evaluated(node);
+    evaluated.ifPresent(children -> children.forEach(this::visit));
+    return evaluated.isPresent();
+  }
+
+  private void skip(AstNode statement, String what) {
+    skipped.add(
+        "%s: warning: %s is not supported, and has no targets"
+            .formatted(original.where(statement), what));
+    visitFrom(statement, 0);
+  }
+
+  private void visitCppIf(AstNode node) {
+    int branch = CppSyntax.firstBranch(node, preprocessed);
+    boolean declares = CppSyntax.declaresCondition(node);
+    if (declares && branch > 2) {
+      skip(node, "a declaration as the condition after an initialiser");
+      return;
+    }
+    if (!CppSyntax.compileTime(node, preprocessed)) {
+      int outermost = sites.size();
+      node.children().subList(0, branch - 1).forEach(this::visit);
+      int first = sites.size();
+      decision(node, node.child(branch - 1), Decision.Kind.IF, false);
+      if (declares && sites.size() > first && sites.get(first) instanceof Site.Condition it) {
+        sites.remove(first); // it encloses the sites of the initialiser, so it comes before them
+        sites.add(outermost, Instrumenter.afterDeclaration(it.id(), node.child(0)));
+      }
+    }
+    visitFrom(node, branch);
+  }
+
   private void visitFrom(AstNode node, int first) {
     List<AstNode> children = node.children();
     for (int i = first; i < children.size(); i++) {
@@ -229,9 +315,12 @@ public final class DecisionFinder {
   }
 
   private void visitSwitch(AstNode node) {
-    AstNode operand = node.child(0);
+    AstNode operand = node.child(node.children().size() - 2);
     if (!original.spelledInSystemHeader(node) && !Expressions.constant(operand)) {
-      sites.add(new Site.Switch(switches.size(), operand.start(), operand.end()));
+      sites.add(
+          cpp && operand.canonicalTypeKind() == CXType_Enum
+              ? Instrumenter.scopedSwitch(switches.size(), operand)
+              : new Site.Switch(switches.size(), operand.start(), operand.end()));
       switches.add(switchReader.read(switches.size(), function, node));
       switchesByOperand.put(operand.start(), switches.getLast());
     }

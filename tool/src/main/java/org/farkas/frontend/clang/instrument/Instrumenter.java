@@ -44,6 +44,21 @@ public final class Instrumenter {
       "extern int __farkas_condition(int); extern int __farkas_begin(int); "
           + "extern int __farkas_end(int); extern void __farkas_switch(int, long long);\n";
 
+  private static final String CPP_TRUTH = "((static_cast<bool>(";
+
+  /** The marks are macros here, so that constant expressions may contain them. */
+  private static final String CPP_DECLARATIONS =
+      """
+      #define __farkas_mark(call, value) (__builtin_is_constant_evaluated() ? (value) : call)
+      #define __farkas_condition(i) __farkas_mark(__farkas_condition(i), 0)
+      #define __farkas_begin(i) __farkas_mark(__farkas_begin(i), 0)
+      #define __farkas_end(i) __farkas_mark(__farkas_end(i), 0)
+      #define __farkas_switch(i, value) __farkas_mark(__farkas_switch(i, value), (void)0)
+      #define _Bool bool
+      #define main %s
+      """
+          .formatted(BuildSettings.RENAMED_MAIN);
+
   /**
    * A change of the text at an offset.
    *
@@ -108,8 +123,54 @@ public final class Instrumenter {
     }
     namesOfMain.stream().distinct().forEach(instrumenter::renameMain);
     definitions.forEach(instrumenter::keep);
-    String instrumented = instrumenter.apply(declared);
+    String instrumented = instrumenter.apply(DECLARATIONS + declared);
     return new Instrumented(instrumented, new Columns(text, instrumented, instrumenter.origins));
+  }
+
+  /** Instruments a C++ text. */
+  public static Instrumented instrumentCpp(String text, List<Site> sites) {
+    Instrumenter instrumenter = new Instrumenter(text, 0);
+    for (int i = 0; i < sites.size(); i++) {
+      instrumenter.wrap(forCpp(sites.get(i)), i + 1);
+    }
+    String marks = DECLARATIONS.replace(");", ") noexcept;");
+    String instrumented = instrumenter.apply("extern \"C\" { " + marks + "}\n" + CPP_DECLARATIONS);
+    return new Instrumented(instrumented, new Columns(text, instrumented, instrumenter.origins));
+  }
+
+  private static Site forCpp(Site site) {
+    return switch (site) {
+      case Site.Condition(int id, int start, int end, Site.Wrapping wrapping)
+          when wrapping == Site.Wrapping.TRUTH ->
+          new Site.Text(start, end, CPP_TRUTH, cppOutcome("condition", id));
+      case Site.Decision(int id, int start, int end) ->
+          new Site.Text(
+              start, end, CPP_TRUTH + "(__farkas_begin(" + id + "), ", ")" + cppOutcome("end", id));
+      default -> site;
+    };
+  }
+
+  /** Not {@code ?:}, of which clang evaluates both operands if they are constant expressions. */
+  private static String cppOutcome(String function, int id) {
+    return ") && (__farkas_%1$s(%2$d), true)) || (__farkas_%1$s(%3$d), false))"
+        .formatted(function, 2 * id + 1, 2 * id);
+  }
+
+  /**
+   * Turns the declaration in {@code if (T x = e)} into an initialiser before a marked condition.
+   */
+  static Site afterDeclaration(int condition, AstNode variable) {
+    String marked = "; " + CPP_TRUTH + variable.spelling() + cppOutcome("condition", condition);
+    return new Site.Text(variable.start(), variable.end(), "", marked);
+  }
+
+  /** Marks a switch on an {@code enum class}, which is not promoted. */
+  static Site scopedSwitch(int id, AstNode operand) {
+    return new Site.Text(
+        operand.start(),
+        operand.end(),
+        "({ auto __farkas_s%d = (".formatted(id),
+        "); __farkas_switch(%1$d, (long long)__farkas_s%1$d); __farkas_s%1$d; })".formatted(id));
   }
 
   /**
@@ -199,7 +260,7 @@ public final class Instrumenter {
 
   private String apply(String declared) {
     edits.sort(Comparator.comparingInt(Edit::offset).thenComparingInt(Edit::rank));
-    StringBuilder out = new StringBuilder(text.length() * 2).append(DECLARATIONS).append(declared);
+    StringBuilder out = new StringBuilder(text.length() * 2).append(declared);
     int at = 0;
     for (Edit edit : edits) {
       origins.put(out.length(), at);

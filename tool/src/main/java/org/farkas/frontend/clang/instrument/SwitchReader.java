@@ -25,7 +25,7 @@ final class SwitchReader {
 
   SwitchInfo read(int id, String function, AstNode statement) {
     // clang has promoted the operand: its implicit cast has the promoted type
-    AstNode operand = statement.child(0);
+    AstNode operand = statement.child(statement.children().size() - 2);
     CXType type = clang_getCanonicalType(operand.type());
     SourceSpan where = original.where(Expressions.withoutParentheses(operand));
     int widthBits = (int) (8 * clang_Type_getSizeOf(type));
@@ -49,6 +49,8 @@ final class SwitchReader {
                 clang_getEnumDeclIntegerType(clang_getTypeDeclaration(canonical)))
             : canonical;
     return switch (type.kind()) {
+      case CXType_Char_S, CXType_SChar, CXType_Short ->
+          true; // scoped enumerations are not promoted
       case CXType_Int, CXType_Long, CXType_LongLong, CXType_Int128 -> true;
       default -> false;
     };

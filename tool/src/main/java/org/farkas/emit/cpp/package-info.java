@@ -1,0 +1,2 @@
+/** Suites for C++ functions, in GoogleTest or without a framework. */
+package org.farkas.emit.cpp;

@@ -1,0 +1,138 @@
+package org.farkas.frontend.clang;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.farkas.base.DiagnosticException;
+import org.farkas.exec.library.LibraryModels;
+import org.farkas.frontend.clang.bitcode.BitcodeFile;
+import org.farkas.frontend.clang.bitcode.BitcodeReader;
+import org.farkas.frontend.clang.cpp.CppSource;
+import org.farkas.frontend.clang.driver.ClangDriver;
+import org.farkas.frontend.clang.driver.ClangFlags;
+import org.farkas.frontend.clang.driver.ClangTools;
+import org.farkas.frontend.clang.link.ModuleLinker;
+import org.farkas.frontend.clang.link.SettableVariables;
+import org.farkas.ir.Module;
+import org.farkas.model.Decision;
+import org.farkas.source.CallCounts;
+import org.farkas.source.SourceModel;
+import org.farkas.source.VariableInfo;
+import org.jspecify.annotations.NullMarked;
+
+/** From a C++ file to a {@link Program} whose functions are its {@link CppEntry entries}. */
+@NullMarked
+final class CppFrontEnd {
+  private static final Set<Decision.Kind> MARKS =
+      Set.of(Decision.Kind.ENTRY, Decision.Kind.VALUE, Decision.Kind.STATEMENT);
+
+  /** With it, libstdc++ compiles all of std::string into the program, and checks preconditions. */
+  private static final List<String> LIBRARY_FLAGS = List.of("-D_GLIBCXX_ASSERTIONS");
+
+  private final ClangTools tools;
+  private final ClangDriver driver;
+  private final Path scratch;
+
+  CppFrontEnd(ClangTools tools, ClangDriver driver, Path scratch) {
+    this.tools = tools;
+    this.driver = driver;
+    this.scratch = scratch;
+  }
+
+  Program load(Path file, ClangFlags given, Set<Decision.Kind> onRequest, CallCounts calls)
+      throws IOException {
+    requireSupported(onRequest, calls);
+    CheckedSources sources = CheckedSources.of(List.of(file), driver, given, scratch);
+    String stem = ClangFrontEnd.stem(file);
+    CppSource source =
+        SourceReader.ofUnit(tools, driver, sources, onRequest, true, calls)
+            .readCpp(file, scratch.resolve(stem + ".preprocessed.cpp"));
+    ClangFrontEnd.requireFunctions(file, source.model(file));
+    Path instrumented = scratch.resolve(stem + ".instrumented.cpp");
+    Path bitcode = scratch.resolve(stem + BitcodeFile.CPP_SUFFIX);
+    List<String> flags = sources.flags().with(LIBRARY_FLAGS).preprocessed();
+    compile(source, instrumented, flags, bitcode);
+    Module module =
+        BitcodeReader.link(
+                List.of(bitcode),
+                List.of(source.columns()),
+                ModuleLinker.Inline.NONE,
+                missing -> LibraryBitcode.files(tools, given.original(), missing))
+            .module();
+    return new Program(
+        settled(source.model(file), module),
+        file,
+        instrumented,
+        List.of(),
+        sources.flags().forSuites(),
+        flags,
+        tools.clang(),
+        List.of(bitcode),
+        module,
+        Stream.concat(sources.notes().stream(), source.notes().stream()).toList(),
+        sources.clangRefusal());
+  }
+
+  private static void requireSupported(Set<Decision.Kind> onRequest, CallCounts calls) {
+    if (!MARKS.containsAll(onRequest)) {
+      throw ClangFlags.notForCpp(
+          "data-flow, boundary and postcondition targets are not supported for C++",
+          "use another criterion, such as branch or mcdc");
+    }
+    if (calls.most() > 1
+        || calls.volatileReads() > 0
+        || !calls.further().none()
+        || !calls.preconditions().isEmpty()) {
+      throw ClangFlags.notForCpp(
+          "--calls, --precondition, --volatile-reads and variable arguments are not supported for"
+              + " C++",
+          "remove the option");
+    }
+  }
+
+  /** An entry that clang refuses, for a private type say, is left out. */
+  private void compile(CppSource source, Path instrumented, List<String> flags, Path bitcode)
+      throws IOException {
+    while (true) {
+      Files.writeString(instrumented, source.text(), StandardCharsets.ISO_8859_1);
+      try {
+        driver.compileToBitcode(instrumented, flags, List.of("FARKAS_BITCODE"), bitcode);
+        return;
+      } catch (DiagnosticException e) {
+        if (!e.diagnostic().code().equals("compile-error")) {
+          throw e;
+        }
+        if (!source.dropEntry(e.diagnostic())) {
+          throw ClangFlags.notForCpp(
+              "this C++ code cannot be instrumented: %s: %s"
+                  .formatted(e.diagnostic().where(), e.diagnostic().message()),
+              "move the functions to be tested to a file without this code");
+        }
+      }
+    }
+  }
+
+  /** Mutable variables that tests cannot set are hidden, so that no proof rests on their values. */
+  private static SourceModel settled(SourceModel model, Module module) {
+    List<VariableInfo> inputs =
+        model.variables().stream()
+            .filter(each -> module.globals().containsKey(each.irName()))
+            .toList();
+    Set<String> hidden = new LinkedHashSet<>();
+    module.globals().values().stream()
+        .filter(
+            each ->
+                !each.constant()
+                    && !LibraryModels.owns(each.name())
+                    && !each.name().contains("__farkas_"))
+        .forEach(each -> hidden.add(each.name()));
+    inputs.forEach(each -> hidden.remove(each.irName()));
+    return SettableVariables.settled(
+        model.withVariables(inputs).linkedWith(Set.of(), hidden), module);
+  }
+}

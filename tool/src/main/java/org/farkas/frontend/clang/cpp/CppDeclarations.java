@@ -1,0 +1,146 @@
+package org.farkas.frontend.clang.cpp;
+
+import static org.bytedeco.llvm.global.clang.CXCursor_CXXMethod;
+import static org.bytedeco.llvm.global.clang.CXCursor_CXXTryStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_ClassDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_ClassTemplate;
+import static org.bytedeco.llvm.global.clang.CXCursor_ClassTemplatePartialSpecialization;
+import static org.bytedeco.llvm.global.clang.CXCursor_CompoundStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_Constructor;
+import static org.bytedeco.llvm.global.clang.CXCursor_ConversionFunction;
+import static org.bytedeco.llvm.global.clang.CXCursor_Destructor;
+import static org.bytedeco.llvm.global.clang.CXCursor_FriendDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_FunctionDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_FunctionTemplate;
+import static org.bytedeco.llvm.global.clang.CXCursor_LinkageSpec;
+import static org.bytedeco.llvm.global.clang.CXCursor_Namespace;
+import static org.bytedeco.llvm.global.clang.CXCursor_StructDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_UnionDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_VarDecl;
+import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isDefaulted;
+import static org.bytedeco.llvm.global.clang.clang_Cursor_getMangling;
+import static org.bytedeco.llvm.global.clang.clang_Cursor_isNull;
+import static org.bytedeco.llvm.global.clang.clang_getCursorSemanticParent;
+import static org.bytedeco.llvm.global.clang.clang_getCursorUSR;
+import static org.bytedeco.llvm.global.clang.clang_getSpecializedCursorTemplate;
+import static org.bytedeco.llvm.global.clang.clang_isDeclaration;
+
+import java.lang.foreign.Linker;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.bytedeco.llvm.clang.CXCursor;
+import org.farkas.exec.library.LibraryModels;
+import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.TranslationUnit;
+import org.jspecify.annotations.NullMarked;
+
+/** The functions and variables that the user's text declares, in all namespaces and classes. */
+@NullMarked
+final class CppDeclarations {
+  private final List<AstNode> definitions = new ArrayList<>();
+  private final List<AstNode> variables = new ArrayList<>();
+  private final Map<String, Set<String>> overloads = new HashMap<>();
+  private final Set<String> taken = new HashSet<>();
+
+  CppDeclarations(TranslationUnit unit) {
+    unit.topLevel().forEach(this::add);
+  }
+
+  private void add(AstNode node) {
+    if (!node.usersText()) {
+      return;
+    }
+    switch (node.kind()) {
+      case CXCursor_Namespace,
+          CXCursor_LinkageSpec,
+          CXCursor_ClassDecl,
+          CXCursor_StructDecl,
+          CXCursor_UnionDecl,
+          CXCursor_ClassTemplate,
+          CXCursor_ClassTemplatePartialSpecialization,
+          CXCursor_FriendDecl ->
+          node.children().forEach(this::add);
+      case CXCursor_FunctionDecl,
+          CXCursor_CXXMethod,
+          CXCursor_Constructor,
+          CXCursor_Destructor,
+          CXCursor_ConversionFunction,
+          CXCursor_FunctionTemplate ->
+          addFunction(node);
+      case CXCursor_VarDecl -> {
+        variables.add(node);
+        taken.add(node.spelling());
+      }
+      default -> {}
+    }
+  }
+
+  private void addFunction(AstNode node) {
+    overloads
+        .computeIfAbsent(CppNames.qualified(node.cursor()), _ -> new HashSet<>())
+        .add(clang_getCursorUSR(node.cursor()).getString());
+    taken.add(symbol(node));
+    boolean body =
+        node.children().stream()
+            .anyMatch(
+                each -> each.kind() == CXCursor_CompoundStmt || each.kind() == CXCursor_CXXTryStmt);
+    if (body && clang_CXXMethod_isDefaulted(node.cursor()) == 0) {
+      definitions.add(node);
+    }
+  }
+
+  /** The functions with a body, in the order of the text. */
+  List<AstNode> definitions() {
+    return definitions;
+  }
+
+  List<AstNode> variables() {
+    return variables;
+  }
+
+  boolean overloaded(CXCursor function) {
+    return function.kind() == CXCursor_Constructor
+        || overloads.getOrDefault(CppNames.qualified(function), Set.of()).size() > 1;
+  }
+
+  /** A new name for a function's entry, which is no symbol of the file or of the C library. */
+  String entryName(AstNode function) {
+    String stem = CppNames.identifier(CppNames.qualified(function.cursor()));
+    boolean reserved =
+        stem.isEmpty()
+            || Linker.nativeLinker().defaultLookup().find(stem).isPresent()
+            || LibraryModels.treatment(stem) != LibraryModels.Treatment.STUB;
+    String name = reserved || overloaded(function.cursor()) ? stem + "_1" : stem;
+    for (int number = 1; !taken.add(name); number++) {
+      name = stem + "_" + number;
+    }
+    return name;
+  }
+
+  /** Whether a declaration is a template, a specialisation, or a part of one. */
+  static boolean templated(AstNode node) {
+    for (AstNode each = node; each != null; each = each.parent()) {
+      if (CppNames.isTemplate(each.kind())) {
+        return true;
+      }
+    }
+    CXCursor scope = node.cursor();
+    for (; clang_isDeclaration(scope.kind()) != 0; scope = clang_getCursorSemanticParent(scope)) {
+      if (CppNames.isTemplate(scope.kind())
+          || clang_Cursor_isNull(clang_getSpecializedCursorTemplate(scope)) == 0) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** The mangled name, if there is exactly one. */
+  static String symbol(AstNode node) {
+    boolean several = node.kind() == CXCursor_Constructor || node.kind() == CXCursor_Destructor;
+    return several || templated(node) ? "" : clang_Cursor_getMangling(node.cursor()).getString();
+  }
+}

@@ -1,0 +1,88 @@
+package org.farkas.frontend.clang.cpp;
+
+import static org.bytedeco.llvm.global.clang.CXCursor_ClassDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_ClassTemplate;
+import static org.bytedeco.llvm.global.clang.CXCursor_ClassTemplatePartialSpecialization;
+import static org.bytedeco.llvm.global.clang.CXCursor_FunctionTemplate;
+import static org.bytedeco.llvm.global.clang.CXCursor_LinkageSpec;
+import static org.bytedeco.llvm.global.clang.CXCursor_StructDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_UnionDecl;
+import static org.bytedeco.llvm.global.clang.CX_CXXPrivate;
+import static org.bytedeco.llvm.global.clang.CX_CXXProtected;
+import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isConst;
+import static org.bytedeco.llvm.global.clang.clang_getCXXAccessSpecifier;
+import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
+import static org.bytedeco.llvm.global.clang.clang_getCursorDisplayName;
+import static org.bytedeco.llvm.global.clang.clang_getCursorSemanticParent;
+import static org.bytedeco.llvm.global.clang.clang_getCursorSpelling;
+import static org.bytedeco.llvm.global.clang.clang_getTypeSpelling;
+import static org.bytedeco.llvm.global.clang.clang_getUnqualifiedType;
+import static org.bytedeco.llvm.global.clang.clang_isDeclaration;
+
+import org.bytedeco.llvm.clang.CXCursor;
+import org.bytedeco.llvm.clang.CXType;
+import org.jspecify.annotations.NullMarked;
+
+/** Names of declarations and types, as code at file scope can spell them. */
+@NullMarked
+final class CppNames {
+  private CppNames() {}
+
+  /** The name with its namespaces and classes. */
+  static String qualified(CXCursor declaration) {
+    String name = clang_getCursorSpelling(declaration).getString();
+    CXCursor scope = clang_getCursorSemanticParent(declaration);
+    while (clang_isDeclaration(scope.kind()) != 0) {
+      String outer = clang_getCursorSpelling(scope).getString();
+      if (scope.kind() != CXCursor_LinkageSpec && !outer.isEmpty() && !outer.startsWith("(")) {
+        name = outer + "::" + name;
+      }
+      scope = clang_getCursorSemanticParent(scope);
+    }
+    return name;
+  }
+
+  /** The qualified name with the parameters' types as they are written. */
+  static String signature(CXCursor function) {
+    String shown = clang_getCursorDisplayName(function).getString();
+    String parameters =
+        shown.substring(
+            Math.min(shown.length(), clang_getCursorSpelling(function).getString().length()));
+    return qualified(function)
+        + parameters
+        + (clang_CXXMethod_isConst(function) != 0 ? " const" : "");
+  }
+
+  static String of(CXType type) {
+    return clang_getTypeSpelling(clang_getCanonicalType(type))
+        .getString()
+        .replace("(anonymous namespace)::", "");
+  }
+
+  static String unqualified(CXType type) {
+    return of(clang_getUnqualifiedType(clang_getCanonicalType(type)));
+  }
+
+  /** A C identifier that resembles a qualified name. */
+  static String identifier(String qualified) {
+    return qualified
+        .replace("~", "destroy_")
+        .replaceAll("[^A-Za-z0-9_]+", "_")
+        .replaceAll("_$", "");
+  }
+
+  static boolean isPublic(CXCursor declaration) {
+    int access = clang_getCXXAccessSpecifier(declaration);
+    return access != CX_CXXPrivate && access != CX_CXXProtected;
+  }
+
+  static boolean isClass(int kind) {
+    return kind == CXCursor_ClassDecl || kind == CXCursor_StructDecl || kind == CXCursor_UnionDecl;
+  }
+
+  static boolean isTemplate(int kind) {
+    return kind == CXCursor_FunctionTemplate
+        || kind == CXCursor_ClassTemplate
+        || kind == CXCursor_ClassTemplatePartialSpecialization;
+  }
+}

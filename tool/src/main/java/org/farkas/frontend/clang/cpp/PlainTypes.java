@@ -1,0 +1,215 @@
+package org.farkas.frontend.clang.cpp;
+
+import static org.bytedeco.llvm.global.clang.CXCursor_CXXBaseSpecifier;
+import static org.bytedeco.llvm.global.clang.CXCursor_CXXMethod;
+import static org.bytedeco.llvm.global.clang.CXCursor_Constructor;
+import static org.bytedeco.llvm.global.clang.CXCursor_ConversionFunction;
+import static org.bytedeco.llvm.global.clang.CXCursor_Destructor;
+import static org.bytedeco.llvm.global.clang.CXCursor_EnumDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_FieldDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_FunctionTemplate;
+import static org.bytedeco.llvm.global.clang.CXCursor_LinkageSpec;
+import static org.bytedeco.llvm.global.clang.CXCursor_Namespace;
+import static org.bytedeco.llvm.global.clang.CXCursor_UnionDecl;
+import static org.bytedeco.llvm.global.clang.CXType_Bool;
+import static org.bytedeco.llvm.global.clang.CXType_ConstantArray;
+import static org.bytedeco.llvm.global.clang.CXType_Double;
+import static org.bytedeco.llvm.global.clang.CXType_Enum;
+import static org.bytedeco.llvm.global.clang.CXType_Float;
+import static org.bytedeco.llvm.global.clang.CXType_LValueReference;
+import static org.bytedeco.llvm.global.clang.CXType_LongLong;
+import static org.bytedeco.llvm.global.clang.CXType_Pointer;
+import static org.bytedeco.llvm.global.clang.CXType_Record;
+import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isVirtual;
+import static org.bytedeco.llvm.global.clang.clang_Cursor_getOffsetOfField;
+import static org.bytedeco.llvm.global.clang.clang_Cursor_isAnonymousRecordDecl;
+import static org.bytedeco.llvm.global.clang.clang_Cursor_isBitField;
+import static org.bytedeco.llvm.global.clang.clang_Location_isInSystemHeader;
+import static org.bytedeco.llvm.global.clang.clang_Type_getAlignOf;
+import static org.bytedeco.llvm.global.clang.clang_Type_getSizeOf;
+import static org.bytedeco.llvm.global.clang.clang_getArrayElementType;
+import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
+import static org.bytedeco.llvm.global.clang.clang_getCursorLocation;
+import static org.bytedeco.llvm.global.clang.clang_getCursorSemanticParent;
+import static org.bytedeco.llvm.global.clang.clang_getFieldDeclBitWidth;
+import static org.bytedeco.llvm.global.clang.clang_getNumElements;
+import static org.bytedeco.llvm.global.clang.clang_getPointeeType;
+import static org.bytedeco.llvm.global.clang.clang_getTemplateCursorKind;
+import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
+import static org.bytedeco.llvm.global.clang.clang_getUnqualifiedType;
+import static org.bytedeco.llvm.global.clang.clang_isDeclaration;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.bytedeco.llvm.clang.CXCursor;
+import org.bytedeco.llvm.clang.CXType;
+import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.CTypeReader;
+import org.farkas.frontend.clang.ast.TranslationUnit;
+import org.farkas.source.CType;
+import org.farkas.source.DataModel;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The C++ types whose values are inputs as in C: numbers, enumerations, structures with nothing but
+ * public members of such types, and arrays of and pointers to these. Every bit pattern of their
+ * members is an object that a test can build.
+ */
+@NullMarked
+final class PlainTypes {
+  private final TranslationUnit unit;
+  private final CTypeReader numbers;
+  private final boolean signedChar;
+  private final Map<String, CType.Record> records = new HashMap<>();
+
+  PlainTypes(TranslationUnit unit, DataModel model) {
+    this.signedChar = model.signedChar();
+    this.unit = unit;
+    this.numbers = new CTypeReader(unit);
+  }
+
+  /** Empty if the type is not plain. */
+  Optional<CType> read(CXType type) {
+    return plain(type, new HashSet<>()) ? Optional.of(convert(type)) : Optional.empty();
+  }
+
+  /** The name of a string class, if a parameter of this type accepts a temporary of it. */
+  static Optional<String> text(CXType parameter) {
+    boolean reference = parameter.kind() == CXType_LValueReference;
+    CXType value = reference ? clang_getPointeeType(parameter) : parameter;
+    if (reference && !CTypeReader.constant(value)) {
+      return Optional.empty();
+    }
+    return switch (CppNames.unqualified(value)) {
+      case "std::basic_string<char>" -> Optional.of("std::string");
+      case "std::basic_string_view<char>" -> Optional.of("std::string_view");
+      default -> Optional.empty();
+    };
+  }
+
+  /** The type {@code const char *}. */
+  CType characters() {
+    return new CType.Pointer(
+        new CType.Int("char", Byte.SIZE, signedChar, CType.IntKind.CHAR, 1),
+        true,
+        unit.pointerBytes());
+  }
+
+  /** The members of a class, or the constants of an enumeration. */
+  List<AstNode> members(CXType type) {
+    CXCursor declaration = clang_getTypeDeclaration(clang_getCanonicalType(type));
+    return new AstNode(unit, declaration, null, -1).children();
+  }
+
+  private boolean plain(CXType sugared, Set<String> seen) {
+    CXType type = clang_getCanonicalType(sugared);
+    return switch (type.kind()) {
+      case CXType_Pointer ->
+          clang_getPointeeType(type).kind() != CXType_ConstantArray
+              && plain(clang_getPointeeType(type), seen);
+      case CXType_ConstantArray ->
+          clang_getNumElements(type) > 0 && plain(clang_getArrayElementType(type), seen);
+      case CXType_Record -> !seen.add(CppNames.unqualified(type)) || plainRecord(type, seen);
+      case CXType_Enum -> nameable(type) && numbers.read(type) instanceof CType.Enumeration;
+      case CXType_Float, CXType_Double -> true;
+      default ->
+          type.kind() >= CXType_Bool
+              && type.kind() <= CXType_LongLong
+              && numbers.read(type) instanceof CType.Int
+              && clang_Type_getSizeOf(type) <= Long.BYTES;
+    };
+  }
+
+  /** Whether code at file scope can name a class or enumeration, and without template arguments. */
+  static boolean nameable(CXType type) {
+    CXCursor scope = clang_getTypeDeclaration(clang_getCanonicalType(type));
+    for (; clang_isDeclaration(scope.kind()) != 0; scope = clang_getCursorSemanticParent(scope)) {
+      int kind = scope.kind();
+      boolean named =
+          CppNames.isClass(kind)
+              || kind == CXCursor_EnumDecl
+              || kind == CXCursor_Namespace
+              || kind == CXCursor_LinkageSpec;
+      if (!named || !CppNames.isPublic(scope)) {
+        return false;
+      }
+    }
+    return CppNames.unqualified(type).matches("[\\w: ]+");
+  }
+
+  private boolean plainRecord(CXType type, Set<String> seen) {
+    CXCursor declaration = clang_getTypeDeclaration(type);
+    List<AstNode> members = members(type);
+    return nameable(type)
+        && declaration.kind() != CXCursor_UnionDecl
+        && clang_Location_isInSystemHeader(clang_getCursorLocation(declaration)) == 0
+        && members.stream().anyMatch(each -> each.kind() == CXCursor_FieldDecl)
+        && members.stream().allMatch(each -> plainMember(each, seen));
+  }
+
+  private boolean plainMember(AstNode member, Set<String> seen) {
+    CXCursor cursor = member.cursor();
+    return switch (member.kind()) {
+      case CXCursor_CXXBaseSpecifier, CXCursor_Constructor, CXCursor_Destructor -> false;
+      case CXCursor_FunctionTemplate -> clang_getTemplateCursorKind(cursor) != CXCursor_Constructor;
+      case CXCursor_CXXMethod, CXCursor_ConversionFunction ->
+          clang_CXXMethod_isVirtual(cursor) == 0 && !member.spelling().equals("operator=");
+      case CXCursor_FieldDecl ->
+          CppNames.isPublic(cursor)
+              && !CTypeReader.constant(member.type())
+              && plain(member.type(), seen);
+      default -> clang_Cursor_isAnonymousRecordDecl(cursor) == 0;
+    };
+  }
+
+  private CType convert(CXType sugared) {
+    CXType type = clang_getCanonicalType(sugared);
+    String name = CppNames.unqualified(type);
+    return switch (type.kind()) {
+      case CXType_Pointer -> pointerTo(clang_getPointeeType(type));
+      case CXType_ConstantArray ->
+          new CType.Array(convert(clang_getArrayElementType(type)), clang_getNumElements(type));
+      case CXType_Record -> record(type, name);
+      default -> {
+        CType number = numbers.read(clang_getUnqualifiedType(type));
+        yield number instanceof CType.Enumeration it
+            ? new CType.Enumeration(name, it.underlying(), it.constants())
+            : number;
+      }
+    };
+  }
+
+  /** A pointer to a plain type. */
+  CType.Pointer pointerTo(CXType pointee) {
+    return new CType.Pointer(convert(pointee), CTypeReader.constant(pointee), unit.pointerBytes());
+  }
+
+  private CType record(CXType type, String name) {
+    CType.Record known = records.get(name);
+    if (known != null) {
+      return known;
+    }
+    CType.Record record = new CType.Record(name, false);
+    records.put(name, record);
+    List<CType.Field> fields = new ArrayList<>();
+    for (AstNode member : members(type)) {
+      CXCursor field = member.cursor();
+      if (member.kind() == CXCursor_FieldDecl && !member.spelling().isEmpty()) {
+        int width = clang_Cursor_isBitField(field) != 0 ? clang_getFieldDeclBitWidth(field) : -1;
+        fields.add(
+            new CType.Field(
+                member.spelling(),
+                convert(member.type()),
+                clang_Cursor_getOffsetOfField(field),
+                width));
+      }
+    }
+    record.complete(clang_Type_getSizeOf(type), (int) clang_Type_getAlignOf(type), fields);
+    return record;
+  }
+}

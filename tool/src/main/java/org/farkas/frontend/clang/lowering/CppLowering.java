@@ -1,0 +1,126 @@
+package org.farkas.frontend.clang.lowering;
+
+import static org.bytedeco.llvm.global.LLVM.LLVMAliasGetAliasee;
+import static org.bytedeco.llvm.global.LLVM.LLVMGetCalledValue;
+import static org.bytedeco.llvm.global.LLVM.LLVMGetFirstGlobalAlias;
+import static org.bytedeco.llvm.global.LLVM.LLVMGetNamedFunction;
+import static org.bytedeco.llvm.global.LLVM.LLVMGetNextGlobalAlias;
+import static org.bytedeco.llvm.global.LLVM.LLVMGetOperand;
+import static org.bytedeco.llvm.global.LLVM.LLVMIsAFunction;
+import static org.bytedeco.llvm.global.LLVM.LLVMIsDeclaration;
+import static org.bytedeco.llvm.global.LLVM.LLVMRemoveCallSiteEnumAttribute;
+import static org.bytedeco.llvm.global.LLVM.LLVMRemoveEnumAttributeAtIndex;
+import static org.bytedeco.llvm.global.LLVM.LLVMReplaceAllUsesWith;
+import static org.farkas.frontend.clang.lowering.ModuleEditor.FUNCTION;
+import static org.farkas.frontend.clang.lowering.ModuleEditor.RUNTIME;
+import static org.farkas.frontend.clang.lowering.ModuleEditor.attribute;
+import static org.farkas.frontend.clang.lowering.ModuleEditor.callsOf;
+import static org.farkas.frontend.clang.lowering.ModuleEditor.chain;
+import static org.farkas.frontend.clang.lowering.ModuleEditor.exists;
+import static org.farkas.frontend.clang.lowering.ModuleEditor.instructions;
+import static org.farkas.frontend.clang.lowering.ModuleEditor.isCall;
+import static org.farkas.frontend.clang.lowering.ModuleEditor.name;
+import static org.farkas.frontend.clang.lowering.ModuleEditor.replace;
+
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.bytedeco.llvm.LLVM.LLVMModuleRef;
+import org.bytedeco.llvm.LLVM.LLVMValueRef;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Binds the C++ run-time library to its models, turns exceptions into ordinary control flow, and
+ * marks all that remains without a meaning as unsupported. The native program is not changed, so
+ * every confirmed run compares the result with the real library.
+ */
+@NullMarked
+public final class CppLowering {
+  /** A call of a function with this prefix is unsupported; the rest of the name is the reason. */
+  public static final String UNSUPPORTED = "__farkas_unsupported:";
+
+  private static final String EXCEPTION =
+      "_ZNSt\\d+(exception|bad_alloc|bad_array_new_length|(logic|runtime|domain|length|range|overflow|underflow)_error|invalid_argument|out_of_range)";
+
+  /** The models that stand for several symbols. */
+  private static final Map<Pattern, String> SHARED =
+      Map.of(
+          Pattern.compile(EXCEPTION + "D[12]Ev|_ZNSaIcE[CD][12]Ev"), "nothing",
+          Pattern.compile("_ZNSaIcEC[12]ERKS_"), "copy_nothing",
+          Pattern.compile(EXCEPTION + "C[12]E(PKc|RKNSt7__cxx1112basic_string.*|[RO]K?S_)"),
+              "exception");
+
+  /** The insertion operators of {@code std::ostream}, which return their stream. */
+  private static final Pattern OUTPUT =
+      Pattern.compile(
+          "_ZNSolsE([a-z]|PKv|PFRSoS_E)|_ZStlsI.*St13basic_ostream.*|_ZSt16__ostream_insertIc.*");
+
+  /** Promises that do not hold for a function that returns because of an exception. */
+  private static final List<String> RESULT_PROMISES =
+      List.of("nonnull", "dereferenceable", "noundef");
+
+  private final ModuleEditor editor;
+
+  private CppLowering(ModuleEditor editor) {
+    this.editor = editor;
+  }
+
+  /** Lowers a module that was compiled with {@code runtime.cpp}. */
+  public static void apply(LLVMModuleRef module) {
+    try (ModuleEditor editor = new ModuleEditor(module)) {
+      CppLowering lowering = new CppLowering(editor);
+      lowering.resolveAliases();
+      editor.functions().forEach(lowering::bind);
+      new Unwinding(editor).lower();
+      editor.functions().forEach(lowering::simplify);
+      new Unknowns(editor).mark();
+    }
+  }
+
+  private void resolveAliases() {
+    for (LLVMValueRef alias :
+        chain(LLVMGetFirstGlobalAlias(editor.module), each -> LLVMGetNextGlobalAlias(each))) {
+      if (exists(LLVMIsAFunction(LLVMAliasGetAliasee(alias)))) {
+        LLVMReplaceAllUsesWith(alias, LLVMAliasGetAliasee(alias));
+      }
+    }
+  }
+
+  private void bind(LLVMValueRef function) {
+    String name = name(function);
+    String modelName =
+        SHARED.entrySet().stream()
+            .filter(each -> each.getKey().matcher(name).matches())
+            .map(Map.Entry::getValue)
+            .findFirst()
+            .orElse(name);
+    LLVMValueRef model = LLVMGetNamedFunction(editor.module, RUNTIME + modelName);
+    boolean library = name.startsWith("_Z") || name.startsWith("__cxa_");
+    if (library && LLVMIsDeclaration(function) != 0 && exists(model)) {
+      LLVMReplaceAllUsesWith(function, model);
+    }
+  }
+
+  private void simplify(LLVMValueRef function) {
+    if (LLVMIsDeclaration(function) != 0) {
+      if (OUTPUT.matcher(name(function)).matches()) {
+        callsOf(function).forEach(call -> replace(call, LLVMGetOperand(call, 0)));
+      }
+      return;
+    }
+    LLVMRemoveEnumAttributeAtIndex(function, FUNCTION, attribute("noreturn"));
+    RESULT_PROMISES.forEach(each -> LLVMRemoveEnumAttributeAtIndex(function, 0, attribute(each)));
+    for (LLVMValueRef call : instructions(function)) {
+      if (isCall(call) && !isModelled(LLVMGetCalledValue(call))) {
+        LLVMRemoveCallSiteEnumAttribute(call, FUNCTION, attribute("noreturn"));
+        RESULT_PROMISES.forEach(each -> LLVMRemoveCallSiteEnumAttribute(call, 0, attribute(each)));
+      }
+    }
+  }
+
+  private static boolean isModelled(LLVMValueRef callee) {
+    return exists(LLVMIsAFunction(callee))
+        && LLVMIsDeclaration(callee) != 0
+        && !Unknowns.hasNoMeaning(callee);
+  }
+}

@@ -1,0 +1,171 @@
+/* Appended to the instrumented text of a C++ file. In the bitcode, __farkas_cxx_NAME replaces the
+   symbol NAME of the C++ run-time library. The native program uses the real library, except for
+   operator new and operator delete: they call malloc and free in both, so that both count the same
+   allocations. */
+#include <new>
+#if defined(__cpp_exceptions) && (defined(_GLIBCXX_STRING) || defined(_FUNCTEXCEPT_H))
+#include <stdexcept>
+#endif
+#ifdef FARKAS_BITCODE
+#define FARKAS_ALLOCATION(name) __farkas_cxx_##name
+#define FARKAS_UNSUPPORTED(name, reason) \
+  void name(const void *) noexcept __asm__("__farkas_unsupported:" reason);
+#else
+#define FARKAS_ALLOCATION(name) __wrap_##name
+#define FARKAS_UNSUPPORTED(name, reason) \
+  static void name(const void *) noexcept { __builtin_trap(); }
+#endif
+#ifdef __cpp_exceptions
+#define FARKAS_THROW(exception) throw exception
+#else
+#define FARKAS_THROW(exception) __builtin_abort()
+#endif
+
+extern "C" {
+FARKAS_UNSUPPORTED(__farkas_longer_history,
+                   "an object that a constructor and at most two public calls do not build")
+FARKAS_UNSUPPORTED(__farkas_other_string, "a std::string or string_view with a NUL character in it")
+
+void *FARKAS_ALLOCATION(_Znwm)(__SIZE_TYPE__ size) {
+  void *block = __builtin_malloc(size);
+  if (!block) {
+    FARKAS_THROW(std::bad_alloc());
+  }
+  return block;
+}
+void *FARKAS_ALLOCATION(_Znam)(__SIZE_TYPE__ size) { return FARKAS_ALLOCATION(_Znwm)(size); }
+void FARKAS_ALLOCATION(_ZdlPv)(void *block) { __builtin_free(block); }
+void FARKAS_ALLOCATION(_ZdaPv)(void *block) { __builtin_free(block); }
+void FARKAS_ALLOCATION(_ZdlPvm)(void *block, __SIZE_TYPE__) { __builtin_free(block); }
+void FARKAS_ALLOCATION(_ZdaPvm)(void *block, __SIZE_TYPE__) { __builtin_free(block); }
+
+#ifndef FARKAS_BITCODE
+static void __farkas_cxx_start() {}
+#else
+FARKAS_UNSUPPORTED(__farkas_many_exceptions,
+                   "more than 8 exceptions in a run, or one of more than 96 bytes")
+FARKAS_UNSUPPORTED(__farkas_library_method, "a virtual method of a standard exception, such as what()")
+
+/* The object comes first, so its address is that of the record. */
+struct __farkas_exception {
+  alignas(16) char object[96];
+  void (*destroy)(void *);
+  __farkas_exception *outer;
+  int type;
+  int handlers;
+  bool rethrown;
+};
+static __farkas_exception __farkas_cxx_exceptions[8];
+static unsigned __farkas_cxx_allocated;
+static __farkas_exception *__farkas_cxx_flying;
+static __farkas_exception *__farkas_cxx_caught;
+/* Set while functions return because of an exception; tested after each call that may throw. */
+int __farkas_cxx_unwinding;
+
+static void __farkas_cxx_start() {
+  __farkas_cxx_allocated = 0;
+  __farkas_cxx_caught = nullptr;
+  __farkas_cxx_unwinding = 0;
+}
+void __farkas_cxx_resume(__farkas_exception *exception) {
+  __farkas_cxx_flying = exception;
+  __farkas_cxx_unwinding = 1;
+}
+__farkas_exception *__farkas_cxx_land() {
+  __farkas_cxx_unwinding = 0;
+  return __farkas_cxx_flying;
+}
+/* Hides a selector's values from analyses of single functions: an unsupported callee may throw any
+   type. */
+int __farkas_cxx_selector(int selector) { return selector; }
+int __farkas_cxx_type(__farkas_exception *exception) { return exception->type; }
+void __farkas_cxx_throw(__farkas_exception *exception, int type, void (*destroy)(void *)) {
+  exception->type = type;
+  exception->destroy = destroy;
+  exception->handlers = 0;
+  __farkas_cxx_resume(exception);
+}
+void *__farkas_cxx___cxa_allocate_exception(__SIZE_TYPE__ size) {
+  if (size > 96 || __farkas_cxx_allocated >= 8) {
+    __farkas_many_exceptions(nullptr);
+  }
+  return &__farkas_cxx_exceptions[__farkas_cxx_allocated++];
+}
+void __farkas_cxx___cxa_free_exception(void *) {}
+void *__farkas_cxx___cxa_get_exception_ptr(void *exception) { return exception; }
+void *__farkas_cxx___cxa_begin_catch(__farkas_exception *exception) {
+  if (exception->handlers++ == 0) {
+    exception->outer = __farkas_cxx_caught;
+    __farkas_cxx_caught = exception;
+  }
+  exception->rethrown = false;
+  return exception;
+}
+void __farkas_cxx___cxa_end_catch() {
+  __farkas_exception *exception = __farkas_cxx_caught;
+  if (--exception->handlers == 0) {
+    __farkas_cxx_caught = exception->outer;
+    if (!exception->rethrown && exception->destroy) {
+      exception->destroy(exception);
+    }
+  }
+}
+void __farkas_cxx___cxa_rethrow() {
+  if (!__farkas_cxx_caught) {
+    __builtin_abort();
+  }
+  __farkas_cxx_caught->rethrown = true;
+  __farkas_cxx_resume(__farkas_cxx_caught);
+}
+void __farkas_cxx__ZSt9terminatev() { __builtin_abort(); }
+void __farkas_cxx___cxa_pure_virtual(void *) { __builtin_abort(); }
+
+int __farkas_cxx___cxa_guard_acquire(char *guard) { return *guard == 0; }
+void __farkas_cxx___cxa_guard_release(char *guard) { *guard = 1; }
+void __farkas_cxx___cxa_guard_abort(char *) {}
+int __farkas_cxx___cxa_atexit(void *, void *, void *) { return 0; }
+
+/* Constructors and destructors of the standard exceptions and of std::allocator<char>. */
+void __farkas_cxx_nothing(void *) {}
+void __farkas_cxx_copy_nothing(void *, void *) {}
+const char *__farkas_cxx_what(void *exception) {
+  __farkas_library_method(exception);
+  return nullptr;
+}
+void __farkas_cxx_delete(void *exception) { __farkas_library_method(exception); }
+struct __farkas_virtual_table {
+  void *offset;
+  void *type;
+  void (*destroy)(void *);
+  void (*release)(void *);
+  const char *(*what)(void *);
+};
+extern const __farkas_virtual_table __farkas_cxx_table = {
+    nullptr, nullptr, __farkas_cxx_nothing, __farkas_cxx_delete, __farkas_cxx_what};
+void __farkas_cxx_exception(const void **exception, void *) {
+  exception[0] = &__farkas_cxx_table.destroy;
+  exception[1] = nullptr;
+}
+
+#ifdef __GLIBCXX__
+[[noreturn]] void __farkas_assert_fail(const char *, const char *, unsigned, const char *) noexcept
+    __asm__("__assert_fail");
+void __farkas_cxx__ZSt21__glibcxx_assert_failPKciS0_S0_(const char *file, int line,
+                                                        const char *function, const char *text) {
+  __farkas_assert_fail(text, file, line, function);
+}
+void __farkas_cxx__ZSt17__throw_bad_allocv() { FARKAS_THROW(std::bad_alloc()); }
+void __farkas_cxx__ZSt28__throw_bad_array_new_lengthv() {
+  FARKAS_THROW(std::bad_array_new_length());
+}
+#endif
+#if defined(__cpp_exceptions) && defined(_GLIBCXX_STDEXCEPT)
+void __farkas_cxx__ZSt19__throw_logic_errorPKc(const char *text) { throw std::logic_error(text); }
+void __farkas_cxx__ZSt20__throw_length_errorPKc(const char *text) { throw std::length_error(text); }
+void __farkas_cxx__ZSt20__throw_out_of_rangePKc(const char *text) { throw std::out_of_range(text); }
+void __farkas_cxx__ZSt24__throw_out_of_range_fmtPKcz(const char *text, ...) {
+  throw std::out_of_range(text);
+}
+#endif
+#endif
+}
