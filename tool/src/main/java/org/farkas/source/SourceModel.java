@@ -28,7 +28,8 @@ import org.farkas.model.SwitchInfo;
  * @param weakDefinitions what other files of the program might replace
  * @param pointees what pointers without a type of their own lead to
  * @param fixedMemory what the file names by address, by address
- * @param otherFunctions IR names of functions that the program's other files define
+ * @param otherFunctions IR names of functions that the program's other files define; in C++, the
+ *     user's functions themselves, since {@code functions} are their entries
  * @param hiddenVariables IR names of mutable variables of the program's other files that this file
  *     does not declare: tests can't set them
  * @param sequences what {@linkplain CallSequence sequences} of calls, and {@linkplain VolatileReads
@@ -99,6 +100,12 @@ public record SourceModel(
   /** Whether the file is C++. */
   public boolean isCpp() {
     return !functions.isEmpty() && functions.getFirst().cpp().isPresent();
+  }
+
+  /** Whether the file itself defines the function of this IR name. */
+  public boolean defines(String irName) {
+    return function(irName).filter(FunctionInfo::defined).isPresent()
+        || (isCpp() && otherFunctions.contains(irName));
   }
 
   /** Size of a data pointer on the target. */

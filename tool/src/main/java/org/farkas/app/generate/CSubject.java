@@ -10,6 +10,7 @@ import org.farkas.app.GenerateOptions;
 import org.farkas.app.SourceRequest;
 import org.farkas.app.UnitEngine;
 import org.farkas.app.config.ContractCheck;
+import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.job.Subject;
 import org.farkas.job.UnitOutcome;
 import org.farkas.job.UserInterface;
@@ -74,6 +75,10 @@ public final class CSubject implements Subject {
     engine.uncontainedNote().ifPresent(note -> user.note(unit.function() + ": " + note));
     GenerateOptions own = options(unit.function());
     if (own.paths().isPresent()) {
+      if (engine.source().isCpp()) {
+        throw ClangFlags.notForCpp(
+            "paths are not supported for C++", "use another criterion, such as branch or mcdc");
+      }
       return enumerate(own, unit);
     }
     engine.prepare(); // before the budget starts

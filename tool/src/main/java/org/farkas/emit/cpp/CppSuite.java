@@ -49,7 +49,7 @@ public record CppSuite(
     StringBuilder out = head(" -lgtest -lgtest_main -pthread", "#include <gtest/gtest.h>\n");
     out.append(stateful ? resource("googletest.cpp") : "");
     for (CppTestBody test : tests) {
-      String start = "TEST(%sTest, %s) {".formatted(function.name(), name(test));
+      String start = "TEST(%s, %s) {".formatted(function.name(), name(test));
       write(out, test, stateful ? start + " farkas_alone([] {" : start, stateful ? "}); }" : "}");
     }
     return out.toString();

@@ -40,7 +40,8 @@ public final class CppTestBody {
   /** Why the test cannot be part of a suite, if that is so. */
   public Optional<String> obstacle() {
     if (test.finding().isPresent()) {
-      return Optional.of("it shows a finding; run it with 'farkas replay'");
+      return Optional.of(
+          "it meets a fault or an unsupported construct; run it with 'farkas replay'");
     }
     if (test.run().returned().isEmpty()) {
       return Optional.of("the function does not return; run it with 'farkas replay'");

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.DiagnosticException;
 import org.farkas.exec.library.LibraryModels;
@@ -131,8 +132,15 @@ final class CppFrontEnd {
                     && !LibraryModels.owns(each.name())
                     && !each.name().contains("__farkas_"))
         .forEach(each -> hidden.add(each.name()));
+    Set<String> files =
+        model.functions().stream().map(each -> each.where().file()).collect(Collectors.toSet());
+    Set<String> bodies =
+        module.functions().values().stream()
+            .filter(each -> !each.declaration() && files.contains(each.where().file()))
+            .map(each -> each.name())
+            .collect(Collectors.toSet());
     inputs.forEach(each -> hidden.remove(each.irName()));
     return SettableVariables.settled(
-        model.withVariables(inputs).linkedWith(Set.of(), hidden), module);
+        model.withVariables(inputs).linkedWith(bodies, hidden), module);
   }
 }

@@ -22,7 +22,6 @@ import org.farkas.ir.Operands;
 import org.farkas.ir.Value;
 import org.farkas.model.Assumption;
 import org.farkas.search.UnitCode;
-import org.farkas.source.FunctionInfo;
 
 /**
  * What verdicts rest on that C leaves to the C library or to the locale, as far as the unit can
@@ -73,7 +72,8 @@ final class LibraryAssumptions {
   }
 
   private boolean userDefines(String function) {
-    return unit.source().function(function).filter(FunctionInfo::defined).isPresent();
+    // The templates of the C++ library call the C library on the user's behalf.
+    return unit.source().defines(function) || (unit.source().isCpp() && function.startsWith("_Z"));
   }
 
   private void add(Function function) {

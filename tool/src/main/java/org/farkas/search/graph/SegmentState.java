@@ -16,7 +16,6 @@ import org.farkas.ir.CodePoint;
 import org.farkas.ir.Function;
 import org.farkas.ir.Type;
 import org.farkas.ir.Value;
-import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
 
 /**
@@ -153,8 +152,7 @@ final class SegmentState {
             ? block.instructions().get(at).where()
             : block.terminator().where();
     Activation user = activation;
-    while (source.function(user.function().name()).filter(FunctionInfo::defined).isEmpty()
-        && user.caller().isPresent()) {
+    while (!source.defines(user.function().name()) && user.caller().isPresent()) {
       CodePoint behind = user.behind().orElseThrow();
       user = user.caller().get();
       own =
@@ -175,7 +173,7 @@ final class SegmentState {
         at.isPresent();
         at = at.get().caller()) {
       String function = at.get().function().name();
-      if (source.function(function).filter(FunctionInfo::defined).isPresent()) {
+      if (source.defines(function)) {
         break;
       }
       spoken = function;

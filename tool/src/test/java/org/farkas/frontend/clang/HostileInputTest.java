@@ -60,12 +60,14 @@ class HostileInputTest {
   }
 
   @Test
-  void cPlusPlusIsNamedAsUnsupported() {
-    for (String name : List.of("a.cpp", "a.cc", "a.C", "a.hpp")) {
-      Diagnostic diagnostic = refused(Load.write(folder, name, "int f();"));
-      assertThat(diagnostic.category()).isEqualTo(Category.UNSUPPORTED);
-      assertThat(diagnostic.message()).isEqualTo("C++ is not supported yet");
+  void theNameOfAFileSaysWhetherItIsCPlusPlus() {
+    for (String name : List.of("a.cc", "a.C", "a.hpp")) {
+      Path file = Load.write(folder, name, "namespace n { int f(); }");
+      assertThat(refused(file).code()).isEqualTo("no-functions");
     }
+    Diagnostic diagnostic = refused("int f();", "-std=c++17");
+    assertThat(diagnostic.category()).isEqualTo(Category.UNSUPPORTED);
+    assertThat(diagnostic.code()).isEqualTo("cplusplus");
   }
 
   @Test

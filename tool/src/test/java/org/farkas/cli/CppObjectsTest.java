@@ -1,0 +1,143 @@
+package org.farkas.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
+import org.junit.jupiter.api.Test;
+
+/** Methods, virtual calls, exceptions and the standard library. */
+class CppObjectsTest extends CppFixture {
+  private static final String PUMP =
+      """
+      #include <stdexcept>
+      namespace ns {
+      struct Jam : std::runtime_error { Jam() : std::runtime_error("jam") {} };
+      class Pump {
+       public:
+        explicit Pump(int limit) : limit_(limit) { if (limit < 0) throw std::invalid_argument("limit"); }
+        void arm() { armed_ = true; }
+        int steps() const { return steps_; }
+        int step(unsigned char n) {
+          if (!armed_) throw Jam();
+          if (full(n)) return -1;
+          if (++steps_ == 5) return 5;
+          return 0;
+        }
+       private:
+        bool full(int n) const { return steps_ > 0 && n > limit_; }
+        int limit_;
+        int steps_ = 0;
+        bool armed_ = false;
+      };
+      struct Guard { int &n; ~Guard() { ++n; } };
+      int risky(int x, int &n) {
+        Guard guard{n};
+        if (x == 3) throw Jam();
+        if (x == 4) throw 7;
+        return x;
+      }
+      int safe(int x) {
+        int n = 0;
+        try { risky(x, n); }
+        catch (const std::runtime_error &) { if (n != 1) return -9; }
+        catch (int e) { if (e == 7) throw; }
+        return 0;
+      }
+      struct Shape { virtual ~Shape() {} virtual int area() const = 0; };
+      struct Named { virtual ~Named() {} int id = 1; };
+      struct Square : Named, Shape { int s; explicit Square(int side) : s(side) {} int area() const override { return s * s; } };
+      struct Dot : Shape { int area() const override { return 0; } };
+      int pick(unsigned char k) {
+        Shape *shape = k < 20 ? static_cast<Shape *>(new Square(k)) : new Dot;
+        int area = shape->area();
+        delete shape;
+        if (area == 49) return 1;
+        if (area == 50) return 2;
+        return 0;
+      }
+      }
+      """;
+
+  @Test
+  void aMethodIsCalledAfterOthersAndTheirNumberIsNoProof() throws IOException {
+    assertThat(notCoveredBy("ns::Pump::step", PUMP)).containsExactly("++steps_ == 5 true open");
+
+    assertThat(words()).contains("at most two public calls");
+    assertThat(suite("ns_Pump_step"))
+        .contains(
+            "ns::Pump object(",
+            "object.arm();",
+            "EXPECT_THROW((void)object.step(0), ns::Jam);",
+            "EXPECT_EQ(object.steps(), 1);");
+  }
+
+  @Test
+  void exceptionsRunDestructorsAndFindTheirHandlers() throws IOException {
+    assertThat(notCoveredBy("ns::safe", PUMP))
+        .containsExactlyInAnyOrder("n != 1 true infeasible", "e == 7 false infeasible");
+
+    assertThat(suite("ns_safe")).contains("EXPECT_THROW((void)::ns::safe(4), int);");
+    assertCertified();
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void virtualCallsFollowTheDynamicType() throws IOException {
+    assertThat(notCoveredBy("ns::pick", PUMP)).containsExactly("area == 50 true infeasible");
+    assertCertified();
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void aConstructorIsAUnit() throws IOException {
+    assertThat(notCoveredBy("ns::Pump::Pump", PUMP)).isEmpty();
+    assertThat(suite("ns_Pump_Pump")).contains("std::invalid_argument);");
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void containersRunFromTheirHeaders() throws IOException {
+    String text =
+        """
+        #include <algorithm>
+        #include <array>
+        #include <memory>
+        #include <optional>
+        #include <vector>
+        static std::optional<int> half(int x) { if (x & 1) return std::nullopt; return x / 2; }
+        int f(int a, int b) {
+          auto pair = std::make_unique<std::array<int, 2>>();
+          (*pair)[1] = b;
+          std::vector<int> v;
+          if (auto h = half(a)) v.push_back(*h);
+          v.push_back(pair->back());
+          std::sort(v.begin(), v.end());
+          if (v.front() == 7) return 1;
+          if (v.size() == 3) return 3;
+          return v.at(1);
+        }
+        """;
+
+    assertThat(notCoveredBy("f", text)).containsExactly("v.size() == 3 true infeasible");
+    assertCertified();
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void aStringIsAnInputButNotEveryString() throws IOException {
+    String text =
+        """
+        #include <string>
+        int greet(const std::string &s) {
+          if (s == "hi") return 1;
+          if (s.size() == 1 && s[0] == 0) return 2;
+          return 0;
+        }
+        """;
+
+    assertThat(notCoveredBy("greet", text)).isNotEmpty().allMatch(each -> each.endsWith(" open"));
+    assertThat(suite("greet")).contains("EXPECT_EQ(::greet(std::string(\"hi\")), 1);");
+  }
+}
