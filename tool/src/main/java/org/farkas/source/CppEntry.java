@@ -63,9 +63,20 @@ public record CppEntry(String objectType, List<Step> steps, List<String> excepti
    * @param callee the text before the parenthesis; if it starts with a dot, the first argument
    *     stands before it
    * @param overloaded whether the arguments need their exact types
-   * @param result the member that gets the result; empty if that is dropped
+   * @param result the member that gets the result; empty if that is not plain
+   * @param views what is kept of a result that is not plain
    */
-  public record Call(String callee, List<Argument> arguments, boolean overloaded, String result) {
+  public record Call(
+      String callee,
+      List<Argument> arguments,
+      boolean overloaded,
+      String result,
+      List<View> views) {
+    /** A call whose result is plain, or dropped. */
+    public Call(String callee, List<Argument> arguments, boolean overloaded, String result) {
+      this(callee, arguments, overloaded, result, List.of());
+    }
+
     /** Its text with these expressions as arguments. */
     public String text(List<String> values) {
       int receivers = callee.startsWith(".") ? 1 : 0;
@@ -82,8 +93,26 @@ public record CppEntry(String objectType, List<Step> steps, List<String> excepti
    *
    * @param parameter the index of the entry's parameter
    * @param type in C++; of a reference, the type that it refers to
+   * @param elements of an argument that is built from a list of numbers
    */
-  public record Argument(int parameter, String type, Passing passing) {}
+  public record Argument(int parameter, String type, Passing passing, List<Argument> elements) {
+    public Argument(int parameter, String type, Passing passing) {
+      this(parameter, type, passing, List.of());
+    }
+
+    /** The expression that builds it from these elements. */
+    public String built(List<String> values) {
+      return type + "{" + String.join(", ", values) + "}";
+    }
+  }
+
+  /**
+   * A part of a result of a library type.
+   *
+   * @param member that gets the part; an array gets the first characters of a string
+   * @param accessor what follows the result to yield the part, such as {@code .size()}
+   */
+  public record View(String member, String accessor) {}
 
   /** What the entry gets for an argument. */
   public enum Passing {
@@ -91,6 +120,12 @@ public record CppEntry(String objectType, List<Step> steps, List<String> excepti
     /** Its address. */
     REFERENCE,
     /** A string of C, from which a {@code std::string} or {@code std::string_view} is made. */
-    TEXT
+    TEXT,
+    /** Its elements, as for {@code std::array}. It has no parameter of its own. */
+    ALL_ELEMENTS,
+    /** How many of its elements it has, as for {@code std::optional}; a larger number means all. */
+    SOME_ELEMENTS,
+    /** The same for {@code std::vector}, of which longer ones exist. */
+    FIRST_ELEMENTS
   }
 }

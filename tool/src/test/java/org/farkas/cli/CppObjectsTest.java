@@ -126,6 +126,48 @@ class CppObjectsTest extends CppFixture {
 
   @Test
   @InTier(Tier.ALL)
+  void resultsOfLibraryTypesAreCompared() throws IOException {
+    String text =
+        """
+        #include <optional>
+        #include <string>
+        std::string name(bool on) { if (on) return "running"; return "off"; }
+        std::optional<int> find(int x) { if (x == 4) return 21; return std::nullopt; }
+        """;
+
+    assertThat(notCoveredIn(text)).isEmpty();
+    assertThat(suite("name")).contains("EXPECT_EQ(result.size(), 7u);", "\"running\");");
+    assertThat(suite("find")).contains("EXPECT_FALSE(result.has_value());", ", 21);");
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void containersAreInputsAndALengthIsNoProof() throws IOException {
+    String text =
+        """
+        #include <array>
+        #include <optional>
+        #include <vector>
+        int fixed(std::optional<short> o, const std::array<char, 2> &a, std::pair<int, bool> p) {
+          if (!o) return 0;
+          if (*o == 9 && a[1] == 'x' && p.second) return 1;
+          if (*o > 40000) return 2;
+          return 3;
+        }
+        int grown(const std::vector<int> &v) {
+          if (v.size() == 2 && v[1] == 77) return 1;
+          if (v.size() == 9) return 2;
+          return 0;
+        }
+        """;
+
+    assertThat(notCoveredIn(text))
+        .containsExactly("fixed: *o > 40000 true infeasible", "grown: v.size() == 9 true open");
+    assertThat(suite("grown")).contains("std::vector<int>{0, 77}");
+  }
+
+  @Test
+  @InTier(Tier.ALL)
   void aStringIsAnInputButNotEveryString() throws IOException {
     String text =
         """

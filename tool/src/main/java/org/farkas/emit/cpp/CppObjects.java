@@ -67,6 +67,12 @@ final class CppObjects {
    * @param exact whether it must have exactly the parameter's type
    */
   String argument(CppEntry.Argument argument, boolean exact) {
+    boolean all = argument.passing() == CppEntry.Passing.ALL_ELEMENTS;
+    if (all || !argument.elements().isEmpty()) {
+      long size = all ? argument.elements().size() : selector(argument.parameter());
+      return argument.built(
+          argument.elements().stream().limit(size).map(each -> argument(each, true)).toList());
+    }
     InputObject object = parameter(argument.parameter());
     CType type = object.elementType();
     if (type instanceof CType.Record) {

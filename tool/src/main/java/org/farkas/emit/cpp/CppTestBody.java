@@ -1,8 +1,10 @@
 package org.farkas.emit.cpp;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.source.CType;
@@ -99,8 +101,30 @@ public final class CppTestBody {
       lines.add("EXPECT_ANY_THROW((void)%s);".formatted(text));
     } else if (thrown > 0) {
       lines.add("EXPECT_THROW((void)%s, %s);".formatted(text, entry.exceptions().get(thrown - 1)));
-    } else {
+    } else if (call.views().isEmpty()) {
       compare(call, text, returned);
+    } else {
+      lines.add("const auto result = %s;".formatted(text));
+      call.views().forEach(each -> compare(each, returned));
+    }
+  }
+
+  private void compare(CppEntry.View view, ObjectValue returned) {
+    CType.Field field = member(view.member());
+    List<CppValues.Leaf> leaves =
+        CppValues.leaves("result" + view.accessor(), field.type(), field.offsetBits());
+    if (leaves.stream().anyMatch(each -> each.skipped(test.skipped().ofReturned()))) {
+      return;
+    }
+    if (field.type() instanceof CType.Array array) {
+      int start = (int) leaves.getFirst().offsetBytes();
+      byte[] bytes = Arrays.copyOfRange(returned.bytes(), start, start + (int) array.count());
+      String expected = CppValues.text(new ObjectValue(bytes, new TreeMap<>()), 0);
+      lines.add(
+          "EXPECT_EQ(std::string(result.substr(0, %d).c_str()), %s);"
+              .formatted(array.count(), expected));
+    } else {
+      lines.add(CppValues.expectation(leaves.getFirst(), returned));
     }
   }
 

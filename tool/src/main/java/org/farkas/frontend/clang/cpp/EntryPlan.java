@@ -126,6 +126,7 @@ final class EntryPlan {
       boolean reference = type.kind() == CXType_LValueReference;
       CXType value = reference ? clang_getPointeeType(type) : type;
       if (PlainTypes.text(type).isEmpty()
+          && ElementList.of(type, types).isEmpty()
           && types.read(value).filter(each -> !(each instanceof CType.Array)).isEmpty()) {
         return Optional.of(
             "parameters of type '%s' are not supported".formatted(CppNames.of(type)));
@@ -232,6 +233,13 @@ final class EntryPlan {
             .read(result.kind() == CXType_LValueReference ? clang_getPointeeType(result) : result)
             .filter(each -> !(each instanceof CType.Array));
     value.ifPresent(each -> results.put("result", each));
+    List<CppEntry.View> views = new ArrayList<>();
+    ResultViews.of(result, types)
+        .forEach(
+            (accessor, type) -> {
+              views.add(new CppEntry.View("part" + views.size(), accessor));
+              results.put(views.getLast().member(), type);
+            });
     CppEntry.Call call = call(function, callee, "", value.isPresent() ? "result" : "");
     List<CppEntry.Argument> all =
         Stream.concat(receiver.stream(), call.arguments().stream()).toList();
@@ -239,7 +247,7 @@ final class EntryPlan {
         new CppEntry.Step(
             CppEntry.Kind.UNIT,
             -1,
-            List.of(new CppEntry.Call(callee, all, call.overloaded(), call.result()))));
+            List.of(new CppEntry.Call(callee, all, call.overloaded(), call.result(), views))));
   }
 
   private CppEntry.Call call(CXCursor function, String callee, String prefix, String result) {
@@ -249,7 +257,10 @@ final class EntryPlan {
       String own = CppNames.identifier(clang_getCursorSpelling(parameter).getString());
       String name = prefix + (own.isEmpty() ? "argument" + (arguments.size() + 1) : own);
       Optional<String> text = PlainTypes.text(type);
-      if (text.isPresent()) {
+      Optional<ElementList> list = ElementList.of(type, types);
+      if (list.isPresent()) {
+        arguments.add(elements(name, list.get()));
+      } else if (text.isPresent()) {
         CType characters = types.characters();
         arguments.add(
             new CppEntry.Argument(
@@ -265,6 +276,21 @@ final class EntryPlan {
       }
     }
     return new CppEntry.Call(callee, arguments, overloaded.test(function), result);
+  }
+
+  private CppEntry.Argument elements(String name, ElementList list) {
+    boolean fixed = list.passing() == CppEntry.Passing.ALL_ELEMENTS;
+    int size = fixed ? -1 : add(name + "_size", SELECTOR, SELECTOR);
+    List<CppEntry.Argument> elements = new ArrayList<>();
+    for (CXType each : list.elements()) {
+      CType type = types.number(each).orElseThrow();
+      elements.add(
+          new CppEntry.Argument(
+              add(name + "_" + elements.size(), type, type),
+              CppNames.unqualified(each),
+              CppEntry.Passing.VALUE));
+    }
+    return new CppEntry.Argument(size, list.type(), list.passing(), elements);
   }
 
   /** A reference is a pointer to one element that is never NULL, like {@code T name[1]} in C. */

@@ -15,8 +15,8 @@ final class EntryText {
   /** Line markers give each entry a file of its own, so that an error names its entry. */
   static final String MARKER = "farkas-entry/";
 
-  /** The value of the first preparing selector that stands for every other way to an object. */
-  private static final int LONGER_HISTORY = 201;
+  /** The value of a selector that stands for all that the entry cannot build. */
+  private static final int BEYOND = 201;
 
   private final FunctionInfo function;
   private final CppEntry entry;
@@ -35,9 +35,7 @@ final class EntryText {
 
   private String write() {
     out.append("# 1 \"%s%s\"\nstruct %s {".formatted(MARKER, function.name(), outcome.spelling()));
-    outcome
-        .fields()
-        .forEach(each -> out.append(" %s %s;".formatted(abi(each.type()), each.name())));
+    outcome.fields().forEach(each -> out.append(declaration(each)));
     List<CType> types = function.type().parameters();
     String head =
         "static %s %s(%s)"
@@ -69,12 +67,12 @@ final class EntryText {
       return;
     }
     if (entry.steps().stream().anyMatch(each -> each.kind() == CppEntry.Kind.PREPARE)) {
-      out.append(longerHistory(LONGER_HISTORY + 1, "nullptr")); // these constructors may all fail
+      out.append(longerHistory(BEYOND + 1, "nullptr")); // these constructors may all fail
     }
     for (int i = first.choices().size(); i >= 1; i--) {
       out.append(i == 1 ? "{" : "if (%s == %d) {".formatted(parameter(first.selector()), i));
       CppEntry.Call call = first.choices().get(i - 1);
-      out.append(otherStrings(call));
+      out.append(bounds(call));
       out.append(
           " %s %s%s;\n"
               .formatted(
@@ -99,8 +97,7 @@ final class EntryText {
         continue;
       }
       if (step.kind() == CppEntry.Kind.UNIT && first > 0) {
-        out.append(
-            longerHistory(LONGER_HISTORY, "__builtin_addressof(%s)".formatted(CppEntry.OBJECT)));
+        out.append(longerHistory(BEYOND, "__builtin_addressof(%s)".formatted(CppEntry.OBJECT)));
       }
       step.choices().forEach(call -> out.append(statement(call)).append('\n'));
     }
@@ -123,40 +120,74 @@ final class EntryText {
         "__farkas_longer_history(%s)".formatted(object));
   }
 
-  /** A null pointer stands for the strings that no text of C can give. */
-  private String otherStrings(CppEntry.Call call) {
-    return call.arguments().stream()
-        .filter(each -> each.passing() == CppEntry.Passing.TEXT)
-        .map(each -> bound("!" + parameter(each.parameter()), "__farkas_other_string(nullptr)"))
-        .collect(Collectors.joining());
+  /** The inputs that stand for the strings and vectors that the entry cannot build. */
+  private String bounds(CppEntry.Call call) {
+    StringBuilder bounds = new StringBuilder();
+    for (CppEntry.Argument each : call.arguments()) {
+      if (each.passing() == CppEntry.Passing.TEXT) {
+        bounds.append(bound("!" + parameter(each.parameter()), "__farkas_other_string(nullptr)"));
+      } else if (each.passing() == CppEntry.Passing.FIRST_ELEMENTS) {
+        bounds.append(
+            bound(
+                parameter(each.parameter()) + " == " + BEYOND, "__farkas_longer_vector(nullptr)"));
+      }
+    }
+    return bounds.toString();
+  }
+
+  private static String declaration(CType.Field member) {
+    return member.type() instanceof CType.Array array
+        ? " char %s[%d];".formatted(member.name(), array.count())
+        : " %s %s;".formatted(abi(member.type()), member.name());
   }
 
   private String statement(CppEntry.Call call) {
-    return otherStrings(call)
-        + outcome.fields().stream()
-            .filter(each -> each.name().equals(call.result()))
+    if (!call.result().isEmpty()) {
+      return bounds(call) + keep(call.result(), text(call));
+    }
+    if (call.views().isEmpty()) {
+      return bounds(call) + "(void)%s;".formatted(text(call));
+    }
+    String parts =
+        call.views().stream()
+            .map(each -> keep(each.member(), "__farkas_result" + each.accessor()))
+            .collect(Collectors.joining(" "));
+    return bounds(call) + "{ const auto &__farkas_result = %s; %s }".formatted(text(call), parts);
+  }
+
+  private String keep(String member, String value) {
+    CType type =
+        outcome.fields().stream()
+            .filter(each -> each.name().equals(member))
             .findFirst()
-            .map(
-                each ->
-                    "__farkas_out.%s = (%s)%s;"
-                        .formatted(each.name(), abi(each.type()), text(call)))
-            .orElseGet(() -> "(void)%s;".formatted(text(call)));
+            .orElseThrow()
+            .type();
+    return type instanceof CType.Array array
+        ? "__builtin_memcpy(__farkas_out.%1$s, %2$s, __farkas_result.size() < %3$d ? __farkas_result.size() : %3$d);"
+            .formatted(member, value, array.count())
+        : "__farkas_out.%s = (%s)%s;".formatted(member, abi(type), value);
   }
 
   private static String text(CppEntry.Call call) {
-    return call.text(
-        call.arguments().stream()
-            .map(
-                each ->
-                    switch (each.passing()) {
-                      case VALUE -> "(%s)%s".formatted(each.type(), parameter(each.parameter()));
-                      case REFERENCE ->
-                          "(*(%s *)%s)".formatted(each.type(), parameter(each.parameter()));
-                      case TEXT ->
-                          "(%s)(const char *)%s"
-                              .formatted(each.type(), parameter(each.parameter()));
-                    })
-            .toList());
+    return call.text(call.arguments().stream().map(EntryText::argument).toList());
+  }
+
+  private static String argument(CppEntry.Argument argument) {
+    String parameter = parameter(argument.parameter());
+    List<String> elements = argument.elements().stream().map(EntryText::argument).toList();
+    return switch (argument.passing()) {
+      case VALUE -> "(%s)%s".formatted(argument.type(), parameter);
+      case REFERENCE -> "(*(%s *)%s)".formatted(argument.type(), parameter);
+      case TEXT -> "(%s)(const char *)%s".formatted(argument.type(), parameter);
+      case ALL_ELEMENTS -> argument.built(elements);
+      case SOME_ELEMENTS, FIRST_ELEMENTS ->
+          IntStream.range(0, elements.size())
+              .mapToObj(
+                  size ->
+                      "%s == %d ? %s : "
+                          .formatted(parameter, size, argument.built(elements.subList(0, size))))
+              .collect(Collectors.joining("", "(", argument.built(elements) + ")"));
+    };
   }
 
   private static String parameter(int index) {

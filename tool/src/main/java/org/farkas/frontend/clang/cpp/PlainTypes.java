@@ -78,6 +78,16 @@ final class PlainTypes {
     return plain(type, new HashSet<>()) ? Optional.of(convert(type)) : Optional.empty();
   }
 
+  /** Empty unless the type is a number or an enumeration. */
+  Optional<CType> number(CXType type) {
+    return read(type)
+        .filter(
+            each ->
+                each instanceof CType.Int
+                    || each instanceof CType.Floating
+                    || each instanceof CType.Enumeration);
+  }
+
   /** The name of a string class, if a parameter of this type accepts a temporary of it. */
   static Optional<String> text(CXType parameter) {
     boolean reference = parameter.kind() == CXType_LValueReference;

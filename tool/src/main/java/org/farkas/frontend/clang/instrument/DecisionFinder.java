@@ -49,6 +49,7 @@ import java.util.function.Consumer;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.CTypeReader;
 import org.farkas.frontend.clang.ast.Expressions;
 import org.farkas.frontend.clang.ast.ForHeader;
 import org.farkas.frontend.clang.ast.OriginalText;
@@ -248,6 +249,11 @@ public final class DecisionFinder {
       // Clang evaluates both constants whatever the condition is, so marks in them would lie.
       decision(node, node.child(0), Decision.Kind.CONDITIONAL_OPERATOR, false);
       return true;
+    }
+    if (kind == CXCursor_VarDecl
+        && CTypeReader.constant(node.type())
+        && node.truthValue().isPresent()) {
+      return true; // the compiler evaluates the initialiser
     }
     if (Expressions.elvis(node)) {
       skipped.add(
