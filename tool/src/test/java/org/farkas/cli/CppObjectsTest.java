@@ -62,7 +62,8 @@ class CppObjectsTest extends CppFixture {
 
   @Test
   void aMethodIsCalledAfterOthersAndTheirNumberIsNoProof() throws IOException {
-    assertThat(notCoveredBy("ns::Pump::step", PUMP)).containsExactly("++steps_ == 5 true open");
+    assertThat(notCoveredBy("ns::Pump::step", PUMP, "--strategy", "explore"))
+        .containsExactly("++steps_ == 5 true open");
 
     assertThat(words()).contains("at most two public calls");
     assertThat(suite("ns_Pump_step"))
@@ -161,7 +162,7 @@ class CppObjectsTest extends CppFixture {
         }
         """;
 
-    assertThat(notCoveredIn(text))
+    assertThat(notCoveredIn(text, "--budget", "4s"))
         .containsExactly("fixed: *o > 40000 true infeasible", "grown: v.size() == 9 true open");
     assertThat(suite("grown")).contains("std::vector<int>{0, 77}");
   }
@@ -179,7 +180,9 @@ class CppObjectsTest extends CppFixture {
         }
         """;
 
-    assertThat(notCoveredBy("greet", text)).isNotEmpty().allMatch(each -> each.endsWith(" open"));
+    assertThat(notCoveredBy("greet", text, "--strategy", "explore"))
+        .isNotEmpty()
+        .allMatch(each -> each.endsWith(" open"));
     assertThat(suite("greet")).contains("EXPECT_EQ(::greet(std::string(\"hi\")), 1);");
   }
 }

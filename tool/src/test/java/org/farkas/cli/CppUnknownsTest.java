@@ -34,7 +34,9 @@ class CppUnknownsTest extends CppFixture {
 
   @Test
   void eachIsNamedWithItsLine() throws IOException {
-    assertThat(notCoveredBy("f", UNKNOWNS)).isNotEmpty().allMatch(each -> each.endsWith(" open"));
+    assertThat(notCoveredBy("f", UNKNOWNS, "--strategy", "explore"))
+        .isNotEmpty()
+        .allMatch(each -> each.endsWith(" open"));
 
     assertThat(words())
         .contains(

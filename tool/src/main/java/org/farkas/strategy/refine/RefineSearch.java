@@ -112,6 +112,9 @@ public final class RefineSearch implements Search {
 
   @Override
   public boolean advance(Budget budget) {
+    if (task.source().isCpp()) {
+      return false; // its frontier tests do not handle the call stacks of C++ yet
+    }
     if (progress.isEmpty() && !exhausted) {
       progress = FlatUnit.of(task.code(), task.ledger().undecided(), terms).map(this::progress);
       exhausted = progress.isEmpty();

@@ -257,7 +257,7 @@ public final class CppSource {
                 false,
                 false,
                 each.where(),
-                Optional.of(cpp.refused(error.message()))));
+                Optional.of(cpp.refused(error.message().lines().findFirst().orElse("")))));
         return true;
       }
     }
