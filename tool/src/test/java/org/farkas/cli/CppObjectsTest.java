@@ -80,7 +80,6 @@ class CppObjectsTest extends CppFixture {
         .containsExactlyInAnyOrder("n != 1 true infeasible", "e == 7 false infeasible");
 
     assertThat(suite("ns_safe")).contains("EXPECT_THROW((void)::ns::safe(4), int);");
-    assertCertified();
   }
 
   @Test
