@@ -114,7 +114,8 @@ final class CppDeclarations {
         stem.isEmpty()
             || Linker.nativeLinker().defaultLookup().find(stem).isPresent()
             || LibraryModels.treatment(stem) != LibraryModels.Treatment.STUB;
-    String name = reserved || overloaded(function.cursor()) ? stem + "_1" : stem;
+    int namesakes = overloads.getOrDefault(CppNames.qualified(function.cursor()), Set.of()).size();
+    String name = reserved || namesakes > 1 ? stem + "_1" : stem;
     for (int number = 1; !taken.add(name); number++) {
       name = stem + "_" + number;
     }
