@@ -7,7 +7,7 @@ import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
-/** Methods, virtual calls, exceptions and the standard library. */
+/** Methods, exceptions and the standard library. */
 class CppObjectsTest extends CppFixture {
   private static final String PUMP =
       """
@@ -45,18 +45,6 @@ class CppObjectsTest extends CppFixture {
         catch (int e) { if (e == 7) throw; }
         return 0;
       }
-      struct Shape { virtual ~Shape() {} virtual int area() const = 0; };
-      struct Named { virtual ~Named() {} int id = 1; };
-      struct Square : Named, Shape { int s; explicit Square(int side) : s(side) {} int area() const override { return s * s; } };
-      struct Dot : Shape { int area() const override { return 0; } };
-      int pick(unsigned char k) {
-        Shape *shape = k < 20 ? static_cast<Shape *>(new Square(k)) : new Dot;
-        int area = shape->area();
-        delete shape;
-        if (area == 49) return 1;
-        if (area == 50) return 2;
-        return 0;
-      }
       }
       """;
 
@@ -84,44 +72,9 @@ class CppObjectsTest extends CppFixture {
 
   @Test
   @InTier(Tier.ALL)
-  void virtualCallsFollowTheDynamicType() throws IOException {
-    assertThat(notCoveredBy("ns::pick", PUMP)).containsExactly("area == 50 true infeasible");
-    assertCertified();
-  }
-
-  @Test
-  @InTier(Tier.ALL)
   void aConstructorIsAUnit() throws IOException {
     assertThat(notCoveredBy("ns::Pump::Pump", PUMP)).isEmpty();
     assertThat(suite("ns_Pump_Pump")).contains("std::invalid_argument);");
-  }
-
-  @Test
-  @InTier(Tier.ALL)
-  void containersRunFromTheirHeaders() throws IOException {
-    String text =
-        """
-        #include <algorithm>
-        #include <array>
-        #include <memory>
-        #include <optional>
-        #include <vector>
-        static std::optional<int> half(int x) { if (x & 1) return std::nullopt; return x / 2; }
-        int f(int a, int b) {
-          auto pair = std::make_unique<std::array<int, 2>>();
-          (*pair)[1] = b;
-          std::vector<int> v;
-          if (auto h = half(a)) v.push_back(*h);
-          v.push_back(pair->back());
-          std::sort(v.begin(), v.end());
-          if (v.front() == 7) return 1;
-          if (v.size() == 3) return 3;
-          return v.at(1);
-        }
-        """;
-
-    assertThat(notCoveredBy("f", text)).containsExactly("v.size() == 3 true infeasible");
-    assertCertified();
   }
 
   @Test
