@@ -105,7 +105,7 @@ public record CallCounts(
   }
 
   /** The largest number of different calls of any function. */
-  int most() {
+  public int most() {
     return all().map(CallCounts::different).max(Integer::compare).orElse(1);
   }
 
