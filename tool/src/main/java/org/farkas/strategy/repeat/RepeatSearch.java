@@ -6,14 +6,21 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.farkas.base.Bisection;
 import org.farkas.search.Candidate;
 import org.farkas.search.Effort;
 import org.farkas.search.UnitTask;
 import org.farkas.search.confirm.Confirmer;
+import org.farkas.search.random.ProgramConstants;
+import org.farkas.search.random.SeedVectors;
+import org.farkas.source.CType;
 import org.farkas.source.RepeatedCalls;
+import org.farkas.testcase.ContractWalk;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
+import org.farkas.testcase.ObjectValue;
+import org.farkas.testcase.ShapeGuess;
 import org.farkas.testcase.StubCall;
 import org.farkas.trace.Trace;
 import org.jspecify.annotations.NullMarked;
@@ -27,7 +34,7 @@ public final class RepeatSearch {
   private static final int STEPS = RepeatedCalls.STEPS;
 
   /** So many candidates in a row may cover nothing new. */
-  private static final int PATIENCE = 150;
+  private static final int PATIENCE = 300;
 
   /** Most counters are small, and short runs are cheap, so most candidates stay below this. */
   private static final int USUAL_CALLS = 1_200;
@@ -40,6 +47,9 @@ public final class RepeatSearch {
   private final List<Candidate> pool;
   private final int most;
   private final SplittableRandom random;
+  private final SeedVectors drawn;
+  private final List<Steps> fruitful = new ArrayList<>();
+  private final List<Long> constants;
 
   /** By stub, the answers that hold no pointers. */
   private final Map<String, List<Steps.Answer>> answers = new TreeMap<>();
@@ -50,6 +60,11 @@ public final class RepeatSearch {
     this.pool = pool;
     this.most = most;
     this.random = new SplittableRandom(task.seed());
+    this.drawn = SeedVectors.of(task, ShapeGuess.FIRST, task.seed());
+    this.constants =
+        ProgramConstants.of(task.module(), task.functions()).integers().values().stream()
+            .flatMap(List::stream)
+            .toList();
     for (Candidate test : pool) {
       for (StubCall call : test.inputs().stubCalls()) {
         int perCall =
@@ -85,12 +100,21 @@ public final class RepeatSearch {
   }
 
   private boolean attempt() {
-    Steps steps = new Steps(arguments(), drawnAnswers());
+    Steps steps =
+        fruitful.isEmpty() || random.nextInt(3) == 0
+            ? new Steps(arguments(any(pool).inputs(), 0), drawnAnswers())
+            : withOtherEnd(any(fruitful));
+    if (!ContractWalk.keeps(steps.arguments(), task.options())
+        || !confirmer.meant(steps.arguments())) {
+      return false;
+    }
     int[] times = drawnTimes();
     int gain = gain(steps.times(times));
     if (gain == 0) {
       return false;
     }
+    fruitful.add(steps);
+    joinSteps(steps, times, gain);
     for (int step = STEPS - 1; step >= 0; step--) {
       int shortened = step;
       int[] tried = times.clone();
@@ -104,6 +128,18 @@ public final class RepeatSearch {
               - 1;
     }
     return confirmer.confirm(steps.times(times));
+  }
+
+  /** Gives the calls of a step to the step before, where that covers as much. */
+  private void joinSteps(Steps steps, int[] times, int gain) {
+    for (int step = STEPS - 1; step > 0; step--) {
+      int[] joined = times.clone();
+      joined[step - 1] += joined[step];
+      joined[step] = 0;
+      if (times[step] > 0 && gain(steps.times(joined)) >= gain) {
+        System.arraycopy(joined, 0, times, 0, STEPS);
+      }
+    }
   }
 
   private int gain(InputVector inputs) {
@@ -124,33 +160,77 @@ public final class RepeatSearch {
         .toArray();
   }
 
-  /** A test of the pool, with about half of its plain arguments from any step of any other. */
-  private InputVector arguments() {
-    InputVector inputs = any(pool).inputs();
+  /** Steps that reach the same state, and then go on differently. */
+  private Steps withOtherEnd(Steps steps) {
+    int from = 1 + random.nextInt(STEPS - 1);
+    return new Steps(
+        arguments(steps.arguments(), from),
+        Stream.concat(
+                steps.answers().stream().filter(each -> each.step() < from),
+                drawnAnswers().stream().filter(each -> each.step() >= from))
+            .toList());
+  }
+
+  /**
+   * From one step on, about half of the plain arguments are those of another test, or drawn anew.
+   */
+  private InputVector arguments(InputVector base, int from) {
+    InputVector inputs = base;
     int perCall = task.function().parameters().size() / STEPS;
     for (InputObject object : inputs.layout().objects()) {
       if (object.origin() instanceof InputObject.Parameter(int index)
+          && index >= from * perCall
           && object.slots().isEmpty()
           && random.nextBoolean()) {
         // Parameters come first in a layout, so their numbers are their ids.
+        InputVector donor = random.nextBoolean() ? any(pool).inputs() : drawn.next();
         inputs =
             inputs.with(
-                object,
-                any(pool).inputs().values().get(index % perCall + perCall * random.nextInt(STEPS)));
+                object, donor.values().get(index % perCall + perCall * random.nextInt(STEPS)));
       }
     }
     return inputs;
   }
 
   private List<Steps.Answer> drawnAnswers() {
-    List<Steps.Answer> drawn = new ArrayList<>();
+    List<Steps.Answer> all = new ArrayList<>();
     for (List<Steps.Answer> known : answers.values()) {
       for (int step = 0; step < STEPS; step++) {
         Steps.Answer answer = any(known);
-        drawn.add(new Steps.Answer(step, answer.test(), answer.call(), answer.perCall()));
+        all.add(
+            new Steps.Answer(
+                step,
+                random.nextInt(3) == 0 ? varied(answer) : answer.test(),
+                answer.call(),
+                answer.perCall()));
       }
     }
-    return drawn;
+    return all;
+  }
+
+  /** The answer's test, with a result near a constant of the program if that is a plain integer. */
+  private InputVector varied(Steps.Answer answer) {
+    InputVector test = answer.test();
+    return answer
+        .call()
+        .result()
+        .map(test::object)
+        .filter(
+            result ->
+                !constants.isEmpty()
+                    && result.elementType() instanceof CType.Int type
+                    && type.kind() != CType.IntKind.BOOL
+                    && type.widthBits() <= Long.SIZE)
+        .map(
+            result ->
+                test.with(
+                    result,
+                    ObjectValue.zero(result.sizeBytes())
+                        .withBits(
+                            0,
+                            Byte.SIZE * (int) result.sizeBytes(),
+                            any(constants) + random.nextInt(-1, 2))))
+        .orElse(test);
   }
 
   private <T> T any(List<T> all) {
