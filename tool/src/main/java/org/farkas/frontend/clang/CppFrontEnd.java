@@ -14,6 +14,7 @@ import org.farkas.exec.library.LibraryModels;
 import org.farkas.frontend.clang.bitcode.BitcodeFile;
 import org.farkas.frontend.clang.bitcode.BitcodeReader;
 import org.farkas.frontend.clang.cpp.CppSource;
+import org.farkas.frontend.clang.dialect.HostCopies;
 import org.farkas.frontend.clang.driver.ClangDriver;
 import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.frontend.clang.driver.ClangTools;
@@ -76,7 +77,8 @@ final class CppFrontEnd {
         List.of(bitcode),
         module,
         Stream.concat(sources.notes().stream(), source.notes().stream()).toList(),
-        sources.clangRefusal());
+        sources.clangRefusal(),
+        HostCopies.NONE);
   }
 
   private static void requireSupported(Set<Decision.Kind> onRequest, CallCounts calls) {

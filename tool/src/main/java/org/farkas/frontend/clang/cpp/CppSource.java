@@ -195,7 +195,7 @@ public final class CppSource {
         finder.switches(),
         dataModel,
         effectiveTypes,
-        new CompilerChoices(Set.of(), Set.of(), names, Set.of(), Set.of()),
+        new CompilerChoices(Set.of(), Set.of(), names, Set.of(), Set.of(), Map.of()),
         WeakDefinitions.NONE,
         PointeeTypes.NONE,
         List.of(),
