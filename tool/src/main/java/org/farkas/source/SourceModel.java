@@ -29,7 +29,8 @@ import org.farkas.model.SwitchInfo;
  * @param weakDefinitions what other files of the program might replace
  * @param pointees what pointers without a type of their own lead to
  * @param fixedMemory what the file names by address, by address
- * @param otherFunctions IR names of functions that the program's other files define
+ * @param otherFunctions IR names of functions that the program's other files define; in C++, the
+ *     user's functions themselves, since {@code functions} are their entries
  * @param hiddenVariables IR names of mutable variables of the program's other files that this file
  *     does not declare: tests can't set them
  * @param sequences what {@linkplain CallSequence sequences} of calls, and {@linkplain VolatileReads
@@ -97,6 +98,17 @@ public record SourceModel(
         EdgeModel.NONE);
   }
 
+  /** Whether the file is C++. */
+  public boolean isCpp() {
+    return !functions.isEmpty() && functions.getFirst().cpp().isPresent();
+  }
+
+  /** Whether the file itself defines the function of this IR name. */
+  public boolean defines(String irName) {
+    return function(irName).filter(FunctionInfo::defined).isPresent()
+        || (isCpp() && otherFunctions.contains(irName));
+  }
+
   /** Why proofs about runs of these functions would not hold for the embedded target, if so. */
   public Optional<String> proofObstacle(Set<String> run) {
     return dataModel
@@ -155,7 +167,8 @@ public record SourceModel(
   }
 
   /** The same with what the program's other files say of the outside. */
-  public SourceModel withImports(Imports theirs, List<FixedMemory> allMemory) {
+  public SourceModel withImports(
+      Imports theirs, List<FixedMemory> allMemory, PointeeGuesses guesses) {
     return new SourceModel(
         file,
         functions,
@@ -167,7 +180,7 @@ public record SourceModel(
         effectiveTypes,
         compilerChoices,
         weakDefinitions,
-        pointees,
+        pointees.with(guesses),
         allMemory,
         otherFunctions,
         hiddenVariables,

@@ -160,7 +160,7 @@ final class CheckedSources {
                 .formatted(each, line));
       }
     }
-    if (errors.isPresent() && OldStyleC.mayExplain(errors.get())) {
+    if (errors.isPresent() && driver.language().equals("c") && OldStyleC.mayExplain(errors.get())) {
       errors = errorsAsOldStyle(file, errors.get());
     }
     if (errors.isPresent()) {

@@ -8,6 +8,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.TreeMap;
 import org.farkas.source.CallSequence;
+import org.farkas.source.RepeatedCalls;
 import org.farkas.source.VolatileReads;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputObject;
@@ -61,6 +62,12 @@ final class SuiteToJson {
     inputs.stubCalls().forEach(call -> calls.add(stubCall(call)));
     ArrayNode failing = node.putArray("failingAllocations");
     inputs.failingAllocations().forEach(failing::add);
+    if (inputs.stop().stubCall() > 0) {
+      node.put("stopInStubCall", inputs.stop().stubCall());
+    }
+    if (inputs.stop().timer()) {
+      node.put("stopWhenIdle", true);
+    }
     test.results().ifPresent(results -> node.set("results", results(results)));
     return node;
   }
@@ -145,6 +152,9 @@ final class SuiteToJson {
     }
     if (CallSequence.named(layout.function()).isPresent()) {
       node.put("calls", CallSequence.callsOf(layout.function()));
+    }
+    if (RepeatedCalls.isEntry(layout.function())) {
+      node.put("repeated", true);
     }
     if (VolatileReads.isEntry(layout.function())) {
       node.put("instrumented", true);
