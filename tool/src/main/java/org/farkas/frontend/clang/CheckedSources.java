@@ -108,7 +108,7 @@ final class CheckedSources {
         String text = Files.readString(file, StandardCharsets.ISO_8859_1);
         texts.put(file, text);
         if (unchanged.containsKey(file)) {
-          changed.put(file, dialect.rewritten(text));
+          changed.put(file, dialect.rewritten(file, text));
         }
       }
     }
@@ -184,7 +184,7 @@ final class CheckedSources {
     for (Path file : seen) {
       String current = overlay.text(file);
       String original = unchanged.getOrDefault(file, current);
-      String rewritten = dialect.rewritten(original);
+      String rewritten = dialect.rewritten(file, original);
       if (!rewritten.equals(current)) {
         unchanged.put(file, original);
         overlay.put(file, rewritten);

@@ -29,6 +29,7 @@ import org.farkas.frontend.clang.ast.CTypeReader;
 import org.farkas.frontend.clang.ast.OriginalText;
 import org.farkas.frontend.clang.ast.TranslationUnit;
 import org.farkas.frontend.clang.driver.ClangFlags;
+import org.farkas.frontend.clang.driver.CrossTarget;
 import org.farkas.frontend.clang.instrument.DecisionFinder;
 import org.farkas.frontend.clang.instrument.Instrumenter;
 import org.farkas.frontend.clang.text.Columns;
@@ -71,7 +72,11 @@ public final class CppSource {
       Set<Decision.Kind> onRequest,
       ClangFlags flags) {
     CppDeclarations declarations = new CppDeclarations(unit);
-    dataModel = DataModel.of(unit.pointerBytes(), flags.original());
+    dataModel =
+        DataModel.of(unit.pointerBytes(), flags.original())
+            .standingFor(
+                flags.target().map(CrossTarget::name).orElse(""),
+                flags.target().map(_ -> "C++ types may be laid out differently on the target"));
     PlainTypes types = new PlainTypes(unit, dataModel);
     ThrownTypes thrown = new ThrownTypes(types);
     finder =

@@ -40,18 +40,26 @@ public final class Dialect {
   private final SortedMap<String, String> macros = new TreeMap<>();
   private final Set<String> includes = new LinkedHashSet<>();
   private final Set<String> obstacles = new LinkedHashSet<>();
-  private boolean vendorSyntax;
+  private final PlacedUnions unions = new PlacedUnions();
+
+  /** Whether the program has shown that it is not for this machine. */
+  private boolean firmware;
+
+  private boolean vendorKeywords;
   private boolean headers;
   private boolean alignsDoubles;
 
   public Dialect(Optional<CrossTarget> target) {
     this.target = target;
     this.headers = target.isPresent();
+    if (target.filter(each -> each.family() == CrossTarget.Family.AVR).isPresent()) {
+      includes.add(HostHeaders.AVR_REGISTERS);
+    }
   }
 
   /** Whether {@link #rewritten} may change a file. */
   public boolean rewrites() {
-    return target.isPresent() || vendorSyntax;
+    return target.isPresent() || firmware;
   }
 
   /**
@@ -63,14 +71,14 @@ public final class Dialect {
    */
   public void learn(String preprocessed, Set<Path> files, String errors) {
 
-    if (files.stream().anyMatch(f -> CMSIS_HEADER.matcher("" + f.getFileName()).matches())
+    if (files.stream().anyMatch(Dialect::isReplaced)
         || CMSIS_HEADER.matcher(errors).find()
         || UNDECLARED
             .matcher(errors)
             .results()
             .anyMatch(found -> HostHeaders.declaresIntrinsic(found.group(1)))) {
       includes.add(HostHeaders.INTRINSICS);
-      vendorSyntax = true;
+      firmware = true;
     }
     if (preprocessed.contains(TargetAssembly.PREFIX)) {
       includes.add(HostHeaders.ASSEMBLY);
@@ -90,12 +98,17 @@ public final class Dialect {
     }
   }
 
+  /** Whether the header of intrinsics defines this one's include guard. */
+  private static boolean isReplaced(Path file) {
+    return CMSIS_HEADER.matcher(String.valueOf(file.getFileName())).matches();
+  }
+
   /** A macro disarms an attribute whose name has no other use, so the file needs no copy. */
   private void renameAttributes(TokenEdits tokens) {
     List<Integer> places = VendorSyntax.attributes(tokens);
     for (String name : places.stream().map(tokens::at).distinct().toList()) {
       if (target.isPresent() || name.contains("interrupt")) {
-        vendorSyntax = true;
+        firmware = true;
         if (!name.equals("target")
             && IntStream.range(0, tokens.size())
                 .allMatch(i -> !tokens.at(i).equals(name) || places.contains(i))) {
@@ -108,15 +121,17 @@ public final class Dialect {
   private void learnKeywords(TokenEdits tokens) {
     Map<String, String> keywords = VendorKeywords.in(tokens);
     keywords.forEach(macros::putIfAbsent);
+    unions.learn(tokens);
     List<String> addresses = VendorSyntax.addresses(tokens);
     boolean numbered =
         IntStream.range(0, tokens.size())
             .anyMatch(i -> tokens.at(i).equals("interrupt") && tokens.isNumber(i + 1));
-    vendorSyntax |=
+    vendorKeywords |=
         numbered
             || !keywords.isEmpty()
             || !addresses.isEmpty()
             || IntStream.range(0, tokens.size()).anyMatch(i -> tokens.at(i).equals("@"));
+    firmware |= vendorKeywords;
     if (numbered || keywords.keySet().stream().anyMatch(VendorKeywords::impliesShortInt)) {
       obstacles.add("the file has keywords of a compiler with 16-bit int");
     }
@@ -126,15 +141,18 @@ public final class Dialect {
   }
 
   /** A user's file as this machine compiles it, with every line in its place. */
-  public String rewritten(String text) {
-    if (!rewrites() || !MAY_CHANGE.matcher(text).find()) {
+  public String rewritten(Path file, String text) {
+    if (!rewrites() || isReplaced(file) || unions.isEmpty() && !MAY_CHANGE.matcher(text).find()) {
       return text;
     }
     TokenEdits tokens = new TokenEdits(text);
     TargetAssembly.replace(tokens);
     target.ifPresent(each -> VendorSyntax.hideHost(tokens, each.bareMetal()));
-    if (vendorSyntax) {
+    if (firmware) {
       VendorSyntax.removeAttributes(tokens, macros.keySet());
+    }
+    if (vendorKeywords) {
+      unions.replace(tokens);
       VendorSyntax.removePlacements(tokens, macros.keySet());
     }
     return tokens.edited();

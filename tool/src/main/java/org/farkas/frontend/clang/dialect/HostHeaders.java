@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -21,6 +22,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class HostHeaders {
   static final String INTRINSICS = "farkas_intrinsics.h";
+  static final String AVR_REGISTERS = "farkas_avr.h";
+  private static final String AVR_LIBRARY = "farkas_avr_library.h";
   static final String ASSEMBLY = "farkas_assembly.h";
 
   private static final SortedMap<String, String> TEXTS = texts();
@@ -31,6 +34,11 @@ final class HostHeaders {
     SortedMap<String, String> texts = new TreeMap<>();
     texts.put(INTRINSICS, resource(INTRINSICS));
     texts.put(ASSEMBLY, resource(ASSEMBLY));
+    texts.put(AVR_REGISTERS, resource(AVR_REGISTERS));
+    texts.put(AVR_LIBRARY, resource(AVR_LIBRARY));
+    for (String name : List.of("avr/interrupt.h", "avr/pgmspace.h", "util/delay.h")) {
+      texts.put(name, "#include <" + AVR_LIBRARY + ">\n");
+    }
     texts.put("sys/reent.h", resource("reent.h"));
     Map.of(
             "reent.h", "sys/reent.h",

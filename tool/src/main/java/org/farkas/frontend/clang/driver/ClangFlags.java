@@ -156,11 +156,11 @@ public record ClangFlags(
         target);
   }
 
-  /** Adds flags for the original file alone, such as macros, before and after the user's. */
+  /** Adds flags before the user's in both lists, and others after them for the original file. */
   public ClangFlags around(List<String> before, List<String> after) {
     return new ClangFlags(
         Stream.of(before, original, after).flatMap(List::stream).toList(),
-        preprocessed,
+        Stream.concat(before.stream(), preprocessed.stream()).toList(),
         inputCharset,
         target);
   }

@@ -49,6 +49,9 @@ final class ClangMessages {
 
   private static Kind kind(Error error) {
     String message = error.message();
+    if (message.equals("'bits/c++config.h' file not found")) {
+      return new Kind("missing-header", "install the 32-bit C++ library (Debian: g++-multilib)");
+    }
     if (message.endsWith("file not found")) {
       return new Kind("missing-header", "give its folder to clang: -- -I FOLDER");
     }

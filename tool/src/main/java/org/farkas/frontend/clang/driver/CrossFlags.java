@@ -37,9 +37,11 @@ public final class CrossFlags {
   /** The macros that name a processor and its features, as opposed to its types. */
   private static final Pattern TARGET_MACRO =
       Pattern.compile(
-          "#define (__(?:arm|ARM|thumb|THUMB|VFP_FP|SOFTFP|APCS|riscv|AVR|MSP430)\\w*|AVR|MSP430)"
+          "#define"
+              + " (?!__ARM_(?:ACLE|FP16))(__(?:arm|ARM|thumb|THUMB|VFP_FP|SOFTFP|APCS|riscv|AVR|MSP430)\\w*|AVR|MSP430)"
               + " (.*)");
 
+  private static final Path AVR_LIBC = Path.of("/usr/lib/avr/include");
   private static final Map<List<String>, List<String>> MACROS = new ConcurrentHashMap<>();
 
   private CrossFlags() {}
@@ -72,6 +74,9 @@ public final class CrossFlags {
       } else if (isKept(flag, target)) {
         host.add(flag);
       }
+    }
+    if (target.family() == CrossTarget.Family.AVR && Files.isDirectory(AVR_LIBC)) {
+      last.addAll(List.of("-idirafter", AVR_LIBC.toString()));
     }
     host.addAll(last);
     return host;
@@ -110,6 +115,12 @@ public final class CrossFlags {
     }
   }
 
+  /** A character constant becomes its number, as in gcc, so that commands need no quotes. */
+  private static String definition(String name, String value) {
+    String plain = value.matches("'.'") ? Integer.toString(value.charAt(1)) : value;
+    return "-D" + name + (plain.equals("1") ? "" : "=" + plain);
+  }
+
   /**
    * The target's predefined macros as {@code -D} flags.
    *
@@ -122,11 +133,7 @@ public final class CrossFlags {
             TARGET_MACRO
                 .matcher(driver.predefinedMacros(flags))
                 .results()
-                .map(
-                    macro ->
-                        "-D"
-                            + macro.group(1)
-                            + (macro.group(2).equals("1") ? "" : "=" + macro.group(2)))
+                .map(macro -> definition(macro.group(1), macro.group(2)))
                 .toList());
   }
 }

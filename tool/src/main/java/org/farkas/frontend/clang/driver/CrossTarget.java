@@ -25,7 +25,7 @@ public record CrossTarget(Family family, String triple, List<String> options) {
   private static final Pattern PROCESSOR =
       Pattern.compile(
           "-m(cpu|arch|fpu|float-abi|abi|mcu|cmodel)=(?!auto$)[\\w.+-]+"
-              + "|-m(thumb|arm|cmse|big-endian|(no-)?unaligned-access|(soft|hard)-float)");
+              + "|-m(thumb|arm|cmse|big-endian|(no-)?unaligned-access|(soft|hard)-float)|-f(no-)?short-(enums|wchar)");
 
   /** Flags with a meaning that no program on this machine has. */
   private static final Pattern NOT_MODELLED =
@@ -159,6 +159,9 @@ public record CrossTarget(Family family, String triple, List<String> options) {
         };
     boolean detailed = triple.matches("(arm|thumb)v[\\w.]+-[\\w.-]+");
     List<String> flags = new ArrayList<>(List.of("--target=" + (detailed ? triple : forClang)));
+    if (shortEnums()) {
+      flags.add("-fshort-enums");
+    }
     options.stream().filter(PROCESSOR.asMatchPredicate()).forEach(flags::add);
     return flags;
   }

@@ -2,6 +2,7 @@ package org.farkas.frontend.clang.dialect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -16,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class DialectTest {
   private static String forArm(String text) {
-    return new Dialect(CrossTarget.of(List.of("-mthumb"))).rewritten(text);
+    return new Dialect(CrossTarget.of(List.of("-mthumb"))).rewritten(Path.of("a.c"), text);
   }
 
   private static Dialect afterErrors(String text) {
@@ -68,10 +69,11 @@ class DialectTest {
           typedef __packed struct { int a; } T;         | typedef struct __packed { int a; } T;
           sfr P1 = 0x90; sbit LED = P1^0;               | sfr P1; sbit LED;
           void f(void) interrupt 1 using 2 {}           | void f(void) {}
+          union { char P; struct { int a:1; } B; } @ 0x25; int f() { return P + B.a + s.P; } | union { char P; struct { int a:1; } B; } at_0x25; int f() { return at_0x25.P + at_0x25.B.a + s.P; }
           int interrupt; __attribute__((interrupt("IRQ"), used)) void f(); | int interrupt; __attribute__((, used)) void f();
           """)
   void vendorSyntaxIsRewritten(String text, String expected) {
-    assertThat(afterErrors(text).rewritten(text).replace(" ", ""))
+    assertThat(afterErrors(text).rewritten(Path.of("a.c"), text).replace(" ", ""))
         .isEqualTo(expected.replace(" ", ""));
   }
 
