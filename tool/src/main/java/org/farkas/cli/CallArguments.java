@@ -4,6 +4,7 @@ import java.util.List;
 import org.farkas.base.DiagnosticException;
 import org.farkas.source.CallSequence;
 import org.farkas.source.FurtherArguments;
+import org.farkas.source.Preparations;
 import org.farkas.source.VolatileReads;
 import picocli.CommandLine.Option;
 
@@ -36,6 +37,30 @@ final class CallArguments {
           "Types of the arguments passed for '...', such as 'int,char *'. They become the inputs"
               + " variadic_1, variadic_2 and so on.")
   String variadic = "";
+
+  @Option(
+      names = "--setup",
+      paramLabel = "FUNCTION",
+      description =
+          "Let every test call FUNCTION first. File-scope variables then start with their initial"
+              + " values, and only calls change them.")
+  String setup = "";
+
+  /**
+   * The calls that tests make before the function's own.
+   *
+   * @param oneCall whether the criterion or the framework allows only one call in a test
+   */
+  Preparations preparations(String precondition, boolean oneCall) {
+    if (oneCall && !setup.isEmpty()) {
+      throw bad(
+          "--setup cannot be used with a path criterion, --count-paths or --framework test-comp",
+          "remove one of the two options");
+    }
+    return oneCall
+        ? Preparations.NONE
+        : Preparations.chosenFor(new Preparations.Options(setup, precondition));
+  }
 
   /** The types of arguments behind those of the parameters. */
   List<String> variadic() {

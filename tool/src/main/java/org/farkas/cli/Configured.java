@@ -23,6 +23,7 @@ import org.farkas.base.SourceSpan;
 import org.farkas.model.Decision;
 import org.farkas.source.CallCounts;
 import org.farkas.source.FurtherArguments;
+import org.farkas.source.Preparations;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
@@ -121,10 +122,12 @@ record Configured(GenerateOptions options, FunctionSections sections) {
     Map<String, Integer> calls = new HashMap<>();
     SortedMap<String, List<String>> variadic = new TreeMap<>();
     Set<String> preconditions = new HashSet<>();
+    Map<String, Preparations> preparations = new HashMap<>();
     options.precondition().ifPresent(preconditions::add);
     byFunction.forEach(
         (function, each) -> {
           calls.put(function, each.calls());
+          preparations.put(function, each.source().calls().preparations());
           variadic.put(function, each.contract().variadic());
           each.precondition().ifPresent(preconditions::add);
         });
@@ -138,6 +141,7 @@ record Configured(GenerateOptions options, FunctionSections sections) {
         new CallCounts(options.calls(), calls, preconditions)
             .with(new FurtherArguments(options.contract().variadic(), variadic))
             .withVolatileReads(source.calls().volatileReads())
+            .with(source.calls().preparations().withOwn(preparations))
             .onlyOf(options.functions())
             .with(
                 options.functions().stream()

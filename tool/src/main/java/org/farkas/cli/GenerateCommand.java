@@ -272,6 +272,12 @@ final class GenerateCommand implements Callable<ExitStatus> {
                 .with(FurtherArguments.general(calls.variadic()))
                 .withVolatileReads(calls.volatileReads)
                 .with(postcondition())
+                .with(
+                    calls.preparations(
+                        precondition,
+                        CriterionArgument.ofPaths(criterion.orElse(""))
+                            || countPaths
+                            || testComp()))
                 .onlyOf(functions),
             wrap,
             allowUncontained),

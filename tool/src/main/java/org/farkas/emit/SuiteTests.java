@@ -8,6 +8,7 @@ import org.farkas.emit.syntax.CodeText;
 import org.farkas.emit.syntax.Helper;
 import org.farkas.emit.syntax.OwnNames;
 import org.farkas.model.RunEnd;
+import org.farkas.source.PreparedEntry;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.LayoutBuilder;
 
@@ -72,6 +73,11 @@ public record SuiteTests(
 
   /** Whether tests of a request can see what others have left: {@link #keepsState}. */
   static boolean keepsState(EmissionRequest request) {
+    if (!request.source().hiddenVariables().isEmpty()
+        && request.tests().stream()
+            .anyMatch(test -> PreparedEntry.isEntry(test.inputs().layout().function()))) {
+      return true; // a constructor may take its handles from a static pool
+    }
     return request.source().variables().stream()
         .filter(v -> v.writable() && v.defined() && !v.fromSystemHeader())
         .anyMatch(

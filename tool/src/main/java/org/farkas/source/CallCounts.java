@@ -23,7 +23,8 @@ public record CallCounts(
     FurtherArguments further,
     int volatileReads,
     Optional<Postcondition> postcondition,
-    Set<String> units) {
+    Set<String> units,
+    Preparations preparations) {
 
   /** One call, whatever the function. */
   public static final CallCounts ONE = new CallCounts(1, Map.of(), Set.of());
@@ -35,28 +36,52 @@ public record CallCounts(
 
   /** Without further arguments. */
   public CallCounts(int general, Map<String, Integer> own, Set<String> preconditions) {
-    this(general, own, preconditions, FurtherArguments.NONE, 0, Optional.empty(), Set.of());
+    this(
+        general,
+        own,
+        preconditions,
+        FurtherArguments.NONE,
+        0,
+        Optional.empty(),
+        Set.of(),
+        Preparations.NONE);
   }
 
   /** The same with other arguments for variadic functions. */
   public CallCounts with(FurtherArguments others) {
-    return new CallCounts(general, own, preconditions, others, volatileReads, postcondition, units);
+    return new CallCounts(
+        general, own, preconditions, others, volatileReads, postcondition, units, preparations);
   }
 
   /** The same with values for so many reads of volatile objects. */
   public CallCounts withVolatileReads(int reads) {
-    return new CallCounts(general, own, preconditions, further, reads, postcondition, units);
+    return new CallCounts(
+        general, own, preconditions, further, reads, postcondition, units, preparations);
   }
 
   /** The same with a check after each call of one function. */
   public CallCounts with(Optional<Postcondition> check) {
-    return new CallCounts(general, own, preconditions, further, volatileReads, check, units);
+    return new CallCounts(
+        general, own, preconditions, further, volatileReads, check, units, preparations);
   }
 
   /** The same if tests call only these functions, so that others need no data-flow probes. */
   public CallCounts onlyOf(Collection<String> functions) {
     return new CallCounts(
-        general, own, preconditions, further, volatileReads, postcondition, Set.copyOf(functions));
+        general,
+        own,
+        preconditions,
+        further,
+        volatileReads,
+        postcondition,
+        Set.copyOf(functions),
+        preparations);
+  }
+
+  /** The same with calls that prepare the state before the unit's. */
+  public CallCounts with(Preparations others) {
+    return new CallCounts(
+        general, own, preconditions, further, volatileReads, postcondition, units, others);
   }
 
   /** How often tests may call a function. A program's {@code main} is called once. */

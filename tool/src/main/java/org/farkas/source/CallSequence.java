@@ -60,7 +60,7 @@ public record CallSequence(String function, int calls) {
    * an entry for {@linkplain VolatileReads reads}.
    */
   public static boolean isEntry(String name) {
-    return named(name).isPresent() || VolatileReads.isEntry(name);
+    return named(name).isPresent() || VolatileReads.isEntry(name) || PreparedEntry.isEntry(name);
   }
 
   /** The name of a function that calls another so often: its own for one call. */
@@ -70,7 +70,10 @@ public record CallSequence(String function, int calls) {
 
   /** The user's function that is called. */
   public static String unitOf(String name) {
-    return named(name).map(CallSequence::function).orElse(VolatileReads.runBy(name));
+    return named(name)
+        .map(CallSequence::function)
+        .or(() -> PreparedEntry.named(name).map(PreparedEntry::unit))
+        .orElse(VolatileReads.runBy(name));
   }
 
   /**
@@ -338,6 +341,9 @@ public record CallSequence(String function, int calls) {
             sequence.info(function, all, function.type().result()));
       }
     }
+    for (PreparedEntry entry : counts.preparations().entries()) {
+      Preparation.of(entry, source).ifPresent(each -> additions.add(each, reads));
+    }
     SourceModel result =
         additions.functions.isEmpty() ? source : source.withSequences(additions.functions);
     return reads > 0 ? result.withVariable(VolatileReads.variable(reads)) : result;
@@ -347,6 +353,14 @@ public record CallSequence(String function, int calls) {
   private record Additions(StringBuilder text, List<FunctionInfo> functions) {
     Additions(StringBuilder text) {
       this(text, new ArrayList<>());
+    }
+
+    void add(Preparation preparation, int reads) {
+      FunctionInfo info = preparation.info();
+      add(Optional.of(PreparationText.definition(preparation)), info);
+      if (reads > 0) {
+        add(VolatileReads.definition(info, info.name(), reads), VolatileReads.entry(info));
+      }
     }
 
     void add(Optional<String> definition, FunctionInfo info) {

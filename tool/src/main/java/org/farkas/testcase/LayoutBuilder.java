@@ -8,6 +8,8 @@ import org.farkas.base.DiagnosticException;
 import org.farkas.source.CType;
 import org.farkas.source.CallSequence;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.Preparation;
+import org.farkas.source.PreparedEntry;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
 import org.farkas.source.VolatileReads;
@@ -77,6 +79,7 @@ public final class LayoutBuilder {
 
   private void lay(FunctionInfo function, Set<String> variables) {
     boolean program = VolatileReads.runBy(function.name()).equals("main");
+    Optional<Preparation> preparation = Preparation.named(function.name(), source);
     PointerDrafts pointers = new PointerDrafts(source, options, guess, drafts, rooms, program);
     for (int i = 0; i < function.parameters().size(); i++) {
       FunctionInfo.Parameter parameter = function.parameters().get(i);
@@ -86,7 +89,7 @@ public final class LayoutBuilder {
       ObjectDraft draft =
           drafts.add(new InputObject.Parameter(i), name, type, 1, ObjectDraft.Sizing.FIXED, 0);
       draft.declared = declared;
-      draft.pointee = pointee(function, i);
+      draft.pointee = pointee(function, preparation, i);
     }
     for (VariableInfo variable : source.variables()) {
       if (!variables.contains(variable.irName()) || variable.constant()) {
@@ -99,7 +102,9 @@ public final class LayoutBuilder {
         continue; // no test can set it, and there is no initialiser
       }
       boolean input =
-          (options.globalsAreInputs() || VolatileReads.isArray(variable))
+          (options.globalsAreInputs()
+                  || VolatileReads.isArray(variable)
+                  || !variable.defined() && PreparedEntry.isEntry(function.name()))
               && variable.writable()
               && variable.enclosingFunction().isEmpty()
               && !variable.leftToLibrary()
@@ -173,7 +178,12 @@ public final class LayoutBuilder {
   }
 
   /** What the file says that a parameter without a type of its own leads to. */
-  private Optional<CType> pointee(FunctionInfo function, int parameter) {
+  private Optional<CType> pointee(
+      FunctionInfo function, Optional<Preparation> preparation, int parameter) {
+    if (preparation.isPresent()) {
+      Preparation.Input input = preparation.get().parameters().get(parameter);
+      return source.pointees().parameter(input.owner().name(), input.position());
+    }
     int ofOneCall = function.parameters().size() / CallSequence.callsOf(function.name());
     return source.pointees().parameter(CallSequence.unitOf(function.name()), parameter % ofOneCall);
   }

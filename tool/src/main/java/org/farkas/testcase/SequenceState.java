@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.Optional;
 import org.farkas.model.Assumption;
 import org.farkas.source.CallSequence;
+import org.farkas.source.PreparedEntry;
 import org.farkas.source.VariableInfo;
 
 /**
@@ -22,7 +23,7 @@ public final class SequenceState {
    */
   public static boolean startsAsInitialised(
       String function, Collection<VariableInfo> variables, String irName, ShapeOptions options) {
-    if (CallSequence.named(function).isEmpty()) {
+    if (CallSequence.named(function).isEmpty() && !PreparedEntry.isEntry(function)) {
       return false;
     }
     Optional<VariableInfo> variable =

@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.ScratchFolder;
 import org.farkas.app.SourceRequest;
@@ -27,6 +28,8 @@ import org.farkas.app.delivery.SuiteOutput;
 import org.farkas.app.delivery.TestCompArchive;
 import org.farkas.app.delivery.TestCompSuite;
 import org.farkas.app.delivery.TestDelivery;
+import org.farkas.app.search.PreparedEntries;
+import org.farkas.app.search.PreparedUnits;
 import org.farkas.app.search.RunUnits;
 import org.farkas.app.search.ScopeCallees;
 import org.farkas.app.search.StaticHelpers;
@@ -78,8 +81,11 @@ import org.farkas.solve.chain.SolverStatistics;
 import org.farkas.solve.sat.CadicalSolver;
 import org.farkas.solve.smt.BitwuzlaSolver;
 import org.farkas.solve.smt.Z3Solver;
+import org.farkas.source.CallCounts;
 import org.farkas.source.CallSequence;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.Preparations;
+import org.farkas.source.PreparedEntry;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VolatileReads;
 import org.farkas.strategy.refine.InvariantHints;
@@ -121,14 +127,23 @@ public final class ClangEngine implements UnitEngine {
     program.clangRefusal().map(SuiteCompilers.BOTH::gccAlone).ifPresent(compilers::set);
   }
 
+  /** Prepared entries are chosen from the linked program, so one that needs any is built twice. */
   private static Program load(SourceRequest request, Path scratch) {
+    Program program = load(request, request.calls(), scratch);
+    List<PreparedEntry> entries = PreparedEntries.choose(program, request.calls());
+    return entries.isEmpty()
+        ? program
+        : load(request, request.calls().with(Preparations.of(entries)), scratch);
+  }
+
+  private static Program load(SourceRequest request, CallCounts calls, Path scratch) {
     try {
       return ClangFrontEnd.load(
           request.file(),
           request.others(),
           flags(request.clangFlags(), request.wrap()),
           request.onRequest(),
-          request.calls(),
+          calls,
           scratch);
     } catch (DiagnosticException e) {
       if (e.diagnostic().message().contains("file not found")) {
@@ -360,9 +375,23 @@ public final class ClangEngine implements UnitEngine {
     return units.of(function, 1, false, shapes, Optional.empty());
   }
 
+  /** The same of the function's prepared entries. */
+  public List<RunUnits.RunUnit> preparedUnits(String function, ShapeOptions shapes) {
+    return PreparedUnits.of(function, source()).stream()
+        .map(each -> units.of(each, false, shapes))
+        .toList();
+  }
+
   /** Writes the files of a suite and tries them. */
   public TestDelivery.Result programs(SuiteOrder order, GenerateOptions options) {
-    Set<String> reached = calls.reachableFrom(order.functions());
+    Set<String> reached =
+        calls.reachableFrom(
+            Stream.concat(
+                    order.functions().stream(),
+                    order.functions().stream()
+                        .flatMap(each -> PreparedUnits.of(each, source()).stream())
+                        .map(each -> each.entry().name()))
+                .toList());
     Set<String> stubs = new LinkedHashSet<>(built().stubs());
     // Emitted files include the whole source, so they need what its other functions call, too.
     stubs.removeIf(name -> source().function(name).isEmpty());

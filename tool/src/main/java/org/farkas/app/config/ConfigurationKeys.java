@@ -41,6 +41,7 @@ final class ConfigurationKeys {
             "seed",
             "framework",
             "precondition",
+            "setup",
             "calls",
             "variadic",
             "globals",

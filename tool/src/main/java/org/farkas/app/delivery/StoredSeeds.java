@@ -21,6 +21,7 @@ import org.farkas.search.Finding;
 import org.farkas.search.StrategyResult;
 import org.farkas.source.CallSequence;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.PreparedEntry;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VolatileReads;
 import org.farkas.testcase.InputVector;
@@ -69,7 +70,10 @@ public record StoredSeeds(List<Seed> tests, List<String> messages) {
             boolean clean = !unclean.contains(test.id());
             String entry = test.inputs().layout().function();
             int calls = CallSequence.callsOf(entry);
-            String unit = CallSequence.nameOf(function, calls);
+            String unit =
+                PreparedEntry.isEntry(entry)
+                    ? VolatileReads.runBy(entry)
+                    : CallSequence.nameOf(function, calls);
             Optional<FunctionInfo> run =
                 source.function(VolatileReads.isEntry(entry) ? VolatileReads.nameOf(unit) : unit);
             if (run.isEmpty()) {
@@ -81,7 +85,10 @@ public record StoredSeeds(List<Seed> tests, List<String> messages) {
                           source.function(unit).isPresent()
                               ? "it sets values for volatile reads, but --volatile-reads is not"
                                   + " given"
-                              : "it makes %d calls, more than --calls allows".formatted(calls)));
+                              : PreparedEntry.isEntry(entry)
+                                  ? "its setup function or the API of its handles has changed"
+                                  : "it makes %d calls, more than --calls allows"
+                                      .formatted(calls)));
               continue;
             }
             SeedFit.Fitted fitted = SeedFit.of(source, run.get(), test.inputs());

@@ -10,6 +10,8 @@ import org.farkas.app.GenerateOptions;
 import org.farkas.app.SourceRequest;
 import org.farkas.app.UnitEngine;
 import org.farkas.app.config.ContractCheck;
+import org.farkas.app.config.SetupCheck;
+import org.farkas.base.DiagnosticException;
 import org.farkas.job.Subject;
 import org.farkas.job.UnitOutcome;
 import org.farkas.job.UserInterface;
@@ -61,6 +63,11 @@ public final class CSubject implements Subject {
   @Override
   public void check(List<String> functions) {
     new ContractCheck(engine.source(), options, sections).check(functions);
+    Optional<DiagnosticException> problem =
+        SetupCheck.problem(engine.source(), options.source().calls().preparations(), functions);
+    if (problem.isPresent()) {
+      throw problem.get();
+    }
   }
 
   @Override

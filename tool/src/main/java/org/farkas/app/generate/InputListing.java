@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
+import java.util.Set;
 import org.farkas.base.ExtendedFloat;
 import org.farkas.report.InputValue;
 import org.farkas.source.CType;
@@ -15,6 +16,7 @@ import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.PointerSlot;
 import org.farkas.testcase.PointerTarget;
+import org.farkas.testcase.PreparedInputs;
 import org.farkas.testcase.ScalarCell;
 
 /**
@@ -34,8 +36,11 @@ public final class InputListing {
   /** What an input vector holds, by path. */
   public static SequencedMap<String, InputValue> of(InputVector inputs) {
     InputListing listing = new InputListing(inputs);
+    Set<Integer> unused = PreparedInputs.unused(inputs);
     for (int id = 0; id < inputs.objectCount(); id++) {
-      listing.add(inputs.object(id), inputs.values().get(id));
+      if (!unused.contains(id)) {
+        listing.add(inputs.object(id), inputs.values().get(id));
+      }
     }
     for (int allocation : inputs.failingAllocations()) {
       listing.put("allocation " + (allocation + 1), new InputValue.Word("fails"));
@@ -74,7 +79,7 @@ public final class InputListing {
   }
 
   private void put(String path, InputValue value) {
-    String spoken = CallSequence.spoken(path);
+    String spoken = PreparedInputs.label(inputs, CallSequence.spoken(path));
     String unique = spoken;
     for (int i = 2; entries.containsKey(unique); i++) {
       unique = spoken + " (" + i + ")";
@@ -104,7 +109,8 @@ public final class InputListing {
       case PointerTarget.Null _ -> "NULL";
       case PointerTarget.Into into ->
           "object "
-              + CallSequence.spoken(inputs.object(into.object()).name())
+              + PreparedInputs.label(
+                  inputs, CallSequence.spoken(inputs.object(into.object()).name()))
               + offset(into.offsetBytes());
       case PointerTarget.Function function -> "function " + function.name();
       case PointerTarget.Variable variable ->

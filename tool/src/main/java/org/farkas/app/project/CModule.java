@@ -15,6 +15,7 @@ import org.farkas.app.GeneratedFrom;
 import org.farkas.app.SourceRequest;
 import org.farkas.app.c.ClangEngine;
 import org.farkas.app.config.ContractCheck;
+import org.farkas.app.config.SetupCheck;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.module.ModuleRun;
 import org.farkas.app.project.module.OpenModule;
@@ -140,7 +141,7 @@ final class CModule implements Project.Source {
             others.stream().map(layout.root()::resolve).toList(),
             new GeneratedFrom(layout.root(), true).flags(complete.flags(), own.file()),
             asked.onRequest(),
-            asked.calls(),
+            asked.calls().onlyOf(List.of()),
             asked.wrap(),
             asked.allowUncontained());
     // Hashed first, so that an edit during the run is noticed by the next one.
@@ -159,6 +160,11 @@ final class CModule implements Project.Source {
       ModuleOptions options = given.withSource(request);
       new ContractCheck(engine.source(), options.general(), options.sections()).check(functions);
       engine.notes().forEach(project.user::note);
+      SetupCheck.problem(engine.source(), asked.calls().preparations(), functions)
+          .ifPresent(
+              problem ->
+                  project.user.note(
+                      problem.diagnostic().message() + ", so these tests call no setup function"));
       engine.remark(options.general()).ifPresent(project.user::note);
       OpenModule module =
           new OpenModule(complete, others, engine, options, functions, layout, project.user);

@@ -34,8 +34,12 @@ import org.farkas.report.json.StoredResult;
 import org.farkas.source.CallCounts;
 import org.farkas.source.CallSequence;
 import org.farkas.source.FurtherArguments;
+import org.farkas.source.Preparations;
+import org.farkas.source.PreparedEntry;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VolatileReads;
+import org.farkas.testcase.InputLayout;
+import org.farkas.testcase.InputObject;
 import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.NativeRunner;
 import org.farkas.testcase.SeedFit;
@@ -87,6 +91,7 @@ public final class ReplayJob {
             allowUncontained);
     UnitEngine engine = engines.open(request);
     UnitSelection.select(engine.source(), List.of(suite.function()), false);
+    requirePreparations(suite, engine.source());
     engine.uncontainedNote().ifPresent(user::note);
     String others = suite.settings().get(InputsFile.OTHERS_HASH);
     boolean othersChanged = others != null && !others.equals(engine.othersHash());
@@ -100,6 +105,28 @@ public final class ReplayJob {
       noteOtherTypes(suite, engine.source());
     }
     return run(suite, engine, changed || othersChanged);
+  }
+
+  /** The calls before the unit's must still exist, with the same inputs. */
+  private void requirePreparations(StoredSuite suite, SourceModel source) {
+    for (StoredTest test : suite.tests()) {
+      InputLayout layout = test.inputs().layout();
+      long stored =
+          layout.objects().stream()
+              .filter(each -> each.origin() instanceof InputObject.Parameter)
+              .count();
+      if (PreparedEntry.isEntry(layout.function())
+          && source
+              .function(layout.function())
+              .filter(each -> each.parameters().size() == stored)
+              .isEmpty()) {
+        throw DiagnosticException.user(
+            "bad-setup",
+            "a function that %s in %s needs for its setup is missing or has other parameters now"
+                .formatted(test.id(), folder),
+            "generate the suite again");
+      }
+    }
   }
 
   /** Says of which inputs the stored bytes mean something else now, or nothing. */
@@ -134,6 +161,13 @@ public final class ReplayJob {
         .with(
             types.isEmpty() ? FurtherArguments.NONE : FurtherArguments.of(suite.function(), types))
         .withVolatileReads(reads(suite))
+        .with(
+            Preparations.of(
+                suite.tests().stream()
+                    .flatMap(
+                        test -> PreparedEntry.named(test.inputs().layout().function()).stream())
+                    .distinct()
+                    .toList()))
         .onlyOf(Set.of(suite.function()));
   }
 

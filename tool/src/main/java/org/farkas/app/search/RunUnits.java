@@ -18,6 +18,7 @@ import org.farkas.search.Precondition;
 import org.farkas.search.assume.VerdictAssumptions;
 import org.farkas.source.CallSequence;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.Preparation;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VolatileReads;
 import org.farkas.testcase.LayoutBuilder;
@@ -99,6 +100,28 @@ public final class RunUnits {
         shapes.withNotNull(NotNull.parameters(program.module().functions().get(function)));
     return new RunUnit(
         entry, reach.functions(), variables, promised.inEachCall(unit, number), meant);
+  }
+
+  /** A prepared entry. It checks the unit's precondition itself. */
+  public RunUnit of(Preparation preparation, boolean reads, ShapeOptions shapes) {
+    FunctionInfo plain = source().function(preparation.entry().name()).orElseThrow();
+    FunctionInfo entry = reads ? withValues(plain) : plain;
+    UnitReach reach = reach(entry.name());
+    Set<String> variables = new LinkedHashSet<>(reach.variables());
+    source().variables().stream()
+        .filter(
+            each ->
+                PreparedUnits.assigns(preparation, each) || !reads && VolatileReads.isArray(each))
+        .forEach(each -> variables.remove(each.irName()));
+    ShapeOptions promised =
+        shapes.withNotNull(
+            NotNull.parameters(program.module().functions().get(preparation.entry().unit())));
+    return new RunUnit(
+        entry,
+        reach.functions(),
+        variables,
+        PreparedUnits.shapes(preparation, promised),
+        Optional.empty());
   }
 
   private SourceModel source() {

@@ -17,6 +17,7 @@ import org.farkas.search.StrategyResult;
 import org.farkas.search.UnitTask;
 import org.farkas.search.confirm.Confirmer;
 import org.farkas.solve.chain.SolverStatistics;
+import org.farkas.source.Preparation;
 import org.farkas.strategy.allpaths.AllPathsOptions;
 import org.farkas.strategy.allpaths.AllPathsSearch;
 import org.farkas.strategy.boundary.ObservableBoundaries;
@@ -27,6 +28,7 @@ import org.farkas.strategy.rows.CouplingAnalysis;
 import org.farkas.strategy.simplify.SuiteSimplifier;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRunner;
+import org.farkas.testcase.ShapeOptions;
 
 /**
  * Searches one unit as its options want it: for paths, by one call or by sequences of calls, with
@@ -70,7 +72,7 @@ public final class UnitSearches {
     }
     UnitEngine.Simplification after = task.simplification();
     int calls = request.calls().of(task.function());
-    ReadSearch.Searches searches = calls > 1 ? new Sequences(calls) : new SingleCalls();
+    ReadSearch.Searches searches = prepared(calls > 1 ? new Sequences(calls) : new SingleCalls());
     int reads = units.volatileReads(task.function());
     if (reads > 0) {
       unitTask(1, true, task.ledger(), task.budget(), List.of()); // sees that it can be run so
@@ -85,6 +87,25 @@ public final class UnitSearches {
     StrategyResult result =
         searches.simplified(false, found, after.kept().apply(found), after.budget());
     return new UnitEngine.Outcome(result, paths(result));
+  }
+
+  /** Adds the searches of the unit's prepared entries, if it has any. */
+  private ReadSearch.Searches prepared(ReadSearch.Searches direct) {
+    List<Preparation> entries = PreparedUnits.of(task.function(), program.source());
+    if (entries.isEmpty()) {
+      return direct;
+    }
+    ShapeOptions shapes = task.options().shapes();
+    return new PreparedSearches(
+        entries,
+        direct,
+        task,
+        (entry, withValues, own, part, seeds) ->
+            unitTask(units.of(entry, withValues, shapes), own, part, seeds),
+        this::strategy,
+        PreparedSearches.within(
+            units.of(task.function(), 1, false, shapes, Optional.empty()).functions(),
+            program.source()));
   }
 
   private AllPathsSearch.Result allPaths(UnitTask unit, AllPathsOptions options) {
@@ -194,6 +215,12 @@ public final class UnitSearches {
     GenerateOptions options = task.options();
     RunUnits.RunUnit run =
         units.of(task.function(), calls, withValues, options.shapes(), options.precondition());
+    return unitTask(run, ledger, budget, seeds);
+  }
+
+  private UnitTask unitTask(
+      RunUnits.RunUnit run, Ledger ledger, Budget budget, List<InputVector> seeds) {
+    GenerateOptions options = task.options();
     return new UnitTask(
         options.paths().isPresent() ? units.module(run) : MathRanges.applied(units.module(run)),
         program.source(),

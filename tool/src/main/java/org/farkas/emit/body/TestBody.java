@@ -30,6 +30,7 @@ import org.farkas.emit.values.Watches;
 import org.farkas.model.RunEnd;
 import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.Preparation;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.ObjectValue;
@@ -256,7 +257,14 @@ public final class TestBody {
   }
 
   private void call(Watches watches, boolean compare) {
-    UnitCalls calls = UnitCalls.of(function, test.inputs(), objects, addresses, names);
+    Optional<PreparedCalls> prepared =
+        Preparation.named(test.inputs().layout().function(), request.source())
+            .map(each -> new PreparedCalls(each, test.inputs(), objects, addresses, names));
+    UnitCalls calls =
+        prepared.isPresent()
+            ? UnitCalls.with(
+                prepared.get().unitArguments(), function, test.inputs(), objects, addresses, names)
+            : UnitCalls.of(function, test.inputs(), objects, addresses, names);
     boolean returns = compare && test.run().end().kind() == RunEnd.Kind.RETURNED;
     StateChecks state = new StateChecks(request, test, objects, addresses, names, out);
     if (returns) {
@@ -269,6 +277,7 @@ public final class TestBody {
     if (!statements.isEmpty()) {
       out.blank();
     }
+    prepared.ifPresent(each -> each.write(out, returns));
     Optional<OracleCall> oracle =
         test.oracle()
             .filter(_ -> returns || test.finding().isPresent())

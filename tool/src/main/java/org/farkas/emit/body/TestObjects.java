@@ -22,6 +22,7 @@ import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.PointerSlot;
 import org.farkas.testcase.PointerTarget;
+import org.farkas.testcase.PreparedInputs;
 import org.farkas.testcase.StubCall;
 
 /**
@@ -63,6 +64,7 @@ final class TestObjects {
       }
     }
     Set<Integer> seen = new HashSet<>(objects.variables);
+    Set<Integer> unused = PreparedInputs.unused(inputs);
     for (int id = 0; id < inputs.objectCount(); id++) {
       boolean root =
           switch (inputs.object(id).origin()) {
@@ -78,7 +80,7 @@ final class TestObjects {
                 InputObject.StubOutput _ ->
                 false;
           };
-      if (root) {
+      if (root && !unused.contains(id)) {
         objects.visit(id, names, seen);
       }
     }

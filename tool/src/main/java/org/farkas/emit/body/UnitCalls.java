@@ -53,6 +53,34 @@ final class UnitCalls {
     return all;
   }
 
+  /** The one call of a test that passes these arguments. */
+  static UnitCalls with(
+      List<String> arguments,
+      FunctionInfo function,
+      InputVector inputs,
+      TestObjects objects,
+      Addresses addresses,
+      Names names) {
+    UnitCalls one = new UnitCalls(function, inputs, objects, addresses);
+    boolean nothing = function.type().result() instanceof CType.Void;
+    one.calls.add(new Call(arguments, nothing ? "" : names.fresh("result")));
+    return one;
+  }
+
+  /** The input object with this id as the argument at a position of any function. */
+  static String argumentOf(
+      FunctionInfo function,
+      int position,
+      int id,
+      InputVector inputs,
+      TestObjects objects,
+      Addresses addresses) {
+    String argument =
+        new UnitCalls(function, inputs, objects, addresses)
+            .argument(inputs.object(id), position, inputs.values().get(id));
+    return function.parameters().get(position).variableRows() ? untyped(argument) : argument;
+  }
+
   /** Writes them, their results' declarations included. */
   void write(CodeText out) {
     String callee = SourceInclude.nameOf(function.name());

@@ -214,7 +214,11 @@ final class SuiteFromJson {
     if (calls < 1 || calls > CallSequence.MOST_CALLS) {
       throw members.damaged("there are no tests of " + calls + " calls");
     }
-    String run = CallSequence.nameOf(members.text(node, "function"), calls);
+    String function = members.text(node, "function");
+    String run =
+        node.has("preparation")
+            ? PreparationJson.read(function, node.get("preparation"), members).name()
+            : CallSequence.nameOf(function, calls);
     return new InputLayout(
         node.path("instrumented").asBoolean(false) ? VolatileReads.nameOf(run) : run,
         members.list(node, "objects", this::object),

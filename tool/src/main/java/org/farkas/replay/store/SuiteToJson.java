@@ -8,6 +8,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.TreeMap;
 import org.farkas.source.CallSequence;
+import org.farkas.source.PreparedEntry;
 import org.farkas.source.VolatileReads;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputObject;
@@ -146,6 +147,8 @@ final class SuiteToJson {
     if (CallSequence.named(layout.function()).isPresent()) {
       node.put("calls", CallSequence.callsOf(layout.function()));
     }
+    PreparedEntry.named(layout.function())
+        .ifPresent(entry -> node.set("preparation", PreparationJson.write(entry)));
     if (VolatileReads.isEntry(layout.function())) {
       node.put("instrumented", true);
     }

@@ -125,7 +125,8 @@ final class FunctionStore {
     List<RunUnits.RunUnit> units =
         Stream.concat(Stream.of(function), options.precondition().stream())
             .map(each -> module.engine.unit(each, options.shapes()))
-            .toList();
+            .collect(Collectors.toCollection(ArrayList::new));
+    units.addAll(module.engine.preparedUnits(function, options.shapes()));
     return Fingerprint.of(module.engine.program(), units, settings);
   }
 

@@ -1,0 +1,54 @@
+package org.farkas.source;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Which {@linkplain PreparedEntry prepared entries} a program gets.
+ *
+ * @param general for functions without options of their own; empty if no entries are to be chosen
+ * @param own by function
+ * @param entries those that the front end adds
+ */
+@NullMarked
+public record Preparations(
+    Optional<Options> general, Map<String, Optional<Options>> own, List<PreparedEntry> entries) {
+  public static final Preparations NONE = of(List.of());
+
+  /**
+   * What the user says about the tests of one function. A name is empty if it is not given.
+   *
+   * @param setup the function that every test calls first
+   */
+  public record Options(String setup, String precondition) {}
+
+  public Preparations {
+    own = Map.copyOf(own);
+    entries = List.copyOf(entries);
+  }
+
+  /** Exactly these entries, as stored tests need them. */
+  public static Preparations of(List<PreparedEntry> entries) {
+    return new Preparations(Optional.empty(), Map.of(), entries);
+  }
+
+  /** Entries that are chosen when the program is known. */
+  public static Preparations chosenFor(Options options) {
+    return new Preparations(Optional.of(options), Map.of(), List.of());
+  }
+
+  /** The same where some functions have the general options of other preparations. */
+  public Preparations withOwn(Map<String, Preparations> byFunction) {
+    Map<String, Optional<Options>> all = new HashMap<>();
+    byFunction.forEach((function, each) -> all.put(function, each.general));
+    return new Preparations(general, all, entries);
+  }
+
+  /** Empty if the function gets no entries. */
+  public Optional<Options> optionsOf(String function) {
+    return function.equals("main") ? Optional.empty() : own.getOrDefault(function, general);
+  }
+}
