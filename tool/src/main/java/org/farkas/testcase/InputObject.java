@@ -115,7 +115,12 @@ public record InputObject(
    * @param foreignConstant whether it is declared {@code const} and another file defines it: then
    *     the program never writes it, and no pointer of the inputs leads there
    */
-  public record Global(String irName, boolean foreignConstant) implements Origin {
+  public record Global(String irName, boolean foreignConstant, boolean sparse) implements Origin {
+    /** A variable with cells, unlike {@link SparseInputs}. */
+    public Global(String irName, boolean foreignConstant) {
+      this(irName, foreignConstant, false);
+    }
+
     /** A mutable variable. */
     public Global(String irName) {
       this(irName, false);

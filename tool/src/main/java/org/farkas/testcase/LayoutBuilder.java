@@ -20,7 +20,7 @@ import org.farkas.source.VolatileReads;
  * lead {@link PointerTarget.Beyond} the layout.
  */
 public final class LayoutBuilder {
-  /** Larger variables that have an initialiser are not inputs, even if they could be. */
+  /** Larger variables that have an initialiser are {@link SparseInputs}, or no inputs. */
   public static final long MAX_VARIABLE_BYTES = 64L << 10;
 
   /** All larger variables of other files together: without being inputs they have no values. */
@@ -39,6 +39,7 @@ public final class LayoutBuilder {
   private final Map<Integer, ArrayRoom.Room> rooms;
   private final ObjectDrafts drafts = new ObjectDrafts();
   private long largeBytes;
+  private long sparseBytes;
 
   private LayoutBuilder(
       SourceModel source,
@@ -101,21 +102,22 @@ public final class LayoutBuilder {
       if (!variable.defined() && variable.threadLocal()) {
         continue; // no test can set it, and there is no initialiser
       }
-      boolean input =
+      boolean settable =
           (options.globalsAreInputs()
                   || VolatileReads.isArray(variable)
                   || !variable.defined() && PreparedEntry.isEntry(function.name()))
               && variable.writable()
               && variable.enclosingFunction().isEmpty()
               && !variable.leftToLibrary()
-              && !variable.threadLocal()
-              && fits(variable);
+              && !variable.threadLocal();
+      boolean dense = settable && fits(variable);
+      boolean input = dense || settable && fitsSparse(variable);
       if (!input && variable.type().sizeBytes() > MAX_WATCHED_BYTES) {
         continue; // whoever proves something must look at the variables that the layout lacks
       }
       InputObject.Origin origin =
           input
-              ? new InputObject.Global(variable.irName(), variable.foreignConstant())
+              ? new InputObject.Global(variable.irName(), variable.foreignConstant(), !dense)
               : new InputObject.InitialVariable(variable.irName());
       CType type = variable.type();
       ObjectDraft draft;
@@ -163,6 +165,16 @@ public final class LayoutBuilder {
         guess.pointerDepth(),
         guess.grown().getOrDefault(InputLayout.OPENED, guess.inputCapacity()),
         InputLayout.ofStubs(guess.grown()));
+  }
+
+  private boolean fitsSparse(VariableInfo variable) {
+    long bytes = variable.type().sizeBytes();
+    if (!SparseInputs.accepts(variable, options)
+        || bytes > SparseInputs.MAX_TOTAL_BYTES - sparseBytes) {
+      return false;
+    }
+    sparseBytes += bytes;
+    return true;
   }
 
   private boolean fits(VariableInfo variable) {

@@ -68,7 +68,7 @@ final class ObjectDrafts {
     long bytes;
     try {
       bytes = Math.multiplyExact(count, element.sizeBytes());
-      totalBytes = Math.addExact(totalBytes, bytes);
+      totalBytes = Math.addExact(totalBytes, SparseInputs.isSparse(origin) ? 0 : bytes);
     } catch (ArithmeticException _) {
       totalBytes = Long.MAX_VALUE;
     }

@@ -58,6 +58,9 @@ final class PointerDrafts {
         && STANDARD_STREAMS.contains(variable.irName())) {
       return; // they lead where the program's start left them
     }
+    if (SparseInputs.isSparse(draft.origin)) {
+      return; // it has no pointers
+    }
     InputObject.Contents contents = draft.contents();
     long count = contents.count();
     long stride = contents.element().sizeBytes();

@@ -81,6 +81,9 @@ public record ScalarCell(long bitOffset, int bitWidth, int valueBits, CType type
 
   /** The free cells of an object in order of offset; pointers are in {@link InputObject#slots}. */
   public static List<ScalarCell> of(InputObject object) {
+    if (SparseInputs.isSparse(object.origin())) {
+      return List.of();
+    }
     List<ScalarCell> cells = new ArrayList<>();
     InputObject.Contents contents = object.contents();
     long stride = contents.element().sizeBytes();
@@ -106,7 +109,7 @@ public record ScalarCell(long bitOffset, int bitWidth, int valueBits, CType type
     return name.startsWith("*") ? name.substring(1) + "->" + member : name + "." + member;
   }
 
-  private static void collect(CType type, long bitOffset, String path, List<ScalarCell> cells) {
+  static void collect(CType type, long bitOffset, String path, List<ScalarCell> cells) {
     switch (type) {
       case CType.Int integer ->
           cells.add(

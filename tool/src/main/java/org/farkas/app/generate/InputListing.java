@@ -18,6 +18,7 @@ import org.farkas.testcase.PointerSlot;
 import org.farkas.testcase.PointerTarget;
 import org.farkas.testcase.PreparedInputs;
 import org.farkas.testcase.ScalarCell;
+import org.farkas.testcase.SparseInputs;
 
 /**
  * Lists an input vector by paths such as {@code s->level}, for readers. Objects with many cells
@@ -65,15 +66,17 @@ public final class InputListing {
       put(object.name(), new InputValue.Text(bytes.substring(0, bytes.indexOf('\0'))));
       return;
     }
-    List<ScalarCell> cells = new ArrayList<>(ScalarCell.of(object));
+    boolean sparse = SparseInputs.isSparse(object.origin());
+    List<ScalarCell> cells =
+        new ArrayList<>(sparse ? SparseInputs.usedCells(object, value) : ScalarCell.of(object));
     List<PointerSlot> others = object.slots().stream().filter(PointerSlot::mayBeNumber).toList();
     cells.removeIf(cell -> others.stream().anyMatch(slot -> slot.hides(cell, value)));
     List<ScalarCell> shown = new ArrayList<>(cells);
-    if (cells.size() > MAX_CELLS) {
+    if (sparse || cells.size() > MAX_CELLS) {
       shown.removeIf(cell -> bits(value, cell).signum() == 0);
     }
     shown.forEach(cell -> put(cell.path(), read(cell, value)));
-    if (shown.size() < cells.size()) {
+    if (sparse || shown.size() < cells.size()) {
       put(object.name() + ", the rest", new InputValue.Whole(BigInteger.ZERO));
     }
   }

@@ -23,6 +23,7 @@ import org.farkas.emit.syntax.OwnNames;
 import org.farkas.emit.values.Addresses;
 import org.farkas.emit.values.Comparisons;
 import org.farkas.emit.values.FlexibleArrays;
+import org.farkas.emit.values.LargeValues;
 import org.farkas.emit.values.ObjectDeclaration;
 import org.farkas.emit.values.ObjectInitialisers;
 import org.farkas.emit.values.Place;
@@ -170,12 +171,15 @@ public final class TestBody {
                     .formatted(object.name()),
                 "give the type a tag or a typedef name, at file scope"));
       }
+      Optional<List<String>> few =
+          zero ? Optional.of(List.of()) : LargeValues.assignments(place, value, addresses);
       if (isScalar(place)) {
         ObjectInitialisers writer = new ObjectInitialisers(addresses, _ -> true, false, value);
         statements.add(place.name() + " = " + writer.of(place).flat() + ";");
         statements.addAll(writer.late());
-      } else if (zero) {
+      } else if (few.isPresent()) {
         statements.add(OwnNames.mark("farkas_clear(") + place.name() + ");");
+        statements.addAll(few.get());
       } else {
         String name =
             names.fresh(

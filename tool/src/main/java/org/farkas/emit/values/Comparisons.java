@@ -219,11 +219,13 @@ public final class Comparisons {
     }
     boolean whole = count > 0 && size > 0 && !skipped.touches(offset, count * size);
     boolean characters = element instanceof CType.Int i && i.kind() == CType.IntKind.CHAR;
-    if (whole && characters) {
+    boolean runs = whole && LargeValues.hasFewRuns(value, offset, count * size, size);
+    if (whole && characters && !runs) {
       characters(Math.toIntExact(offset), Math.toIntExact(count), actual);
       return;
     }
     if (whole
+        && !runs
         && count * (size / Math.max(1, leaf.sizeBytes())) >= TABLE_ELEMENTS
         && fitsTable(leaf)) {
       table(element, count, leaf, offset, actual);

@@ -140,7 +140,7 @@ public record ObjectDeclaration(String definition, List<String> statements) {
     };
   }
 
-  private static void assign(String lvalue, Initialiser initialiser, List<String> statements) {
+  static void assign(String lvalue, Initialiser initialiser, List<String> statements) {
     switch (initialiser) {
       case Initialiser.Zero _ -> {} // is so already
       case Initialiser.Characters characters ->

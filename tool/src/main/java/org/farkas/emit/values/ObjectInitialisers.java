@@ -268,7 +268,7 @@ public final class ObjectInitialisers {
       CType element, long count, long offset, Lvalue lvalue, boolean whole) {
     long size = element.sizeBytes();
     boolean characters = element instanceof CType.Int i && i.kind() == CType.IntKind.CHAR;
-    if (characters && count > 0) {
+    if (characters && count > 0 && !LargeValues.mostlyZero(value, offset, count)) {
       Optional<Initialiser> text = text(Math.toIntExact(offset), Math.toIntExact(count), whole);
       if (text.isPresent()) {
         return text;
@@ -279,7 +279,11 @@ public final class ObjectInitialisers {
     int used = 0;
     for (long i = 0; i < count; i++) {
       Optional<Initialiser> one =
-          any(element, offset + i * size, lvalue.element(i, offset + i * size));
+          value.pointers().isEmpty()
+                  && isZero(offset + i * size, size)
+                  && element instanceof CType.Int
+              ? Optional.empty()
+              : any(element, offset + i * size, lvalue.element(i, offset + i * size));
       if (whole && i == count - 1 && one.isEmpty()) {
         one = Optional.of(new Initialiser.Zero(zero(element)));
       }

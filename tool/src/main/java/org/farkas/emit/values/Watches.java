@@ -11,6 +11,7 @@ import org.farkas.emit.syntax.Names;
 import org.farkas.emit.syntax.OwnNames;
 import org.farkas.source.CType;
 import org.farkas.source.TypeBytes;
+import org.farkas.testcase.LayoutBuilder;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -36,7 +37,9 @@ public final class Watches {
     while (type instanceof CType.Array array) {
       type = array.element();
     }
-    if (FlexibleArrays.in(type) || type.sizeBytes() <= 0) {
+    boolean fitsStack =
+        place.element().sizeBytes() * place.count() <= LayoutBuilder.MAX_VARIABLE_BYTES;
+    if (FlexibleArrays.in(type) || type.sizeBytes() <= 0 || !fitsStack) {
       return Optional.empty();
     }
     BitSet padding = valueBytes(type);

@@ -59,6 +59,7 @@ final class Execution {
     this.decisions = new Decisions(this);
     this.ranges = new PathRanges(this);
     this.marks = new Marks(this);
+    access.ignoreLogsWhile(this::manyPaths);
     this.sharing = new SharingWatch(this);
   }
 

@@ -20,6 +20,7 @@ final class FastAccess {
     if (contents == null
         || op.pointer()
         || !contents.plain((int) offset, size)
+        || x.access.hasLog(x.memory(), object)
         || numbers.concern(object, offset, size)) {
       return false;
     }

@@ -7,6 +7,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.farkas.exec.memory.AccessLog;
 import org.farkas.exec.memory.ChoicePointer;
 import org.farkas.exec.memory.Memory;
 import org.farkas.exec.memory.MemoryObject;
@@ -24,6 +25,7 @@ import org.farkas.testcase.PointerTarget;
 import org.farkas.testcase.ScalarCell;
 import org.farkas.testcase.SequenceState;
 import org.farkas.testcase.ShapeOptions;
+import org.farkas.testcase.SparseInputs;
 
 /** Turns input objects into memory: symbolic cells and selectors, or given values. */
 final class InputMemory {
@@ -95,6 +97,10 @@ final class InputMemory {
     }
     List<ScalarCell> cells = ScalarCell.of(object);
     state.memory().zero(memory);
+    if (SparseInputs.isSparse(object.origin())) {
+      state.memory().setLog(memory, AccessLog.SPARSE_INPUT);
+      return;
+    }
     new SymbolicCells(x).write(state, object.id(), memory, cells);
     new UnnamedBytes(x).write(state, object, memory, cells);
     SharedFacts facts = new SharedFacts(x.terms, state.inputState().layout(), options);
@@ -172,8 +178,12 @@ final class InputMemory {
    * objects under one number can share a context.
    */
   static Term variable(org.farkas.expr.TermContext terms, int object, ScalarCell cell) {
-    String name = "o" + object + "." + cell.bitOffset() + "." + cell.valueBits();
+    String name = variableName(object, cell.bitOffset(), cell.valueBits());
     return terms.variable(name, cell.valueBits(), Term.VariableKind.INPUT);
+  }
+
+  static String variableName(int object, long bitOffset, int widthBits) {
+    return "o" + object + "." + bitOffset + "." + widthBits;
   }
 
   static Term selector(org.farkas.expr.TermContext terms, int object, PointerSlot slot) {

@@ -8,6 +8,7 @@ import org.farkas.base.ExtendedFloat;
 import org.farkas.exec.memory.MemoryObject;
 import org.farkas.expr.TermContext;
 import org.farkas.expr.eval.Assignment;
+import org.farkas.expr.eval.Evaluator;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.MainArguments;
@@ -33,7 +34,7 @@ final class InputVectors {
       values.add(
           object.origin() instanceof InputObject.InitialVariable initial
               ? initialValue(state, object, initial.irName())
-              : value(terms, object, assignment));
+              : value(state, object, assignment));
     }
     List<Integer> failing = new ArrayList<>();
     for (int i = 0; i < inputs.allocations(); i++) {
@@ -60,7 +61,8 @@ final class InputVectors {
     return Snapshots.bytes(program.initial(), memory, Math.toIntExact(object.sizeBytes()));
   }
 
-  private static ObjectValue value(TermContext terms, InputObject object, Assignment assignment) {
+  private static ObjectValue value(State state, InputObject object, Assignment assignment) {
+    TermContext terms = state.program().terms();
     byte[] bytes = new byte[Math.toIntExact(object.sizeBytes())];
     for (ScalarCell cell : ScalarCell.of(object)) {
       BigInteger value = assignment.value(InputMemory.variable(terms, object.id(), cell));
@@ -69,6 +71,11 @@ final class InputVectors {
       }
       ObjectValue.putNumber(bytes, cell.bitOffset(), cell.bitWidth(), value);
     }
+    MemoryObject memory = state.inputState().objects().get(object.id());
+    state
+        .memory()
+        .log(memory)
+        .ifPresent(log -> log.putInputs(terms, memory, new Evaluator(assignment), bytes));
     TreeMap<Long, PointerTarget> pointers = new TreeMap<>();
     for (PointerSlot slot : object.slots()) {
       slot.put(chosen(terms, object, slot, assignment), bytes, pointers);

@@ -23,10 +23,12 @@ final class MemoryBlocks {
   private final Pointers pointers;
   private final AccessChecks checks;
   private final SymbolicAccess symbolic;
+  private final LargeArrays arrays;
 
   MemoryBlocks(Execution x, Pointers pointers, AccessChecks checks, SymbolicAccess symbolic) {
     this.x = x;
     this.symbolic = symbolic;
+    this.arrays = new LargeArrays(x, symbolic);
     this.pointers = pointers;
     this.checks = checks;
   }
@@ -60,6 +62,11 @@ final class MemoryBlocks {
     }
     Place to = place(target, size, true);
     Place from = place(source, size, false);
+    if (!to.fixed()
+        || !from.fixed()
+        || Math.min(to.room(), from.room()) > x.options.maxSymbolicElements()) {
+      size = arrays.copyLength(to.object, from.object, size);
+    }
     if (to.fixed() && from.fixed()) {
       if (size.isConstant()) {
         copyFixed(to, from, (int) size.value(), mayOverlap);
@@ -120,8 +127,8 @@ final class MemoryBlocks {
           8 * piece.size(),
           piece.pointer(),
           slot);
-    } else if (!symbolic.load(
-        x.memory(), from.object, shifted(from, piece), 8 * piece.size(), piece.pointer(), slot)) {
+    } else if (!arrays.load(
+        from.object, shifted(from, piece), 8 * piece.size(), piece.pointer(), slot)) {
       throw tooLarge(from.object);
     }
   }
@@ -130,14 +137,8 @@ final class MemoryBlocks {
     if (to.fixed()) {
       x.access.store(
           x.memory(), to.object, to.offset + piece.offset(), 8 * piece.size(), bits, reference);
-    } else if (!symbolic.store(
-        x.memory(),
-        to.object,
-        shifted(to, piece),
-        8 * piece.size(),
-        piece.pointer(),
-        bits,
-        reference)) {
+    } else if (!arrays.store(
+        to.object, shifted(to, piece), 8 * piece.size(), piece.pointer(), bits, reference)) {
       throw tooLarge(to.object);
     }
   }
@@ -147,8 +148,8 @@ final class MemoryBlocks {
   }
 
   private Interruption tooLarge(MemoryObject object) {
-    return x.unsupported(
-        "a memory operation at a symbolic offset of " + object.sizeBytes() + " bytes");
+    return arrays.tooLarge(
+        object, "a memory operation at a symbolic offset of " + object.sizeBytes() + " bytes");
   }
 
   /** Every byte below the symbolic length is replaced by the source's. */
@@ -222,6 +223,15 @@ final class MemoryBlocks {
       return; // nothing is touched
     }
     Place to = place(target, size, true);
+    boolean tooMany =
+        size.isConstant()
+            ? !to.fixed() && x.access.hasLog(x.memory(), to.object)
+            : to.room() > x.options.maxSymbolicElements();
+    if ((tooMany
+            || !to.fixed() && symbolic.possibleOffsets(to.object, to.symbolicOffset, 8).isEmpty())
+        && arrays.fill(to.object, to.offsetTerm(x.terms), size, x.term(value, valueWidth))) {
+      return;
+    }
     if (!to.fixed()) {
       fillElsewhere(to, x.term(value, valueWidth), size);
       return;

@@ -19,12 +19,14 @@ final class MemoryOperations {
   private final SymbolicAccess symbolic;
   private final NumbersOfPointers numbers;
   private final UnionNumbers unions;
+  private final LargeArrays arrays;
 
   MemoryOperations(Execution x, Pointers pointers, AccessChecks checks, SymbolicAccess symbolic) {
     this.x = x;
     this.pointers = pointers;
     this.checks = checks;
     this.symbolic = symbolic;
+    this.arrays = new LargeArrays(x, symbolic);
     this.numbers = new NumbersOfPointers(x);
     this.unions = new UnionNumbers(x, pointers);
   }
@@ -49,7 +51,7 @@ final class MemoryOperations {
     if (reference instanceof SymbolicPointer at && x.options.enumerateOffsets()) {
       x.access.load(x.memory(), at.object(), fixedOffset(at, width), width, pointer, x.slot);
     } else if (reference instanceof SymbolicPointer at) {
-      if (!symbolic.load(x.memory(), at.object(), at.offset(), width, pointer, x.slot)) {
+      if (!arrays.load(at.object(), at.offset(), width, pointer, x.slot)) {
         throw tooLarge(at.object());
       }
     } else {
@@ -73,7 +75,8 @@ final class MemoryOperations {
   }
 
   private Interruption tooLarge(MemoryObject object) {
-    return x.unsupported(
+    return arrays.tooLarge(
+        object,
         "access at a symbolic offset of an object of %d bytes (%s)"
             .formatted(object.sizeBytes(), x.program.nameOf(object)));
   }
@@ -96,8 +99,7 @@ final class MemoryOperations {
     if (reference instanceof SymbolicPointer at && x.options.enumerateOffsets()) {
       x.access.store(x.memory(), at.object(), fixedOffset(at, width), width, value, valueReference);
     } else if (reference instanceof SymbolicPointer at) {
-      if (!symbolic.store(
-          x.memory(), at.object(), at.offset(), width, pointer, value, valueReference)) {
+      if (!arrays.store(at.object(), at.offset(), width, pointer, value, valueReference)) {
         throw tooLarge(at.object());
       }
     } else {

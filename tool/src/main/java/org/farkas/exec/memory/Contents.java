@@ -100,6 +100,24 @@ public final class Contents {
     return true;
   }
 
+  /** The end of the bytes from an offset that are all indeterminate, or concrete and equal. */
+  int endOfRun(int offset, int limit) {
+    if (cells == null && indeterminate == null) {
+      int differing = Arrays.mismatch(bytes, offset, limit - 1, bytes, offset + 1, limit);
+      return differing < 0 ? limit : offset + differing + 1;
+    }
+    boolean unset = isIndeterminate(offset);
+    int end = offset + 1;
+    while (end < limit
+        && cellAt(offset) == null
+        && cellAt(end) == null
+        && isIndeterminate(end) == unset
+        && (unset || bytes[end] == bytes[offset])) {
+      end++;
+    }
+    return end;
+  }
+
   /** Whether any value in it is a pointer, or part of one. */
   public boolean holdsPointers() {
     return !pointers().isEmpty();

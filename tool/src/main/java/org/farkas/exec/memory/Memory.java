@@ -1,7 +1,9 @@
 package org.farkas.exec.memory;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -14,6 +16,7 @@ public final class Memory {
   private final CopyOnWriteTable<Contents> stack;
   private final CopyOnWriteTable<MemoryObject> exposed;
   private Object owner = new Object();
+  private Map<MemoryObject, AccessLog> logs = Map.of();
   private int nextSerial;
   private int freshVariables;
   private long allocatedBytes;
@@ -29,6 +32,7 @@ public final class Memory {
     this.lasting = source.lasting.copy();
     this.stack = source.stack.copy();
     this.exposed = source.exposed.copy();
+    this.logs = source.logs;
     this.nextSerial = source.nextSerial;
     this.freshVariables = source.freshVariables;
     this.allocatedBytes = source.allocatedBytes;
@@ -42,7 +46,7 @@ public final class Memory {
 
   /** Whether the same objects live as in another memory, with the same contents. */
   public boolean sameAs(Memory other) {
-    return same(lasting, other.lasting) && same(stack, other.stack);
+    return same(lasting, other.lasting) && same(stack, other.stack) && logs.equals(other.logs);
   }
 
   private static boolean same(CopyOnWriteTable<Contents> one, CopyOnWriteTable<Contents> other) {
@@ -54,6 +58,17 @@ public final class Memory {
       }
     }
     return true;
+  }
+
+  /** The log of a large object, if it has one. */
+  public Optional<AccessLog> log(MemoryObject object) {
+    return logs.isEmpty() ? Optional.empty() : Optional.ofNullable(logs.get(object));
+  }
+
+  public void setLog(MemoryObject object, AccessLog log) {
+    Map<MemoryObject, AccessLog> changed = new HashMap<>(logs);
+    changed.put(object, log);
+    logs = changed;
   }
 
   /** A number for the name of a variable made on this path. */

@@ -1,6 +1,7 @@
 package org.farkas.exec.memory;
 
 import java.math.BigInteger;
+import java.util.function.BooleanSupplier;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
@@ -13,11 +14,42 @@ public final class MemoryAccess {
   private final TermContext terms;
   private final Addresses addresses;
   private final int pointerBytes;
+  private final LoggedAccess logged;
+  private BooleanSupplier logsIgnored = () -> false;
 
   public MemoryAccess(TermContext terms, Addresses addresses, int pointerBytes) {
     this.terms = terms;
     this.addresses = addresses;
     this.pointerBytes = pointerBytes;
+    this.logged = new LoggedAccess(terms, addresses);
+  }
+
+  public LoggedAccess logged() {
+    return logged;
+  }
+
+  /** While the condition holds, objects are only what their contents show. */
+  public void ignoreLogsWhile(BooleanSupplier condition) {
+    logsIgnored = condition;
+  }
+
+  /** Whether an object's contents may be out of date; see {@link AccessLog}. */
+  public boolean hasLog(Memory memory, MemoryObject object) {
+    return memory.log(object).isPresent() && !logsIgnored.getAsBoolean();
+  }
+
+  private void beforeRead(Memory memory, MemoryObject object, int offset, int size) {
+    if (hasLog(memory, object)) {
+      logged.settle(memory, object, memory.log(object).orElseThrow(), offset, size);
+    }
+  }
+
+  private Contents forWriting(Memory memory, MemoryObject object, int offset, int size) {
+    if (hasLog(memory, object)) {
+      memory.setLog(
+          object, memory.log(object).orElseThrow().withExplicit(offset, offset + size, false));
+    }
+    return memory.writable(object);
   }
 
   /**
@@ -34,6 +66,7 @@ public final class MemoryAccess {
       boolean pointer,
       ValueSlot result) {
     int size = (widthBits + 7) >>> 3;
+    beforeRead(memory, object, offset, size);
     Contents contents = memory.find(object);
     if (contents.plain(offset, size)) {
       loadPlain(contents, offset, widthBits, size, pointer, result);
@@ -167,7 +200,7 @@ public final class MemoryAccess {
   public void store(
       Memory memory, MemoryObject object, int offset, int widthBits, long bits, Object reference) {
     int size = (widthBits + 7) >>> 3;
-    Contents contents = memory.writable(object);
+    Contents contents = forWriting(memory, object, offset, size);
     switch (reference) {
       case null -> contents.write(offset, size, bits);
       case MemoryObject target when isPlainAddress(target) -> contents.write(offset, size, bits);
@@ -199,18 +232,19 @@ public final class MemoryAccess {
   public void copy(
       Memory memory, MemoryObject source, int from, MemoryObject target, int to, int size) {
     if (size > 0) {
+      beforeRead(memory, source, from, size);
       Contents original = memory.find(source);
-      memory.writable(target).copyFrom(original, from, to, size);
+      forWriting(memory, target, to, size).copyFrom(original, from, to, size);
     }
   }
 
   public void fill(Memory memory, MemoryObject object, int offset, int size, byte value) {
-    memory.writable(object).fill(offset, size, value);
+    forWriting(memory, object, offset, size).fill(offset, size, value);
   }
 
   /** Makes bytes indeterminate. */
   public void forget(Memory memory, MemoryObject object, int offset, int size) {
-    memory.writable(object).forget(offset, size);
+    forWriting(memory, object, offset, size).forget(offset, size);
   }
 
   int pointerBytes() {

@@ -145,22 +145,29 @@ final class SuiteFromJson {
     }
   }
 
+  private void put(String hexadecimal, String member, long offset, byte[] bytes) {
+    byte[] used;
+    try {
+      used = HexFormat.of().parseHex(hexadecimal);
+    } catch (IllegalArgumentException _) {
+      throw members.damaged("'" + member + "' is not hexadecimal");
+    }
+    if (offset < 0 || offset > bytes.length - used.length) {
+      throw members.damaged("'" + member + "' is longer than 'size'");
+    }
+    System.arraycopy(used, 0, bytes, (int) offset, used.length);
+  }
+
   private ObjectValue value(JsonNode node) {
     int size = members.index(node, "size");
     if (size < 0 || size > MAX_OBJECT_BYTES) {
       throw members.damaged("an object of " + size + " bytes");
     }
     byte[] bytes = new byte[size];
-    byte[] used;
-    try {
-      used = HexFormat.of().parseHex(members.text(node, "bytes"));
-    } catch (IllegalArgumentException _) {
-      throw members.damaged("'bytes' is not hexadecimal");
-    }
-    if (used.length > bytes.length) {
-      throw members.damaged("'bytes' is longer than 'size'");
-    }
-    System.arraycopy(used, 0, bytes, 0, used.length);
+    put(members.text(node, "bytes"), "bytes", 0, bytes);
+    node.path("blocks")
+        .properties()
+        .forEach(block -> put(block.getValue().asText(), "blocks", offset(block.getKey()), bytes));
     SortedMap<Long, PointerTarget> pointers = new TreeMap<>();
     JsonNode targets = members.member(node, "pointers");
     targets
@@ -274,7 +281,9 @@ final class SuiteFromJson {
           new InputObject.Pointee(members.index(node, "owner"), members.number(node, "offset"));
       case "global" ->
           new InputObject.Global(
-              members.text(node, "name"), node.path("constant").asBoolean(false));
+              members.text(node, "name"),
+              node.path("constant").asBoolean(false),
+              node.path("sparse").asBoolean(false));
       case "fixed" -> new InputObject.Fixed(address(members.text(node, "address")));
       case "initialVariable" -> new InputObject.InitialVariable(members.text(node, "name"));
       case "environmentVariable" -> new InputObject.EnvironmentVariable(members.text(node, "name"));

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.TreeMap;
@@ -13,6 +14,7 @@ import org.farkas.source.VolatileReads;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
+import org.farkas.testcase.LayoutBuilder;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.PointerSlot;
 import org.farkas.testcase.PointerTarget;
@@ -20,6 +22,7 @@ import org.farkas.testcase.StubCall;
 
 /** Builds the JSON of one suite. Layouts and types are listed once and referred to by index. */
 final class SuiteToJson {
+  private static final int BLOCK_BYTES = 32;
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
   private final TypesToJson types = new TypesToJson();
@@ -90,9 +93,21 @@ final class SuiteToJson {
     return layouts.size() - 1;
   }
 
+  /** The blocks of a large value that are not all zero, by their offsets. */
+  private static void putBlocks(byte[] bytes, ObjectNode blocks) {
+    byte[] zeros = new byte[BLOCK_BYTES];
+    for (int from = 0; from < bytes.length; from += BLOCK_BYTES) {
+      int to = Math.min(bytes.length, from + BLOCK_BYTES);
+      if (!Arrays.equals(bytes, from, to, zeros, 0, to - from)) {
+        blocks.put(String.valueOf(from), HexFormat.of().formatHex(bytes, from, to));
+      }
+    }
+  }
+
   private static ObjectNode value(ObjectValue value) {
     byte[] bytes = value.bytes();
-    int used = bytes.length;
+    boolean large = bytes.length > LayoutBuilder.MAX_VARIABLE_BYTES;
+    int used = large ? 0 : bytes.length;
     while (used > 0 && bytes[used - 1] == 0) {
       used--;
     }
@@ -101,6 +116,9 @@ final class SuiteToJson {
             .objectNode()
             .put("size", bytes.length)
             .put("bytes", HexFormat.of().formatHex(bytes, 0, used));
+    if (large) {
+      putBlocks(bytes, node.putObject("blocks"));
+    }
     ObjectNode pointers = node.putObject("pointers");
     value.pointers().forEach((offset, target) -> pointers.set(offset.toString(), target(target)));
     return node;
@@ -196,6 +214,9 @@ final class SuiteToJson {
           node.put("kind", "fixed").put("address", "0x" + Long.toHexString(fixed.address()));
       case InputObject.Global global -> {
         node.put("kind", "global").put("name", global.irName());
+        if (global.sparse()) {
+          node.put("sparse", true);
+        }
         yield global.foreignConstant() ? node.put("constant", true) : node;
       }
       case InputObject.InitialVariable variable ->

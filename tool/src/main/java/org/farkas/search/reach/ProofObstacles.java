@@ -90,9 +90,10 @@ public final class ProofObstacles {
   /** Variables that are too large to be inputs or to be watched: their contents are one choice. */
   private List<Blocker> unwatched(InputLayout layout) {
     Set<String> known = new HashSet<>();
+    Set<String> sparse = new HashSet<>();
     for (InputObject object : layout.objects()) {
       switch (object.origin()) {
-        case InputObject.Global global -> known.add(global.irName());
+        case InputObject.Global global -> (global.sparse() ? sparse : known).add(global.irName());
         case InputObject.InitialVariable variable -> known.add(variable.irName());
         case InputObject.Parameter _,
             InputObject.Pointee _,
@@ -139,7 +140,9 @@ public final class ProofObstacles {
         result.add(
             initialState(
                 variable.name(),
-                "too large to vary, so it keeps its initial value",
+                sparse.contains(variable.irName())
+                    ? "too large for a proof, so it is only searched for tests"
+                    : "too large to vary, so it keeps its initial value",
                 variable.where()));
       }
     }

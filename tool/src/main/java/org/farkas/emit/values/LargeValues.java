@@ -1,0 +1,50 @@
+package org.farkas.emit.values;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import org.farkas.testcase.ObjectValue;
+import org.jspecify.annotations.NullMarked;
+
+/** Tells which large values are written by their few parts that differ from the rest. */
+@NullMarked
+public final class LargeValues {
+  /** Smaller values are always written as a whole. */
+  private static final int MIN_BYTES = 4_097;
+
+  private static final int MAX_PARTS = 64;
+
+  private LargeValues() {}
+
+  /** Whether a range is large, and at most a few of its bytes are not zero. */
+  static boolean mostlyZero(ObjectValue value, long offset, long sizeBytes) {
+    return sizeBytes >= MIN_BYTES
+        && LongStream.range(offset, offset + sizeBytes)
+                .filter(at -> value.byteAt((int) at) != 0)
+                .count()
+            <= MAX_PARTS;
+  }
+
+  /** Whether an array is large, and consists of a few runs of equal elements. */
+  static boolean hasFewRuns(ObjectValue value, long offset, long sizeBytes, long elementBytes) {
+    return sizeBytes >= MIN_BYTES
+        && LongStream.range(offset + elementBytes, offset + sizeBytes)
+                .filter(at -> value.byteAt((int) at) != value.byteAt((int) (at - elementBytes)))
+                .count()
+            <= MAX_PARTS;
+  }
+
+  /** The assignments that give a cleared variable its value; empty if it is set as a whole. */
+  public static Optional<List<String>> assignments(
+      Place place, ObjectValue value, Addresses addresses) {
+    if (!mostlyZero(value, 0, value.sizeBytes()) || Lvalue.hasConstMember(place.element())) {
+      return Optional.empty();
+    }
+    ObjectInitialisers writer = new ObjectInitialisers(addresses, _ -> true, false, value);
+    List<String> statements = new ArrayList<>();
+    ObjectDeclaration.assign(place.name(), writer.of(place), statements);
+    statements.addAll(writer.late());
+    return Optional.of(statements);
+  }
+}
