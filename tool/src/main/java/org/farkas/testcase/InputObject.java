@@ -26,9 +26,35 @@ public record InputObject(
     boolean guessedCount,
     boolean terminated,
     boolean terminatorGuessed,
-    List<PointerSlot> slots) {
+    List<PointerSlot> slots,
+    boolean sparse) {
+
   public InputObject {
     slots = List.copyOf(slots);
+  }
+
+  /** An object with cells for all its scalars, unlike {@link SparseInputs}. */
+  public InputObject(
+      int id,
+      Origin origin,
+      String name,
+      CType elementType,
+      long count,
+      boolean guessedCount,
+      boolean terminated,
+      boolean terminatorGuessed,
+      List<PointerSlot> slots) {
+    this(
+        id,
+        origin,
+        name,
+        elementType,
+        count,
+        guessedCount,
+        terminated,
+        terminatorGuessed,
+        slots,
+        false);
   }
 
   public long sizeBytes() {
@@ -86,13 +112,14 @@ public record InputObject(
         guessedCount,
         terminated,
         terminatorGuessed,
-        pointers);
+        pointers,
+        sparse);
   }
 
   /** The same object, of which fewer elements may do as well. */
   public InputObject withGuessedCount() {
     return new InputObject(
-        id, origin, name, elementType, count, true, terminated, terminatorGuessed, slots);
+        id, origin, name, elementType, count, true, terminated, terminatorGuessed, slots, sparse);
   }
 
   /** Whether it holds what is left to be read, from a stream or from standard input. */
@@ -115,12 +142,7 @@ public record InputObject(
    * @param foreignConstant whether it is declared {@code const} and another file defines it: then
    *     the program never writes it, and no pointer of the inputs leads there
    */
-  public record Global(String irName, boolean foreignConstant, boolean sparse) implements Origin {
-    /** A variable with cells, unlike {@link SparseInputs}. */
-    public Global(String irName, boolean foreignConstant) {
-      this(irName, foreignConstant, false);
-    }
-
+  public record Global(String irName, boolean foreignConstant) implements Origin {
     /** A mutable variable. */
     public Global(String irName) {
       this(irName, false);

@@ -37,9 +37,8 @@ public final class LayoutBuilder {
   private final ShapeOptions options;
   private final ShapeGuess guess;
   private final Map<Integer, ArrayRoom.Room> rooms;
-  private final ObjectDrafts drafts = new ObjectDrafts();
+  private final ObjectDrafts drafts;
   private long largeBytes;
-  private long sparseBytes;
 
   private LayoutBuilder(
       SourceModel source,
@@ -50,6 +49,7 @@ public final class LayoutBuilder {
     this.options = options;
     this.guess = guess;
     this.rooms = rooms;
+    this.drafts = new ObjectDrafts(options);
   }
 
   /**
@@ -111,13 +111,17 @@ public final class LayoutBuilder {
               && !variable.leftToLibrary()
               && !variable.threadLocal();
       boolean dense = settable && fits(variable);
-      boolean input = dense || settable && fitsSparse(variable);
+      boolean sparse =
+          settable
+              && (!dense || options.sparseArrays())
+              && drafts.fitsSparse(variable.name(), variable.type());
+      boolean input = dense || sparse;
       if (!input && variable.type().sizeBytes() > MAX_WATCHED_BYTES) {
         continue; // whoever proves something must look at the variables that the layout lacks
       }
       InputObject.Origin origin =
           input
-              ? new InputObject.Global(variable.irName(), variable.foreignConstant(), !dense)
+              ? new InputObject.Global(variable.irName(), variable.foreignConstant())
               : new InputObject.InitialVariable(variable.irName());
       CType type = variable.type();
       ObjectDraft draft;
@@ -129,9 +133,10 @@ public final class LayoutBuilder {
                 array.element(),
                 array.count(),
                 ObjectDraft.Sizing.FIXED,
-                0);
+                0,
+                sparse);
       } else {
-        draft = drafts.add(origin, variable.name(), type, 1, ObjectDraft.Sizing.FIXED, 0);
+        draft = drafts.add(origin, variable.name(), type, 1, ObjectDraft.Sizing.FIXED, 0, sparse);
       }
       draft.pointee = source.pointees().variable(variable.irName());
     }
@@ -165,16 +170,6 @@ public final class LayoutBuilder {
         guess.pointerDepth(),
         guess.grown().getOrDefault(InputLayout.OPENED, guess.inputCapacity()),
         InputLayout.ofStubs(guess.grown()));
-  }
-
-  private boolean fitsSparse(VariableInfo variable) {
-    long bytes = variable.type().sizeBytes();
-    if (!SparseInputs.accepts(variable, options)
-        || bytes > SparseInputs.MAX_TOTAL_BYTES - sparseBytes) {
-      return false;
-    }
-    sparseBytes += bytes;
-    return true;
   }
 
   private boolean fits(VariableInfo variable) {

@@ -24,6 +24,7 @@ final class ObjectDraft {
   final int depth;
   final List<SlotDraft> slots = new ArrayList<>();
   CType declared;
+  boolean sparse;
 
   /** How far into the object its own pointer leads. */
   long before;
@@ -94,6 +95,7 @@ final class ObjectDraft {
         guessedCount(),
         sizing == Sizing.STRING || sizing == Sizing.GUESSED_STRING,
         sizing == Sizing.GUESSED_STRING,
-        slots.stream().map(SlotDraft::finish).toList());
+        slots.stream().map(SlotDraft::finish).toList(),
+        sparse);
   }
 }

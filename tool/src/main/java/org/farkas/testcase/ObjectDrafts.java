@@ -16,6 +16,7 @@ final class ObjectDrafts {
   private static final int MAX_OBJECTS_OF_PARAMETERS = 2_000;
 
   private static final long MAX_TOTAL_BYTES = 1L << 20;
+  private static final long MAX_SPARSE_BYTES = 4L << 20;
 
   /** Guesses about objects that lie deeper than what parameters lead to end here. */
   private static final long MAX_GUESSED_BYTES = 1L << 18;
@@ -27,6 +28,24 @@ final class ObjectDrafts {
   private final Deque<ObjectDraft> large = new ArrayDeque<>();
 
   private long totalBytes;
+  private final ShapeOptions options;
+  private long sparseBytes;
+
+  ObjectDrafts(ShapeOptions options) {
+    this.options = options;
+  }
+
+  /** Whether an object of this type would be one of the {@link SparseInputs}. */
+  boolean isSparse(InputObject.Origin origin, String name, CType type) {
+    boolean variable = origin instanceof InputObject.Global;
+    boolean wanted = options.sparseArrays() && (variable || origin instanceof InputObject.Pointee);
+    return wanted && fitsSparse(name, type);
+  }
+
+  boolean fitsSparse(String name, CType type) {
+    return SparseInputs.accepts(name, type, options)
+        && sparseBytes + type.sizeBytes() <= MAX_SPARSE_BYTES;
+  }
 
   List<ObjectDraft> all() {
     return all;
@@ -65,10 +84,34 @@ final class ObjectDrafts {
       long count,
       ObjectDraft.Sizing sizing,
       int depth) {
+    boolean text =
+        sizing == ObjectDraft.Sizing.STRING || sizing == ObjectDraft.Sizing.GUESSED_STRING;
+    boolean flexible = element instanceof CType.Record record && record.flexible();
+    boolean sparse =
+        !text
+            && !flexible
+            && count <= MAX_SPARSE_BYTES
+            && isSparse(origin, name, new CType.Array(element, count));
+    return add(origin, name, element, count, sizing, depth, sparse);
+  }
+
+  /** The same for an object that is sparse or not, whatever the options say. */
+  ObjectDraft add(
+      InputObject.Origin origin,
+      String name,
+      CType element,
+      long count,
+      ObjectDraft.Sizing sizing,
+      int depth,
+      boolean sparse) {
     long bytes;
     try {
       bytes = Math.multiplyExact(count, element.sizeBytes());
-      totalBytes = Math.addExact(totalBytes, SparseInputs.isSparse(origin) ? 0 : bytes);
+      if (sparse) {
+        sparseBytes += bytes;
+        bytes = SparseInputs.denseBytes(new CType.Array(element, count));
+      }
+      totalBytes = Math.addExact(totalBytes, bytes);
     } catch (ArithmeticException _) {
       totalBytes = Long.MAX_VALUE;
     }
@@ -79,6 +122,7 @@ final class ObjectDrafts {
           "give a smaller --length or --string for this input");
     }
     ObjectDraft draft = new ObjectDraft(all.size(), origin, name, element, count, sizing, depth);
+    draft.sparse = sparse;
     all.add(draft);
     (draft.large() ? large : unfinished).add(draft);
     return draft;

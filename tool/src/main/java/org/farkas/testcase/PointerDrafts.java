@@ -58,10 +58,10 @@ final class PointerDrafts {
         && STANDARD_STREAMS.contains(variable.irName())) {
       return; // they lead where the program's start left them
     }
-    if (SparseInputs.isSparse(draft.origin)) {
-      return; // it has no pointers
-    }
     InputObject.Contents contents = draft.contents();
+    if (draft.sparse && !contents.element().containsPointer()) {
+      return;
+    }
     long count = contents.count();
     long stride = contents.element().sizeBytes();
     for (long i = 0; i < count && draft.slots.size() < MAX_SLOTS_PER_OBJECT; i++) {
@@ -254,6 +254,12 @@ final class PointerDrafts {
         text
             ? grown.getOrDefault(path, guess.stringCapacity()) + 1
             : grown.getOrDefault(path, capacity(owner, pointer));
+    if (!isFlexible(element)
+        && drafts.isSparse(origin, name, element)
+        && SparseInputs.denseBytes(element) <= drafts.room(depth)) {
+      return Optional.of(
+          drafts.add(origin, name, element, 1, ObjectDraft.Sizing.GUESSED, depth, true));
+    }
     long room = drafts.room(depth);
     if (element.sizeBytes() > room) {
       return Optional.empty();

@@ -81,7 +81,7 @@ public record ScalarCell(long bitOffset, int bitWidth, int valueBits, CType type
 
   /** The free cells of an object in order of offset; pointers are in {@link InputObject#slots}. */
   public static List<ScalarCell> of(InputObject object) {
-    if (SparseInputs.isSparse(object.origin())) {
+    if (object.sparse() && SparseInputs.isLarge(SparseInputs.typeOf(object))) {
       return List.of();
     }
     List<ScalarCell> cells = new ArrayList<>();
@@ -90,7 +90,7 @@ public record ScalarCell(long bitOffset, int bitWidth, int valueBits, CType type
     boolean single = contents.count() == 1;
     for (long i = 0; i < contents.count(); i++) {
       String path = single ? object.name() : elementName(object.name(), i);
-      collect(contents.element(), i * stride * 8, path, cells);
+      collect(contents.element(), i * stride * 8, path, object.sparse(), cells);
     }
     return List.copyOf(cells);
   }
@@ -109,7 +109,11 @@ public record ScalarCell(long bitOffset, int bitWidth, int valueBits, CType type
     return name.startsWith("*") ? name.substring(1) + "->" + member : name + "." + member;
   }
 
-  static void collect(CType type, long bitOffset, String path, List<ScalarCell> cells) {
+  static void collect(
+      CType type, long bitOffset, String path, boolean sparse, List<ScalarCell> cells) {
+    if (sparse && SparseInputs.isLarge(type)) {
+      return;
+    }
     switch (type) {
       case CType.Int integer ->
           cells.add(
@@ -132,12 +136,17 @@ public record ScalarCell(long bitOffset, int bitWidth, int valueBits, CType type
       case CType.Array array -> {
         for (long i = 0; i < array.count(); i++) {
           long offset = bitOffset + i * array.element().sizeBytes() * 8;
-          collect(array.element(), offset, path + "[" + i + "]", cells);
+          collect(array.element(), offset, path + "[" + i + "]", sparse, cells);
         }
       }
       case CType.Opaque flag when flag.spelling().equals(CType.Opaque.ATOMIC_FLAG) ->
-          collect(new CType.Int("_Bool", 8, false, CType.IntKind.BOOL, 1), bitOffset, path, cells);
-      case CType.Record record -> collectRecord(record, bitOffset, path, cells);
+          collect(
+              new CType.Int("_Bool", 8, false, CType.IntKind.BOOL, 1),
+              bitOffset,
+              path,
+              false,
+              cells);
+      case CType.Record record -> collectRecord(record, bitOffset, path, sparse, cells);
       case CType.Void _, CType.Pointer _, CType.Function _, CType.Opaque _ -> {}
     }
   }
@@ -151,7 +160,7 @@ public record ScalarCell(long bitOffset, int bitWidth, int valueBits, CType type
   }
 
   private static void collectRecord(
-      CType.Record record, long bitOffset, String path, List<ScalarCell> cells) {
+      CType.Record record, long bitOffset, String path, boolean sparse, List<ScalarCell> cells) {
     if (record.union()) {
       collectUnion(record, bitOffset, path, cells);
       return;
@@ -164,7 +173,7 @@ public record ScalarCell(long bitOffset, int bitWidth, int valueBits, CType type
           cells.add(new ScalarCell(offset, field.bitWidth(), field.bitWidth(), field.type(), name));
         }
       } else {
-        collect(field.type(), offset, name, cells);
+        collect(field.type(), offset, name, sparse, cells);
       }
     }
   }
@@ -175,7 +184,8 @@ public record ScalarCell(long bitOffset, int bitWidth, int valueBits, CType type
     int before = cells.size();
     widest(union)
         .ifPresent(
-            field -> collect(field.type(), bitOffset, memberName(path, field.name()), cells));
+            field ->
+                collect(field.type(), bitOffset, memberName(path, field.name()), false, cells));
     int from = cells.size() == before ? 0 : cells.getLast().bitWidth() / Byte.SIZE;
     BitSet pointers = TypeBytes.pointers(union);
     pointers.andNot(TypeBytes.values(union));

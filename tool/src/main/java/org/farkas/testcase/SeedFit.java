@@ -284,7 +284,8 @@ public final class SeedFit {
         object.guessedCount(),
         object.terminated(),
         object.terminatorGuessed(),
-        slots);
+        slots,
+        object.sparse());
   }
 
   private void checkNames(PointerTarget target) throws Misfit {

@@ -38,7 +38,9 @@ public record ShapeOptions(
     SortedSet<String> buffers,
     SortedSet<String> notNull,
     boolean globalsAreInputs,
-    List<Aliases.Alias> aliases) {
+    List<Aliases.Alias> aliases,
+    boolean sparseArrays) {
+
   /** Nothing fixed. */
   public static final ShapeOptions DEFAULT =
       new ShapeOptions(Map.of(), Map.of(), Map.of(), Set.of(), Set.of(), true);
@@ -50,6 +52,24 @@ public record ShapeOptions(
     buffers = Collections.unmodifiableSortedSet(new TreeSet<>(buffers));
     notNull = Collections.unmodifiableSortedSet(new TreeSet<>(notNull));
     aliases = List.copyOf(aliases);
+  }
+
+  /** What a user can say. */
+  public ShapeOptions(
+      SortedMap<String, Range> ranges,
+      SortedMap<String, Long> lengths,
+      SortedMap<String, Long> strings,
+      SortedSet<String> buffers,
+      SortedSet<String> notNull,
+      boolean globalsAreInputs,
+      List<Aliases.Alias> aliases) {
+    this(ranges, lengths, strings, buffers, notNull, globalsAreInputs, aliases, false);
+  }
+
+  /** The same for a search that gives no proofs, with {@link SparseInputs} wherever possible. */
+  public ShapeOptions withSparseArrays() {
+    return new ShapeOptions(
+        ranges, lengths, strings, buffers, notNull, globalsAreInputs, aliases, true);
   }
 
   /** The same where file-scope variables keep their initialisers. */

@@ -66,7 +66,7 @@ public final class InputListing {
       put(object.name(), new InputValue.Text(bytes.substring(0, bytes.indexOf('\0'))));
       return;
     }
-    boolean sparse = SparseInputs.isSparse(object.origin());
+    boolean sparse = object.sparse();
     List<ScalarCell> cells =
         new ArrayList<>(sparse ? SparseInputs.usedCells(object, value) : ScalarCell.of(object));
     List<PointerSlot> others = object.slots().stream().filter(PointerSlot::mayBeNumber).toList();

@@ -175,6 +175,10 @@ public final class UnitSearches {
   }
 
   private StrategyResult strategy(UnitTask unit) {
+    return SparseSearch.run(unit, this::strategyOnce);
+  }
+
+  private StrategyResult strategyOnce(UnitTask unit) {
     GenerateOptions options = task.options();
     return Strategies.run(
         options.strategy(),

@@ -97,12 +97,11 @@ final class InputMemory {
     }
     List<ScalarCell> cells = ScalarCell.of(object);
     state.memory().zero(memory);
-    if (SparseInputs.isSparse(object.origin())) {
-      state.memory().setLog(memory, AccessLog.SPARSE_INPUT);
-      return;
-    }
     new SymbolicCells(x).write(state, object.id(), memory, cells);
     new UnnamedBytes(x).write(state, object, memory, cells);
+    if (object.sparse()) {
+      state.memory().setLog(memory, AccessLog.of(memory, SparseInputs.largeBytes(object)));
+    }
     SharedFacts facts = new SharedFacts(x.terms, state.inputState().layout(), options);
     boolean given = options.speaksOfInputs();
     for (PointerSlot slot : object.slots()) {
@@ -178,12 +177,8 @@ final class InputMemory {
    * objects under one number can share a context.
    */
   static Term variable(org.farkas.expr.TermContext terms, int object, ScalarCell cell) {
-    String name = variableName(object, cell.bitOffset(), cell.valueBits());
+    String name = "o" + object + "." + cell.bitOffset() + "." + cell.valueBits();
     return terms.variable(name, cell.valueBits(), Term.VariableKind.INPUT);
-  }
-
-  static String variableName(int object, long bitOffset, int widthBits) {
-    return "o" + object + "." + bitOffset + "." + widthBits;
   }
 
   static Term selector(org.farkas.expr.TermContext terms, int object, PointerSlot slot) {

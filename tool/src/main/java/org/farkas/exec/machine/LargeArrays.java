@@ -1,9 +1,8 @@
 package org.farkas.exec.machine;
 
-import java.util.HashSet;
+import java.util.BitSet;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.BiPredicate;
+import org.farkas.exec.memory.AccessLog;
 import org.farkas.exec.memory.MemoryAccess;
 import org.farkas.exec.memory.MemoryObject;
 import org.farkas.exec.memory.OffsetShape;
@@ -11,7 +10,6 @@ import org.farkas.exec.memory.SymbolicAccess;
 import org.farkas.exec.memory.ValueSlot;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
-import org.farkas.expr.Terms;
 import org.farkas.model.Assumption;
 import org.jspecify.annotations.NullMarked;
 
@@ -137,22 +135,9 @@ final class LargeArrays {
     }
     block(object);
     if (!x.access.hasLog(x.memory(), object)) {
-      x.access.logged().start(x.memory(), object, unreadInput(object));
+      x.memory().setLog(object, AccessLog.of(object, new BitSet()));
     }
     return true;
-  }
-
-  private BiPredicate<Term, Long> unreadInput(MemoryObject object) {
-    int id = x.state.inputState().objects().indexOf(object);
-    if (id < 0) {
-      return (_, _) -> false;
-    }
-    Set<Term> constrained = new HashSet<>();
-    x.state.pathCondition().forEach(each -> constrained.addAll(Terms.variables(each.term())));
-    return (value, offset) ->
-        value.operator() == Operator.VARIABLE
-            && !constrained.contains(value)
-            && value.name().equals(InputMemory.variableName(id, 8 * offset, value.widthBits()));
   }
 
   private void block(MemoryObject object) {

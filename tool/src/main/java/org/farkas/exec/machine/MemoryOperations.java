@@ -178,7 +178,7 @@ final class MemoryOperations {
       // A variable length array: as large as may be, with a symbolic size.
       Term count = x.term(op.count(), op.countWidth());
       Term wide = x.terms.convert(Operator.ZERO_EXTEND, count, 64);
-      long most = Math.max(1, SymbolicSizes.CAPACITY_BYTES / Math.max(1, op.elementBytes()));
+      long most = SymbolicSizes.arrayCapacity(x, count, op.elementBytes());
       x.decisions.require(
           x.terms.make(Operator.SLT, x.terms.constant(op.countWidth(), 0), count),
           UndefinedKind.VARIABLE_ARRAY_SIZE,
@@ -186,8 +186,8 @@ final class MemoryOperations {
           java.util.Optional.empty());
       x.decisions.bound(
           x.terms.make(Operator.ULE, wide, x.terms.constant(64, most)),
-          SymbolicSizes.assumption("array " + op.variable()),
-          "variable length array of more than " + SymbolicSizes.CAPACITY_BYTES + " bytes");
+          SymbolicSizes.assumption("array " + op.variable(), most * op.elementBytes()),
+          "variable length array of more than " + most * op.elementBytes() + " bytes");
       size = most * op.elementBytes();
       symbolicSize = x.terms.make(Operator.MUL, wide, x.terms.constant(64, op.elementBytes()));
     }

@@ -7,6 +7,7 @@ import org.farkas.expr.Term;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.PointerSlot;
 import org.farkas.testcase.ScalarCell;
+import org.farkas.testcase.SparseInputs;
 
 /**
  * Bytes of an input that no cell and no pointer covers: padding, and types whose values Farkas
@@ -26,7 +27,7 @@ final class UnnamedBytes {
   }
 
   void write(State state, InputObject object, MemoryObject memory, List<ScalarCell> cells) {
-    BitSet covered = new BitSet();
+    BitSet covered = object.sparse() ? SparseInputs.largeBytes(object) : new BitSet();
     for (ScalarCell cell : cells) {
       long end = cell.bitOffset() + cell.bitWidth() + BYTE_BITS - 1;
       covered.set((int) (cell.bitOffset() / BYTE_BITS), (int) (end / BYTE_BITS));

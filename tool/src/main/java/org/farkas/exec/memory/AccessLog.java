@@ -14,13 +14,9 @@ import org.jspecify.annotations.NullMarked;
  * has read at a fixed offset. Immutable.
  *
  * @param entries the oldest first
- * @param sparse whether the contents lack the variables of unread input bytes
  */
 @NullMarked
-public record AccessLog(List<Entry> entries, boolean sparse) {
-  /** An input without cells, before any access. */
-  public static final AccessLog SPARSE_INPUT = new AccessLog(List.of(), true);
-
+public record AccessLog(List<Entry> entries) {
   sealed interface Entry {}
 
   /**
@@ -41,16 +37,16 @@ public record AccessLog(List<Entry> entries, boolean sparse) {
   /** An input byte that was read at a symbolic offset. The oldest read of a byte names it. */
   record Read(Term offset, Term variable) implements Entry {}
 
-  /** The log of an object whose contents hold all bytes but these unread inputs. */
-  static AccessLog of(int sizeBytes, BitSet unread) {
+  /** The first log of an object whose contents hold all bytes but these unread inputs. */
+  public static AccessLog of(MemoryObject object, BitSet unread) {
     return new AccessLog(
-        List.of(new Explicit(ByteRanges.outside(unread, sizeBytes), false)), false);
+        List.of(new Explicit(ByteRanges.outside(unread, (int) object.sizeBytes()), false)));
   }
 
   AccessLog with(List<? extends Entry> more) {
     List<Entry> longer = new ArrayList<>(entries);
     longer.addAll(more);
-    return new AccessLog(longer, sparse);
+    return new AccessLog(longer);
   }
 
   /** The same log after the contents got a range's values. */
@@ -65,7 +61,7 @@ public record AccessLog(List<Entry> entries, boolean sparse) {
       all.removeLast();
     }
     all.add(new Explicit(ranges.with(from, to), loaded));
-    return new AccessLog(all, sparse);
+    return new AccessLog(all);
   }
 
   /** Whether one explicit entry holds a range, and no later write may have changed it. */
@@ -93,7 +89,7 @@ public record AccessLog(List<Entry> entries, boolean sparse) {
       if (entry instanceof Explicit explicit) {
         BitSet added = explicit.ranges.bits();
         added.andNot(settled);
-        if (sparse && explicit.loaded) {
+        if (explicit.loaded) {
           added.stream()
               .forEach(at -> bytes[at] = (byte) model.narrow(inputByte(terms, object, at)));
         }

@@ -1,10 +1,8 @@
 package org.farkas.exec.memory;
 
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiPredicate;
 import org.farkas.exec.memory.AccessLog.Explicit;
 import org.farkas.exec.memory.AccessLog.Read;
 import org.farkas.exec.memory.AccessLog.Write;
@@ -28,34 +26,12 @@ public final class LoggedAccess {
 
   private static final int MAX_COPIED_BYTES = 16 << 10;
 
-  /** The start of an input stays in its cells, because registers may hold those already. */
-  private static final int HEADER_BYTES = 64;
-
   private final TermContext terms;
   private final Addresses addresses;
 
   LoggedAccess(TermContext terms, Addresses addresses) {
     this.terms = terms;
     this.addresses = addresses;
-  }
-
-  /**
-   * Gives an object a log.
-   *
-   * @param unread tells whether a value at an offset is still the unconstrained input there
-   */
-  public void start(Memory memory, MemoryObject object, BiPredicate<Term, Long> unread) {
-    Contents contents = memory.find(object);
-    BitSet bytes = new BitSet();
-    for (int at = HEADER_BYTES; at < contents.sizeBytes(); at++) {
-      Cell cell = contents.cellAt(at);
-      if (cell != null
-          && cell.reference() instanceof Term value
-          && unread.test(value, cell.start())) {
-        bytes.set(at);
-      }
-    }
-    memory.setLog(object, AccessLog.of(contents.sizeBytes(), bytes));
   }
 
   /**
@@ -189,7 +165,7 @@ public final class LoggedAccess {
     if (size > MAX_COPIED_BYTES || log.isCurrent(offset, offset + size)) {
       return;
     }
-    int block = log.sparse() ? BLOCK_BYTES : 1;
+    int block = newestHolding(log, offset, offset + 1) < 0 ? BLOCK_BYTES : 1;
     int from = offset / block * block;
     int to = (int) Math.min(object.sizeBytes(), Math.ceilDiv(offset + size, block) * (long) block);
     for (int at = from; at < to; at++) {
@@ -207,7 +183,7 @@ public final class LoggedAccess {
     Term offset = terms.constant(64, at);
     int first = newestHolding(log, at, at + 1);
     Term value =
-        first < 0 && log.sparse()
+        first < 0
             ? AccessLog.inputByte(terms, object, at)
             : contents.isIndeterminate(at)
                 ? MemoryAccess.freshIndeterminate(terms, memory, 8)

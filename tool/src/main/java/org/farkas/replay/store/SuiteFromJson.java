@@ -250,7 +250,8 @@ final class SuiteFromJson {
         members.truth(node, "guessedCount"),
         members.truth(node, "terminated"),
         members.truth(node, "terminatorGuessed"),
-        members.list(node, "slots", this::slot));
+        members.list(node, "slots", this::slot),
+        node.path("sparse").asBoolean(false));
   }
 
   private PointerSlot slot(JsonNode node) {
@@ -281,9 +282,7 @@ final class SuiteFromJson {
           new InputObject.Pointee(members.index(node, "owner"), members.number(node, "offset"));
       case "global" ->
           new InputObject.Global(
-              members.text(node, "name"),
-              node.path("constant").asBoolean(false),
-              node.path("sparse").asBoolean(false));
+              members.text(node, "name"), node.path("constant").asBoolean(false));
       case "fixed" -> new InputObject.Fixed(address(members.text(node, "address")));
       case "initialVariable" -> new InputObject.InitialVariable(members.text(node, "name"));
       case "environmentVariable" -> new InputObject.EnvironmentVariable(members.text(node, "name"));

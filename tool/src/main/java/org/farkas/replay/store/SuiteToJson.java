@@ -178,6 +178,9 @@ final class SuiteToJson {
   private ObjectNode object(InputObject object) {
     ObjectNode node = NODES.objectNode().put("id", object.id()).put("name", object.name());
     node.set("origin", origin(object.origin()));
+    if (object.sparse()) {
+      node.put("sparse", true);
+    }
     node.put("elementType", types.number(object.elementType()))
         .put("count", object.count())
         .put("guessedCount", object.guessedCount())
@@ -214,9 +217,7 @@ final class SuiteToJson {
           node.put("kind", "fixed").put("address", "0x" + Long.toHexString(fixed.address()));
       case InputObject.Global global -> {
         node.put("kind", "global").put("name", global.irName());
-        if (global.sparse()) {
-          node.put("sparse", true);
-        }
+
         yield global.foreignConstant() ? node.put("constant", true) : node;
       }
       case InputObject.InitialVariable variable ->

@@ -80,8 +80,7 @@ public final class FirstGuess {
       switch (object.origin()) {
         case InputObject.Pointee(int owner, long offset) ->
             pointees.put(Place.at(owner, offset), object.id());
-        case InputObject.Global(String name, boolean _, boolean _) ->
-            variables.put(name, object.id());
+        case InputObject.Global(String name, boolean _) -> variables.put(name, object.id());
         case InputObject.InitialVariable(String name) -> variables.put(name, object.id());
         case InputObject.Parameter _,
             InputObject.Fixed _,

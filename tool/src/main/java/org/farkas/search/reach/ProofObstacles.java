@@ -90,10 +90,10 @@ public final class ProofObstacles {
   /** Variables that are too large to be inputs or to be watched: their contents are one choice. */
   private List<Blocker> unwatched(InputLayout layout) {
     Set<String> known = new HashSet<>();
-    Set<String> sparse = new HashSet<>();
+
     for (InputObject object : layout.objects()) {
       switch (object.origin()) {
-        case InputObject.Global global -> (global.sparse() ? sparse : known).add(global.irName());
+        case InputObject.Global global -> known.add(global.irName());
         case InputObject.InitialVariable variable -> known.add(variable.irName());
         case InputObject.Parameter _,
             InputObject.Pointee _,
@@ -115,6 +115,13 @@ public final class ProofObstacles {
       }
     }
     for (InputObject object : layout.objects()) {
+      if (object.sparse()) {
+        result.add(
+            initialState(
+                object.name(),
+                "too large for a proof, so it is only searched for tests",
+                SourceSpan.UNKNOWN));
+      }
       if (BaseAddresses.memory(layout, object).isPresent()
           && !BaseAddresses.given(task.options(), object.name())) {
         Assumption one =
@@ -140,9 +147,7 @@ public final class ProofObstacles {
         result.add(
             initialState(
                 variable.name(),
-                sparse.contains(variable.irName())
-                    ? "too large for a proof, so it is only searched for tests"
-                    : "too large to vary, so it keeps its initial value",
+                "too large to vary, so it keeps its initial value",
                 variable.where()));
       }
     }
