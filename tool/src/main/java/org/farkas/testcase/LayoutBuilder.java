@@ -8,8 +8,10 @@ import org.farkas.base.DiagnosticException;
 import org.farkas.source.CType;
 import org.farkas.source.CallSequence;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.PointeeGuesses;
 import org.farkas.source.Preparation;
 import org.farkas.source.PreparedEntry;
+import org.farkas.source.RepeatedCalls;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
 import org.farkas.source.VolatileReads;
@@ -91,6 +93,10 @@ public final class LayoutBuilder {
           drafts.add(new InputObject.Parameter(i), name, type, 1, ObjectDraft.Sizing.FIXED, 0);
       draft.declared = declared;
       draft.pointee = pointee(function, preparation, i);
+      draft.guesses =
+          preparation.isPresent()
+              ? guesses(preparation.get().parameters().get(i))
+              : guesses(function, i);
     }
     for (VariableInfo variable : source.variables()) {
       if (!variables.contains(variable.irName()) || variable.constant()) {
@@ -105,6 +111,7 @@ public final class LayoutBuilder {
       boolean settable =
           (options.globalsAreInputs()
                   || VolatileReads.isArray(variable)
+                  || variable.irName().equals(RepeatedCalls.TIMES)
                   || !variable.defined() && PreparedEntry.isEntry(function.name()))
               && variable.writable()
               && variable.enclosingFunction().isEmpty()
@@ -139,6 +146,7 @@ public final class LayoutBuilder {
         draft = drafts.add(origin, variable.name(), type, 1, ObjectDraft.Sizing.FIXED, 0, sparse);
       }
       draft.pointee = source.pointees().variable(variable.irName());
+      draft.guesses = source.pointees().guesses().of(variable.name());
     }
     FixedObjects fixed = new FixedObjects(source, options, guess);
     for (FixedObjects.Piece piece : fixed.pieces(List.copyOf(drafts.all()), variables)) {
@@ -182,6 +190,21 @@ public final class LayoutBuilder {
     }
     largeBytes += bytes;
     return true;
+  }
+
+  private List<CType.Record> guesses(FunctionInfo function, int parameter) {
+    int ofOneCall = function.parameters().size() / CallSequence.callsOf(function.name());
+    return source
+        .pointees()
+        .guesses()
+        .of(PointeeGuesses.parameter(CallSequence.unitOf(function.name()), parameter % ofOneCall));
+  }
+
+  private List<CType.Record> guesses(Preparation.Input input) {
+    return source
+        .pointees()
+        .guesses()
+        .of(PointeeGuesses.parameter(input.owner().name(), input.position()));
   }
 
   /** What the file says that a parameter without a type of its own leads to. */

@@ -35,6 +35,9 @@ public final class SetupCheck {
   }
 
   private static DiagnosticException why(SourceModel source, String setup, String unit) {
+    if (source.isCpp()) {
+      return refused("C++ files have no setup functions", "remove --setup");
+    }
     Optional<FunctionInfo> function = source.function(setup);
     if (function.isEmpty()) {
       return refused(

@@ -89,7 +89,7 @@ public final class PreparedEntries {
             .ifPresent(options -> units.put(each, options));
       }
     }
-    if (units.isEmpty()) {
+    if (units.isEmpty() || source.isCpp()) {
       return List.of();
     }
     PreparedEntries chooser = new PreparedEntries(program);

@@ -90,8 +90,10 @@ public final class UnitSearches {
   }
 
   /** Adds the searches of the unit's prepared entries, if it has any. */
-  private ReadSearch.Searches prepared(ReadSearch.Searches direct) {
+  private ReadSearch.Searches prepared(ReadSearch.Searches plain) {
     List<Preparation> entries = PreparedUnits.of(task.function(), program.source());
+    boolean setup = entries.stream().anyMatch(each -> !each.entry().setup().isEmpty());
+    ReadSearch.Searches direct = setup ? plain : withRepeatedCalls(plain);
     if (entries.isEmpty()) {
       return direct;
     }
@@ -106,6 +108,22 @@ public final class UnitSearches {
         PreparedSearches.within(
             units.of(task.function(), 1, false, shapes, Optional.empty()).functions(),
             program.source()));
+  }
+
+  private ReadSearch.Searches withRepeatedCalls(ReadSearch.Searches searches) {
+    int most = request.calls().repeated(task.function());
+    return units
+        .repeated(task.function(), task.options().shapes(), task.options().precondition())
+        .filter(_ -> most > 0)
+        .<ReadSearch.Searches>map(
+            run ->
+                new RepeatingSearches(
+                    searches,
+                    unitTask(run, task.ledger(), task.budget(), List.of()),
+                    task.options().criterion(),
+                    most,
+                    this::strategy))
+        .orElse(searches);
   }
 
   private AllPathsSearch.Result allPaths(UnitTask unit, AllPathsOptions options) {
@@ -217,9 +235,11 @@ public final class UnitSearches {
   private UnitTask unitTask(
       int calls, boolean withValues, Ledger ledger, Budget budget, List<InputVector> seeds) {
     GenerateOptions options = task.options();
-    RunUnits.RunUnit run =
-        units.of(task.function(), calls, withValues, options.shapes(), options.precondition());
-    return unitTask(run, ledger, budget, seeds);
+    return unitTask(
+        units.of(task.function(), calls, withValues, options.shapes(), options.precondition()),
+        ledger,
+        budget,
+        seeds);
   }
 
   private UnitTask unitTask(

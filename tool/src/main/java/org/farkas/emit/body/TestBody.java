@@ -270,8 +270,9 @@ public final class TestBody {
                 prepared.get().unitArguments(), function, test.inputs(), objects, addresses, names)
             : UnitCalls.of(function, test.inputs(), objects, addresses, names);
     boolean returns = compare && test.run().end().kind() == RunEnd.Kind.RETURNED;
+    boolean stops = compare && test.run().end().equals(RunEnd.STOPPED);
     StateChecks state = new StateChecks(request, test, objects, addresses, names, out);
-    if (returns) {
+    if (returns || stops) {
       statements.addAll(state.watch(watches));
     }
     if (!out.toString().endsWith("{\n")) {
@@ -282,6 +283,14 @@ public final class TestBody {
       out.blank();
     }
     prepared.ifPresent(each -> each.write(out, returns));
+    if (!test.inputs().stop().none()) {
+      calls.writeUntil(test.inputs().stop(), out);
+      if (stops) {
+        out.blank().line(OwnNames.markAll("expect_int(farkas_stopped, 1);"));
+        state.write(stubs);
+      }
+      return;
+    }
     Optional<OracleCall> oracle =
         test.oracle()
             .filter(_ -> returns || test.finding().isPresent())
@@ -294,7 +303,7 @@ public final class TestBody {
     }
     if (returns) {
       out.blank();
-      compare(calls.results());
+      compare(calls);
       state.write(stubs);
       if (oracle.isPresent()) {
         out.line(oracle.get().statement(calls.lastResult()));
@@ -319,17 +328,12 @@ public final class TestBody {
         && test.run().returned().filter(value -> value.bits(0, Integer.SIZE) == 0).isPresent();
   }
 
-  /**
-   * Compares what the run has left.
-   *
-   * @param results the variables that hold what the calls returned, in their order
-   */
-  private void compare(List<String> results) {
+  /** Compares what the run has left. */
+  private void compare(UnitCalls calls) {
     NativeRun run = test.run();
     CType type = function.type().result();
-    for (int i = 0; i < results.size(); i++) {
-      String result = results.get(i);
-      long offset = i * type.sizeBytes();
+    for (String result : calls.results()) {
+      long offset = calls.numberOf(result) * type.sizeBytes();
       CodeText checks = new CodeText(out);
       run.returned()
           .filter(_ -> !mayReturnImplicitZero())

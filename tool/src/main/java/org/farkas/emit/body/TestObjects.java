@@ -17,12 +17,14 @@ import org.farkas.emit.values.FlexibleArrays;
 import org.farkas.emit.values.Place;
 import org.farkas.emit.values.Subobjects;
 import org.farkas.source.CType;
+import org.farkas.source.RepeatedCalls;
 import org.farkas.source.VariableInfo;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.PointerSlot;
 import org.farkas.testcase.PointerTarget;
 import org.farkas.testcase.PreparedInputs;
+import org.farkas.testcase.Repetitions;
 import org.farkas.testcase.StubCall;
 
 /**
@@ -46,7 +48,7 @@ final class TestObjects {
     TestObjects objects = new TestObjects(inputs);
     Map<String, VariableInfo> fileScope = new LinkedHashMap<>();
     request.source().variables().stream()
-        .filter(v -> v.enclosingFunction().isEmpty())
+        .filter(v -> v.enclosingFunction().isEmpty() && !v.irName().equals(RepeatedCalls.TIMES))
         .forEach(v -> fileScope.put(v.irName(), v));
     for (int id = 0; id < inputs.objectCount(); id++) {
       if (inputs.object(id).origin() instanceof InputObject.Fixed fixed) {
@@ -80,7 +82,7 @@ final class TestObjects {
                 InputObject.StubOutput _ ->
                 false;
           };
-      if (root && !unused.contains(id)) {
+      if (root && !unused.contains(id) && !Repetitions.holdsTimes(inputs.object(id))) {
         objects.visit(id, names, seen);
       }
     }
@@ -187,7 +189,7 @@ final class TestObjects {
             || object.origin() instanceof InputObject.Parameter
                 && !hasLiterals(object.elementType());
     if (named) {
-      String name = names.fresh(Names.fromPath(object.name()));
+      String name = names.fresh(Names.fromPath(PreparedInputs.label(inputs, object.name())));
       boolean incomplete = object.elementType() instanceof CType.Record r && !r.complete();
       boolean stream = isStream(object);
       InputObject.Contents contents = object.contents();

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import org.farkas.model.RunEnd;
 import org.farkas.source.CType;
 import org.farkas.source.CallSequence;
+import org.farkas.source.RepeatedCalls;
 import org.farkas.source.VolatileReads;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputObject;
@@ -23,6 +24,7 @@ import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.PointerSlot;
 import org.farkas.testcase.PointerTarget;
 import org.farkas.testcase.ShapeGuess;
+import org.farkas.testcase.Stop;
 import org.farkas.testcase.StubCall;
 
 /** Rebuilds a suite from its JSON; see {@link SuiteToJson}. */
@@ -86,7 +88,10 @@ final class SuiteFromJson {
             dynamic,
             values,
             calls,
-            members.list(node, "failingAllocations", JsonNode::intValue));
+            members.list(node, "failingAllocations", JsonNode::intValue),
+            new Stop(
+                node.has("stopInStubCall") ? members.index(node, "stopInStubCall") : 0,
+                node.has("stopWhenIdle") && members.truth(node, "stopWhenIdle")));
     RunEnd end =
         new RunEnd(members.constant(node, "end", RunEnd.Kind.class), members.index(node, "code"));
     Optional<StoredResults> results = Optional.ofNullable(node.get("results")).map(this::results);
@@ -225,7 +230,9 @@ final class SuiteFromJson {
     String run =
         node.has("preparation")
             ? PreparationJson.read(function, node.get("preparation"), members).name()
-            : CallSequence.nameOf(function, calls);
+            : node.path("repeated").asBoolean(false)
+                ? RepeatedCalls.nameOf(function)
+                : CallSequence.nameOf(function, calls);
     return new InputLayout(
         node.path("instrumented").asBoolean(false) ? VolatileReads.nameOf(run) : run,
         members.list(node, "objects", this::object),

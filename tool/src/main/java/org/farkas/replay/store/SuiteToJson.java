@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.TreeMap;
 import org.farkas.source.CallSequence;
 import org.farkas.source.PreparedEntry;
+import org.farkas.source.RepeatedCalls;
 import org.farkas.source.VolatileReads;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputObject;
@@ -65,6 +66,12 @@ final class SuiteToJson {
     inputs.stubCalls().forEach(call -> calls.add(stubCall(call)));
     ArrayNode failing = node.putArray("failingAllocations");
     inputs.failingAllocations().forEach(failing::add);
+    if (inputs.stop().stubCall() > 0) {
+      node.put("stopInStubCall", inputs.stop().stubCall());
+    }
+    if (inputs.stop().timer()) {
+      node.put("stopWhenIdle", true);
+    }
     test.results().ifPresent(results -> node.set("results", results(results)));
     return node;
   }
@@ -167,6 +174,9 @@ final class SuiteToJson {
     }
     PreparedEntry.named(layout.function())
         .ifPresent(entry -> node.set("preparation", PreparationJson.write(entry)));
+    if (RepeatedCalls.isEntry(layout.function())) {
+      node.put("repeated", true);
+    }
     if (VolatileReads.isEntry(layout.function())) {
       node.put("instrumented", true);
     }
