@@ -40,7 +40,7 @@ class LargeVariablesTest extends CommandLineFixture {
     assertThat(
             generate(
                 """
-                struct application { char pad[300000]; int mode; };
+                struct application { char pad[3000000]; int mode; };
                 extern struct application application;
                 int f(void) { if (application.mode == 3) return 1; return 0; }
                 """,
@@ -51,7 +51,7 @@ class LargeVariablesTest extends CommandLineFixture {
         .isEqualTo(1);
     assertThat(said().replaceAll("\\s+", " "))
         .contains(
-            "variable 'application' of another file is too large to be an input (300004 bytes);"
+            "variable 'application' of another file is too large to be an input (3000004 bytes);"
                 + " link that file with --with");
   }
 }

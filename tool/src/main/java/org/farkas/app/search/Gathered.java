@@ -44,18 +44,7 @@ final class Gathered {
 
   /** Adds what a search found, but its certificates. */
   void add(StrategyResult found) {
-    for (Candidate each : found.candidates()) {
-      Candidate numbered =
-          new Candidate(
-              candidates.size(),
-              each.inputs(),
-              each.run(),
-              each.unknown(),
-              each.usable(),
-              each.fault());
-      candidates.add(numbered);
-      ledger.credit(numbered.number(), numbered.usable());
-    }
+    found.candidates().forEach(this::add);
     for (Finding each : found.findings()) {
       if (findings.putIfAbsent(each.kind() + "@" + each.where(), each) == null) {
         findingsInOrder.add(each);
@@ -100,8 +89,27 @@ final class Gathered {
             new Effort(0, 0, confirmer.instructions(), 0, confirmer.nativeRuns())));
   }
 
+  /** Adds one confirmed test under a new number. */
+  void add(Candidate test) {
+    Candidate numbered =
+        new Candidate(
+            candidates.size(),
+            test.inputs(),
+            test.run(),
+            test.unknown(),
+            test.usable(),
+            test.fault());
+    candidates.add(numbered);
+    ledger.credit(numbered.number(), numbered.usable());
+  }
+
   void add(Certificate certificate) {
     certificates.add(certificate);
+  }
+
+  /** The tests so far that do not fault. */
+  List<Candidate> cleanTests() {
+    return candidates.stream().filter(Candidate::clean).toList();
   }
 
   /** Credits the tests to another account, under numbers that its own searches don't use. */

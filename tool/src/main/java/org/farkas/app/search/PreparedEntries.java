@@ -45,11 +45,11 @@ public final class PreparedEntries {
   /** Each number of steps has an entry, so that the short tests are found first. */
   private static final List<Integer> STEPS = List.of(1, 2, PreparedEntry.MAX_STEPS);
 
-  private static final int MAX_CONSTRUCTORS = 4;
+  private static final int MAX_CONSTRUCTORS = 5;
   private static final int MAX_OPERATIONS = 12;
 
   private static final Pattern DESTRUCTOR =
-      Pattern.compile("(?i).*(destroy|free|delete|dispose|unref)(_?(handle|context|ctx))?");
+      Pattern.compile("(?i)destroy|free(?!rtos)|delete|dispose|unref");
 
   private final Program program;
   private final SourceModel source;
@@ -175,13 +175,15 @@ public final class PreparedEntries {
       List<FunctionInfo> found =
           api.stream()
               .filter(each -> !each.defined() && HandleTypes.builtBy(each).equals(type))
-              .filter(each -> !DESTRUCTOR.matcher(each.name()).matches())
+              .filter(each -> !isDestructor(each))
               .toList();
       boolean direct = found.stream().anyMatch(each -> HandleTypes.takenBy(each).isEmpty());
       for (FunctionInfo each :
           found.stream()
               .filter(each -> !direct || HandleTypes.takenBy(each).isEmpty())
-              .sorted(Comparator.comparingInt(each -> each.parameters().size()))
+              .sorted(
+                  Comparator.comparing((FunctionInfo each) -> callsAnother(each, found))
+                      .thenComparingInt(each -> each.parameters().size()))
               .limit(MAX_CONSTRUCTORS)
               .toList()) {
         names.add(each.name());
@@ -189,6 +191,12 @@ public final class PreparedEntries {
       }
     }
     return names;
+  }
+
+  /** A constructor that calls another one is a special case of it. */
+  private boolean callsAnother(FunctionInfo constructor, List<FunctionInfo> all) {
+    return all.stream()
+        .anyMatch(each -> graph.directCallees(constructor.name()).contains(each.name()));
   }
 
   /** The functions that may change a handle or, after a setup, a variable that the unit uses. */
@@ -215,9 +223,16 @@ public final class PreparedEntries {
     return returns(entry.unit()) ? operations : List.of();
   }
 
+  /** A guess that saves time. A test that uses a freed handle is discarded anyway. */
+  private static boolean isDestructor(FunctionInfo function) {
+    return function.parameters().size() == 1
+        && HandleTypes.of(function.type().result()).isEmpty()
+        && DESTRUCTOR.matcher(function.name()).find();
+  }
+
   private static boolean changesHandle(FunctionInfo function) {
     return !function.defined()
-        && !DESTRUCTOR.matcher(function.name()).matches()
+        && !isDestructor(function)
         && function.type().parameters().stream()
             .anyMatch(each -> HandleTypes.mutable(each).isPresent());
   }

@@ -15,6 +15,7 @@ import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
 import org.farkas.model.OpenReason;
+import org.farkas.search.Candidate;
 import org.farkas.search.Finding;
 import org.farkas.search.RequiredPrecondition;
 import org.farkas.search.StrategyResult;
@@ -34,6 +35,9 @@ final class PreparedSearch {
   /** The time of the first entry and of the direct search, relative to that of a longer entry. */
   private static final int MAIN_WEIGHT = 2;
 
+  /** A search needs about so long to get anywhere, so a short budget leaves out the last ones. */
+  private static final long MIN_MILLIS = 300;
+
   private final List<Preparation> entries;
   private final Ledger ledger;
   private final Budget budget;
@@ -48,6 +52,9 @@ final class PreparedSearch {
     StrategyResult direct(Ledger own, Budget part, List<InputVector> seeds);
 
     StrategyResult prepared(Preparation entry, Ledger own, Budget part, List<InputVector> seeds);
+
+    /** Tries random calls, starting from these tests. */
+    List<Candidate> random(Preparation entry, Ledger own, Budget part, List<InputVector> known);
 
     /** Whether a place is in code that the unit runs in the tested file. */
     boolean inUnit(SourceSpan where);
@@ -90,20 +97,28 @@ final class PreparedSearch {
   }
 
   private Budget share(int weight, int laterWeight) {
-    return budget.slice(Math.max(1, budget.remainingMillis() * weight / (weight + laterWeight)));
+    long left = budget.remainingMillis();
+    return budget.slice(
+        Math.max(Math.clamp(left / 2, 1, MIN_MILLIS), left * weight / (weight + laterWeight)));
   }
 
-  /** An account of the targets without a proof, credited with the tests so far. */
+  /** An account of the targets without a proof, credited with the clean tests so far. */
   private Ledger account() {
     Ledger own =
         ledger.only(ledger.targets().stream().filter(each -> !proofs.containsKey(each)).toList());
-    gathered.creditTo(own);
+    gathered.cleanTests().forEach(each -> own.credit(-1 - each.number(), each.usable()));
     return own;
   }
 
   /** Returns whether nothing is left to try with this entry. */
   private boolean prepared(Preparation entry, Budget part, List<InputVector> allSeeds) {
     List<InputVector> seeds = allSeeds.stream().filter(each -> runs(each, entry)).toList();
+    if (seeds.isEmpty() && !budget.exhausted()) {
+      List<InputVector> known = gathered.cleanTests().stream().map(Candidate::inputs).toList();
+      searches
+          .random(entry, account(), part.slice(part.remainingMillis() / 3), known)
+          .forEach(gathered::add);
+    }
     Ledger own = account();
     if (seeds.isEmpty() && own.undecided().isEmpty()) {
       return true;
@@ -215,7 +230,10 @@ final class PreparedSearch {
       parts.add(entry.setup() + "()");
     }
     if (!preparation.handles().isEmpty()) {
-      parts.add(String.join("() or ", entry.constructors()) + "()");
+      parts.add(
+          preparation.handles().size() == 1
+              ? "a constructor of its handle"
+              : "constructors of its handles");
     }
     if (entry.steps() > 0) {
       parts.add(

@@ -14,6 +14,9 @@ import org.farkas.search.Candidate;
 import org.farkas.search.Finding;
 import org.farkas.search.StrategyResult;
 import org.farkas.search.UnitTask;
+import org.farkas.search.confirm.Confirmer;
+import org.farkas.search.portfolio.Strategy;
+import org.farkas.search.random.RandomCalls;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.Preparation;
 import org.farkas.source.PreparedEntry;
@@ -65,6 +68,20 @@ record PreparedSearches(
           public StrategyResult prepared(
               Preparation entry, Ledger own, Budget part, List<InputVector> seeds) {
             return strategy.apply(tasks.of(entry, withValues, own, part, seeds));
+          }
+
+          @Override
+          public List<Candidate> random(
+              Preparation entry, Ledger own, Budget part, List<InputVector> known) {
+            if (task.options().strategy().random() == Strategy.RandomUse.NEVER
+                || own.undecided().isEmpty()) {
+              return List.of();
+            }
+            UnitTask unit = tasks.of(entry, withValues, own, part, List.of());
+            Confirmer confirmer = Confirmer.of(unit);
+            RandomCalls.run(
+                unit.with(own, part, unit.options().withSparseArrays()), confirmer, known);
+            return confirmer.candidates();
           }
 
           @Override

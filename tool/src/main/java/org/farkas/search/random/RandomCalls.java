@@ -1,0 +1,150 @@
+package org.farkas.search.random;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import org.farkas.exec.machine.ConcreteRun;
+import org.farkas.exec.machine.Machine;
+import org.farkas.exec.machine.MachineOptions;
+import org.farkas.exec.machine.PathEnd;
+import org.farkas.expr.simplify.Simplifications;
+import org.farkas.search.Effort;
+import org.farkas.search.UnitTask;
+import org.farkas.search.confirm.Confirmer;
+import org.farkas.search.entry.FirstGuess;
+import org.farkas.source.CType;
+import org.farkas.source.CallSequence;
+import org.farkas.source.Preparation;
+import org.farkas.testcase.ContractWalk;
+import org.farkas.testcase.InputObject;
+import org.farkas.testcase.InputVector;
+import org.farkas.testcase.ObjectValue;
+import org.farkas.testcase.PointerSlot;
+import org.farkas.testcase.PointerTarget;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Random inputs for a prepared entry. Most APIs accept small numbers and real buffers, and a
+ * constructor call that worked once works again, so most candidates are made of these.
+ */
+@NullMarked
+public final class RandomCalls {
+  private static final int MAX_FRUITLESS = 400;
+  private static final long MAX_INSTRUCTIONS = 100_000;
+  private static final long[] SMALL = {0, 0, 0, 1, 1, 1, 2, 3, 4, 4, 8, 16};
+  private static final long[] TIMES = {1, 1, 1, 1, 2, 3, 4, 5, 8, 9, 16, 17};
+
+  private final UnitTask task;
+  private final SplittableRandom random;
+  private final SeedVectors seeds;
+  private final Machine machine;
+  private final List<InputVector> known;
+
+  private RandomCalls(UnitTask task, List<InputVector> known) {
+    this.task = task;
+    this.random = new SplittableRandom(task.seed());
+    this.seeds = SeedVectors.of(task, FirstGuess.of(task), task.seed());
+    this.known = new ArrayList<>(known);
+    this.machine =
+        new Machine(
+            task.module(),
+            task.source(),
+            Simplifications.newContext(),
+            MachineOptions.DEFAULT.withWrap(task.wrap()));
+  }
+
+  /**
+   * Confirms candidates until the budget ends or many in a row add nothing.
+   *
+   * @param known tests of this entry or of shorter ones
+   */
+  public static void run(UnitTask task, Confirmer confirmer, List<InputVector> known) {
+    RandomCalls calls = new RandomCalls(task, known);
+    int fruitless = 0;
+    while (fruitless++ < MAX_FRUITLESS
+        && !task.budget().exhausted()
+        && !task.ledger().undecided().isEmpty()) {
+      InputVector next = calls.next();
+      if (ContractWalk.keeps(next, task.options())
+          && (confirmer.endlessRuns() == 0 || calls.ends(next))
+          && confirmer.confirm(next)) {
+        calls.known.add(next);
+        fruitless = 0;
+      }
+    }
+  }
+
+  /** A failed assertion in firmware often spins, which the machine notices sooner than a timer. */
+  private boolean ends(InputVector inputs) {
+    ConcreteRun run = machine.runConcretely(inputs, MAX_INSTRUCTIONS);
+    task.budget().spend(run.instructions() * Effort.CONCRETE_INSTRUCTION_NANOS);
+    return run.end() instanceof PathEnd.Returned;
+  }
+
+  private InputVector next() {
+    InputVector inputs = seeds.next();
+    Map<String, ObjectValue> earlier = new HashMap<>();
+    if (!known.isEmpty() && random.nextBoolean()) {
+      InputVector test = known.get(random.nextInt(known.size()));
+      test.layout()
+          .objects()
+          .forEach(each -> earlier.put(each.name(), test.values().get(each.id())));
+    }
+    List<ObjectValue> values = new ArrayList<>(inputs.values());
+    for (InputObject object : inputs.layout().objects()) {
+      // Only the inputs of the steps have numbers in their names.
+      if (!CallSequence.withoutNumbers(object.name()).equals(object.name())) {
+        ObjectValue reused = earlier.get(object.name());
+        ObjectValue own = values.get(object.id());
+        values.set(
+            object.id(),
+            reused != null && random.nextInt(10) > 0
+                ? copied(object, own, reused)
+                : modest(object, own));
+      }
+    }
+    return new InputVector(
+        inputs.layout(), inputs.dynamicObjects(), values, inputs.stubCalls(), List.of());
+  }
+
+  /** The numbers of an earlier value, and its pointers as far as they are NULL or not. */
+  private static ObjectValue copied(InputObject object, ObjectValue own, ObjectValue earlier) {
+    if (object.terminated() && earlier.sizeBytes() > own.sizeBytes()) {
+      return own;
+    }
+    ObjectValue value =
+        new ObjectValue(Arrays.copyOf(earlier.bytes(), own.sizeBytes()), own.pointers());
+    for (PointerSlot slot : object.slots()) {
+      PointerTarget before = slot.in(earlier);
+      boolean same = !(before instanceof PointerTarget.Into) && slot.choices().contains(before);
+      value = slot.set(value, same ? before : ownObject(slot).orElse(slot.in(own)));
+    }
+    return value;
+  }
+
+  private ObjectValue modest(InputObject object, ObjectValue own) {
+    if (!(object.origin() instanceof InputObject.Parameter) || random.nextInt(5) == 0) {
+      return own;
+    }
+    if (object.elementType() instanceof CType.Int type && type.kind() != CType.IntKind.BOOL) {
+      long[] numbers = object.name().startsWith(Preparation.TIMES) ? TIMES : SMALL;
+      boolean given = numbers == SMALL && task.options().rangeAt(object.name()).isPresent();
+      return given
+          ? own
+          : own.withBits(0, type.widthBits(), numbers[random.nextInt(numbers.length)]);
+    }
+    ObjectValue value = own;
+    for (PointerSlot slot : object.slots()) {
+      value = slot.set(value, ownObject(slot).orElse(slot.in(own)));
+    }
+    return value;
+  }
+
+  private static Optional<PointerTarget> ownObject(PointerSlot slot) {
+    return slot.choices().stream().filter(PointerTarget.Into.class::isInstance).findFirst();
+  }
+}
