@@ -46,7 +46,7 @@ public final class PreparedEntries {
   private static final List<Integer> STEPS = List.of(1, 2, PreparedEntry.MAX_STEPS);
 
   private static final int MAX_CONSTRUCTORS = 5;
-  private static final int MAX_OPERATIONS = 12;
+  private static final int MAX_OPERATIONS = 16;
 
   private static final Pattern DESTRUCTOR =
       Pattern.compile("(?i)destroy|free(?!rtos)|delete|dispose|unref");

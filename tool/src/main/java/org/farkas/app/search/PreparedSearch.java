@@ -116,7 +116,7 @@ final class PreparedSearch {
     if (seeds.isEmpty() && !budget.exhausted()) {
       List<InputVector> known = gathered.cleanTests().stream().map(Candidate::inputs).toList();
       searches
-          .random(entry, account(), part.slice(part.remainingMillis() / 3), known)
+          .random(entry, account(), part.slice(part.remainingMillis() / 2), known)
           .forEach(gathered::add);
     }
     Ledger own = account();

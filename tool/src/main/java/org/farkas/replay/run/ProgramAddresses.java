@@ -2,9 +2,11 @@ package org.farkas.replay.run;
 
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.farkas.base.DiagnosticException;
@@ -38,6 +40,9 @@ final class ProgramAddresses {
   private final NavigableMap<Long, Extent> variables = new TreeMap<>();
   private final SortedMap<String, Place> mutable = new TreeMap<>();
 
+  /** Where the variables start that only linked files name. */
+  private final Set<Long> hidden = new HashSet<>();
+
   private ProgramAddresses(NativeProgram program) {
     pointerBytes = program.source().pointerBytes();
     symbols = SymbolTable.read(program.executable(), ReplayRuntime.SOURCE_FILE);
@@ -68,6 +73,11 @@ final class ProgramAddresses {
   }
 
   private void addVariables(NativeProgram program) {
+    for (String name : program.source().hiddenVariables()) {
+      symbols
+          .find(name.replaceFirst("^file\\d+\\.", ""))
+          .ifPresent(symbol -> hidden.add(symbol.address()));
+    }
     long snapshotBytes = 0;
     for (VariableInfo variable : program.source().variables()) {
       Optional<SymbolTable.Symbol> symbol = symbols.find(Program.nativeVariable(variable.irName()));
@@ -144,7 +154,8 @@ final class ProgramAddresses {
       return Optional.empty();
     }
     long offset = address - entry.getKey();
-    if (offset > entry.getValue().sizeBytes()) {
+    if (offset > entry.getValue().sizeBytes()
+        || offset == entry.getValue().sizeBytes() && hidden.contains(address)) {
       return Optional.empty();
     }
     return Optional.of(new PointerTarget.Variable(entry.getValue().irName(), offset));

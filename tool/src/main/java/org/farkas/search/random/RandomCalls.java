@@ -2,6 +2,7 @@ package org.farkas.search.random;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,8 +34,13 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class RandomCalls {
-  private static final int MAX_FRUITLESS = 400;
-  private static final long MAX_INSTRUCTIONS = 100_000;
+  private static final int MAX_FRUITLESS = 1_000;
+  private static final long MAX_INSTRUCTIONS = 50_000;
+  private static final int MAX_KNOWN = 32;
+
+  /** How much more often a candidate is reused if it covered something. */
+  private static final int GAIN_WEIGHT = 4;
+
   private static final long[] SMALL = {0, 0, 0, 1, 1, 1, 2, 3, 4, 4, 8, 16};
   private static final long[] TIMES = {1, 1, 1, 1, 2, 3, 4, 5, 8, 9, 16, 17};
 
@@ -70,19 +76,25 @@ public final class RandomCalls {
         && !task.ledger().undecided().isEmpty()) {
       InputVector next = calls.next();
       if (ContractWalk.keeps(next, task.options())
-          && (confirmer.endlessRuns() == 0 || calls.ends(next))
+          && calls.promising(next)
           && confirmer.confirm(next)) {
-        calls.known.add(next);
+        calls.known.addAll(Collections.nCopies(GAIN_WEIGHT, next));
         fruitless = 0;
       }
     }
   }
 
-  /** A failed assertion in firmware often spins, which the machine notices sooner than a timer. */
-  private boolean ends(InputVector inputs) {
+  /** Asks the machine first: a failed assertion often spins, and a native run would wait for it. */
+  private boolean promising(InputVector inputs) {
     ConcreteRun run = machine.runConcretely(inputs, MAX_INSTRUCTIONS);
     task.budget().spend(run.instructions() * Effort.CONCRETE_INSTRUCTION_NANOS);
-    return run.end() instanceof PathEnd.Returned;
+    if (!(run.end() instanceof PathEnd.Returned)) {
+      return false;
+    }
+    if (known.size() < MAX_KNOWN) {
+      known.add(inputs);
+    }
+    return task.ledger().preview(run.trace()).addsSomething();
   }
 
   private InputVector next() {
