@@ -24,7 +24,8 @@ public record CallCounts(
     FurtherArguments further,
     int volatileReads,
     Optional<Postcondition> postcondition,
-    Set<String> units) {
+    Set<String> units,
+    Preparations preparations) {
 
   /** Stands for one call, and for repeated calls where static locals keep a target open. */
   private static final int AUTOMATIC = 0;
@@ -44,28 +45,52 @@ public record CallCounts(
 
   /** Without further arguments. */
   public CallCounts(int general, Map<String, Integer> own, Set<String> preconditions) {
-    this(general, own, preconditions, FurtherArguments.NONE, 0, Optional.empty(), Set.of());
+    this(
+        general,
+        own,
+        preconditions,
+        FurtherArguments.NONE,
+        0,
+        Optional.empty(),
+        Set.of(),
+        Preparations.NONE);
   }
 
   /** The same with other arguments for variadic functions. */
   public CallCounts with(FurtherArguments others) {
-    return new CallCounts(general, own, preconditions, others, volatileReads, postcondition, units);
+    return new CallCounts(
+        general, own, preconditions, others, volatileReads, postcondition, units, preparations);
   }
 
   /** The same with values for so many reads of volatile objects. */
   public CallCounts withVolatileReads(int reads) {
-    return new CallCounts(general, own, preconditions, further, reads, postcondition, units);
+    return new CallCounts(
+        general, own, preconditions, further, reads, postcondition, units, preparations);
   }
 
   /** The same with a check after each call of one function. */
   public CallCounts with(Optional<Postcondition> check) {
-    return new CallCounts(general, own, preconditions, further, volatileReads, check, units);
+    return new CallCounts(
+        general, own, preconditions, further, volatileReads, check, units, preparations);
   }
 
   /** The same if tests call only these functions, so that others need no data-flow probes. */
   public CallCounts onlyOf(Collection<String> functions) {
     return new CallCounts(
-        general, own, preconditions, further, volatileReads, postcondition, Set.copyOf(functions));
+        general,
+        own,
+        preconditions,
+        further,
+        volatileReads,
+        postcondition,
+        Set.copyOf(functions),
+        preparations);
+  }
+
+  /** The same with calls that prepare the state before the unit's. */
+  public CallCounts with(Preparations others) {
+    return new CallCounts(
+        general, own, preconditions, further, volatileReads, postcondition, units, others);
   }
 
   /** The same where functions without a number of calls are repeated if they need it. */
@@ -79,7 +104,8 @@ public record CallCounts(
         further,
         volatileReads,
         postcondition,
-        units);
+        units,
+        preparations);
   }
 
   /** How often the user lets tests call a function. A program's {@code main} is called once. */

@@ -101,8 +101,8 @@ public final class RepeatedCalls {
               nothing
                   ? call
                   : ("__extension__ __auto_type __farkas_result = %s; __builtin_memcpy((void"
-                         + " *)&__farkas_results.%s, (const void *)&__farkas_result, sizeof"
-                         + " __farkas_result)")
+                          + " *)&__farkas_results.%s, (const void *)&__farkas_result, sizeof"
+                          + " __farkas_result)")
                       .formatted(call, CallSequence.resultOf(step)))
           .append("; } ");
     }

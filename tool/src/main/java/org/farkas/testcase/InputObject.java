@@ -26,9 +26,35 @@ public record InputObject(
     boolean guessedCount,
     boolean terminated,
     boolean terminatorGuessed,
-    List<PointerSlot> slots) {
+    List<PointerSlot> slots,
+    boolean sparse) {
+
   public InputObject {
     slots = List.copyOf(slots);
+  }
+
+  /** An object with cells for all its scalars, unlike {@link SparseInputs}. */
+  public InputObject(
+      int id,
+      Origin origin,
+      String name,
+      CType elementType,
+      long count,
+      boolean guessedCount,
+      boolean terminated,
+      boolean terminatorGuessed,
+      List<PointerSlot> slots) {
+    this(
+        id,
+        origin,
+        name,
+        elementType,
+        count,
+        guessedCount,
+        terminated,
+        terminatorGuessed,
+        slots,
+        false);
   }
 
   public long sizeBytes() {
@@ -86,13 +112,14 @@ public record InputObject(
         guessedCount,
         terminated,
         terminatorGuessed,
-        pointers);
+        pointers,
+        sparse);
   }
 
   /** The same object, of which fewer elements may do as well. */
   public InputObject withGuessedCount() {
     return new InputObject(
-        id, origin, name, elementType, count, true, terminated, terminatorGuessed, slots);
+        id, origin, name, elementType, count, true, terminated, terminatorGuessed, slots, sparse);
   }
 
   /** Whether it holds what is left to be read, from a stream or from standard input. */

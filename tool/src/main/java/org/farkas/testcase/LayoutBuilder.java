@@ -9,6 +9,8 @@ import org.farkas.source.CType;
 import org.farkas.source.CallSequence;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.PointeeGuesses;
+import org.farkas.source.Preparation;
+import org.farkas.source.PreparedEntry;
 import org.farkas.source.RepeatedCalls;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
@@ -20,7 +22,7 @@ import org.farkas.source.VolatileReads;
  * lead {@link PointerTarget.Beyond} the layout.
  */
 public final class LayoutBuilder {
-  /** Larger variables that have an initialiser are not inputs, even if they could be. */
+  /** Larger variables that have an initialiser are {@link SparseInputs}, or no inputs. */
   public static final long MAX_VARIABLE_BYTES = 64L << 10;
 
   /** All larger variables of other files together: without being inputs they have no values. */
@@ -37,7 +39,7 @@ public final class LayoutBuilder {
   private final ShapeOptions options;
   private final ShapeGuess guess;
   private final Map<Integer, ArrayRoom.Room> rooms;
-  private final ObjectDrafts drafts = new ObjectDrafts();
+  private final ObjectDrafts drafts;
   private long largeBytes;
 
   private LayoutBuilder(
@@ -49,6 +51,7 @@ public final class LayoutBuilder {
     this.options = options;
     this.guess = guess;
     this.rooms = rooms;
+    this.drafts = new ObjectDrafts(options);
   }
 
   /**
@@ -79,6 +82,7 @@ public final class LayoutBuilder {
 
   private void lay(FunctionInfo function, Set<String> variables) {
     boolean program = VolatileReads.runBy(function.name()).equals("main");
+    Optional<Preparation> preparation = Preparation.named(function.name(), source);
     PointerDrafts pointers = new PointerDrafts(source, options, guess, drafts, rooms, program);
     for (int i = 0; i < function.parameters().size(); i++) {
       FunctionInfo.Parameter parameter = function.parameters().get(i);
@@ -88,8 +92,11 @@ public final class LayoutBuilder {
       ObjectDraft draft =
           drafts.add(new InputObject.Parameter(i), name, type, 1, ObjectDraft.Sizing.FIXED, 0);
       draft.declared = declared;
-      draft.pointee = pointee(function, i);
-      draft.guesses = guesses(function, i);
+      draft.pointee = pointee(function, preparation, i);
+      draft.guesses =
+          preparation.isPresent()
+              ? guesses(preparation.get().parameters().get(i))
+              : guesses(function, i);
     }
     for (VariableInfo variable : source.variables()) {
       if (!variables.contains(variable.irName()) || variable.constant()) {
@@ -101,15 +108,21 @@ public final class LayoutBuilder {
       if (!variable.defined() && variable.threadLocal()) {
         continue; // no test can set it, and there is no initialiser
       }
-      boolean input =
+      boolean settable =
           (options.globalsAreInputs()
                   || VolatileReads.isArray(variable)
-                  || variable.irName().equals(RepeatedCalls.TIMES))
+                  || variable.irName().equals(RepeatedCalls.TIMES)
+                  || !variable.defined() && PreparedEntry.isEntry(function.name()))
               && variable.writable()
               && variable.enclosingFunction().isEmpty()
               && !variable.leftToLibrary()
-              && !variable.threadLocal()
-              && fits(variable);
+              && !variable.threadLocal();
+      boolean dense = settable && fits(variable);
+      boolean sparse =
+          settable
+              && (!dense || options.sparseArrays())
+              && drafts.fitsSparse(variable.name(), variable.type());
+      boolean input = dense || sparse;
       if (!input && variable.type().sizeBytes() > MAX_WATCHED_BYTES) {
         continue; // whoever proves something must look at the variables that the layout lacks
       }
@@ -127,9 +140,10 @@ public final class LayoutBuilder {
                 array.element(),
                 array.count(),
                 ObjectDraft.Sizing.FIXED,
-                0);
+                0,
+                sparse);
       } else {
-        draft = drafts.add(origin, variable.name(), type, 1, ObjectDraft.Sizing.FIXED, 0);
+        draft = drafts.add(origin, variable.name(), type, 1, ObjectDraft.Sizing.FIXED, 0, sparse);
       }
       draft.pointee = source.pointees().variable(variable.irName());
       draft.guesses = source.pointees().guesses().of(variable.name());
@@ -186,8 +200,20 @@ public final class LayoutBuilder {
         .of(PointeeGuesses.parameter(CallSequence.unitOf(function.name()), parameter % ofOneCall));
   }
 
+  private List<CType.Record> guesses(Preparation.Input input) {
+    return source
+        .pointees()
+        .guesses()
+        .of(PointeeGuesses.parameter(input.owner().name(), input.position()));
+  }
+
   /** What the file says that a parameter without a type of its own leads to. */
-  private Optional<CType> pointee(FunctionInfo function, int parameter) {
+  private Optional<CType> pointee(
+      FunctionInfo function, Optional<Preparation> preparation, int parameter) {
+    if (preparation.isPresent()) {
+      Preparation.Input input = preparation.get().parameters().get(parameter);
+      return source.pointees().parameter(input.owner().name(), input.position());
+    }
     int ofOneCall = function.parameters().size() / CallSequence.callsOf(function.name());
     return source.pointees().parameter(CallSequence.unitOf(function.name()), parameter % ofOneCall);
   }

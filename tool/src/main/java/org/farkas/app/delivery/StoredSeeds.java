@@ -20,6 +20,7 @@ import org.farkas.search.Candidate;
 import org.farkas.search.Finding;
 import org.farkas.search.StrategyResult;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.PreparedEntry;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VolatileReads;
 import org.farkas.testcase.InputVector;
@@ -81,7 +82,10 @@ public record StoredSeeds(List<Seed> tests, List<String> messages) {
                           source.function(unit).isPresent()
                               ? "it sets values for volatile reads, but --volatile-reads is not"
                                   + " given"
-                              : "it makes %d calls, more than --calls allows".formatted(calls)));
+                              : PreparedEntry.isEntry(entry)
+                                  ? "its setup function or the API of its handles has changed"
+                                  : "it makes %d calls, more than --calls allows"
+                                      .formatted(calls)));
               continue;
             }
             SeedFit.Fitted fitted = SeedFit.of(source, run.get(), test.inputs());

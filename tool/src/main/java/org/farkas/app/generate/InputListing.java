@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
+import java.util.Set;
 import org.farkas.base.ExtendedFloat;
 import org.farkas.report.InputValue;
 import org.farkas.source.CType;
@@ -15,7 +16,9 @@ import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.PointerSlot;
 import org.farkas.testcase.PointerTarget;
+import org.farkas.testcase.PreparedInputs;
 import org.farkas.testcase.ScalarCell;
+import org.farkas.testcase.SparseInputs;
 
 /**
  * Lists an input vector by paths such as {@code s->level}, for readers. Objects with many cells
@@ -34,8 +37,11 @@ public final class InputListing {
   /** What an input vector holds, by path. */
   public static SequencedMap<String, InputValue> of(InputVector inputs) {
     InputListing listing = new InputListing(inputs);
+    Set<Integer> unused = PreparedInputs.unused(inputs);
     for (int id = 0; id < inputs.objectCount(); id++) {
-      listing.add(inputs.object(id), inputs.values().get(id));
+      if (!unused.contains(id)) {
+        listing.add(inputs.object(id), inputs.values().get(id));
+      }
     }
     for (int allocation : inputs.failingAllocations()) {
       listing.put("allocation " + (allocation + 1), new InputValue.Word("fails"));
@@ -60,21 +66,23 @@ public final class InputListing {
       put(object.name(), new InputValue.Text(bytes.substring(0, bytes.indexOf('\0'))));
       return;
     }
-    List<ScalarCell> cells = new ArrayList<>(ScalarCell.of(object));
+    boolean sparse = object.sparse();
+    List<ScalarCell> cells =
+        new ArrayList<>(sparse ? SparseInputs.usedCells(object, value) : ScalarCell.of(object));
     List<PointerSlot> others = object.slots().stream().filter(PointerSlot::mayBeNumber).toList();
     cells.removeIf(cell -> others.stream().anyMatch(slot -> slot.hides(cell, value)));
     List<ScalarCell> shown = new ArrayList<>(cells);
-    if (cells.size() > MAX_CELLS) {
+    if (sparse || cells.size() > MAX_CELLS) {
       shown.removeIf(cell -> bits(value, cell).signum() == 0);
     }
     shown.forEach(cell -> put(cell.path(), read(cell, value)));
-    if (shown.size() < cells.size()) {
+    if (sparse || shown.size() < cells.size()) {
       put(object.name() + ", the rest", new InputValue.Whole(BigInteger.ZERO));
     }
   }
 
   private void put(String path, InputValue value) {
-    String spoken = CallSequence.spoken(path);
+    String spoken = PreparedInputs.label(inputs, CallSequence.spoken(path));
     String unique = spoken;
     for (int i = 2; entries.containsKey(unique); i++) {
       unique = spoken + " (" + i + ")";
@@ -104,7 +112,8 @@ public final class InputListing {
       case PointerTarget.Null _ -> "NULL";
       case PointerTarget.Into into ->
           "object "
-              + CallSequence.spoken(inputs.object(into.object()).name())
+              + PreparedInputs.label(
+                  inputs, CallSequence.spoken(inputs.object(into.object()).name()))
               + offset(into.offsetBytes());
       case PointerTarget.Function function -> "function " + function.name();
       case PointerTarget.Variable variable ->

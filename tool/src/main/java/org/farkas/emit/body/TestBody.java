@@ -23,6 +23,7 @@ import org.farkas.emit.syntax.OwnNames;
 import org.farkas.emit.values.Addresses;
 import org.farkas.emit.values.Comparisons;
 import org.farkas.emit.values.FlexibleArrays;
+import org.farkas.emit.values.LargeValues;
 import org.farkas.emit.values.ObjectDeclaration;
 import org.farkas.emit.values.ObjectInitialisers;
 import org.farkas.emit.values.Place;
@@ -30,6 +31,7 @@ import org.farkas.emit.values.Watches;
 import org.farkas.model.RunEnd;
 import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.Preparation;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.ObjectValue;
@@ -169,12 +171,15 @@ public final class TestBody {
                     .formatted(object.name()),
                 "give the type a tag or a typedef name, at file scope"));
       }
+      Optional<List<String>> few =
+          zero ? Optional.of(List.of()) : LargeValues.assignments(place, value, addresses);
       if (isScalar(place)) {
         ObjectInitialisers writer = new ObjectInitialisers(addresses, _ -> true, false, value);
         statements.add(place.name() + " = " + writer.of(place).flat() + ";");
         statements.addAll(writer.late());
-      } else if (zero) {
+      } else if (few.isPresent()) {
         statements.add(OwnNames.mark("farkas_clear(") + place.name() + ");");
+        statements.addAll(few.get());
       } else {
         String name =
             names.fresh(
@@ -256,7 +261,14 @@ public final class TestBody {
   }
 
   private void call(Watches watches, boolean compare) {
-    UnitCalls calls = UnitCalls.of(function, test.inputs(), objects, addresses, names);
+    Optional<PreparedCalls> prepared =
+        Preparation.named(test.inputs().layout().function(), request.source())
+            .map(each -> new PreparedCalls(each, test.inputs(), objects, addresses, names));
+    UnitCalls calls =
+        prepared.isPresent()
+            ? UnitCalls.with(
+                prepared.get().unitArguments(), function, test.inputs(), objects, addresses, names)
+            : UnitCalls.of(function, test.inputs(), objects, addresses, names);
     boolean returns = compare && test.run().end().kind() == RunEnd.Kind.RETURNED;
     boolean stops = compare && test.run().end().equals(RunEnd.STOPPED);
     StateChecks state = new StateChecks(request, test, objects, addresses, names, out);
@@ -270,6 +282,7 @@ public final class TestBody {
     if (!statements.isEmpty()) {
       out.blank();
     }
+    prepared.ifPresent(each -> each.write(out, returns));
     if (!test.inputs().stop().none()) {
       calls.writeUntil(test.inputs().stop(), out);
       if (stops) {

@@ -23,6 +23,7 @@ import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.PointerSlot;
 import org.farkas.testcase.PointerTarget;
+import org.farkas.testcase.PreparedInputs;
 import org.farkas.testcase.Repetitions;
 import org.farkas.testcase.StubCall;
 
@@ -65,6 +66,7 @@ final class TestObjects {
       }
     }
     Set<Integer> seen = new HashSet<>(objects.variables);
+    Set<Integer> unused = PreparedInputs.unused(inputs);
     for (int id = 0; id < inputs.objectCount(); id++) {
       boolean root =
           switch (inputs.object(id).origin()) {
@@ -80,7 +82,7 @@ final class TestObjects {
                 InputObject.StubOutput _ ->
                 false;
           };
-      if (root && !Repetitions.holdsTimes(inputs.object(id))) {
+      if (root && !unused.contains(id) && !Repetitions.holdsTimes(inputs.object(id))) {
         objects.visit(id, names, seen);
       }
     }
@@ -187,7 +189,7 @@ final class TestObjects {
             || object.origin() instanceof InputObject.Parameter
                 && !hasLiterals(object.elementType());
     if (named) {
-      String name = names.fresh(Names.fromPath(object.name()));
+      String name = names.fresh(Names.fromPath(PreparedInputs.label(inputs, object.name())));
       boolean incomplete = object.elementType() instanceof CType.Record r && !r.complete();
       boolean stream = isStream(object);
       InputObject.Contents contents = object.contents();

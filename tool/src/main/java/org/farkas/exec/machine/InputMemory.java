@@ -7,6 +7,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.farkas.exec.memory.AccessLog;
 import org.farkas.exec.memory.ChoicePointer;
 import org.farkas.exec.memory.Memory;
 import org.farkas.exec.memory.MemoryObject;
@@ -24,6 +25,7 @@ import org.farkas.testcase.PointerTarget;
 import org.farkas.testcase.ScalarCell;
 import org.farkas.testcase.SequenceState;
 import org.farkas.testcase.ShapeOptions;
+import org.farkas.testcase.SparseInputs;
 
 /** Turns input objects into memory: symbolic cells and selectors, or given values. */
 final class InputMemory {
@@ -97,6 +99,9 @@ final class InputMemory {
     state.memory().zero(memory);
     new SymbolicCells(x).write(state, object.id(), memory, cells);
     new UnnamedBytes(x).write(state, object, memory, cells);
+    if (object.sparse()) {
+      state.memory().setLog(memory, AccessLog.of(memory, SparseInputs.largeBytes(object)));
+    }
     SharedFacts facts = new SharedFacts(x.terms, state.inputState().layout(), options);
     boolean given = options.speaksOfInputs();
     for (PointerSlot slot : object.slots()) {

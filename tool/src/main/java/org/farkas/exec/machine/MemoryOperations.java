@@ -19,12 +19,14 @@ final class MemoryOperations {
   private final SymbolicAccess symbolic;
   private final NumbersOfPointers numbers;
   private final UnionNumbers unions;
+  private final LargeArrays arrays;
 
   MemoryOperations(Execution x, Pointers pointers, AccessChecks checks, SymbolicAccess symbolic) {
     this.x = x;
     this.pointers = pointers;
     this.checks = checks;
     this.symbolic = symbolic;
+    this.arrays = new LargeArrays(x, symbolic);
     this.numbers = new NumbersOfPointers(x);
     this.unions = new UnionNumbers(x, pointers);
   }
@@ -49,7 +51,7 @@ final class MemoryOperations {
     if (reference instanceof SymbolicPointer at && x.options.enumerateOffsets()) {
       x.access.load(x.memory(), at.object(), fixedOffset(at, width), width, pointer, x.slot);
     } else if (reference instanceof SymbolicPointer at) {
-      if (!symbolic.load(x.memory(), at.object(), at.offset(), width, pointer, x.slot)) {
+      if (!arrays.load(at.object(), at.offset(), width, pointer, x.slot)) {
         throw tooLarge(at.object());
       }
     } else {
@@ -73,7 +75,8 @@ final class MemoryOperations {
   }
 
   private Interruption tooLarge(MemoryObject object) {
-    return x.unsupported(
+    return arrays.tooLarge(
+        object,
         "access at a symbolic offset of an object of %d bytes (%s)"
             .formatted(object.sizeBytes(), x.program.nameOf(object)));
   }
@@ -96,8 +99,7 @@ final class MemoryOperations {
     if (reference instanceof SymbolicPointer at && x.options.enumerateOffsets()) {
       x.access.store(x.memory(), at.object(), fixedOffset(at, width), width, value, valueReference);
     } else if (reference instanceof SymbolicPointer at) {
-      if (!symbolic.store(
-          x.memory(), at.object(), at.offset(), width, pointer, value, valueReference)) {
+      if (!arrays.store(at.object(), at.offset(), width, pointer, value, valueReference)) {
         throw tooLarge(at.object());
       }
     } else {
@@ -176,7 +178,7 @@ final class MemoryOperations {
       // A variable length array: as large as may be, with a symbolic size.
       Term count = x.term(op.count(), op.countWidth());
       Term wide = x.terms.convert(Operator.ZERO_EXTEND, count, 64);
-      long most = Math.max(1, SymbolicSizes.CAPACITY_BYTES / Math.max(1, op.elementBytes()));
+      long most = SymbolicSizes.arrayCapacity(x, count, op.elementBytes());
       x.decisions.require(
           x.terms.make(Operator.SLT, x.terms.constant(op.countWidth(), 0), count),
           UndefinedKind.VARIABLE_ARRAY_SIZE,
@@ -184,8 +186,8 @@ final class MemoryOperations {
           java.util.Optional.empty());
       x.decisions.bound(
           x.terms.make(Operator.ULE, wide, x.terms.constant(64, most)),
-          SymbolicSizes.assumption("array " + op.variable()),
-          "variable length array of more than " + SymbolicSizes.CAPACITY_BYTES + " bytes");
+          SymbolicSizes.assumption("array " + op.variable(), most * op.elementBytes()),
+          "variable length array of more than " + most * op.elementBytes() + " bytes");
       size = most * op.elementBytes();
       symbolicSize = x.terms.make(Operator.MUL, wide, x.terms.constant(64, op.elementBytes()));
     }

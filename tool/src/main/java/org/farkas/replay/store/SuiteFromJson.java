@@ -150,22 +150,29 @@ final class SuiteFromJson {
     }
   }
 
+  private void put(String hexadecimal, String member, long offset, byte[] bytes) {
+    byte[] used;
+    try {
+      used = HexFormat.of().parseHex(hexadecimal);
+    } catch (IllegalArgumentException _) {
+      throw members.damaged("'" + member + "' is not hexadecimal");
+    }
+    if (offset < 0 || offset > bytes.length - used.length) {
+      throw members.damaged("'" + member + "' is longer than 'size'");
+    }
+    System.arraycopy(used, 0, bytes, (int) offset, used.length);
+  }
+
   private ObjectValue value(JsonNode node) {
     int size = members.index(node, "size");
     if (size < 0 || size > MAX_OBJECT_BYTES) {
       throw members.damaged("an object of " + size + " bytes");
     }
     byte[] bytes = new byte[size];
-    byte[] used;
-    try {
-      used = HexFormat.of().parseHex(members.text(node, "bytes"));
-    } catch (IllegalArgumentException _) {
-      throw members.damaged("'bytes' is not hexadecimal");
-    }
-    if (used.length > bytes.length) {
-      throw members.damaged("'bytes' is longer than 'size'");
-    }
-    System.arraycopy(used, 0, bytes, 0, used.length);
+    put(members.text(node, "bytes"), "bytes", 0, bytes);
+    node.path("blocks")
+        .properties()
+        .forEach(block -> put(block.getValue().asText(), "blocks", offset(block.getKey()), bytes));
     SortedMap<Long, PointerTarget> pointers = new TreeMap<>();
     JsonNode targets = members.member(node, "pointers");
     targets
@@ -221,9 +228,11 @@ final class SuiteFromJson {
     }
     String function = members.text(node, "function");
     String run =
-        node.path("repeated").asBoolean(false)
-            ? RepeatedCalls.nameOf(function)
-            : CallSequence.nameOf(function, calls);
+        node.has("preparation")
+            ? PreparationJson.read(function, node.get("preparation"), members).name()
+            : node.path("repeated").asBoolean(false)
+                ? RepeatedCalls.nameOf(function)
+                : CallSequence.nameOf(function, calls);
     return new InputLayout(
         node.path("instrumented").asBoolean(false) ? VolatileReads.nameOf(run) : run,
         members.list(node, "objects", this::object),
@@ -248,7 +257,8 @@ final class SuiteFromJson {
         members.truth(node, "guessedCount"),
         members.truth(node, "terminated"),
         members.truth(node, "terminatorGuessed"),
-        members.list(node, "slots", this::slot));
+        members.list(node, "slots", this::slot),
+        node.path("sparse").asBoolean(false));
   }
 
   private PointerSlot slot(JsonNode node) {

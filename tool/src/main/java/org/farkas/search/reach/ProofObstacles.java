@@ -90,6 +90,7 @@ public final class ProofObstacles {
   /** Variables that are too large to be inputs or to be watched: their contents are one choice. */
   private List<Blocker> unwatched(InputLayout layout) {
     Set<String> known = new HashSet<>();
+
     for (InputObject object : layout.objects()) {
       switch (object.origin()) {
         case InputObject.Global global -> known.add(global.irName());
@@ -114,6 +115,13 @@ public final class ProofObstacles {
       }
     }
     for (InputObject object : layout.objects()) {
+      if (object.sparse()) {
+        result.add(
+            initialState(
+                object.name(),
+                "too large for a proof, so it is only searched for tests",
+                SourceSpan.UNKNOWN));
+      }
       if (BaseAddresses.memory(layout, object).isPresent()
           && !BaseAddresses.given(task.options(), object.name())) {
         Assumption one =
