@@ -2,11 +2,15 @@ package org.farkas.testcase;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.farkas.source.CType;
 
 /**
@@ -136,15 +140,34 @@ public final class Aliases {
     if (mayShare.isEmpty()) {
       return;
     }
+    // Each path is matched once, because all pairs of slots and objects are asked about.
+    List<Optional<InputPath>> sides =
+        mayShare.stream()
+            .flatMap(alias -> Stream.of(alias.one(), alias.other()))
+            .map(InputPath::parse)
+            .toList();
+    Map<String, BitSet> naming = new HashMap<>();
     SharedChoices.addTo(
         drafts,
         (slot, object) -> {
           // What a pointer leads to is called after it; else it is a variable.
           boolean pointee = object.name.startsWith("*");
           String name = pointee ? object.name.substring(1) : object.name;
-          return mayShare.stream().anyMatch(alias -> alias.joins(slot.path, name));
+          BitSet ofObject = naming.computeIfAbsent(name, path -> naming(sides, path));
+          return naming.computeIfAbsent(slot.path, path -> naming(sides, path)).stream()
+              .anyMatch(side -> ofObject.get(side ^ 1));
         },
         ends);
+  }
+
+  /** The numbers of the given paths that name a place. */
+  private static BitSet naming(List<Optional<InputPath>> given, String path) {
+    BitSet naming = new BitSet();
+    Optional<InputPath> place = InputPath.parse(path);
+    for (int i = 0; i < given.size(); i++) {
+      naming.set(i, given.get(i).flatMap(each -> place.map(each::names)).orElse(false));
+    }
+    return naming;
   }
 
   private static void makeEqual(List<ObjectDraft> drafts, ShapeOptions options) {

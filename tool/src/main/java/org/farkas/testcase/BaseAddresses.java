@@ -1,22 +1,25 @@
 package org.farkas.testcase;
 
 import java.math.BigInteger;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.farkas.source.CType;
 import org.farkas.source.FixedMemory;
 
 /**
- * Integer parameters that are the address of device registers ({@code *(volatile uint32_t *)(port +
+ * Integer inputs that are the address of device registers ({@code *(volatile uint32_t *)(port +
  * 0x18)}): where a unit follows such a number, the layout grows by memory at an address of its own,
- * called {@code *(unsigned int *)port}, and the parameter is that address. The user says which one
- * by a range of one value; any other choice is a guess.
+ * called {@code *(unsigned int *)port}, and the input is that address. The user says which one by a
+ * range of one value; any other choice is a guess.
  */
 public final class BaseAddresses {
   /** Registers that a first guess has. */
   public static final long FIRST_CAPACITY = 64;
 
   private static final int LEAST_BITS = 32;
+  private static final long MOST_OBJECT_BYTES = 2_048;
   private static final long FIRST_ADDRESS = 0x4000_0000L;
   private static final long STEP_BYTES = 0x1_0000;
 
@@ -25,9 +28,20 @@ public final class BaseAddresses {
 
   private BaseAddresses() {}
 
-  /** Whether an input can be an address. */
-  public static boolean possible(InputObject object) {
-    return object.origin() instanceof InputObject.Parameter && isNumber(object.elementType());
+  /** The integers in an input that can be addresses. */
+  public static List<ScalarCell> possible(InputObject object) {
+    boolean settable =
+        object.origin() instanceof InputObject.Parameter
+            || object.origin() instanceof InputObject.Global
+            || (object.origin() instanceof InputObject.Pointee
+                && object.elementType() instanceof CType.Record);
+    return settable && object.sizeBytes() <= MOST_OBJECT_BYTES
+        ? ScalarCell.of(object).stream()
+            .filter(
+                cell ->
+                    isNumber(cell.type()) && cell.bitWidth() == Byte.SIZE * cell.type().sizeBytes())
+            .toList()
+        : List.of();
   }
 
   private static boolean isNumber(CType type) {
@@ -43,23 +57,23 @@ public final class BaseAddresses {
     return "(" + REGISTER.spelling() + " *)" + input;
   }
 
-  /** The memory whose address an input is, in a layout that has it. */
-  public static Optional<InputObject> memory(InputLayout layout, InputObject input) {
-    // A loop, not a stream: this is asked about each input of each run.
-    if (possible(input)) {
-      for (InputObject object : layout.objects()) {
-        if (object.origin() instanceof InputObject.Fixed
-            && object.name().equals("*" + pointer(input.name()))) {
-          return Optional.of(object);
-        }
+  /** By path, the inputs that are addresses of memory which the layout has. */
+  public static Map<String, Long> of(InputLayout layout) {
+    Map<String, Long> addresses = new LinkedHashMap<>();
+    for (InputObject object : layout.objects()) {
+      if (object.origin() instanceof InputObject.Fixed(long address)) {
+        input(object).ifPresent(path -> addresses.put(path, address));
       }
     }
-    return Optional.empty();
+    return addresses;
   }
 
-  /** The address that an input is, in a layout that has memory there. */
-  public static Optional<Long> address(InputLayout layout, InputObject input) {
-    return memory(layout, input).map(memory -> ((InputObject.Fixed) memory.origin()).address());
+  /** The path of the input that holds the address of this memory, if one does. */
+  public static Optional<String> input(InputObject memory) {
+    String start = "*" + pointer("");
+    return Optional.of(memory.name())
+        .filter(name -> name.startsWith(start) && !name.startsWith(start + "0x"))
+        .map(name -> name.substring(start.length()));
   }
 
   /** Whether the user says which address an input is. */

@@ -10,7 +10,7 @@ import org.farkas.source.SourceModel;
 
 /**
  * The objects of a layout that lie at fixed addresses: what the program itself writes as numbers,
- * and registers whose address a parameter is.
+ * and registers whose address an input is.
  */
 final class FixedObjects {
   private final SourceModel source;
@@ -32,16 +32,22 @@ final class FixedObjects {
       long count,
       ObjectDraft.Sizing sizing) {}
 
-  /**
-   * The objects of a unit.
-   *
-   * @param inputs its other inputs, parameters among them
-   * @param used the names of what the unit uses
-   */
-  List<Piece> pieces(List<ObjectDraft> inputs, Set<String> used) {
+  /** The memory that a unit names by address; {@code used} are the names of what it uses. */
+  List<Piece> named(Set<String> used) {
     addMemory(used);
-    inputs.forEach(this::addRegisters);
-    return pieces;
+    return List.copyOf(pieces);
+  }
+
+  /** The memory whose addresses these inputs hold. */
+  List<Piece> addressed(List<ObjectDraft> inputs) {
+    int before = pieces.size();
+    if (guess.grown().keySet().stream()
+        .anyMatch(path -> path.startsWith(BaseAddresses.pointer("")))) {
+      inputs.forEach(
+          draft ->
+              BaseAddresses.possible(draft.finish()).forEach(cell -> addRegisters(cell.path())));
+    }
+    return List.copyOf(pieces.subList(before, pieces.size()));
   }
 
   private void addMemory(Set<String> used) {
@@ -66,15 +72,15 @@ final class FixedObjects {
     }
   }
 
-  /** Memory whose address a parameter is, if the unit was seen to follow it. */
-  private void addRegisters(ObjectDraft draft) {
-    String pointer = BaseAddresses.pointer(draft.name);
+  /** Memory whose address an input is, if the unit was seen to follow it. */
+  private void addRegisters(String input) {
+    String pointer = BaseAddresses.pointer(input);
     Long capacity = guess.grown().get(pointer);
-    if (capacity == null || !BaseAddresses.possible(draft.finish())) {
+    if (capacity == null) {
       return;
     }
     List<Long> taken = pieces.stream().map(piece -> piece.origin().address()).toList();
-    BaseAddresses.place(options, draft.name, taken, source.fixedMemory())
+    BaseAddresses.place(options, input, taken, source.fixedMemory())
         .ifPresent(
             address ->
                 pieces.add(

@@ -149,9 +149,7 @@ public final class LayoutBuilder {
       draft.guesses = source.pointees().guesses().of(variable.name());
     }
     FixedObjects fixed = new FixedObjects(source, options, guess);
-    for (FixedObjects.Piece piece : fixed.pieces(List.copyOf(drafts.all()), variables)) {
-      drafts.add(piece.origin(), piece.name(), piece.element(), piece.count(), piece.sizing(), 0);
-    }
+    fixed.named(variables).forEach(this::add);
     if (variables.contains(InputObject.StandardInput.STATE)) {
       addStandardInput();
     }
@@ -164,11 +162,16 @@ public final class LayoutBuilder {
         next = drafts.unfinished()) {
       pointers.addTo(next.get());
     }
+    fixed.addressed(List.copyOf(drafts.all())).forEach(this::add);
     if (guess.sharing()) {
       SharedChoices.addTo(drafts.all());
     }
     Aliases.addKin(drafts.all(), guess.kin());
     Aliases.addTo(drafts.all(), options);
+  }
+
+  private void add(FixedObjects.Piece piece) {
+    drafts.add(piece.origin(), piece.name(), piece.element(), piece.count(), piece.sizing(), 0);
   }
 
   private InputLayout finish(FunctionInfo function) {

@@ -164,8 +164,7 @@ public final class SeedFit {
   }
 
   private CType fixed(InputObject object, long address) throws Misfit {
-    if (function.parameters().stream()
-        .anyMatch(p -> object.name().equals("*" + BaseAddresses.pointer(p.name())))) {
+    if (BaseAddresses.input(object).isPresent()) {
       return object.elementType();
     }
     for (FixedMemory memory : source.fixedMemory()) {

@@ -646,10 +646,7 @@ class VerdictTest extends CommandLineFixture {
                   return x < y ? -1 : x > y;
                 }
                 """))
-        .containsExactly(
-            "tagged: n->next true open",
-            "tagged: n->next->kind == 5 true open",
-            "tagged: n->next->kind == 5 false open");
+        .isEmpty();
   }
 
   @Test

@@ -205,17 +205,16 @@ final class AccessChecks {
     }
   }
 
-  /** What is missing if a parameter is the address of registers. */
+  /** What is missing if an input is the address of registers. */
   private Optional<Assumption> baseAddress(Term address) {
     for (InputObject input : x.state.inputState().layout().objects()) {
-      if (BaseAddresses.possible(input)) {
-        Term cell = InputMemory.variable(x.terms, input.id(), ScalarCell.of(input).getFirst());
-        if (isPart(cell, address)) {
+      for (ScalarCell cell : BaseAddresses.possible(input)) {
+        if (isPart(InputMemory.variable(x.terms, input.id(), cell), address)) {
           return Optional.of(
               new Assumption(
                   Assumption.Kind.CAPACITY,
-                  "*" + BaseAddresses.pointer(input.name()),
-                  "no memory is mapped at the address in " + input.name(),
+                  "*" + BaseAddresses.pointer(cell.path()),
+                  "no memory is mapped at the address in " + cell.path(),
                   false));
         }
       }

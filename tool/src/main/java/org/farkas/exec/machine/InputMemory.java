@@ -120,30 +120,42 @@ final class InputMemory {
           .map(term -> only.map(when -> x.terms.or(x.terms.not(when), term)).orElse(term))
           .ifPresent(term -> state.assume(term, asGiven(cell.path())));
     }
-    BaseAddresses.address(state.inputState().layout(), object)
-        .ifPresent(address -> fixAddress(state, object, memory, cells, address, options));
+    InputLayout layout = state.inputState().layout();
+    Map<String, Long> addresses =
+        object.id() < layout.objects().size() ? BaseAddresses.of(layout) : Map.of();
+    for (ScalarCell cell : addresses.isEmpty() ? List.<ScalarCell>of() : cells) {
+      if (addresses.containsKey(cell.path())) {
+        fixAddress(state, object, memory, cell, addresses.get(cell.path()), options);
+      }
+    }
   }
 
-  /** A parameter that is an address: it is known which one, by an assumption. */
+  /** An input that is an address: it is known which one, by an assumption. */
   private void fixAddress(
       State state,
       InputObject object,
       MemoryObject memory,
-      List<ScalarCell> cells,
+      ScalarCell input,
       long address,
       ShapeOptions options) {
-    int width = cells.getFirst().valueBits();
+    int width = input.valueBits();
     Term constant = x.terms.constant(width, address);
-    Term cell = variable(object.id(), cells.getFirst());
-    x.access.store(state.memory(), memory, 0, width, constant.value(), null);
+    Term cell = variable(object.id(), input);
+    x.access.store(
+        state.memory(),
+        memory,
+        (int) (input.bitOffset() / Byte.SIZE),
+        width,
+        constant.value(),
+        null);
     state.suggest(Map.of(cell, constant.bigValue()));
     state.assume(
         x.terms.eq(cell, constant),
         new Assumption(
             Assumption.Kind.RANGE,
-            object.name(),
+            input.path(),
             "registers are at 0x" + Long.toHexString(address),
-            BaseAddresses.given(options, object.name())));
+            BaseAddresses.given(options, input.path())));
   }
 
   /** Pointers that the user says are one: to be called when all objects are symbolic. */

@@ -434,7 +434,8 @@ public final class Confirmer {
     if (common >= concrete.vouchedWords() && concrete.vouchedWords() < predicted.size()) {
       return predicted.prefix(common); // which way it goes on is only a guess of the machine
     }
-    boolean cut = run.trace().truncated() || run.end().kind() == RunEnd.Kind.TIMEOUT;
+    boolean cut =
+        run.trace().truncated() || run.end().kind() == RunEnd.Kind.TIMEOUT || inputs.stop().timer();
     if (common < predicted.size() && !(cut && common == run.trace().size())) {
       mismatch(inputs, run, "the native run differs from the predicted trace at event " + common);
     } else if (!cut

@@ -2,6 +2,7 @@ package org.farkas.search.confirm;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.farkas.source.CType;
 import org.farkas.testcase.BaseAddresses;
 import org.farkas.testcase.InputObject;
@@ -40,13 +41,14 @@ final class SmallerNumbers {
 
   private static List<Large> large(InputVector inputs) {
     List<Large> large = new ArrayList<>();
+    Set<String> addresses = BaseAddresses.of(inputs.layout()).keySet();
     for (InputObject object : inputs.layout().objects()) {
-      if (object.origin() instanceof InputObject.InitialVariable
-          || BaseAddresses.memory(inputs.layout(), object).isPresent()) {
+      if (object.origin() instanceof InputObject.InitialVariable) {
         continue;
       }
       for (ScalarCell cell : ScalarCell.of(object)) {
         if (cell.type() instanceof CType.Int
+            && !addresses.contains(cell.path())
             && (cell.bitWidth() == Integer.SIZE || cell.bitWidth() == Long.SIZE)) {
           long bits = cell.get(inputs.values().get(object.id()));
           long value = cell.signed() && cell.bitWidth() == Integer.SIZE ? (int) bits : bits;

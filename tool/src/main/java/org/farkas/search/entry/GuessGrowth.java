@@ -118,11 +118,12 @@ public final class GuessGrowth {
         .orElse(0);
   }
 
-  /** Whether it is a parameter that is the address of memory which the layout lacks. */
+  /** Whether it is an input that is the address of memory which the layout lacks. */
   private static boolean baseAddress(InputLayout layout, String path) {
     return layout.objects().stream()
-        .filter(BaseAddresses::possible)
-        .anyMatch(object -> BaseAddresses.pointer(object.name()).equals(path));
+        .filter(_ -> path.startsWith(BaseAddresses.pointer("")))
+        .flatMap(object -> BaseAddresses.possible(object).stream())
+        .anyMatch(cell -> BaseAddresses.pointer(cell.path()).equals(path));
   }
 
   private static long capacity(InputLayout layout, String path) {

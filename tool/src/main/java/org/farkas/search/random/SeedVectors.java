@@ -7,7 +7,6 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
@@ -53,8 +52,8 @@ public final class SeedVectors {
   private final SplittableRandom random;
   private final List<List<ScalarCell>> cells = new ArrayList<>();
 
-  /** By object, as all that follows: the address that it is, if it is one. */
-  private final List<Optional<Long>> addresses = new ArrayList<>();
+  /** By path, the inputs that are addresses. */
+  private final Map<String, Long> addresses;
 
   /** Where each of its pointers may lead in a candidate. */
   private final List<List<Targets>> targets = new ArrayList<>();
@@ -100,6 +99,7 @@ public final class SeedVectors {
       Function<SplittableRandom, StreamSeeds> streams,
       long seed) {
     this.layout = layout;
+    this.addresses = BaseAddresses.of(layout);
     this.random = new SplittableRandom(seed);
     this.scalars = new SeedScalars(constants, random);
     this.room =
@@ -120,7 +120,7 @@ public final class SeedVectors {
             .filter(cell -> LATE_ELEMENT.matcher(cell.path()).find())
             .forEach(unvaried::add);
       }
-      addresses.add(BaseAddresses.address(layout, object));
+
       targets.add(object.slots().stream().map(slot -> targets(object, slot)).toList());
       own.forEach(cell -> options.rangeAt(cell.path()).ifPresent(range -> ranges.put(cell, range)));
     }
@@ -222,7 +222,7 @@ public final class SeedVectors {
   private ObjectValue value(InputObject object, int index, boolean smallOnly, int nullPercent) {
     byte[] bytes = new byte[Math.toIntExact(object.sizeBytes())];
     boolean text = object.terminated();
-    Optional<Long> address = addresses.get(object.id());
+
     int most = (int) Math.min(object.count(), 1 << 16);
     boolean lines = object.holdsInput();
     boolean understood = text && texts.known() && random.nextInt(100) < (lines ? 70 : 40);
@@ -245,7 +245,8 @@ public final class SeedVectors {
       } else if (!uniform || cell.bitOffset() == 0 && index > REGULAR) {
         bits = scalars.scalar(cell, unvaried.contains(cell) ? 0 : index, smallOnly);
       }
-      bits = address.orElse(clampToRange(cell, bits));
+      bits = clampToRange(cell, bits);
+      bits = addresses.isEmpty() ? bits : addresses.getOrDefault(cell.path(), bits);
       cell.put(bytes, bits & SeedScalars.mask(cell.valueBits()));
     }
     SortedMap<Long, PointerTarget> pointers = new TreeMap<>();

@@ -122,12 +122,16 @@ public final class ProofObstacles {
                 "too large for a proof, so it is only searched for tests",
                 SourceSpan.UNKNOWN));
       }
-      if (BaseAddresses.memory(layout, object).isPresent()
-          && !BaseAddresses.given(task.options(), object.name())) {
+    }
+    for (String path : BaseAddresses.of(layout).keySet()) {
+      // The checker knows the addresses of parameters only.
+      boolean parameter =
+          task.function().parameters().stream().anyMatch(each -> each.name().equals(path));
+      if (!parameter || !BaseAddresses.given(task.options(), path)) {
         Assumption one =
             new Assumption(
                 Assumption.Kind.RANGE,
-                object.name(),
+                path,
                 "a register address; only one value is tried (choose it with --range)",
                 false);
         result.add(

@@ -263,7 +263,7 @@ public final class SuiteSimplifier {
     if (RunComparison.isClean(run.end())) {
       boolean same =
           whole
-              && confirmed.trace().size() == predicted.size()
+              && (confirmed.trace().size() == predicted.size() || inputs.stop().timer())
               && RunComparison.agree(run.end(), confirmed.end());
       if (!same) {
         mismatches.add(

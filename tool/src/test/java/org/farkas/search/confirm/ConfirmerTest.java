@@ -51,6 +51,9 @@ class ConfirmerTest {
 
     @Override
     public NativeRun run(InputVector inputs, long timeoutMillis) {
+      if (!inputs.stop().none()) {
+        return real.run(inputs, timeoutMillis); // it ends by itself
+      }
       if (timeoutMillis >= WHOLE_MILLIS) {
         whole.add(real.run(inputs, timeoutMillis));
         return whole.getLast();
@@ -170,7 +173,7 @@ class ConfirmerTest {
     SearchedUnit unit = confirm(REPEATS, false, 20);
     assertThat(watched.whole).isEmpty();
     assertThat(unit.result().candidates())
-        .filteredOn(each -> each.run().end().kind() == RunEnd.Kind.TIMEOUT)
+        .filteredOn(each -> each.run().end().equals(RunEnd.STOPPED))
         .isNotEmpty();
     assertThat(unit.notCovered()).containsKey("s > 0 true").doesNotContainKey("n & 1 true");
     assertThat(unit.result().mismatches()).isEmpty();
