@@ -125,6 +125,26 @@ class CrossCompilerTest extends ProjectFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
+  void unknownAssemblyMayChangeItsOperandsAndJump() throws IOException {
+    String text =
+        """
+        int output(int *p) { int r = 0; __asm("ldr %0, [%1]" : "=l"(r) : "l"(p)); return r ? 1 : 0; }
+        int pointee(void) { int x = 0; __asm volatile("str %0, [%1]" :: "r"(1), "r"(&x) : "r3", "memory"); return x ? 1 : 0; }
+        int wide(float f) { long long n = 0; __asm("vmov %Q0, %1" : "+r"(n) : "t"(f)); return n ? 1 : 0; }
+        int jump(void) { int x = 1; __asm goto("b %l0" :::: out); x = 0; out: return x ? 1 : 0; }
+        """;
+    generate(text, "--all", "--budget", "2s", "--", "-mcpu=cortex-m0");
+    assertThat(units()).as(said()).hasSize(4);
+    for (String unit : units()) {
+      assertThat(notCovered(result(unit)))
+          .anyMatch(each -> each.endsWith("true open"))
+          .noneMatch(each -> each.endsWith("infeasible"));
+    }
+    assertThat(said()).doesNotContain("error:");
+  }
+
+  @Test
   void vendorKeywordsNeedNoFlags() throws IOException {
     String text =
         """

@@ -44,18 +44,20 @@ public final class Makefile {
       -include $(wildcard obj/*.d)
       """;
 
-  private static final String COPIES =
-      """
-
-      # A suite that compiles copies must not pass after their originals have changed.
-      .PHONY: copies
-      test: copies
-      copies:
-      \t@for sums in %s; do sha256sum --check --quiet $$sums || \\
-      \t    { echo "copies are out of date: run farkas generate again"; exit 1; }; done
-      """;
-
   private Makefile() {}
+
+  private static String copiesRule(String checksums) {
+    return """
+
+    # A suite that compiles copies must not pass after their originals have changed.
+    .PHONY: copies
+    test: copies
+    copies:
+    \t@for sums in %s; do sha256sum --check --quiet $$sums || \\
+    \t    { echo "copies are out of date: run farkas generate again"; exit 1; }; done
+    """
+        .formatted(checksums);
+  }
 
   public static String of(List<SuiteBuild> suites) {
     Optional<String> unity =
@@ -78,7 +80,7 @@ public final class Makefile {
         suites.stream()
             .flatMap(suite -> suite.checksums().stream())
             .collect(Collectors.joining(" "));
-    out.append(checksums.isEmpty() ? "" : COPIES.formatted(checksums));
+    out.append(checksums.isEmpty() ? "" : copiesRule(checksums));
     suites.forEach(suite -> rules(suite, out));
     return out.toString();
   }

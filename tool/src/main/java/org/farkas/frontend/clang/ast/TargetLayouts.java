@@ -1,6 +1,5 @@
 package org.farkas.frontend.clang.ast;
 
-import static org.bytedeco.llvm.global.clang.*;
 import static org.bytedeco.llvm.global.clang.CXCursor_FloatingLiteral;
 import static org.bytedeco.llvm.global.clang.CXCursor_FunctionDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_MemberRefExpr;
@@ -97,8 +96,8 @@ public final class TargetLayouts {
         node.kind() == CXCursor_UnaryExpr
             || node.kind() == CXCursor_FloatingLiteral
             || node.kind() == CXCursor_MemberRefExpr
-            || node.kind() == CXCursor_UnexposedExpr
-                && node.children().stream().anyMatch(child -> child.kind() == CXCursor_TypeRef);
+            || (node.kind() == CXCursor_UnexposedExpr
+                && node.children().stream().anyMatch(child -> child.kind() == CXCursor_TypeRef));
     if (measures) {
       return firstUse(node);
     }
@@ -154,7 +153,8 @@ public final class TargetLayouts {
       return target.flatMap(CrossTarget::inexactFloats).map(flag -> flag + " is not modelled");
     }
     if (plain.kind() == CXType_LongDouble
-        || plain.kind() == CXType_Record && (isLibraryRecord(plain) || isPaddedOtherwise(plain))) {
+        || (plain.kind() == CXType_Record
+            && (isLibraryRecord(plain) || isPaddedOtherwise(plain)))) {
       return Optional.of(differs(spelling(clang_getUnqualifiedType(plain))));
     }
     return plain.kind() == CXType_Record
@@ -177,8 +177,8 @@ public final class TargetLayouts {
       }
       if (holdsEightBytes(type)
           && clang_Type_getAlignOf(record) >= Integer.BYTES // otherwise it is packed
-          && (bitField && clang_Type_getAlignOf(type) < Long.BYTES
-              || !bitField && clang_Cursor_getOffsetOfField(field) % Long.SIZE != 0
+          && ((bitField && clang_Type_getAlignOf(type) < Long.BYTES)
+              || (!bitField && clang_Cursor_getOffsetOfField(field) % Long.SIZE != 0)
               || clang_Type_getSizeOf(record) % Long.BYTES != 0)) {
         return true;
       }
@@ -192,17 +192,18 @@ public final class TargetLayouts {
     if (clang_getElementType(plain).kind() != CXType_Invalid) {
       return holdsEightBytes(clang_getElementType(plain));
     }
-    return plain.kind() == CXType_Record
-        ? clang_Type_getAlignOf(plain) >= Integer.BYTES
-            && unit.fields(plain).stream().anyMatch(f -> holdsEightBytes(clang_getCursorType(f)))
-        : clang_Type_getSizeOf(plain) == Long.BYTES;
+    if (plain.kind() != CXType_Record) {
+      return clang_Type_getSizeOf(plain) == Long.BYTES;
+    }
+    return clang_Type_getAlignOf(plain) >= Integer.BYTES
+        && unit.fields(plain).stream().anyMatch(f -> holdsEightBytes(clang_getCursorType(f)));
   }
 
   private boolean isLibraryTypedef(CXCursor declaration) {
     String name = clang_getCursorSpelling(declaration).getString();
     return inSystemHeader(declaration)
         && (LIBRARY_TYPES.matcher(name).matches()
-            || target.orElseThrow().wide() && WIDE_LIBRARY_TYPES.matcher(name).matches());
+            || (target.orElseThrow().wide() && WIDE_LIBRARY_TYPES.matcher(name).matches()));
   }
 
   private static boolean isLibraryRecord(CXType type) {

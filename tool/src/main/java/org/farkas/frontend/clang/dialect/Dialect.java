@@ -142,7 +142,7 @@ public final class Dialect {
 
   /** A user's file as this machine compiles it, with every line in its place. */
   public String rewritten(Path file, String text) {
-    if (!rewrites() || isReplaced(file) || unions.isEmpty() && !MAY_CHANGE.matcher(text).find()) {
+    if (!rewrites() || isReplaced(file) || (unions.isEmpty() && !MAY_CHANGE.matcher(text).find())) {
       return text;
     }
     TokenEdits tokens = new TokenEdits(text);

@@ -65,7 +65,7 @@ public final class KeywordHint {
       boolean reserved = word.startsWith("__") && !word.endsWith("_t");
       boolean suspect =
           named.isEmpty()
-              ? syntax && (reserved || afterType || beforeType && i == 0)
+              ? syntax && (reserved || afterType || (beforeType && i == 0))
               : word.equals(named) && (reserved || beforeType || line.isIdentifier(i + 2));
       if (suspect) {
         return Optional.of(close > 0 ? word + "(...)" : word);

@@ -46,7 +46,7 @@ final class PlacedUnions {
 
   private static boolean isSelected(TokenEdits tokens, int member) {
     return tokens.at(member - 1).equals(".")
-        || member > 1 && tokens.spelling(member - 2, member - 1).equals("->");
+        || (member > 1 && tokens.spelling(member - 2, member - 1).equals("->"));
   }
 
   private static String name(TokenEdits tokens, int close) {

@@ -68,11 +68,12 @@ final class TargetAssembly {
       return;
     }
     Statement statement = read(open, close);
-    if (statement.instructions().isEmpty() && statement.literal()
-        || open == keyword + 1 && isSymbolName(keyword, statement)) {
+    if (statement.hiddenOperands()
+        || (statement.instructions().isEmpty() && statement.literal())
+        || (open == keyword + 1 && isSymbolName(keyword, statement))) {
       return;
     }
-    tokens.replace(keyword, close, translation(statement).orElse("__asm__(\"ud2\")"));
+    tokens.replace(keyword, close, translation(statement).orElseGet(() -> trap(statement)));
   }
 
   /** Whether it names the symbol of a declaration: {@code int f(void) asm("g")}. */
@@ -90,19 +91,24 @@ final class TargetAssembly {
    * An assembly statement.
    *
    * @param literal whether string literals spell all mnemonics; macros may supply operands
+   * @param hiddenOperands whether a macro stands for a part of the operand lists
    */
   private record Statement(
       List<String> instructions,
       boolean literal,
       boolean hasOperandLists,
       List<String> outputs,
-      List<String> inputs) {}
+      List<String> inputs,
+      List<String> labels,
+      boolean hiddenOperands) {}
 
   private Statement read(int open, int close) {
     StringBuilder template = new StringBuilder();
     List<String> outputs = new ArrayList<>();
     List<String> inputs = new ArrayList<>();
     boolean literal = tokens.at(open + 1).startsWith("\"");
+    List<String> labels = new ArrayList<>();
+    boolean hidden = false;
     int section = 0;
     for (int i = open + 1; i < close; i++) {
       String token = tokens.at(i);
@@ -115,20 +121,38 @@ final class TargetAssembly {
       } else if (section <= 2 && tokens.closing(i) > 0) {
         (section == 1 ? outputs : inputs).add(tokens.spelling(i, tokens.closing(i)));
         i = tokens.closing(i);
+      } else if (section <= 2 && tokens.isIdentifier(i)) {
+        hidden |= !tokens.at(i - 1).equals("[") && !tokens.at(i + 1).equals("(");
+      } else if (section == 4 && tokens.isIdentifier(i)) {
+        labels.add(token);
       }
     }
     List<String> instructions =
-        Arrays.stream(template.toString().split("\\\\n|;"))
+        Arrays.stream(template.toString().split("\\\\n|;", -1))
             .map(line -> line.replaceAll("(\\\\[tr]|\\s)+", " ").strip().toLowerCase(Locale.ROOT))
             .filter(line -> !line.isEmpty())
             .toList();
-    return new Statement(instructions, literal, section > 0, outputs, inputs);
+    return new Statement(instructions, literal, section > 0, outputs, inputs, labels, hidden);
+  }
+
+  /** A trap with the same operands, so that no prover takes them for unchanged. */
+  private static String trap(Statement statement) {
+    if (!statement.hasOperandLists()) {
+      return "__asm__(\"ud2\")";
+    }
+    boolean jumps = !statement.labels().isEmpty();
+    return "__asm__ %s(\"ud2\" : %s : %s : \"memory\"%s)"
+        .formatted(
+            jumps ? "goto" : "__volatile__",
+            String.join(", ", statement.outputs().stream().map("\"=rm\""::concat).toList()),
+            String.join(", ", statement.inputs().stream().map("\"g\""::concat).toList()),
+            jumps ? " : " + String.join(", ", statement.labels()) : "");
   }
 
   private static Optional<String> translation(Statement statement) {
     List<String> code = statement.instructions();
     List<String> inputs = statement.inputs();
-    if (!statement.literal() || code.isEmpty()) {
+    if (!statement.literal() || code.isEmpty() || !statement.labels().isEmpty()) {
       return Optional.empty();
     }
     if (code.size() == 1
@@ -150,7 +174,7 @@ final class TargetAssembly {
                         .asMatchPredicate()
                         .or(CALL.asMatchPredicate())
                         .or(MOVE.asMatchPredicate()))
-            && (inputs.isEmpty() || local && !calls);
+            && (inputs.isEmpty() || (local && !calls));
     if (!known) {
       return Optional.empty();
     }

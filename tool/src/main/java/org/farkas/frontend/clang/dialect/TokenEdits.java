@@ -102,7 +102,7 @@ final class TokenEdits {
   /** Whether a token is C code, in a macro's body or outside directives. */
   boolean isCode(int index) {
     int hash = tokens.get(index).directive();
-    return hash < 0 || at(hash + 1).equals("define") && index > hash + 2;
+    return hash < 0 || (at(hash + 1).equals("define") && index > hash + 2);
   }
 
   /** Whether two tokens are in one directive, or both in none. */

@@ -102,7 +102,7 @@ final class VendorKeywords {
             || tokens.at(at - 1).equals("*")
             || TYPE.matcher(tokens.at(at + 1)).matches()
             || TYPE.matcher(tokens.at(at + 2)).matches()
-            || tokens.isIdentifier(at + 2) && !tokens.at(at + 1).matches("const|volatile"));
+            || (tokens.isIdentifier(at + 2) && !tokens.at(at + 1).matches("const|volatile")));
   }
 
   /** Whether only compilers for 8-bit and 16-bit processors have a keyword. */

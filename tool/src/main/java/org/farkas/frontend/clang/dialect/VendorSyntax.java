@@ -49,7 +49,7 @@ final class VendorSyntax {
       String word = tokens.at(i);
       if (tokens.directive(i).matches("(el)?if(n?def)?")
           && (HOST_PROCESSOR.matcher(word).matches()
-              || bareMetal && HOST_SYSTEM.matcher(word).matches())) {
+              || (bareMetal && HOST_SYSTEM.matcher(word).matches()))) {
         tokens.replace(i, i, "NO" + word.substring(2));
       }
     }

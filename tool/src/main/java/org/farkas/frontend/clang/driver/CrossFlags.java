@@ -58,7 +58,8 @@ public final class CrossFlags {
       String flag = rest.next();
       if (OF_TOOLCHAIN_WITH_VALUE.contains(flag) && rest.hasNext()) {
         rest.next();
-      } else if (flag.matches("-I.+|-isystem.+") || flag.matches("-I|-isystem") && rest.hasNext()) {
+      } else if (flag.matches("-I.+|-isystem.+")
+          || (flag.matches("-I|-isystem") && rest.hasNext())) {
         String joined = flag.replaceFirst("^-(I|isystem)", "");
         String folder = joined.isEmpty() ? rest.next() : joined;
         if (holdsStandardHeaders(folder)) {

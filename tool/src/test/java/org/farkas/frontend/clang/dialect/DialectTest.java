@@ -36,10 +36,10 @@ class DialectTest {
           { asm("wfi"); }                               | { (farkas_asm_call()); }
           { asm("mrs %0, ipsr" : "=r"(n)); }            | { ((void)0, (n) = (__typeof__(n))farkas_asm_result()); }
           { asm("clz %0, %1" : "=r"(n) : "r"(x + 1)); } | { ((n) = farkas_asm_clz(x + 1)); }
-          { asm("str %0, [%1]" :: "r"(x), "r"(p)); }    | { __asm__("ud2"); }
+          { asm("str %0, [%1]" :: "r"(x), "r"(p)); }    | { __asm__ __volatile__("ud2" :: "g"(x), "g"(p) : "memory"); }
           { asm("dsb\\n bx lr"); }                      | { __asm__("ud2"); }
-          { asm("mov %0, %1" : "=r"(n) : "r"(x)); }     | { __asm__("ud2"); }
-          { asm("svc 1" :: "r"(p) : "memory"); }        | { __asm__("ud2"); }
+          { asm("mov %0, %1" : "=r"(n) : "r"(x)); }     | { __asm__ __volatile__("ud2" : "=rm"(n) : "g"(x) : "memory"); }
+          { asm("svc 1" :: "r"(p) : "memory"); }        | { __asm__ __volatile__("ud2" :: "g"(p) : "memory"); }
           { asm volatile("" ::: "memory"); }            | { asm volatile("" ::: "memory"); }
           int f(void) asm("g");                         | int f(void) asm("g");
           """)
