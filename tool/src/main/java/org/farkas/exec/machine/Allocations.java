@@ -17,6 +17,9 @@ import org.farkas.testcase.InputObject;
  * have always fail, as in glibc.
  */
 final class Allocations {
+  /** The heap of a run may hold so many objects of the largest size. */
+  private static final int LARGEST_OBJECTS = 3;
+
   private final Execution x;
   private final Pointers pointers;
   private final MemoryBlocks blocks;
@@ -81,6 +84,10 @@ final class Allocations {
       }
       if (bytes > x.options.maxObjectBytes()) {
         throw x.unsupported("an allocation of " + bytes + " bytes");
+      }
+      long most = LARGEST_OBJECTS * x.options.maxObjectBytes();
+      if (x.memory().heapBytes() + bytes > most) {
+        throw x.unsupported("allocations of more than " + most + " bytes in all");
       }
     } else {
       x.decisions.bound(

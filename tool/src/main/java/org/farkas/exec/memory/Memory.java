@@ -20,6 +20,7 @@ public final class Memory {
   private int nextSerial;
   private int freshVariables;
   private long allocatedBytes;
+  private long heapBytes;
 
   /** Empty memory. */
   public Memory() {
@@ -36,6 +37,7 @@ public final class Memory {
     this.nextSerial = source.nextSerial;
     this.freshVariables = source.freshVariables;
     this.allocatedBytes = source.allocatedBytes;
+    this.heapBytes = source.heapBytes;
   }
 
   /** A copy; both go on independently. */
@@ -81,6 +83,11 @@ public final class Memory {
     return allocatedBytes;
   }
 
+  /** Bytes of the heap objects that are not freed. */
+  public long heapBytes() {
+    return heapBytes;
+  }
+
   /** Makes an object whose bytes are indeterminate. */
   public MemoryObject allocate(MemoryObject.Builder builder) {
     MemoryObject object = place(builder);
@@ -98,6 +105,7 @@ public final class Memory {
   private MemoryObject place(MemoryObject.Builder builder) {
     MemoryObject probe = builder.serial(nextSerial++).build();
     allocatedBytes += probe.sizeBytes();
+    heapBytes += probe.kind() == MemoryObject.Kind.HEAP ? probe.sizeBytes() : 0;
     return builder.slot(table(probe).size()).build();
   }
 
@@ -141,6 +149,7 @@ public final class Memory {
   /** Ends the lifetime of a heap object. */
   public void free(MemoryObject object) {
     lasting.set(object.slot(), null);
+    heapBytes -= object.kind() == MemoryObject.Kind.HEAP ? object.sizeBytes() : 0;
   }
 
   /** A mark for {@link #releaseStack}. */
@@ -219,6 +228,7 @@ public final class Memory {
     }
     nextSerial = Math.max(nextSerial, other.nextSerial);
     allocatedBytes = Math.max(allocatedBytes, other.allocatedBytes);
+    heapBytes = Math.max(heapBytes, other.heapBytes);
     goOnAfter(other);
     return result;
   }
