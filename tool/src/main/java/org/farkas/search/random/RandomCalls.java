@@ -20,12 +20,14 @@ import org.farkas.search.entry.FirstGuess;
 import org.farkas.source.CType;
 import org.farkas.source.CallSequence;
 import org.farkas.source.Preparation;
+import org.farkas.testcase.BaseAddresses;
 import org.farkas.testcase.ContractWalk;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.PointerSlot;
 import org.farkas.testcase.PointerTarget;
+import org.farkas.testcase.ScalarCell;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -41,7 +43,7 @@ public final class RandomCalls {
   /** How much more often a candidate is reused if it covered something. */
   private static final int GAIN_WEIGHT = 4;
 
-  private static final long[] SMALL = {0, 0, 0, 1, 1, 1, 2, 3, 4, 4, 8, 16};
+  private static final long[] SMALL = {0, 0, 0, 1, 1, 1, 2, 2, 3, 3, 4, 8, 16};
   private static final long[] TIMES = {1, 1, 1, 1, 2, 3, 4, 5, 8, 9, 16, 17};
 
   private final UnitTask task;
@@ -108,13 +110,15 @@ public final class RandomCalls {
     }
     List<ObjectValue> values = new ArrayList<>(inputs.values());
     for (InputObject object : inputs.layout().objects()) {
-      // Only the inputs of the steps have numbers in their names.
-      if (!CallSequence.withoutNumbers(object.name()).equals(object.name())) {
+      boolean ofStep = !CallSequence.withoutNumbers(object.name()).equals(object.name());
+      if (ofStep
+          || object.origin() instanceof InputObject.Parameter
+              && BaseAddresses.address(inputs.layout(), object).isEmpty()) {
         ObjectValue reused = earlier.get(object.name());
         ObjectValue own = values.get(object.id());
         values.set(
             object.id(),
-            reused != null && random.nextInt(10) > 0
+            reused != null && random.nextInt(ofStep ? 10 : 2) > 0
                 ? copied(object, own, reused)
                 : modest(object, own));
       }
@@ -142,14 +146,17 @@ public final class RandomCalls {
     if (!(object.origin() instanceof InputObject.Parameter) || random.nextInt(5) == 0) {
       return own;
     }
-    if (object.elementType() instanceof CType.Int type && type.kind() != CType.IntKind.BOOL) {
-      long[] numbers = object.name().startsWith(Preparation.TIMES) ? TIMES : SMALL;
-      boolean given = numbers == SMALL && task.options().rangeAt(object.name()).isPresent();
-      return given
-          ? own
-          : own.withBits(0, type.widthBits(), numbers[random.nextInt(numbers.length)]);
-    }
     ObjectValue value = own;
+    boolean times = object.name().startsWith(Preparation.TIMES);
+    long[] numbers = times ? TIMES : SMALL;
+    for (ScalarCell cell : ScalarCell.of(object)) {
+      boolean free = times || task.options().rangeAt(cell.path()).isEmpty();
+      if (free && cell.type() instanceof CType.Int && cell.valueBits() > 1) {
+        value =
+            value.withBits(
+                cell.bitOffset(), cell.bitWidth(), numbers[random.nextInt(numbers.length)]);
+      }
+    }
     for (PointerSlot slot : object.slots()) {
       value = slot.set(value, ownObject(slot).orElse(slot.in(own)));
     }
