@@ -306,7 +306,7 @@ public final class Machine {
     enter(state, inputs.layout().function());
     int vouched = Integer.MAX_VALUE;
     int repeatable = Integer.MAX_VALUE;
-    long look = FIRST_LOOK;
+    long look = inputs.stop().timer() ? FIRST_LOOK / 64 : FIRST_LOOK;
     StepResult result = interpreter.run(state, Math.min(look, maxInstructions));
     // In parts, for calls count as many instructions, which an interpreter that runs does not see.
     while (!(result instanceof StepResult.Ended)) {

@@ -77,6 +77,8 @@ public final class Confirmer {
   /** Whether a run had to be stopped. Then others probably spin too, and are stopped sooner. */
   private boolean spins;
 
+  private boolean idles;
+
   private final List<ReplayMismatch> mismatches = new ArrayList<>();
   private final Map<Target, String> mismatchedTargets = new HashMap<>();
   private long nativeRuns;
@@ -163,6 +165,7 @@ public final class Confirmer {
       Optional<InputVector> test = endless.stopped(inputs, probe, this::gain);
       if (test.isPresent() && (probing || gain(probe.trace()) > 0)) {
         spins = true;
+        idles |= test.get().stop().timer();
         return rerun(test.get(), false);
       }
       first = probing ? runNatively(inputs, millis) : first;
@@ -373,6 +376,14 @@ public final class Confirmer {
   /** How many native runs come to no end, as far as one can see. */
   public synchronized long endlessRuns() {
     return endlessRuns;
+  }
+
+  /**
+   * Whether some inputs lead into a loop that changes nothing, as a failed assertion in firmware
+   * does.
+   */
+  public synchronized boolean idles() {
+    return idles;
   }
 
   /** Whether a run that ends in undefined behaviour reached the target before: it is reachable. */

@@ -130,6 +130,9 @@ public final class EvolveSearch implements Search {
 
   @Override
   public boolean advance(Budget budget) {
+    if (!alone && confirmer.idles()) {
+      return false; // each such candidate would hold up its batch until it times out
+    }
     while (!budget.exhausted()) {
       Optional<Label> next =
           goals()

@@ -1,5 +1,6 @@
 package org.farkas.frontend.clang.ast;
 
+import static org.bytedeco.llvm.global.clang.*;
 import static org.bytedeco.llvm.global.clang.CXCursor_FloatingLiteral;
 import static org.bytedeco.llvm.global.clang.CXCursor_FunctionDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_MemberRefExpr;
