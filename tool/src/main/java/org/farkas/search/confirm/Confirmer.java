@@ -1,12 +1,9 @@
 package org.farkas.search.confirm;
 
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedMap;
 import org.farkas.cfg.DepthFirstOrder;
 import org.farkas.cfg.FunctionGraph;
 import org.farkas.criteria.Ledger;
@@ -50,26 +47,15 @@ public final class Confirmer {
   /** So many runs that don't end the machine follows too, although they add nothing. */
   private static final int FOLLOWED_HANGS = 2;
 
-  /** Of so many runs in reserve it is found out whether they end in all the time of a test. */
-  private static final int RESUMED_RUNS = 5;
-
   /** After so many runs that smaller numbers do not make short, no more are tried. */
   private static final int MOST_LONG_AGAIN = 6;
-
-  /**
-   * A run in reserve.
-   *
-   * @param predicted how it ends, says the machine
-   * @param stopped whether it was stopped early, and might end in all the time of a test
-   */
-  private record Held(Candidate candidate, PathEnd predicted, boolean stopped) {}
 
   private final UnitTask task;
   private final Machine machine;
   private final boolean crediting;
   private final boolean neverReturns;
   private final List<Candidate> candidates = new ArrayList<>();
-  private final SequencedMap<Target, Held> reserve = new LinkedHashMap<>();
+  private final Reserve reserve;
   private final Faults faults;
   private final RoomierInputs rooms;
   private final EndlessRuns endless;
@@ -79,8 +65,7 @@ public final class Confirmer {
 
   private boolean idles;
 
-  private final List<ReplayMismatch> mismatches = new ArrayList<>();
-  private final Map<Target, String> mismatchedTargets = new HashMap<>();
+  private final Mismatches mismatches;
   private long nativeRuns;
   private long endlessRuns;
   private int idleHangs;
@@ -96,6 +81,8 @@ public final class Confirmer {
     this.machine = machine;
     this.crediting = crediting;
     this.faults = new Faults(task);
+    this.mismatches = new Mismatches(task.ledger());
+    this.reserve = new Reserve(task.ledger(), each -> runNatively(each, task.testTimeoutMillis()));
     this.rooms = new RoomierInputs(task, machine, faults);
     this.endless = new EndlessRuns(machine, each -> runNatively(each, task.testTimeoutMillis()));
     this.neverReturns = neverReturns(task.module().functions().get(task.function().name()));
@@ -158,12 +145,12 @@ public final class Confirmer {
             ? endless.probe(inputs)
             : first;
     if (probe.end().equals(RunEnd.STOPPED)) {
-      if (probing && gain(probe.trace()) == 0) {
+      if (probing && reserve.gain(probe.trace()) == 0) {
         endlessRuns += probe.stubCalls().isEmpty() ? 1 : 0;
         return false;
       }
-      Optional<InputVector> test = endless.stopped(inputs, probe, this::gain);
-      if (test.isPresent() && (probing || gain(probe.trace()) > 0)) {
+      Optional<InputVector> test = endless.stopped(inputs, probe, reserve::gain);
+      if (test.isPresent() && (probing || reserve.gain(probe.trace()) > 0)) {
         spins = true;
         idles |= test.get().stop().timer();
         return rerun(test.get(), false);
@@ -228,7 +215,8 @@ public final class Confirmer {
   /** Whether what both runs agree on covers a target that was open. */
   private boolean credited(InputVector inputs, NativeRun run, ConcreteRun concrete, boolean keep) {
     Ledger ledger = task.ledger();
-    Trace usable = AliasedVariables.trusted(task.source(), inputs, agreed(inputs, run, concrete));
+    Trace usable =
+        AliasedVariables.trusted(task.source(), inputs, mismatches.agreed(inputs, run, concrete));
     boolean clean =
         RunComparison.isClean(concrete.end()) && RunComparison.agree(concrete.end(), run.end())
             || neverReturns && hangs(concrete.end(), run.end());
@@ -252,10 +240,8 @@ public final class Confirmer {
     if (!clean) {
       Optional<String> fault = Optional.of(RunComparison.fault(end, run.end()));
       boolean stopped = run.end().kind() == RunEnd.Kind.TIMEOUT && !shownToHang(run, concrete);
-      Held held =
-          new Held(new Candidate(-1, inputs, run, unknown, usable, fault), concrete.end(), stopped);
-      boolean first = !reserve.keySet().containsAll(credit.newlyCovered());
-      credit.newlyCovered().forEach(target -> reserve.putIfAbsent(target, held));
+      boolean first = !reserve.holdsAll(usable);
+      reserve.hold(new Candidate(-1, inputs, run, unknown, usable, fault), concrete.end(), stopped);
       return first
           && concrete.end() instanceof PathEnd.Cut cut
           && cut.limit() != PathEnd.Limit.REPEATED_STATE
@@ -272,11 +258,7 @@ public final class Confirmer {
         && concrete.end() instanceof PathEnd.Cut cut
         && cut.limit() == PathEnd.Limit.STOPPED) {
       // The function may yet return, and a test that sees it return checks more.
-      Held held =
-          new Held(new Candidate(-1, inputs, run, unknown, usable, Optional.empty()), cut, false);
-      credit.newlyCovered().stream()
-          .filter(each -> !holdsCleanRun(each))
-          .forEach(each -> reserve.put(each, held));
+      reserve.hold(new Candidate(-1, inputs, run, unknown, usable, Optional.empty()), cut, false);
       return false;
     }
     credit(new Candidate(candidates.size(), inputs, run, unknown, usable, Optional.empty()));
@@ -326,18 +308,6 @@ public final class Confirmer {
     return task.runner().run(inputs, timeoutMillis);
   }
 
-  /** How many open targets a trace covers that no stopped test in reserve does. */
-  private int gain(Trace trace) {
-    return (int)
-        task.ledger().preview(trace).newlyCovered().stream()
-            .filter(each -> !holdsCleanRun(each))
-            .count();
-  }
-
-  private boolean holdsCleanRun(Target target) {
-    return reserve.containsKey(target) && reserve.get(target).candidate().clean();
-  }
-
   private boolean promising(Trace trace) {
     return !trace.equals(Trace.EMPTY) && task.ledger().preview(trace).addsSomething();
   }
@@ -354,7 +324,8 @@ public final class Confirmer {
     if (!(concrete.end() instanceof PathEnd.Cut) || neverReturns) {
       return true;
     }
-    boolean idle = onlyInReserve(stopped.trace().truncated() ? stopped.trace() : concrete.trace());
+    boolean idle =
+        reserve.holdsAll(stopped.trace().truncated() ? stopped.trace() : concrete.trace());
     idleHangs += idle ? 1 : 0;
     return !idle;
   }
@@ -366,11 +337,7 @@ public final class Confirmer {
   private boolean knownToHang(NativeRun stopped) {
     return idleHangs >= FOLLOWED_HANGS
         && stopped.trace().truncated()
-        && onlyInReserve(stopped.trace());
-  }
-
-  private boolean onlyInReserve(Trace trace) {
-    return reserve.keySet().containsAll(task.ledger().preview(trace).newlyCovered());
+        && reserve.holdsAll(stopped.trace());
   }
 
   /** How many native runs come to no end, as far as one can see. */
@@ -388,43 +355,21 @@ public final class Confirmer {
 
   /** Whether a run that ends in undefined behaviour reached the target before: it is reachable. */
   public synchronized boolean holdsInReserve(Target target) {
-    return reserve.containsKey(target);
+    return reserve.holds(target);
   }
 
-  /** Credits runs that end in undefined behaviour for targets that nothing else reached. */
+  /** Credits the runs in reserve for targets that nothing else reached. */
   public synchronized void creditReserve() {
-    int resumed = 0;
-    for (Map.Entry<Target, Held> entry : reserve.entrySet()) {
-      if (!task.ledger().covered(entry.getKey())) {
-        Held held = entry.getValue();
-        boolean resume = held.stopped() && resumed < RESUMED_RUNS;
-        resumed += resume ? 1 : 0;
-        Candidate candidate = resume ? withAllItsTime(held) : held.candidate();
-        credit(
-            new Candidate(
-                candidates.size(),
-                candidate.inputs(),
-                candidate.run(),
-                candidate.unknown(),
-                candidate.usable(),
-                candidate.fault()));
-      }
-    }
-  }
-
-  /** The same with a run that was not stopped early. */
-  private Candidate withAllItsTime(Held held) {
-    Candidate before = held.candidate();
-    NativeRun run = runNatively(before.inputs(), task.testTimeoutMillis());
-    return before.usable().commonPrefix(run.trace()) < before.usable().size()
-        ? before
-        : new Candidate(
-            before.number(),
-            before.inputs(),
-            run,
-            before.unknown(),
-            before.usable(),
-            Optional.of(RunComparison.fault(held.predicted(), run.end())));
+    reserve.release(
+        each ->
+            credit(
+                new Candidate(
+                    candidates.size(),
+                    each.inputs(),
+                    each.run(),
+                    each.unknown(),
+                    each.usable(),
+                    each.fault())));
   }
 
   private void credit(Candidate candidate) {
@@ -437,39 +382,6 @@ public final class Confirmer {
     task.progress().changed(covered, infeasible, open, candidates.size());
   }
 
-  /** The words that the native run and the machine share, up to where the machine can vouch. */
-  private Trace agreed(InputVector inputs, NativeRun run, ConcreteRun concrete) {
-    Trace predicted = concrete.trace();
-    int common = predicted.commonPrefix(run.trace());
-    common = Math.min(common, concrete.repeatableWords());
-    if (common >= concrete.vouchedWords() && concrete.vouchedWords() < predicted.size()) {
-      return predicted.prefix(common); // which way it goes on is only a guess of the machine
-    }
-    boolean cut =
-        run.trace().truncated() || run.end().kind() == RunEnd.Kind.TIMEOUT || inputs.stop().timer();
-    if (common < predicted.size() && !(cut && common == run.trace().size())) {
-      mismatch(inputs, run, "the native run differs from the predicted trace at event " + common);
-    } else if (!cut
-        && RunComparison.isClean(concrete.end())
-        && (run.trace().size() != predicted.size()
-            || !RunComparison.agree(concrete.end(), run.end()))) {
-      mismatch(
-          inputs,
-          run,
-          "symbolic execution predicts " + concrete.end() + ", but the native run is " + run.end());
-    }
-    return predicted.prefix(common);
-  }
-
-  private void mismatch(InputVector inputs, NativeRun run, String message) {
-    if (mismatches.size() < 20) {
-      mismatches.add(new ReplayMismatch(inputs, message));
-    }
-    for (Target target : task.ledger().preview(run.trace()).newlyCovered()) {
-      mismatchedTargets.putIfAbsent(target, message);
-    }
-  }
-
   /** What is wrong with the unit, or what callers must see to, as far as runs have shown. */
   public Faults faults() {
     return faults;
@@ -480,12 +392,12 @@ public final class Confirmer {
   }
 
   public synchronized List<ReplayMismatch> mismatches() {
-    return List.copyOf(mismatches);
+    return mismatches.all();
   }
 
   /** Targets that only disagreeing runs reached, with what disagreed. */
   public synchronized Map<Target, String> mismatchedTargets() {
-    return Map.copyOf(mismatchedTargets);
+    return mismatches.byTarget();
   }
 
   public synchronized long nativeRuns() {

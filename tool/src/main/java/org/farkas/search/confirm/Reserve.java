@@ -1,0 +1,102 @@
+package org.farkas.search.confirm;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.farkas.criteria.Ledger;
+import org.farkas.criteria.Target;
+import org.farkas.exec.machine.PathEnd;
+import org.farkas.search.Candidate;
+import org.farkas.testcase.InputVector;
+import org.farkas.testcase.NativeRun;
+import org.farkas.trace.Trace;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Runs that are credited only at the end, for targets that no better run reaches: those that fault,
+ * and those that a test stops although the function could still return.
+ */
+@NullMarked
+final class Reserve {
+  /** So many runs that were cut short are repeated with the whole time of a test. */
+  private static final int RESUMED_RUNS = 5;
+
+  /**
+   * A run in reserve.
+   *
+   * @param predicted how it ends in the machine
+   * @param cutShort whether it might end if it had the whole time of a test
+   */
+  private record Held(Candidate candidate, PathEnd predicted, boolean cutShort) {}
+
+  private final Ledger ledger;
+  private final Function<InputVector, NativeRun> runner;
+  private final SequencedMap<Target, Held> held = new LinkedHashMap<>();
+
+  Reserve(Ledger ledger, Function<InputVector, NativeRun> runner) {
+    this.ledger = ledger;
+    this.runner = runner;
+  }
+
+  /** Keeps a run for the open targets that it covers. A clean run replaces one that faults. */
+  void hold(Candidate candidate, PathEnd predicted, boolean cutShort) {
+    for (Target target : open(candidate.usable())) {
+      if (!holds(target) || (candidate.clean() && !holdsCleanRun(target))) {
+        held.put(target, new Held(candidate, predicted, cutShort));
+      }
+    }
+  }
+
+  boolean holds(Target target) {
+    return held.containsKey(target);
+  }
+
+  /** Whether it has a run for every open target that a trace covers. */
+  boolean holdsAll(Trace trace) {
+    return held.keySet().containsAll(open(trace));
+  }
+
+  /** How many open targets a trace covers that no clean run in reserve does. */
+  int gain(Trace trace) {
+    return (int) open(trace).stream().filter(each -> !holdsCleanRun(each)).count();
+  }
+
+  /** Hands over a run for each target that is still not covered when its turn comes. */
+  void release(Consumer<Candidate> credit) {
+    int resumed = 0;
+    for (Map.Entry<Target, Held> entry : held.entrySet()) {
+      if (!ledger.covered(entry.getKey())) {
+        boolean resume = entry.getValue().cutShort() && resumed < RESUMED_RUNS;
+        resumed += resume ? 1 : 0;
+        credit.accept(resume ? withAllItsTime(entry.getValue()) : entry.getValue().candidate());
+      }
+    }
+  }
+
+  private Candidate withAllItsTime(Held one) {
+    Candidate before = one.candidate();
+    NativeRun run = runner.apply(before.inputs());
+    return before.usable().commonPrefix(run.trace()) < before.usable().size()
+        ? before
+        : new Candidate(
+            before.number(),
+            before.inputs(),
+            run,
+            before.unknown(),
+            before.usable(),
+            Optional.of(RunComparison.fault(one.predicted(), run.end())));
+  }
+
+  private boolean holdsCleanRun(Target target) {
+    Held run = held.get(target);
+    return run != null && run.candidate().clean();
+  }
+
+  private List<Target> open(Trace trace) {
+    return ledger.preview(trace).newlyCovered();
+  }
+}
