@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import org.farkas.exec.machine.ConcreteRun;
 import org.farkas.exec.machine.Machine;
@@ -109,11 +110,12 @@ public final class RandomCalls {
           .forEach(each -> earlier.put(each.name(), test.values().get(each.id())));
     }
     List<ObjectValue> values = new ArrayList<>(inputs.values());
+    Set<String> addresses = BaseAddresses.of(inputs.layout()).keySet();
     for (InputObject object : inputs.layout().objects()) {
       boolean ofStep = !CallSequence.withoutNumbers(object.name()).equals(object.name());
       if (ofStep
           || object.origin() instanceof InputObject.Parameter
-              && BaseAddresses.address(inputs.layout(), object).isEmpty()) {
+              && !addresses.contains(object.name())) {
         ObjectValue reused = earlier.get(object.name());
         ObjectValue own = values.get(object.id());
         values.set(
