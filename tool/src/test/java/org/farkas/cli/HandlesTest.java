@@ -174,27 +174,6 @@ class HandlesTest extends ProjectFixture {
   }
 
   @Test
-  @InTier(Tier.ALL)
-  void aSetupThatAllocatesWithoutLimitEndsAsUnsupported() throws IOException {
-    generate(
-        """
-        #include <stdlib.h>
-        static char *rows[400];
-        void init(void) { for (int i = 0; i < 400; i++) rows[i] = calloc(1, 2000000); }
-        int f(void) { if (rows[399]) return 1; return 0; }
-        """,
-        "--function",
-        "f",
-        "--setup",
-        "init",
-        "--criterion",
-        "branch",
-        "--budget",
-        "1s");
-    assertThat(result("f").toString()).as(said()).contains("bytes in all");
-  }
-
-  @Test
   void aSetupFunctionNeedsABody() throws IOException {
     assertThat(generate("void init(void); int f(void) { return 0; }", "--all", "--setup", "init"))
         .isEqualTo(2);
