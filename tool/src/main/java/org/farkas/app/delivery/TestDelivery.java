@@ -185,7 +185,7 @@ public final class TestDelivery {
             "the tests are stored as data; run them with 'farkas replay'"
                 + (ASSEMBLER_ERROR.matcher(refusal.why()).find()
                     ? ". If the file has assembly for a microcontroller, name it: --"
-                          + " -mcpu=cortex-m4"
+                        + " -mcpu=cortex-m4"
                     : "")));
   }
 
