@@ -72,6 +72,13 @@ public record ShapeOptions(
         ranges, lengths, strings, buffers, notNull, globalsAreInputs, aliases, true);
   }
 
+  /** What the user fixed, as stored checkpoints spell it. The spelling must not change. */
+  public String storedText() {
+    return ("ShapeOptions[ranges=%s, lengths=%s, strings=%s, buffers=%s, notNull=%s,"
+            + " globalsAreInputs=%s, aliases=%s]")
+        .formatted(ranges, lengths, strings, buffers, notNull, globalsAreInputs, aliases);
+  }
+
   /** The same where file-scope variables keep their initialisers. */
   public ShapeOptions withInitialGlobals() {
     return new ShapeOptions(ranges, lengths, strings, buffers, notNull, false, aliases);

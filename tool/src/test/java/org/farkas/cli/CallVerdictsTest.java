@@ -114,7 +114,7 @@ class CallVerdictsTest extends SequenceFixture {
         "int limit; int ok(int x) { return x < limit; } int f(int x) { static int n; return n++ >"
             + " x; } int main(void) { return f(1); }";
     assertThat(tests(text, "f", "--calls=0")).isEqualTo(2);
-    assertThat(errors.toString()).contains("--calls must be between 1 and 32");
+    assertThat(errors.toString()).contains("--calls must be between 1 and 65535");
     assertThat(tests(text, "f", "--calls=2", "--criterion=paths")).isEqualTo(2);
     assertThat(errors.toString()).contains("--calls cannot be used with a path criterion");
     assertThat(tests(text, "f", "--calls=2", "--count-paths")).isEqualTo(2);

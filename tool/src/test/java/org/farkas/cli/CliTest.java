@@ -17,6 +17,8 @@ import org.farkas.base.Budget;
 import org.farkas.job.ExitStatus;
 import org.farkas.model.Decision;
 import org.farkas.report.console.Style;
+import org.farkas.source.CallCounts;
+import org.farkas.source.Preparations;
 import org.farkas.trace.SourceSketch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -111,7 +113,13 @@ class CliTest {
     assertThat(opened)
         .containsExactly(
             new SourceRequest(
-                Path.of("sketch.c"), List.of("-I", "include", "-DX=--all"), Set.of(), true, true));
+                Path.of("sketch.c"),
+                List.of(),
+                List.of("-I", "include", "-DX=--all"),
+                Set.of(),
+                CallCounts.ONE.with(Preparations.chosenFor(new Preparations.Options("", ""))),
+                true,
+                true));
   }
 
   @ParameterizedTest

@@ -22,10 +22,12 @@ class EndToEndTest extends CommandLineFixture {
     Path file =
         source(
             """
+            unsigned turns;
             int spin(int x)
             {
               if (x == 3) {
                 for (;;) {
+                  turns++;
                 }
               }
               return x > 5;

@@ -256,7 +256,7 @@ class PathsCommandTest extends CommandLineFixture {
   void anOracleThatAsksForWhatIsNotKnownOfTheTimeBeforeIsRefused() throws IOException {
     String text =
         """
-        static char large[100000];
+        static char large[3000000];
         int unit(int x) { large[0] = 1; return x > 0 ? large[1] : 0; }
         int judge(const char *old_large) { return old_large[0] == 0; }
         """;

@@ -25,7 +25,7 @@ abstract class ReportFixture extends ProjectFixture {
 
         int counter(void)
         {
-            static int calls;
+            static int calls = -100000;
             if (++calls == 3)
                 return 1;
             if (calls == 9)

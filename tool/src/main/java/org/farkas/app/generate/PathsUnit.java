@@ -113,7 +113,7 @@ final class PathsUnit implements UnitOutcome {
         options.precondition().toString(),
         paths.sharing().toString(),
         paths.oracle().toString(),
-        options.shapes().toString(),
+        options.shapes().storedText(),
         String.valueOf(options.source().wrap()),
         engine.textHash());
   }
