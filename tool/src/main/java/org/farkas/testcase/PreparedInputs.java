@@ -63,9 +63,9 @@ public final class PreparedInputs {
   private Set<Integer> findUnused() {
     Set<Integer> unused = new HashSet<>();
     for (InputObject object : inputs.layout().objects()) {
-      if (object.origin() instanceof InputObject.Parameter && !isUsed(object.name())
-          || object.origin() instanceof InputObject.Pointee pointee
-              && unused.contains(pointee.owner())) {
+      if ((object.origin() instanceof InputObject.Parameter && !isUsed(object.name()))
+          || (object.origin() instanceof InputObject.Pointee pointee
+              && unused.contains(pointee.owner()))) {
         unused.add(object.id());
       }
     }

@@ -21,7 +21,7 @@ public final class SparseInputs {
 
   /** Whether a sparse input has no cells for a part of this type. */
   static boolean isLarge(CType type) {
-    return (type instanceof CType.Array || type instanceof CType.Record record && record.union())
+    return (type instanceof CType.Array || (type instanceof CType.Record record && record.union()))
         && type.sizeBytes() > MAX_DENSE_SCALARS * type.alignBytes()
         && !type.containsPointer();
   }

@@ -206,7 +206,7 @@ public final class PreparedEntries {
         preparation.handles().stream().map(Preparation.Handle::type).collect(Collectors.toSet());
     Set<String> state = entry.setup().isEmpty() ? Set.of() : reach(entry.unit()).variables();
     List<String> operations = new ArrayList<>();
-    if (again || !state.isEmpty() && stores(entry.unit())) {
+    if (again || (!state.isEmpty() && stores(entry.unit()))) {
       operations.add(entry.unit());
     }
     api.stream()
@@ -245,9 +245,9 @@ public final class PreparedEntries {
         .anyMatch(
             each ->
                 each instanceof Instruction.Store
-                    || each instanceof Instruction.Call call
+                    || (each instanceof Instruction.Call call
                         && call.callee() instanceof Value.FunctionAddress callee
-                        && callee.name().startsWith("llvm.mem"));
+                        && callee.name().startsWith("llvm.mem")));
   }
 
   private boolean returns(String function) {
@@ -255,7 +255,7 @@ public final class PreparedEntries {
   }
 
   private Stream<Block> blocks(String function) {
-    return Stream.ofNullable(program.module().functions().get(function))
+    return Optional.ofNullable(program.module().functions().get(function)).stream()
         .flatMap(each -> each.blocks().stream());
   }
 

@@ -93,7 +93,7 @@ final class PreparedSearch {
       directComplete = direct(budget, List.of(), "-again");
     }
     settleProofs();
-    return gathered.result(ledger.undecided().isEmpty() || complete && directComplete);
+    return gathered.result(ledger.undecided().isEmpty() || (complete && directComplete));
   }
 
   private Budget share(int weight, int laterWeight) {

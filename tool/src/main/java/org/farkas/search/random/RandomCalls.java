@@ -114,8 +114,8 @@ public final class RandomCalls {
     for (InputObject object : inputs.layout().objects()) {
       boolean ofStep = !CallSequence.withoutNumbers(object.name()).equals(object.name());
       if (ofStep
-          || object.origin() instanceof InputObject.Parameter
-              && !addresses.contains(object.name())) {
+          || (object.origin() instanceof InputObject.Parameter
+              && !addresses.contains(object.name()))) {
         ObjectValue reused = earlier.get(object.name());
         ObjectValue own = values.get(object.id());
         values.set(

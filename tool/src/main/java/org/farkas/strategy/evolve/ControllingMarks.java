@@ -95,7 +95,7 @@ final class ControllingMarks {
         && compare.predicate() == Instruction.Predicate.NE)) {
       return Optional.empty();
     }
-    return Stream.ofNullable(phis.get(compare.left()))
+    return Optional.ofNullable(phis.get(compare.left())).stream()
         .flatMap(phi -> phi.incoming().values().stream())
         .flatMap(value -> Stream.ofNullable(instructions.get(value)))
         .flatMap(each -> MarkCall.of(each).stream())

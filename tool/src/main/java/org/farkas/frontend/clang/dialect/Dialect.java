@@ -6,9 +6,9 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -37,7 +37,7 @@ public final class Dialect {
               + "|__packed|86|amd64|__sse|__mmx|linux|unix|glibc");
 
   private final Optional<CrossTarget> target;
-  private final SortedMap<String, String> macros = new TreeMap<>();
+  private final NavigableMap<String, String> macros = new TreeMap<>();
   private final Set<String> includes = new LinkedHashSet<>();
   private final Set<String> obstacles = new LinkedHashSet<>();
   private final PlacedUnions unions = new PlacedUnions();

@@ -7,10 +7,10 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -28,9 +28,9 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record HostCopies(
-    SortedMap<Path, String> copies,
+    NavigableMap<Path, String> copies,
     Set<Path> originals,
-    SortedMap<String, String> headers,
+    NavigableMap<String, String> headers,
     Optional<Path> headerFolder) {
   /** For a program that compiles as it is. */
   public static final HostCopies NONE =
@@ -57,8 +57,8 @@ public record HostCopies(
    */
   public static HostCopies of(
       Map<Path, String> texts, Set<Path> rewritten, Optional<Path> headerFolder) {
-    SortedMap<Path, String> copies = new TreeMap<>();
-    SortedMap<String, String> headers = new TreeMap<>();
+    NavigableMap<Path, String> copies = new TreeMap<>();
+    NavigableMap<String, String> headers = new TreeMap<>();
     texts.forEach(
         (file, text) -> {
           if (headerFolder.filter(file::startsWith).isPresent()) {
@@ -117,8 +117,8 @@ public record HostCopies(
    *
    * @param compiledFrom the compiler's working folder
    */
-  public SortedMap<String, String> files(Path folder, Path compiledFrom) {
-    SortedMap<String, String> files = new TreeMap<>(headers);
+  public NavigableMap<String, String> files(Path folder, Path compiledFrom) {
+    NavigableMap<String, String> files = new TreeMap<>(headers);
     copies.forEach(
         (file, text) -> {
           Path home = folder.resolve(mirrored(file)).resolveSibling("");
