@@ -107,11 +107,15 @@ export LIBCLANG_DISABLE_CRASH_RECOVERY=1
 # a checkout of an older commit, or a restored copy, may be newer than what it replaces. It takes
 # about 30 ms for 2 MB of sources.
 fingerprint() {
+  fingerprint_of pom.xml tool/pom.xml tool/src/main
+}
+
+fingerprint_of() {
   local hash=cksum
   command -v sha256sum >/dev/null 2>&1 && hash=sha256sum
   (
     cd "$root" || exit
-    find pom.xml tool/pom.xml tool/src/main -type f -print0 | LC_ALL=C sort -z | xargs -0 "$hash"
+    find "$@" -type f -print0 | LC_ALL=C sort -z | xargs -0 "$hash"
   ) | "$hash"
 }
 
@@ -144,6 +148,25 @@ package_jar() {
   sources=$(fingerprint) || return 5
   maven -Dmaven.test.skip=true "$@" package || return
   printf '%s\n' "$sources" >"$stamp"
+}
+
+# The Spark module is built apart from the tool, so that only campaigns download Spark.
+spark_home=$root/spark/target
+
+spark_fingerprint() {
+  fingerprint_of pom.xml spark/pom.xml spark/src/main
+}
+
+spark_up_to_date() {
+  [ "$(spark_fingerprint)" = "$(cat "$spark_home/farkas-spark.stamp" 2>/dev/null)" ]
+}
+
+# package_spark ARGUMENT...: jars of an earlier version of Spark must not stay on the class path.
+package_spark() {
+  local sources
+  rm -rf "$spark_home" && sources=$(spark_fingerprint) || return 5
+  maven -f spark/pom.xml -Dmaven.test.skip=true "$@" package || return
+  printf '%s\n' "$sources" >"$spark_home/farkas-spark.stamp"
 }
 
 # start_cache_present: whether there is a cache, or an empty file in its place, for the jar as it is.

@@ -31,14 +31,18 @@ public final class ProjectFiles {
    */
   public static String name(Path file) {
     Path real = real(file);
-    List<Path> folders =
-        Stream.iterate(real.getParent(), Objects::nonNull, Path::getParent).toList();
-    return containing(folders, REPOSITORY_MARKERS)
-        .or(() -> containing(folders.reversed(), BUILD_FILES))
-        .or(() -> folders.stream().findFirst())
+    return Optional.ofNullable(real.getParent())
+        .map(folder -> root(folder).orElse(folder))
         .map(root -> root.relativize(real))
         .orElse(real)
         .toString();
+  }
+
+  /** The repository around a folder, or else the outermost folder with a build file. */
+  public static Optional<Path> root(Path folder) {
+    List<Path> folders = Stream.iterate(folder, Objects::nonNull, Path::getParent).toList();
+    return containing(folders, REPOSITORY_MARKERS)
+        .or(() -> containing(folders.reversed(), BUILD_FILES));
   }
 
   private static Optional<Path> containing(List<Path> folders, List<String> names) {

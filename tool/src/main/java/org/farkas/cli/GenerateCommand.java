@@ -143,6 +143,8 @@ final class GenerateCommand implements Callable<ExitStatus> {
 
   @Mixin ProjectArguments project = new ProjectArguments();
 
+  @Mixin SparkArguments spark = new SparkArguments();
+
   @Mixin WorkerArguments work = new WorkerArguments();
 
   @Option(

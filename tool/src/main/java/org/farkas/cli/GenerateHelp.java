@@ -25,7 +25,8 @@ final class GenerateHelp {
           group("Code under test", "--with --scope --postcondition --wrap --config"),
           group(
               "Project runs",
-              "--include --exclude --callees --total-budget --require --accept --format"),
+              "--include --exclude --callees --total-budget --require --accept --format --spark"
+                  + " --spark-conf"),
           group(
               "Inputs (C)",
               "--range --length --string --buffer --not-null --alias --globals --precondition"

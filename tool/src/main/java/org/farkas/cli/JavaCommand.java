@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.config.ConfigurationFile;
@@ -16,6 +17,7 @@ import org.farkas.app.project.sources.FileFilter;
 import org.farkas.base.DiagnosticException;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.Work;
+import org.farkas.job.project.Cluster;
 import org.farkas.job.project.ProjectJob;
 import org.farkas.job.project.ProjectOptions;
 import org.farkas.report.ProjectReport;
@@ -109,8 +111,12 @@ final class JavaCommand {
     if (!input.isProject()) {
       return ClassJobs.generate(input, options, console, session.budget());
     }
+    // The command holds the options of farkas.yaml too, so tasks need not read it.
+    Optional<Supplier<Cluster>> cluster =
+        command.spark.cluster(
+            command.spec.commandLine().getParseResult(), Optional.empty(), options.out(), console);
     ProjectOptions project =
-        ProjectCommand.options(command, given, configuration, options.criterion().name());
+        ProjectCommand.options(command, given, configuration, options.criterion().name(), cluster);
     ProjectJob.Outcome outcome =
         JavaProject.run(
             input,

@@ -18,7 +18,15 @@ import picocli.CommandLine.Option;
 @NullMarked
 final class ProjectArguments {
   static final List<String> NAMES =
-      List.of("--include", "--exclude", "--callees", "--total-budget", "--require", "--accept");
+      List.of(
+          "--include",
+          "--exclude",
+          "--callees",
+          "--total-budget",
+          "--require",
+          "--accept",
+          "--spark",
+          "--spark-conf");
 
   private static final Pattern REQUIREMENT =
       Pattern.compile("\\s*([a-z-]+)\\s*=\\s*(\\d{1,3}(?:\\.\\d{1,2})?)\\s*%?\\s*");

@@ -9,12 +9,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.FunctionSections;
 import org.farkas.app.GenerateOptions;
+import org.farkas.app.campaign.TaskPlace;
 import org.farkas.app.config.ConfigurationFile;
 import org.farkas.app.project.CProject;
+import org.farkas.app.project.ModuleTask;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.base.DiagnosticException;
@@ -23,6 +26,7 @@ import org.farkas.emit.frameworks.TestComp;
 import org.farkas.emit.syntax.CharacterText;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.Version;
+import org.farkas.job.project.Cluster;
 import org.farkas.job.project.ProjectJob;
 import org.farkas.job.project.ProjectOptions;
 import org.farkas.report.ProjectReport;
@@ -52,6 +56,8 @@ final class ProjectCommand {
           "--exclude",
           "--require",
           "--accept",
+          "--spark",
+          "--spark-conf",
           "--allow-uncontained");
 
   private final Session session;
@@ -82,7 +88,12 @@ final class ProjectCommand {
     checked(general);
     ProjectArguments project = command.project;
     ProjectOptions options =
-        options(command, given, configuration, withRequired(general.criterion()).name());
+        options(
+            command.spark.cluster(
+                given,
+                configuration.map(ConfigurationFile::file),
+                general.out(),
+                session.console()));
     Path path =
         configuration
             .filter(_ -> Files.isDirectory(general.file()))
@@ -112,12 +123,23 @@ final class ProjectCommand {
     return outcome.status();
   }
 
+  /** Runs one module of a campaign on an executor. */
+  Record run(ModuleTask task, TaskPlace place) {
+    return task.run(place, options(Optional.empty()), this::optionsOf);
+  }
+
+  private ProjectOptions options(Optional<Supplier<Cluster>> cluster) {
+    return options(
+        command, given, configuration, withRequired(command.options().criterion()).name(), cluster);
+  }
+
   /** The options that project runs have in every language. */
   static ProjectOptions options(
       GenerateCommand command,
       ParseResult given,
       Optional<ConfigurationFile> configuration,
-      String criterion) {
+      String criterion,
+      Optional<Supplier<Cluster>> cluster) {
     ProjectArguments project = command.project;
     return new ProjectOptions(
         FileArguments.path(command.out),
@@ -130,7 +152,8 @@ final class ProjectCommand {
         project.accept,
         command.force,
         project.requirements(),
-        configuration.map(ConfigurationFile::justifications).orElse(List.of()));
+        configuration.map(ConfigurationFile::justifications).orElse(List.of()),
+        cluster);
   }
 
   private static GenerateOptions checked(GenerateOptions options) {

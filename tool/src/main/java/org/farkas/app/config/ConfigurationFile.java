@@ -101,6 +101,11 @@ public final class ConfigurationFile {
     return result;
   }
 
+  /** Reads the copy of a file that was checked; the sources that it names may be missing. */
+  public static ConfigurationFile readCopy(Path file) {
+    return new ConfigurationFile(file, YamlNode.read(file));
+  }
+
   public Path file() {
     return file;
   }

@@ -33,6 +33,7 @@ import org.farkas.jvm.suite.Suite;
 import org.farkas.jvm.suite.SuiteBuilder;
 import org.farkas.model.DecisionModel;
 import org.farkas.model.OpenReason;
+import org.farkas.proof.query.Unit;
 import org.farkas.report.Report;
 import org.jspecify.annotations.NullMarked;
 
@@ -106,14 +107,7 @@ final class ClassSubject implements Subject, JobOptions {
               jvm,
               options.withBudget(millis).work().budget(unit.whole()));
       List<String> notes = new ArrayList<>(builder.notes());
-      Path existing =
-          Path.of(
-              code.root()
-                  .resolve(file())
-                  .toString()
-                  .replace("src/main/", "src/test/")
-                  .replaceFirst("\\.java$", "Test.java"));
-      if (Files.exists(existing)) {
+      if (Files.exists(code.ownTests(file()))) {
         user.note(
             "the project has tests with the names of generated ones; copy these with cp -n, or into"
                 + " a source folder of their own");

@@ -60,6 +60,23 @@ public final class JavaCode implements AutoCloseable {
     }
   }
 
+  /** One class that was found or built before. */
+  JavaCode(JavaInput input, Entry entry) {
+    this.input = input;
+    classPaths.add(entry.classPath());
+    classes.add(entry);
+  }
+
+  /** Where a Maven project would keep its own tests of a source file. */
+  Path ownTests(Path source) {
+    return Path.of(
+        root()
+            .resolve(source)
+            .toString()
+            .replace("src/main/", "src/test/")
+            .replaceFirst("\\.java$", "Test.java"));
+  }
+
   public List<Entry> classes() {
     return classes;
   }

@@ -25,14 +25,14 @@ public record StoredClass(
   public static final String FILE_NAME = "subject.json";
 
   private static final int FORMAT = 1;
-  private static final Path HOME = Path.of(System.getProperty("user.home"));
+  static final Path HOME = Path.of(System.getProperty("user.home"));
 
   static StoredClass of(JavaInput input, String className, Criterion criterion, Path folder) {
     Function<Path, String> relative =
         path ->
-            path.toAbsolutePath().startsWith(HOME.resolve(".m2"))
-                ? "~/" + HOME.relativize(path.toAbsolutePath())
-                : ProjectFiles.real(folder).relativize(ProjectFiles.real(path)).toString();
+            fromHome(path)
+                .orElseGet(
+                    () -> ProjectFiles.real(folder).relativize(ProjectFiles.real(path)).toString());
     List<Path> classPath =
         input.classPath().isEmpty() && input.path().isEmpty()
             ? List.of(Path.of("."))
@@ -43,6 +43,13 @@ public record StoredClass(
         input.path().map(relative).orElse(""),
         classPath.stream().map(relative).toList(),
         criterion.name());
+  }
+
+  /** The name of a file in the local Maven repository, starting with {@code ~}. */
+  static Optional<String> fromHome(Path path) {
+    return Optional.of(path.toAbsolutePath())
+        .filter(each -> each.startsWith(HOME.resolve(".m2")))
+        .map(each -> "~/" + HOME.relativize(each));
   }
 
   static StoredClass read(Path folder) {

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
-import org.farkas.app.GeneratedFrom;
 import org.farkas.app.SourceRequest;
 import org.farkas.app.c.ClangEngine;
 import org.farkas.app.config.ContractCheck;
@@ -31,7 +31,9 @@ import org.farkas.base.json.RecordJson;
 import org.farkas.emit.frameworks.SuiteFormat;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.output.OutputFile;
+import org.farkas.job.project.Parcel;
 import org.farkas.job.project.Project;
+import org.farkas.job.project.SearchTime;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.Outline;
 import org.farkas.report.json.ResultJson;
@@ -135,15 +137,7 @@ final class CModule implements Project.Source {
             .filter(each -> !each.equals(own.file()))
             .distinct()
             .toList();
-    SourceRequest request =
-        new SourceRequest(
-            layout.root().resolve(own.file()),
-            others.stream().map(layout.root()::resolve).toList(),
-            new GeneratedFrom(layout.root(), true).flags(complete.flags(), own.file()),
-            asked.onRequest(),
-            asked.calls().automatic().onlyOf(List.of()),
-            asked.wrap(),
-            asked.allowUncontained());
+    SourceRequest request = ModuleTask.request(layout.root(), complete, others, asked);
     // Hashed first, so that an edit during the run is noticed by the next one.
     Map<String, String> inputs = new HashMap<>(ModuleState.hashes(List.of(file()), layout.root()));
     Optional<ClangEngine> opened = engine(request);
@@ -168,12 +162,33 @@ final class CModule implements Project.Source {
       engine.remark(options.general()).ifPresent(project.user::note);
       OpenModule module =
           new OpenModule(complete, others, engine, options, functions, layout, project.user);
-      return time -> {
-        try (engine) {
-          return new ModuleRun(module, project.options, time)
-              .run(weight())
-              .map(result -> write(result, functions, settings, inputs, headerFunctions))
-              .orElse(new Project.Done(Optional.empty(), ExitStatus.INTERRUPTED));
+      Function<ModuleRun.Result, Project.Done> write =
+          result -> write(result, functions, settings, inputs, headerFunctions);
+      return new Project.Portable() {
+        @Override
+        public Project.Done run(SearchTime time) {
+          try (engine) {
+            return new ModuleRun(module, project.options, time)
+                .run(weight())
+                .map(write)
+                .orElse(new Project.Done(Optional.empty(), ExitStatus.INTERRUPTED));
+          }
+        }
+
+        @Override
+        public Parcel pack() {
+          try (engine) {
+            return new ModuleTask(
+                    layout.root().toString(),
+                    complete.name(),
+                    file(),
+                    complete.flags(),
+                    others.stream().map(Path::toString).toList(),
+                    functions,
+                    options.settings(),
+                    engine.programHash(complete.flags()))
+                .pack(engine, layout, write);
+          }
         }
       };
     } catch (RuntimeException e) {

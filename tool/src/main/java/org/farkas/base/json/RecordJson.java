@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -25,6 +26,15 @@ public final class RecordJson {
 
   public static String write(Record value) {
     return JsonText.of(json -> JSON.writeValue(json, value));
+  }
+
+  /** Reads text that {@link #write} made in the same version of Farkas. */
+  public static <T extends Record> T parse(String text, Class<T> type) {
+    try {
+      return JSON.readValue(text, type);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Empty if the file is missing, damaged or of another form: a cache is then rebuilt. */

@@ -42,6 +42,12 @@ public interface Project {
     Done run(SearchTime time);
   }
 
+  /** An open module that another machine can run instead. */
+  interface Portable extends Opened {
+    /** Describes the work and releases what the module holds; {@link #run} is then not called. */
+    Parcel pack();
+  }
+
   /**
    * A finished module.
    *

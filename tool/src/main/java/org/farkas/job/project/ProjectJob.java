@@ -7,12 +7,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.farkas.base.Budget;
+import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.FullDisk;
 import org.farkas.job.ExitStatus;
@@ -45,6 +49,8 @@ public final class ProjectJob {
   /** Set once a disk is full; the modules that are left then fail without being opened. */
   private final AtomicReference<@Nullable DiagnosticException> fullDisk = new AtomicReference<>();
 
+  private final Set<Diagnostic> clusterProblems = ConcurrentHashMap.newKeySet();
+
   public ProjectJob(Project project, ProjectOptions options, UserInterface user, Budget whole) {
     this.project = project;
     this.options = options;
@@ -57,7 +63,7 @@ public final class ProjectJob {
 
   /** Runs the project and writes {@code project.json}. A module that fails stops no other one. */
   public Outcome run() {
-    List<Project.Done> done = modules();
+    List<Project.Done> done = options.cluster().map(this::modulesOn).orElseGet(this::modules);
     List<ModuleReport> modules = done.stream().flatMap(each -> each.report().stream()).toList();
     failures.sort(Comparator.comparing(ProjectReport.Failure::file));
     ProjectReport report =
@@ -105,6 +111,41 @@ public final class ProjectJob {
     return running.stream().map(CompletableFuture::join).toList();
   }
 
+  /** Modules are still opened here, so that errors and reused results are those of a local run. */
+  private List<Project.Done> modulesOn(Supplier<Cluster> machines) {
+    List<Project.Source> sources = project.modules();
+    long weight = sources.stream().mapToLong(Project.Source::weight).sum();
+    SearchTime time = new SearchTime(options, whole, weight);
+    List<CompletableFuture<Project.Done>> done = new ArrayList<>();
+    try (Cluster cluster = machines.get()) {
+      for (Project.Source source : sources) {
+        if (whole.cancelled()) {
+          break;
+        }
+        user.status(
+            source.file(),
+            "reading file %d of %d: %s".formatted(done.size() + 1, sources.size(), source.file()));
+        done.add(
+            send(source, open(source, time), cluster, weight)
+                .thenApply(opened -> finish(source, opened, time)));
+        user.finished(source.file());
+      }
+      cluster.run(whole);
+    }
+    return done.stream().map(CompletableFuture::join).toList();
+  }
+
+  private CompletableFuture<Project.Opened> send(
+      Project.Source source, Project.Opened opened, Cluster cluster, long totalWeight) {
+    try {
+      return opened instanceof Project.Portable portable
+          ? cluster.add(source, portable.pack(), totalWeight)
+          : CompletableFuture.completedFuture(opened);
+    } catch (RuntimeException e) {
+      return CompletableFuture.completedFuture(_ -> failed(source, e));
+    }
+  }
+
   private Project.Opened open(Project.Source source, SearchTime time) {
     try {
       DiagnosticException full = fullDisk.get();
@@ -143,11 +184,19 @@ public final class ProjectJob {
     return new Project.Done(Optional.empty(), told(source.file(), failure));
   }
 
-  /** Reports a failure. A full disk is no fault of a file, and is reported once. */
+  /**
+   * Reports a failure. A full disk or a broken cluster is no fault of a file, and is reported once.
+   */
   private ExitStatus told(String file, Throwable failure) {
     if (failure instanceof DiagnosticException known
         && known.diagnostic().code().equals(FullDisk.CODE)) {
       return fullDisk.compareAndSet(null, known)
+          ? user.failed("", known)
+          : ExitStatus.of(known.diagnostic().category());
+    }
+    if (failure instanceof DiagnosticException known
+        && known.diagnostic().code().startsWith(Cluster.CODE_PREFIX)) {
+      return clusterProblems.add(known.diagnostic())
           ? user.failed("", known)
           : ExitStatus.of(known.diagnostic().category());
     }

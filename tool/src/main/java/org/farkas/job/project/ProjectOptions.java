@@ -2,7 +2,9 @@ package org.farkas.job.project;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 import org.farkas.report.ProjectReport;
 import org.jspecify.annotations.NullMarked;
 
@@ -14,6 +16,7 @@ import org.jspecify.annotations.NullMarked;
  * @param cores how many searches and builds run at the same time
  * @param accept whether the expectations of stored tests may be rewritten
  * @param force whether edited files may be overwritten
+ * @param cluster opens the machines that run the modules; empty for a run on this machine
  */
 @NullMarked
 public record ProjectOptions(
@@ -25,4 +28,20 @@ public record ProjectOptions(
     boolean accept,
     boolean force,
     List<ProjectReport.Requirement> requirements,
-    List<Justification> justifications) {}
+    List<Justification> justifications,
+    Optional<Supplier<Cluster>> cluster) {
+  /** The same with another total budget. */
+  public ProjectOptions withTotalMillis(long millis) {
+    return new ProjectOptions(
+        out,
+        criterion,
+        OptionalLong.of(millis),
+        cores,
+        deterministic,
+        accept,
+        force,
+        requirements,
+        justifications,
+        cluster);
+  }
+}

@@ -57,6 +57,11 @@ public final class SearchTime {
     this.millisLeft = millis * options.cores();
   }
 
+  /** The time of one module that runs by itself, as a task of a {@link Cluster}. */
+  public static SearchTime ofTask(ProjectOptions options, Budget whole, long totalWeight) {
+    return new SearchTime(options, whole, totalWeight);
+  }
+
   /** The budget of the whole run; it is cancelled when the user interrupts. */
   public Budget whole() {
     return whole;

@@ -1,0 +1,96 @@
+package org.farkas.spark;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The folder through which Farkas and the driver talk.
+ *
+ * <p>Farkas writes {@code sources.zip}, {@code tool.zip} unless the master is local, and last
+ * {@code job.properties}:
+ *
+ * <ul>
+ *   <li>{@code conf.KEY}: Spark's configuration;
+ *   <li>{@code command.N}: the words that start a task, with {@code {tool}} for the unpacked tool;
+ *   <li>{@code folder}: a task's working folder within the sources;
+ *   <li>{@code name.N} and {@code task.N}: the name and the archive of each task, in starting
+ *       order.
+ * </ul>
+ *
+ * <p>The driver answers with files in {@code events}: {@code ready}; {@code N.begun}; {@code N.zip}
+ * with a result, or {@code N.crashed} with a reason; and {@code error} if it cannot go on.
+ */
+@NullMarked
+final class Job {
+  static final String FILE = "job.properties";
+  static final String SOURCES = "sources.zip";
+  static final String TOOL = "tool.zip";
+
+  private static final String CONF = "conf.";
+
+  private final Path folder;
+  private final Properties properties = new Properties();
+
+  Job(Path folder) throws IOException {
+    this.folder = folder;
+    try (InputStream in = Files.newInputStream(folder.resolve(FILE))) {
+      properties.load(in);
+    }
+  }
+
+  Map<String, String> settings() {
+    Map<String, String> settings = new HashMap<>();
+    for (String key : properties.stringPropertyNames()) {
+      if (key.startsWith(CONF)) {
+        settings.put(key.substring(CONF.length()), properties.getProperty(key));
+      }
+    }
+    return settings;
+  }
+
+  List<Path> archives() {
+    return List.of(folder.resolve(SOURCES), folder.resolve(TOOL)).stream()
+        .filter(Files::exists)
+        .toList();
+  }
+
+  int size() {
+    return list("task").size();
+  }
+
+  Task task(int number) throws IOException {
+    return new Task(
+        properties.getProperty("name." + number, ""),
+        list("command"),
+        properties.getProperty("folder", ""),
+        Files.readAllBytes(Path.of(properties.getProperty("task." + number, ""))));
+  }
+
+  private List<String> list(String key) {
+    List<String> values = new ArrayList<>();
+    while (properties.containsKey(key + "." + values.size())) {
+      values.add(properties.getProperty(key + "." + values.size(), ""));
+    }
+    return values;
+  }
+
+  void tell(String event, String text) throws IOException {
+    tell(event, text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** An event appears whole or not at all. */
+  synchronized void tell(String event, byte[] content) throws IOException {
+    Path part = Files.write(folder.resolve("event.part"), content);
+    Files.move(part, folder.resolve("events").resolve(event), StandardCopyOption.ATOMIC_MOVE);
+  }
+}

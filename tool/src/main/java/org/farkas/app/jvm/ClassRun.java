@@ -1,0 +1,122 @@
+package org.farkas.app.jvm;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.farkas.base.ContentHash;
+import org.farkas.base.json.RecordJson;
+import org.farkas.job.ExitStatus;
+import org.farkas.job.ResultWriter;
+import org.farkas.job.UserInterface;
+import org.farkas.job.output.OutputFile;
+import org.farkas.job.output.OutputFolder;
+import org.farkas.job.project.Project;
+import org.farkas.job.project.ProjectOptions;
+import org.farkas.job.project.SearchTime;
+import org.farkas.jvm.suite.Suite;
+import org.farkas.model.SourceFunction;
+import org.farkas.report.ModuleReport;
+import org.farkas.report.Report;
+import org.jspecify.annotations.NullMarked;
+
+/** Searches one class of a project run, and writes its folder. */
+@NullMarked
+final class ClassRun {
+  static final String STATE_FILE = "module.json";
+
+  /** What minimising and trying a suite usually takes; a total budget must pay for it too. */
+  static final long DELIVERY_MILLIS = 4_000;
+
+  private static final long MIN_SEARCH_MILLIS = 500;
+
+  private final JavaCode code;
+  private final JavaCode.Entry entry;
+  private final JavaOptions options;
+  private final ProjectOptions project;
+  private final UserInterface user;
+  private final Path folder;
+
+  /**
+   * A finished class.
+   *
+   * @param fingerprint of its settings and of the code that it reaches, without line numbers
+   * @param hash of its own class files and of its tests
+   */
+  record State(String fingerprint, String hash, ModuleReport report) {}
+
+  ClassRun(
+      JavaCode code,
+      JavaCode.Entry entry,
+      JavaOptions options,
+      ProjectOptions project,
+      UserInterface user) {
+    this.code = code;
+    this.entry = entry;
+    this.options = options;
+    this.project = project;
+    this.user = user;
+    this.folder = options.out().resolve(entry.name());
+  }
+
+  Optional<State> stored() {
+    return RecordJson.read(folder.resolve(STATE_FILE), State.class);
+  }
+
+  OpenClass open() {
+    return OpenClass.of(code, entry, options.criterion(), options.allowUncontained());
+  }
+
+  String hash(OpenClass subject) {
+    return new ContentHash()
+        .add(subject.unit().hash())
+        .add(List.copyOf(StoredClass.tests(folder).values()))
+        .toString();
+  }
+
+  /**
+   * The stored suite runs first. It stays if only line numbers changed, or if it shows changed
+   * behaviour.
+   */
+  Project.Done run(OpenClass subject, String fingerprint, boolean sameCode, SearchTime time) {
+    Suite stored = subject.run(StoredClass.tests(folder));
+    List<ModuleReport.Change> changes = ClassReplay.changes(entry.name(), stored);
+
+    boolean keep = changes.isEmpty() ? !stored.tests().isEmpty() && sameCode : !project.accept();
+
+    long share =
+        time.take(entry.methods(), entry.methods())
+            - (project.totalMillis().isPresent() ? DELIVERY_MILLIS : 0);
+    JavaOptions own =
+        options.withBudget(
+            Math.min(options.work().budgetMillis(), Math.max(MIN_SEARCH_MILLIS, share)));
+    QuietUser quiet = new QuietUser(user);
+    new ClassSubject(code, subject, own, quiet, Optional.of(stored).filter(_ -> keep))
+        .run(ResultWriter.STANDARD, time.whole());
+    Report report = quiet.report();
+    if (report == null) {
+      return new Project.Done(Optional.empty(), ExitStatus.INTERRUPTED);
+    }
+    String suite =
+        StoredClass.tests(folder).keySet().stream()
+            .filter(each -> !each.endsWith(Suite.FINDINGS_SUFFIX + ".java"))
+            .findFirst()
+            .map(each -> entry.name() + "/tests/" + each)
+            .orElse("");
+    ModuleReport module =
+        ClassReports.of(
+            report,
+            subject.model().functions().stream().skip(1).map(SourceFunction::name).toList(),
+            entry.source().toString(),
+            suite,
+            keep ? changes : List.of());
+    if (module.changes().isEmpty() && !time.whole().cancelled()) {
+      new OutputFolder(folder, "", true)
+          .store(
+              OutputFile.text(
+                  STATE_FILE,
+                  RecordJson.write(new State(fingerprint, hash(subject), module)),
+                  false));
+    }
+    return new Project.Done(Optional.of(module), ExitStatus.DECIDED);
+  }
+}

@@ -1,0 +1,52 @@
+package org.farkas.frontend.clang;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import org.farkas.base.NativeLibraries;
+import org.farkas.frontend.clang.driver.ClangDriver;
+import org.jspecify.annotations.NullMarked;
+
+/** Lists the headers that a program's instrumented texts still include. */
+@NullMarked
+public final class SystemHeaders {
+  private static final Pattern MARKER =
+      Pattern.compile("^# 1 \"([^\"\n]*)\" 1 3", Pattern.MULTILINE);
+
+  private SystemHeaders() {}
+
+  /** Without the headers that are part of Farkas or that it wrote. */
+  public static Set<Path> of(Program program) {
+    Path scratch = program.instrumentedFile().resolveSibling("");
+    Path output = scratch.resolve("headers.i");
+    ClangDriver driver = new ClangDriver(program.clangExecutable(), scratch);
+    Set<Path> headers = new TreeSet<>();
+    List<Path> texts = new ArrayList<>(List.of(program.instrumentedFile()));
+    program.companions().forEach(each -> texts.add(each.instrumentedFile()));
+    for (Path text : texts) {
+      (program.source().isCpp() ? driver.forCpp() : driver)
+          .preprocess(text, program.instrumentedFlags(), false, output);
+      try {
+        MARKER
+            .matcher(new String(Files.readAllBytes(output), StandardCharsets.UTF_8))
+            .results()
+            .forEach(each -> headers.add(Path.of(each.group(1))));
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+    headers.removeIf(
+        each ->
+            !Files.isRegularFile(each)
+                || each.startsWith(scratch)
+                || each.startsWith(NativeLibraries.cacheDirectory()));
+    return headers;
+  }
+}
