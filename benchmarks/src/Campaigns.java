@@ -1,0 +1,250 @@
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** Compares campaigns with local runs. Run through {@code benchmarks/campaign}. */
+@NullMarked
+public final class Campaigns {
+  private static final int WORKERS = 2;
+
+  /** The size of the Hadoop study of the thesis: its files, and the seconds for each. */
+  private static final int STUDY_FILES = 3_545;
+
+  private static final double STUDY_SECONDS = 600;
+
+  private final Path root;
+  private final Path scratch;
+  private final LoopbackCluster cluster;
+  private final StringBuilder runs = new StringBuilder();
+  private final StringBuilder efficiencies = new StringBuilder();
+  private boolean failed;
+
+  private Campaigns(Path root, Path scratch, LoopbackCluster cluster) {
+    this.root = root;
+    this.scratch = scratch;
+    this.cluster = cluster;
+    Results.header(
+        runs,
+        "project | local run | campaign | ratio | files that differ | reading, per module |"
+            + " overhead per task | overhead per campaign");
+    Results.header(efficiencies, "3,545 modules | 100 executors | 1,000 executors");
+  }
+
+  public static void main(String[] arguments) throws Exception {
+    Path root = Path.of(arguments[0]).toAbsolutePath();
+    List<String> given = List.of(arguments);
+    int modules = Integer.parseInt(option(given, "--modules").orElse("30"));
+    int classes = Integer.parseInt(option(given, "--classes").orElse("30"));
+    Optional<Path> keep = option(given, "--keep").map(Path::of);
+    Path scratch =
+        keep.isPresent()
+            ? Files.createDirectories(keep.get()).toAbsolutePath()
+            : Files.createTempDirectory("farkas-campaign");
+    Campaigns benchmark;
+    String text;
+    try (LoopbackCluster cluster =
+        new LoopbackCluster(root.resolve("spark/target/jars"), scratch)) {
+      benchmark = new Campaigns(root, scratch, cluster);
+      text = benchmark.measure(modules, classes);
+    }
+    System.out.println(text);
+    if (given.contains("--write")) {
+      Results.writeSectionOf(root.resolve("docs/campaigns.md"), "figures", text);
+    }
+    if (keep.isEmpty() && !benchmark.failed) {
+      new ProcessBuilder("rm", "-rf", scratch.toString()).start().waitFor();
+    }
+    System.exit(benchmark.failed ? 1 : 0);
+  }
+
+  private static Optional<String> option(List<String> arguments, String name) {
+    return arguments.stream().dropWhile(each -> !each.equals(name)).skip(1).findFirst();
+  }
+
+  private String measure(int modules, int classes) throws Exception {
+    for (int i = 0; i < WORKERS; i++) {
+      cluster.addWorker();
+    }
+    Path local = CampaignProjects.c(scratch.resolve("c-local"), modules);
+    compare(
+        "C",
+        "%d C modules".formatted(modules),
+        modules,
+        local,
+        CampaignProjects.c(scratch.resolve("c-spark"), modules));
+    compare(
+        "Java",
+        "%d Java classes".formatted(classes),
+        classes,
+        CampaignProjects.java(scratch.resolve("java-local"), classes),
+        CampaignProjects.java(scratch.resolve("java-spark"), classes));
+    String kills = kills(modules, local, CampaignProjects.c(scratch.resolve("c-killed"), modules));
+    return "One run each, on %d processors with a load average of %.1f at the end. Times are in seconds.\n\n%s\n%s\n\n%s"
+        .formatted(
+            Runtime.getRuntime().availableProcessors(),
+            ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage(),
+            runs,
+            kills,
+            efficiencies);
+  }
+
+  private WatchedCampaign start(Path project, String... more) throws Exception {
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                root.resolve("farkas").toString(),
+                "generate",
+                ".",
+                "--deterministic",
+                "--budget=1s"));
+    command.addAll(List.of(more));
+    return new WatchedCampaign(command, project, cluster);
+  }
+
+  private WatchedCampaign campaign(Path project, String... more) throws Exception {
+    return start(
+        project,
+        Stream.concat(
+                Stream.of(
+                    "--spark=" + cluster.address(),
+                    "--spark-conf=spark.executor.extraJavaOptions=-XX:TieredStopAtLevel=1"),
+                Stream.of(more))
+            .toArray(String[]::new));
+  }
+
+  /**
+   * The Java campaign gets its archives through a Hadoop file system, the C campaign from the
+   * driver.
+   */
+  private void compare(String language, String name, int modules, Path local, Path remote)
+      throws Exception {
+    double alone = start(local, "--jobs=" + WORKERS).whole().seconds();
+    WatchedCampaign run =
+        (language.equals("C")
+                ? campaign(remote)
+                : campaign(
+                    remote,
+                    "--spark-conf=spark.farkas.staging=" + scratch.resolve("staging").toUri()))
+            .whole();
+    double perTask = (run.span() - alone) * WORKERS / modules;
+    double perCampaign = run.seconds() - run.reading() - run.span();
+    double reading = run.reading() / modules;
+    Results.row(
+        runs,
+        name,
+        alone,
+        run.seconds(),
+        decimals(run.seconds() / alone),
+        differences(local, remote),
+        decimals(reading),
+        decimals(perTask),
+        perCampaign);
+    // The work of each module: the time of a local run, divided as the times of the tasks are.
+    double total = run.tasks().stream().mapToDouble(each -> each.end() - each.start()).sum();
+    List<Double> measured =
+        run.tasks().stream()
+            .map(each -> (each.end() - each.start()) / total * alone * WORKERS)
+            .toList();
+    Overhead overhead = new Overhead(reading, Math.max(0, perTask), perCampaign);
+    efficiency(
+        "%s, as measured (mean %.1f s)".formatted(language, alone * WORKERS / modules),
+        measured,
+        overhead);
+    efficiency("%s, 600 s each".formatted(language), List.of(STUDY_SECONDS), overhead);
+  }
+
+  private record Overhead(double reading, double perTask, double perCampaign) {}
+
+  private void efficiency(String name, List<Double> times, Overhead overhead) {
+    List<Double> all =
+        IntStream.range(0, STUDY_FILES)
+            .mapToObj(i -> times.get(i % times.size()))
+            .sorted(Collections.reverseOrder())
+            .toList();
+    Results.row(
+        efficiencies, name, efficiency(all, 100, overhead), efficiency(all, 1_000, overhead));
+  }
+
+  /** Each task goes to the executor that is free first. */
+  private static String efficiency(List<Double> times, int executors, Overhead overhead) {
+    PriorityQueue<Double> free = new PriorityQueue<>(Collections.nCopies(executors, 0.0));
+    times.forEach(time -> free.add(free.remove() + time + overhead.perTask()));
+    double wall =
+        times.size() * overhead.reading() + overhead.perCampaign() + Collections.max(free);
+    double work = times.stream().mapToDouble(time -> time).sum();
+    return String.format(
+        Locale.ROOT, "%.1f %% in %.0f min", 100 * work / executors / wall, wall / 60);
+  }
+
+  private String kills(int modules, Path local, Path project) throws Exception {
+    WatchedCampaign first = campaign(project);
+    failed |= !first.until(() -> stored(project).size() >= modules / 4);
+    cluster.killWorker();
+    failed |= !first.until(() -> stored(project).size() >= modules / 2);
+    first.kill();
+    Set<String> before = stored(project);
+    cluster.addWorker();
+    WatchedCampaign second = campaign(project).whole();
+    long again = second.tasks().stream().filter(task -> before.contains(task.file())).count();
+    long repeated =
+        first.tasks().size()
+            - first.tasks().stream().map(WatchedCampaign.Task::file).distinct().count();
+    failed |= again > 0 || repeated > 1 || second.tasks().size() != modules - before.size();
+    return ("In a second C campaign, a worker was killed after %d modules, and the driver after %d."
+                + " Tasks repeated for the worker: %d.\n"
+                + "The same command then ran %d tasks, %d of them for finished modules. Files that"
+                + " differ from the local run: %s.")
+        .formatted(
+            modules / 4,
+            before.size(),
+            repeated,
+            second.tasks().size(),
+            again,
+            differences(local, project));
+  }
+
+  /** The source files of the modules whose results are complete. */
+  private static Set<String> stored(Path project) {
+    try (Stream<Path> folders = Files.list(project.resolve("farkas-out/modules"))) {
+      return folders
+          .filter(each -> Files.exists(each.resolve("module.json")))
+          .map(each -> "src/" + each.getFileName() + ".c")
+          .collect(Collectors.toSet());
+    } catch (IOException _) {
+      return Set.of(); // there are none yet
+    }
+  }
+
+  private String differences(Path local, Path remote) throws IOException {
+    Map<String, String> expected = CampaignProjects.results(local);
+    Map<String, String> found = CampaignProjects.results(remote);
+    Set<String> names = new TreeSet<>(expected.keySet());
+    names.addAll(found.keySet());
+    List<String> differing =
+        names.stream()
+            .filter(name -> !expected.getOrDefault(name, "").equals(found.get(name)))
+            .toList();
+    differing.forEach(
+        name -> System.err.println("differs: " + remote.resolve("farkas-out").resolve(name)));
+    failed |= !differing.isEmpty();
+    return "%d of %d".formatted(differing.size(), names.size());
+  }
+
+  private static String decimals(double value) {
+    return String.format(Locale.ROOT, "%.2f", value);
+  }
+}
