@@ -27,6 +27,9 @@ public final class AssumptionText {
           rule(
               "no undefined behaviour: before the target is reached",
               "no undefined behaviour before the target"),
+          rule(
+              "data model of (.*, for .*)",
+              "$1, where no interrupt handler or device changes memory during the call"),
           rule("data model of (.*)", "$1"),
           rule("effective types: .*", "strict aliasing (C11 6.5p7)"),
           rule(

@@ -13,6 +13,9 @@ import org.farkas.source.SourceModel;
  * and registers whose address an input is.
  */
 final class FixedObjects {
+  /** From here on, a 32-bit process has its libraries and its stack. */
+  private static final long END_32_BITS = 0xF000_0000L;
+
   private final SourceModel source;
   private final ShapeOptions options;
   private final ShapeGuess guess;
@@ -55,7 +58,8 @@ final class FixedObjects {
         source.fixedMemory().stream().filter(memory -> used.contains(memory.name())).toList();
     for (int i = 0; i < all.size(); i++) {
       FixedMemory memory = all.get(i);
-      if (memory.mappable()) {
+      if (memory.mappable()
+          && (source.pointerBytes() > Integer.BYTES || memory.address() < END_32_BITS)) {
         String path = memory.pointer();
         long end = i + 1 < all.size() ? all.get(i + 1).address() : Long.MAX_VALUE;
         long most = (end - memory.address()) / memory.type().sizeBytes();

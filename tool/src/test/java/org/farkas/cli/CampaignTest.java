@@ -41,7 +41,7 @@ class CampaignTest extends ProjectFixture {
 
   private void assertEqualToALocalRun(String campaign) throws Exception {
     assertThat(shell("mv farkas-out ../campaign")).isZero();
-    assertThat(run("--deterministic", "--budget", "1s")).isZero();
+    assertThat(output("'%s/farkas' generate .".formatted(CHECKOUT) + OPTIONS)).startsWith("exit 0");
     assertThat(output("diff -r -x report -x project.json farkas-out ../campaign"))
         .as(campaign)
         .isEqualTo("exit 0\n");
@@ -116,9 +116,9 @@ class CampaignTest extends ProjectFixture {
     String said =
         output(
             ("SPARK_LOCAL_IP=127.0.0.1 '%s/bin/java' -cp '%2$s/spark/target/jars/*'"
-                 + " org.apache.spark.deploy.SparkSubmit --master 'local[2]' --conf"
-                 + " spark.ui.enabled=false --conf 'spark.farkas.command=%2$s/farkas'"
-                 + " '%2$s/spark/target/farkas-spark.jar' generate .")
+                        + " org.apache.spark.deploy.SparkSubmit --master 'local[2]' --conf"
+                        + " spark.ui.enabled=false --conf 'spark.farkas.command=%2$s/farkas'"
+                        + " '%2$s/spark/target/farkas-spark.jar' generate .")
                     .formatted(System.getProperty("java.home"), CHECKOUT)
                 + OPTIONS);
     assertThat(said).startsWith("exit 0");

@@ -8,9 +8,12 @@ import java.util.List;
 import org.farkas.base.DiagnosticException;
 import org.farkas.replay.build.NarrowTarget;
 import org.farkas.testing.InTier;
+import org.farkas.testing.Sampled;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Firmware with the flags, keywords and assembly of its own compiler. */
 class CrossCompilerTest extends ProjectFixture {
@@ -66,6 +69,60 @@ class CrossCompilerTest extends ProjectFixture {
     assertThat(shell("make -C farkas-out/tests test")).isZero();
     edit("port/port.h", "cpsid", "cpsie");
     assertThat(shell("make -C farkas-out/tests test")).isNotZero();
+  }
+
+  @Test
+  void whatOnlyTheTargetCanReachStaysOpen() throws IOException {
+    String text =
+        """
+        #include <stdint.h>
+        extern uint32_t _sbss, _ebss;
+        int main(void);
+        void dma_read(uint32_t address);
+        int start(void) { return &_sbss != &_ebss ? main() : 0; }
+        int task(void *argument) { return argument == (void *)1 ? 1 : 0; }
+        int receive(void) { uint8_t b[4] = {0}; dma_read((uint32_t)b); return b[0] ? 1 : 0; }
+        int plain(uint8_t a) { return a > 300 ? 1 : 0; }
+        """;
+    assertThat(notCoveredIn(text, "--", "-mcpu=cortex-m4"))
+        .containsExactlyInAnyOrder(
+            "start: &_sbss != &_ebss false open",
+            "task: argument == (void *)1 true open",
+            "receive: b[0] true open",
+            "plain: a > 300 true infeasible");
+    assertThat(said().replaceAll("\\s+", " "))
+        .contains("no interrupt handler or device changes memory");
+  }
+
+  @ParameterizedTest
+  @Sampled(every = 4)
+  @ValueSource(
+      strings = {
+        "#include <errno.h>\nint f(int e) { return e == ETIMEDOUT && e > 112; }",
+        "struct b { char c; } __attribute__((aligned)); int f(unsigned n) { return n >="
+            + " sizeof(struct b) && n < 16; }",
+        "int f(int x) { static __no_init int magic; return x && magic == 7; }",
+        "const int serial __attribute__((at(0x8007004))); int f(int x) { return x && serial; }"
+      })
+  void valuesThatTheTargetChoosesGiveNoProofs(String text) throws IOException {
+    assertThat(notCoveredIn(text + "\n", "--", "-mcpu=cortex-m4"))
+        .isNotEmpty()
+        .allMatch(each -> each.endsWith(" open"));
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void oddRegisterAddressesCostOnlyTheirOwnTargets() throws IOException {
+    file(
+        "regs.c",
+        """
+        int high(void) { return *(volatile unsigned *)0xFFFFF400 ? 1 : 0; }
+        int untyped(void) { volatile unsigned *r = (void *)0x40011000; return *r ? 1 : 0; }
+        void enable(unsigned base) { *(volatile unsigned *)(base + 12) |= 1; }
+        """);
+    assertThat(run("--budget", "2s", "--", "-mcpu=cortex-m4")).as(said()).isEqualTo(1);
+    assertThat(project().at("/targets/open").asInt()).isEqualTo(2);
+    assertThat(said()).contains("absolute address 0xfffff400").doesNotContain("null pointer");
   }
 
   @Test

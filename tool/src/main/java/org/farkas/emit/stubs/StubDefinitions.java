@@ -233,7 +233,8 @@ public final class StubDefinitions {
   }
 
   private static String head(Stub stub) {
-    return (stub.fileLocal() ? "static " : "") + head(stub, stub.name());
+    return (stub.fileLocal() ? "static " : "")
+        + head(stub, stub.name().equals("main") ? OwnNames.mark("farkas_user_main") : stub.name());
   }
 
   /** A function's head with a stub's result and parameters. */

@@ -184,6 +184,7 @@ final class CheckedSources {
     for (Path file : seen) {
       String current = overlay.text(file);
       String original = unchanged.getOrDefault(file, current);
+      dialect.learnNames(original, scanned);
       String rewritten = dialect.rewritten(file, original);
       if (!rewritten.equals(current)) {
         unchanged.put(file, original);

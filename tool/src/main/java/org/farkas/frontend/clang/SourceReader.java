@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bytedeco.javacpp.PointerScope;
 import org.farkas.base.DiagnosticException;
+import org.farkas.frontend.clang.ast.AddressIdioms;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
 import org.farkas.frontend.clang.ast.LargeStack;
@@ -294,6 +295,7 @@ final class SourceReader {
     FlowGraphReader flow = new FlowGraphReader(text, original);
     PaddedInitialisers padded = new PaddedInitialisers(types);
     TargetLayouts layouts = new TargetLayouts(flags.target(), unit, text);
+    AddressIdioms idioms = new AddressIdioms(flags.target().isPresent());
     for (AstNode node : unit.topLevel()) {
       if (node.usersText()) {
         try (PointerScope _ = new PointerScope()) {
@@ -301,6 +303,7 @@ final class SourceReader {
           probes.declaration(node);
           addresses.add(node, DeclarationDescriber.irName(node));
           layouts.add(node, DeclarationDescriber.irName(node));
+          idioms.add(node, DeclarationDescriber.irName(node));
           if (node.kind() == CXCursor_FunctionDecl && DeclarationDescriber.definition(node)) {
             finder.function(DeclarationDescriber.irName(node), node);
             probes.function(DeclarationDescriber.irName(node), node, finder);
@@ -345,7 +348,7 @@ final class SourceReader {
                 evaluationOrder,
                 padded.functions(),
                 openEnds,
-                layouts.differences()),
+                idioms.addedTo(layouts.differences())),
             WeakDefinitions.NONE,
             pointees.types(containers, written),
             addresses.all(),

@@ -87,7 +87,7 @@ final class HarnessWriter {
     SortedMap<String, CType.Function> pointerTypes = FunctionPointerTypes.in(source, stubNames);
     for (String name : stubNames) {
       if (!pointerTypes.containsKey(name)) {
-        writeStub(name, Harness.WRAP_PREFIX + name, typeOf(name));
+        writeStub(name, Harness.WRAP_PREFIX + Program.nativeName(name), typeOf(name));
       }
     }
     pointerTypes.forEach((name, type) -> writeStub(name, name, Optional.of(type)));

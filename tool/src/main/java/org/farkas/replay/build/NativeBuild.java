@@ -250,7 +250,10 @@ public final class NativeBuild {
     objects.add(folder.resolve("unit.o").toString());
     more.forEach(object -> objects.add(object.toString()));
     SortedSet<String> wrapped = new TreeSet<>(ReplayRuntime.WRAPPED);
-    harness.stubs().stream().filter(n -> !StubNames.isPointerStub(n)).forEach(wrapped::add);
+    harness.stubs().stream()
+        .filter(n -> !StubNames.isPointerStub(n))
+        .map(Program::nativeName)
+        .forEach(wrapped::add);
     wrapped.forEach(name -> objects.add("-Wl,--wrap=" + name));
     if (!replaySource.companions().isEmpty()) {
       objects.add("-Wl,-z,muldefs"); // inline functions; the unit's come first

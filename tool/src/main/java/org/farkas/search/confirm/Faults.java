@@ -2,15 +2,18 @@ package org.farkas.search.confirm;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import org.farkas.base.SourceSpan;
 import org.farkas.exec.machine.PathEnd;
 import org.farkas.exec.semantics.UndefinedKind;
+import org.farkas.ir.Instruction;
 import org.farkas.model.Assumption;
 import org.farkas.model.RunEnd;
 import org.farkas.search.Finding;
@@ -42,6 +45,7 @@ public final class Faults {
           + " overflow from recursion";
 
   private final UnitTask task;
+  private final Map<SourceSpan, Boolean> registerAccesses = new HashMap<>();
   private final PointerRelevance relevance;
   private final SequencedMap<String, Finding> findings = new LinkedHashMap<>();
   private final SequencedMap<String, RequiredPrecondition> preconditions = new LinkedHashMap<>();
@@ -57,7 +61,11 @@ public final class Faults {
   synchronized void record(PathEnd end, InputVector inputs, NativeRun run) {
     switch (end) {
       case PathEnd.Undefined undefined -> {
-        if (undefined.guessedSubject().isEmpty()) {
+        if (undefined.guessedSubject().isEmpty()
+            && undefined.kind() == UndefinedKind.NULL_DEREFERENCE
+            && registerAccesses.computeIfAbsent(undefined.where(), this::accessesRegister)) {
+          require("base address", "must be the address of device registers", undefined.where());
+        } else if (undefined.guessedSubject().isEmpty()) {
           find(undefined.kind().label(), undefined.where(), undefined.message(), inputs, run);
         } else if (!mayMisname(undefined.guessedSubject().get(), inputs)) {
           require(undefined.guessedSubject().get(), undefined.message(), undefined.where());
@@ -83,6 +91,28 @@ public final class Faults {
       }
       case PathEnd.Returned _, PathEnd.Exited _, PathEnd.Unsupported _, PathEnd.Approximate _ -> {}
     }
+  }
+
+  /** Whether a line makes a pointer from a number, and accesses something volatile. */
+  private boolean accessesRegister(SourceSpan where) {
+    List<Instruction> line =
+        task.module().functions().values().stream()
+            .flatMap(function -> function.blocks().stream())
+            .flatMap(block -> block.instructions().stream())
+            .filter(
+                each ->
+                    each.where().line() == where.line() && each.where().file().equals(where.file()))
+            .toList();
+    return line.stream()
+            .anyMatch(
+                each ->
+                    each instanceof Instruction.Convert convert
+                        && convert.conversion() == Instruction.Conversion.INT_TO_POINTER)
+        && line.stream()
+            .anyMatch(
+                each ->
+                    (each instanceof Instruction.Load load && load.isVolatile())
+                        || (each instanceof Instruction.Store store && store.isVolatile()));
   }
 
   /** Whether a precondition on this input might name memory that the unit never accesses. */

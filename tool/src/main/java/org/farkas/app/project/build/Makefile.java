@@ -30,6 +30,7 @@ public final class Makefile {
       all: $(PROGRAMS)
 
       test: all
+      \t@test -n "$(PROGRAMS)" || { echo "there are no suites: see the errors of farkas generate"; exit 1; }
       \t@failed=; for program in $(PROGRAMS); do \\
       \t    echo "== $$program"; ./$$program || failed="$$failed $$program"; \\
       \tdone; \\

@@ -136,7 +136,12 @@ final class ModuleReports {
             test ->
                 test
                     .fault()
-                    .map(fault -> "its test faults: " + fault)
+                    .map(
+                        fault ->
+                            (fault.startsWith("an unsupported")
+                                    ? "its test meets "
+                                    : "its test faults: ")
+                                + fault)
                     .or(
                         () ->
                             test.remark().map(remark -> "its test is left out: " + remark.reason()))

@@ -58,7 +58,10 @@ record ModuleSuite(
     Ledger ledger = verdicts.ledger(tests);
     Set<Integer> lastResort =
         tests.stream()
-            .filter(test -> leftOut.contains(test.inputs()))
+            .filter(
+                test ->
+                    leftOut.contains(test.inputs())
+                        || test.run().end().kind() == RunEnd.Kind.TIMEOUT)
             .map(Candidate::number)
             .collect(Collectors.toSet());
     GenerateOptions options = module.options.general();

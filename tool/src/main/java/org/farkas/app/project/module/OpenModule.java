@@ -14,6 +14,7 @@ import org.farkas.app.search.StaticHelpers;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
 import org.farkas.job.UserInterface;
+import org.farkas.model.RunEnd;
 import org.farkas.report.TargetKeys;
 import org.farkas.search.Candidate;
 import org.jspecify.annotations.NullMarked;
@@ -96,7 +97,7 @@ public final class OpenModule {
   /** Tells the other functions what these tests cover in the helpers. */
   void share(List<Candidate> tests) {
     tests.stream()
-        .filter(Candidate::clean)
+        .filter(test -> test.clean() && test.run().end().kind() != RunEnd.Kind.TIMEOUT)
         .forEach(test -> helperLedger.credit(credited.getAndIncrement(), test.usable()));
   }
 

@@ -48,7 +48,9 @@ public final class FixedAddresses {
    * @param name its IR name
    */
   public void add(AstNode node, String name) {
-    if (node.kind() == CXCursor_CStyleCastExpr) {
+    if (node.kind() == CXCursor_CStyleCastExpr
+        || (Expressions.implicitCast(node)
+            && isVoidPointer(Expressions.withoutParentheses(node)))) {
       conversion(node, name);
     } else if (node.kind() == CXCursor_DeclRefExpr
         && node.referenced().kind() == CXCursor_VarDecl
@@ -57,6 +59,13 @@ public final class FixedAddresses {
       references.computeIfAbsent(variable, _ -> new LinkedHashSet<>()).add(name);
     }
     node.children().forEach(child -> add(child, name));
+  }
+
+  /** Whether it is a cast to {@code void *}, from which C converts to the real type by itself. */
+  private static boolean isVoidPointer(AstNode node) {
+    return node.kind() == CXCursor_CStyleCastExpr
+        && node.canonicalTypeKind() == CXType_Pointer
+        && clang_getPointeeType(clang_getCanonicalType(node.type())).kind() == CXType_Void;
   }
 
   private void conversion(AstNode cast, String user) {
@@ -101,6 +110,9 @@ public final class FixedAddresses {
   /** The address, or the constant part of a sum. */
   private static Optional<Long> base(AstNode operand) {
     AstNode plain = Expressions.withoutParentheses(operand);
+    if (isVoidPointer(plain)) {
+      return base(plain.lastChild());
+    }
     if (!Expressions.integer(plain)) {
       return Optional.empty();
     }

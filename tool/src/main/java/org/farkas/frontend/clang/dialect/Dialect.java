@@ -93,6 +93,7 @@ public final class Dialect {
     }
     TokenEdits tokens = new TokenEdits(preprocessed);
     renameAttributes(tokens);
+    TargetValues.declaration(tokens).ifPresent(obstacles::add);
     if (!errors.isEmpty()) {
       learnKeywords(tokens);
     }
@@ -137,6 +138,13 @@ public final class Dialect {
     }
     if (new HashSet<>(addresses).size() < addresses.size()) {
       obstacles.add("variables that share an address on the target do not overlap here");
+    }
+  }
+
+  /** Learns from one of the user's files as it was written, where macros still have their names. */
+  public void learnNames(String text, String preprocessed) {
+    if (target.filter(CrossTarget::bareMetal).isPresent()) {
+      TargetValues.constant(text, preprocessed).ifPresent(obstacles::add);
     }
   }
 

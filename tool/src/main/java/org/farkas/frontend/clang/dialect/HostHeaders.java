@@ -36,7 +36,8 @@ final class HostHeaders {
     texts.put(ASSEMBLY, resource(ASSEMBLY));
     texts.put(AVR_REGISTERS, resource(AVR_REGISTERS));
     texts.put(AVR_LIBRARY, resource(AVR_LIBRARY));
-    for (String name : List.of("avr/interrupt.h", "avr/pgmspace.h", "util/delay.h")) {
+    for (String name :
+        List.of("avr/interrupt.h", "avr/pgmspace.h", "util/atomic.h", "util/delay.h")) {
       texts.put(name, "#include <" + AVR_LIBRARY + ">\n");
     }
     texts.put("sys/reent.h", resource("reent.h"));

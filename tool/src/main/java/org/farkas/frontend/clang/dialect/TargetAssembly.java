@@ -130,7 +130,7 @@ final class TargetAssembly {
     List<String> instructions =
         Arrays.stream(template.toString().split("\\\\n|;", -1))
             .map(line -> line.replaceAll("(\\\\[tr]|\\s)+", " ").strip().toLowerCase(Locale.ROOT))
-            .filter(line -> !line.isEmpty())
+            .filter(line -> !line.isEmpty() && !line.matches("\\.(option|syntax) .*"))
             .toList();
     return new Statement(instructions, literal, section > 0, outputs, inputs, labels, hidden);
   }

@@ -12,6 +12,8 @@
 #define EMPTY_INTERRUPT(vector) void vector(void) {}
 void cli(void);
 void sei(void);
+#define ATOMIC_BLOCK(state)
+#define NONATOMIC_BLOCK(state)
 
 #define PROGMEM
 #define PGM_P const char *
