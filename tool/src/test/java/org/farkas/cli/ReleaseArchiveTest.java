@@ -38,6 +38,9 @@ class ReleaseArchiveTest {
     installation = Files.createDirectory(folder.resolve("my tools"));
     run(installation, "tar", "--strip-components=1", "-xzf", archive);
 
+    String spark =
+        run(folder, CHECKOUT + "/scripts/package", "--spark", "dist").lines().toList().getLast();
+    run(installation, "tar", "--strip-components=1", "-xzf", spark);
     home = Files.createDirectory(folder.resolve("home"));
     bin = Files.createDirectory(folder.resolve("bin"));
     Files.createSymbolicLink(bin.resolve("farkas"), Path.of("../my tools/bin/farkas"));
@@ -94,6 +97,16 @@ class ReleaseArchiveTest {
         .hasSizeGreaterThanOrEqualTo(16)
         .containsOnly("covered");
     asUser("farkas replay farkas-out");
+  }
+
+  @Test
+  void theSparkArchiveRunsACampaign() throws Exception {
+    assertThat(
+            asUser(
+                "farkas generate '../my tools/examples/pump' --spark 'local[1]' --deterministic"
+                    + " --budget 5s --out s"))
+        .contains("pump.c");
+    assertThat(asUser("make -C s/tests test")).contains("all suites pass");
   }
 
   @Test
