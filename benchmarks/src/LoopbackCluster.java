@@ -33,6 +33,7 @@ final class LoopbackCluster implements AutoCloseable {
     }
     address = "spark://%s:%d".formatted(HOST, port);
     master = start("master", "master.Master", "elected leader", "--port", String.valueOf(port));
+    Runtime.getRuntime().addShutdownHook(new Thread(this::close)); // for an interrupt
   }
 
   String address() {

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.hadoop.fs.FileUtil;
 import org.apache.spark.SparkFiles;
 import org.jspecify.annotations.NullMarked;
@@ -18,6 +19,9 @@ final class Task implements Serializable {
   private static final int ATTEMPTS = 3;
   private static final int SIGNAL_BASE = 128;
   private static final int SHOWN_CHARACTERS = 200;
+
+  /** Whether this executor deletes its copies when it ends. */
+  private static final AtomicBoolean CLEANS = new AtomicBoolean();
 
   private final String name;
   private final List<String> command;
@@ -80,6 +84,11 @@ final class Task implements Serializable {
     builder.environment().put("LIBCLANG_DISABLE_CRASH_RECOVERY", "1");
     builder.environment().put("LC_ALL", "C.UTF-8");
     if (Files.exists(Path.of(tool))) {
+      // A standalone worker would keep the tool and its cache for days.
+      if (!CLEANS.getAndSet(true)) {
+        Runtime.getRuntime()
+            .addShutdownHook(new Thread(() -> FileUtil.fullyDelete(Path.of(tool).toFile())));
+      }
       // A zip file does not say which files are programs.
       for (String program : List.of("java/bin/java", "java/lib/jspawnhelper")) {
         Files.setPosixFilePermissions(
@@ -96,7 +105,7 @@ final class Task implements Serializable {
   }
 
   private static String unpacked(String archive) {
-    return Path.of(SparkFiles.get(archive)).toAbsolutePath().toString();
+    return Path.of(SparkFiles.get(archive)).toAbsolutePath().normalize().toString();
   }
 
   private static String reason(int status, Path log) throws IOException {

@@ -82,7 +82,7 @@ public final class NativeLibraries {
    * under {@code XDG_CACHE_HOME}, or {@code ~/.cache/farkas}. It need not exist.
    */
   public static Path cacheDirectory() {
-    return cacheDirectory(System.getenv(), System.getProperty("user.home"));
+    return cacheDirectory(System.getenv(), System.getProperty("user.home")).normalize();
   }
 
   static Path cacheDirectory(Map<String, String> environment, String home) {
