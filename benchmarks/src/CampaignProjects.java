@@ -45,6 +45,11 @@ final class CampaignProjects {
     return folder;
   }
 
+  /** Whether a C file has 15 functions. */
+  static boolean isLargest(String file) {
+    return Integer.parseInt(file.replaceAll("\\D", "")) % 3 == 2;
+  }
+
   /** Classes with state; each but the first uses the one before. */
   static Path java(Path folder, int classes) throws IOException {
     Path sources = Files.createDirectories(folder.resolve("src/shop"));

@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -140,6 +141,12 @@ public final class Campaigns {
                     remote,
                     "--spark-conf=spark.farkas.staging=" + scratch.resolve("staging").toUri()))
             .whole();
+    if (language.equals("C")) {
+      String first =
+          Collections.min(run.tasks(), Comparator.comparingDouble(WatchedCampaign.Task::start))
+              .file();
+      failed |= modules >= 6 && !CampaignProjects.isLargest(first);
+    }
     double perTask = (run.span() - alone) * WORKERS / modules;
     double perCampaign = run.seconds() - run.reading() - run.span();
     double reading = run.reading() / modules;
@@ -205,9 +212,9 @@ public final class Campaigns {
             - first.tasks().stream().map(WatchedCampaign.Task::file).distinct().count();
     failed |= again > 0 || repeated > 1 || second.tasks().size() != modules - before.size();
     return ("In a second C campaign, a worker was killed after %d modules, and the driver after %d."
-                + " Tasks repeated for the worker: %d.\n"
-                + "The same command then ran %d tasks, %d of them for finished modules. Files that"
-                + " differ from the local run: %s.")
+            + " Tasks repeated for the worker: %d.\n"
+            + "The same command then ran %d tasks, %d of them for finished modules. Files that"
+            + " differ from the local run: %s.")
         .formatted(
             modules / 4,
             before.size(),

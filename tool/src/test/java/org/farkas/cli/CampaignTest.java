@@ -27,9 +27,11 @@ class CampaignTest extends ProjectFixture {
         "#include \"limit.h\"\nint gate(uint8_t a, int b) { return a > 300 || limit(b) == 7; }\n");
     file(
         "src/pump.c",
-        "#include \"../inc/limit.h\"\n"
-            + "int read_level(void);\n"
-            + "int pump(int on) { return on && limit(read_level()) < 4; }\n");
+        """
+        #include "../inc/limit.h"
+        int read_level(void);
+        int pump(int on) { return on && limit(read_level()) < 4; }
+        """);
     file(
         "farkas.yaml",
         "flags: [-DLIMIT=90]\nfiles: {src/pump.c: {functions: {pump: {range: {on: 0..1}}}}}\n");

@@ -169,12 +169,12 @@ public final class Campaign implements Cluster {
       // the run.
       for (Path event : driver.events()) {
         String name = event.getFileName().toString();
-        switch (name) {
-          case "error" -> throw driver.failure(Files.readString(event));
-          case "ready" ->
-              status = started == 0 ? "waiting for executors of " + spark.master() : status;
-          default -> status = handle(name, event).orElse(status);
-        }
+        status =
+            switch (name) {
+              case "error" -> throw driver.failure(Files.readString(event));
+              case "ready" -> started == 0 ? "waiting for executors of " + spark.master() : status;
+              default -> handle(name, event).orElse(status);
+            };
         Files.delete(event);
       }
       if (!alive && finished < tasks.size()) {
