@@ -55,6 +55,8 @@ public final class Driver {
   /** Runs a job, and tells Farkas if that fails. */
   static void run(Job job, SparkConf conf, BooleanSupplier wanted) throws IOException {
     conf.setIfMissing("spark.app.name", "Farkas");
+    // Without a locale, an executor cannot unpack a file whose name is not ASCII.
+    conf.setIfMissing("spark.executorEnv.LC_ALL", "C.UTF-8");
     job.settings().forEach(conf::set);
     // Tasks must start in their order.
     conf.set("spark.scheduler.mode", "FIFO");

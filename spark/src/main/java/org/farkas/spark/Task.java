@@ -84,10 +84,14 @@ final class Task implements Serializable {
     builder.environment().put("LIBCLANG_DISABLE_CRASH_RECOVERY", "1");
     builder.environment().put("LC_ALL", "C.UTF-8");
     if (Files.exists(Path.of(tool))) {
-      // A standalone worker would keep the tool and its cache for days.
+      // A standalone worker would keep the sources, the tool and its cache for days.
       if (!CLEANS.getAndSet(true)) {
         Runtime.getRuntime()
-            .addShutdownHook(new Thread(() -> FileUtil.fullyDelete(Path.of(tool).toFile())));
+            .addShutdownHook(
+                new Thread(
+                    () ->
+                        List.of(sources, tool)
+                            .forEach(each -> FileUtil.fullyDelete(Path.of(each).toFile()))));
       }
       // A zip file does not say which files are programs.
       for (String program : List.of("java/bin/java", "java/lib/jspawnhelper")) {

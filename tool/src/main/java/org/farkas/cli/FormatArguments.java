@@ -61,7 +61,8 @@ final class FormatArguments {
   ExitStatus after(GenerateCommand generate, TerminalConsole console) {
     Set<ReportFormat> formats = formats();
     ExitStatus status = generate.call();
-    if (none() || status == ExitStatus.RESOURCES) {
+    // What a campaign lacks is on other machines.
+    if (none() || (status == ExitStatus.RESOURCES && generate.spark.master.isEmpty())) {
       return status;
     }
     try {

@@ -65,6 +65,7 @@ final class SparkArguments {
           "use spark-submit for Kubernetes and YARN; see docs/campaigns.md");
     }
     SparkOptions options = new SparkOptions(master.get(), properties());
+    SparkDriver.requireInstalled();
     return Optional.of(
         () ->
             new Campaign(

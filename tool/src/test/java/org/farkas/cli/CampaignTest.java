@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.farkas.cli.Programs.CHECKOUT;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -32,6 +34,11 @@ class CampaignTest extends ProjectFixture {
         int read_level(void);
         int pump(int on) { return on && limit(read_level()) < 4; }
         """);
+    file("inc/optional.h", "");
+    edit(
+        "src/gate.c",
+        "#include",
+        "#if __has_include(\"../inc/optional.h\")\nint extra;\n#endif\n#include");
     file(
         "farkas.yaml",
         "flags: [-DLIMIT=90]\nfiles: {src/pump.c: {functions: {pump: {range: {on: 0..1}}}}}\n");
@@ -74,6 +81,7 @@ class CampaignTest extends ProjectFixture {
     assertThat(said)
         .startsWith("exit 5")
         .contains("src/crash.c: error: its task crashed in every attempt: signal 9 [task-crashed]");
+    assertThat(output().resolve("report/index.html")).exists();
     assertThat(crashes).hasSize(3);
     assertThat(once).hasSize(1);
     assertThat(searched()).containsExactly("limit", "gate", "pump");
@@ -96,6 +104,19 @@ class CampaignTest extends ProjectFixture {
         .filter(each -> each.info().commandLine().orElse("").matches(".*TaskMain .* " + file))
         .filter(ProcessHandle::destroyForcibly)
         .forEach(each -> killed.add(each.pid()));
+  }
+
+  @Test
+  void aMasterThatDoesNotAnswerIsReportedOnce() throws Exception {
+    sources();
+    int port;
+    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      port = free.getLocalPort();
+    }
+    assertThat(
+            output("'%s/farkas' generate . --spark spark://127.0.0.1:%d".formatted(CHECKOUT, port)))
+        .startsWith("exit 5")
+        .containsOnlyOnce("no Spark master answers at spark://127.0.0.1:" + port);
   }
 
   @Test

@@ -63,21 +63,12 @@ public final class Campaign implements Cluster {
       List<Path> sent,
       CompletableFuture<Project.Opened> done) {}
 
-  /**
-   * Prepares a campaign; Spark starts only if there are tasks.
-   *
-   * @throws DiagnosticException if Spark is not installed
-   */
+  /** Prepares a campaign; Spark starts only if there are tasks. */
   public Campaign(SparkOptions spark, Command command, UserInterface user) {
     this.spark = spark;
     this.command = command;
     this.user = user;
-    try {
-      this.driver = new SparkDriver(scratch.path());
-    } catch (DiagnosticException e) {
-      scratch.close();
-      throw e;
-    }
+    this.driver = new SparkDriver(scratch.path());
   }
 
   @Override
@@ -124,6 +115,7 @@ public final class Campaign implements Cluster {
     try {
       if (!tasks.isEmpty() && !whole.cancelled()) {
         user.status("", "starting Spark");
+        spark.requireMaster();
         driver.start(job());
         follow(whole);
       }
@@ -172,7 +164,11 @@ public final class Campaign implements Cluster {
         status =
             switch (name) {
               case "error" -> throw driver.failure(Files.readString(event));
-              case "ready" -> started == 0 ? "waiting for executors of " + spark.master() : status;
+              case "ready" ->
+                  started == 0 && !spark.local()
+                      ? "waiting for an executor; a worker needs free cores and"
+                            + " spark.executor.memory"
+                      : status;
               default -> handle(name, event).orElse(status);
             };
         Files.delete(event);
@@ -180,7 +176,11 @@ public final class Campaign implements Cluster {
       if (!alive && finished < tasks.size()) {
         throw driver.failure("its driver process has ended");
       }
-      user.status("", started == 0 ? status : "%s; %d done".formatted(status, finished));
+      user.status(
+          "",
+          started == 0
+              ? status
+              : "%d of %d files done; %s".formatted(finished, tasks.size(), status));
       LockSupport.parkNanos(POLL_NANOS);
     }
   }
@@ -191,7 +191,8 @@ public final class Campaign implements Cluster {
     Task task = tasks.get(Integer.parseInt(name.substring(0, dot)));
     switch (name.substring(dot + 1)) {
       case "begun" -> {
-        return Optional.of("file %d of %d: %s".formatted(++started, tasks.size(), task.file()));
+        started++;
+        return Optional.of("last started: " + task.file());
       }
       case "zip" -> task.done().complete(_ -> store(task, event));
       default ->

@@ -38,14 +38,17 @@ public final class SparkDriver implements AutoCloseable {
   private @Nullable Process started;
   private boolean failed;
 
+  SparkDriver(Path scratch) {
+    folder =
+        submitted().map(each -> Path.of(each.substring(each.indexOf(':') + 1))).orElse(scratch);
+  }
+
   /**
    * Checks that Spark is installed.
    *
    * @throws DiagnosticException if it is not
    */
-  SparkDriver(Path scratch) {
-    folder =
-        submitted().map(each -> Path.of(each.substring(each.indexOf(':') + 1))).orElse(scratch);
+  public static void requireInstalled() {
     if (!isSubmitted() && !Files.isRegularFile(jar())) {
       throw DiagnosticException.resources(
           "spark-missing",
@@ -125,7 +128,7 @@ public final class SparkDriver implements AutoCloseable {
     return DiagnosticException.resources(
         "spark-failed",
         "Spark stopped: " + why,
-        "finished results are kept, so run the same command again"
+        "check the cluster and --spark-conf, then run again; finished results are kept"
             + (isSubmitted() ? "" : "; Spark's log is " + log));
   }
 

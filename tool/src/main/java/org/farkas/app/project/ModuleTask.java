@@ -1,13 +1,18 @@
 package org.farkas.app.project;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.app.GeneratedFrom;
 import org.farkas.app.SourceRequest;
@@ -51,6 +56,8 @@ public record ModuleTask(
     List<String> functions,
     Map<String, List<String>> settings,
     String programHash) {
+
+  private static final Pattern PROBE = Pattern.compile("__has_include\\s*\\(\\s*[<\"]([\\w./+-]+)");
 
   /** A {@link ModuleRun.Result} as JSON can hold it. */
   record Result(
@@ -106,6 +113,7 @@ public record ModuleTask(
     Set<Path> sent = new TreeSet<>(program.userFiles());
     sent.addAll(SystemHeaders.of(program));
     sent.removeIf(each -> each.startsWith(program.instrumentedFile().resolveSibling("")));
+    sent.addAll(probedHeaders(program, layout.root()));
     Set<Path> required = new TreeSet<>(sent);
     required.removeIf(each -> each.startsWith(layout.root()));
     sent.removeAll(required);
@@ -125,6 +133,31 @@ public record ModuleTask(
         required,
         List.of(engine.source().isCpp() ? "g++" : "gcc"),
         json -> write.apply(RecordJson.parse(json, Result.class).asRun()));
+  }
+
+  /** The headers that {@code __has_include} finds; the program need not include them. */
+  private List<Path> probedHeaders(Program program, Path root) {
+    List<Path> folders =
+        LinkedFiles.joined(flags, "-I|-isystem|-iquote").stream()
+            .map(flag -> root.resolve(flag.replaceFirst("^-(I|isystem|iquote)", "")))
+            .toList();
+    List<Path> found = new ArrayList<>();
+    for (Path user : program.userFiles()) {
+      try {
+        PROBE
+            .matcher(Files.readString(user, StandardCharsets.ISO_8859_1))
+            .results()
+            .flatMap(
+                probe ->
+                    Stream.concat(Stream.of(user.resolveSibling("")), folders.stream())
+                        .map(folder -> folder.resolve(probe.group(1))))
+            .filter(Files::isRegularFile)
+            .forEach(found::add);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+    return found;
   }
 
   /** Runs the module on an executor. */
