@@ -1,0 +1,36 @@
+// A redefined virtual method, called through a pointer to the base class.
+#include <iostream>
+
+class A {
+ public:
+  int a = 0;
+  int b = 0;
+  virtual void f();
+  void set(int i);
+};
+
+class B : public A {
+ public:
+  void f() override;
+};
+
+void A::f() {
+  if (a > b) b++; else a--;
+}
+
+void B::f() {
+  if (b < a) a--; else b++;
+}
+
+void A::set(int i) {
+  std::cin >> a;
+  b = i;
+}
+
+int run() {
+  B var;
+  A *ptr = &var;
+  ptr->set(5);
+  ptr->f();
+  return var.b;
+}
