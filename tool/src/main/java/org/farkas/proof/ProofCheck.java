@@ -50,6 +50,27 @@ public final class ProofCheck {
       List<Target> targets, Certificate.Argument argument, List<Assumption> assumptions) {
     Set<Assumption.Kind> named = EnumSet.noneOf(Assumption.Kind.class);
     assumptions.forEach(assumption -> named.add(assumption.kind()));
+    if (!unit.source().isCpp()) {
+      return merged(targets, argument, named);
+    }
+    // Single paths suit containers and exceptions; they come first if the search could list them.
+    boolean listed = argument instanceof Certificate.Exhaustion;
+    Outcome first = listed ? byPaths(targets, named) : merged(targets, argument, named);
+    List<Target> open = first.open(targets);
+    if (open.isEmpty()) {
+      return first;
+    }
+    return first.then(listed ? merged(open, argument, named) : byPaths(open, named), "", !listed);
+  }
+
+  private Outcome byPaths(List<Target> targets, Set<Assumption.Kind> named) {
+    Attempt attempt = new Attempt(unit, solver, new Hints(MANY_ITERATIONS, List.of()), named);
+    return Outcome.untried(targets)
+        .then(attempt.runByPaths(targets, timeoutMillis), "paths-", true);
+  }
+
+  private Outcome merged(
+      List<Target> targets, Certificate.Argument argument, Set<Assumption.Kind> named) {
     if (!named.contains(Assumption.Kind.NO_UNDEFINED_BEHAVIOUR)) {
       return check(targets, hints(argument), named);
     }

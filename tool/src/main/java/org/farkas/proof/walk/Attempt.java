@@ -47,6 +47,7 @@ public final class Attempt {
   private final Set<Assumption.Kind> named;
   private long end;
   private boolean loopsCut = true;
+  private boolean singlePaths;
 
   /**
    * @param named kinds of assumptions that may be rested on
@@ -66,6 +67,12 @@ public final class Attempt {
   public Outcome run(List<Target> targets, long millis, long most) {
     end = System.nanoTime() + 1_000_000L * most;
     return hints.window() == 0 ? walk(targets, millis) : together(targets, millis);
+  }
+
+  /** Tries the same path by path, without merging states. */
+  public Outcome runByPaths(List<Target> targets, long millis) {
+    singlePaths = true;
+    return run(targets, millis, millis);
   }
 
   /** Whether more iterations of loops would give other questions. */
@@ -137,8 +144,14 @@ public final class Attempt {
       if (hints.window() > 0) {
         marks.endWaysWhereTargetsAreSatisfied();
       }
-      Walk walk = walks.apply(hints, reach(targets)::canReach);
-      walk.run(function(unit.function().name()), start);
+      Predicate<List<CodePoint>> matters = reach(targets)::canReach;
+      Walk walk = walks.apply(hints, matters);
+      if (singlePaths) {
+        new PathWalk(walk, data, unit.module(), formula, calls, refutations, matters)
+            .run(function(unit.function().name()), start);
+      } else {
+        walk.run(function(unit.function().name()), start);
+      }
       if (!before.loopsCut() && !walk.loopsCut()) {
         loopsCut = false;
         refutations.allow((end - System.nanoTime()) / 1_000_000);

@@ -315,7 +315,9 @@ public final class Calls {
       size = terms.make(Operator.MUL, size, data.number(arguments.get(1)));
     }
     boolean known = size.isConstant() && size.value() >= 0 && size.value() <= 1 << 16;
-    int bytes = known ? (int) size.value() : 0;
+    // Containers of C++ keep their elements in blocks of variable size; the first bytes are
+    // followed.
+    int bytes = known ? (int) size.value() : source.isCpp() && name.equals("malloc") ? 256 : 0;
     Place place = Place.object(Place.Kind.NEW, "allocated memory", bytes, !known, false);
     state.memory.add(place);
     if (name.equals("calloc")) {

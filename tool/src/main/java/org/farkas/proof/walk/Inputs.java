@@ -43,6 +43,9 @@ import org.farkas.testcase.StubNames;
 final class Inputs {
   private static final int MOST_BYTES = 1 << 20;
 
+  /** In the names of the variables of the C++ run-time models, which no input points to. */
+  private static final String CPP_RUNTIME = "__farkas_cxx_";
+
   private final Data data;
   private final TermContext terms;
   private final Module module;
@@ -168,7 +171,9 @@ final class Inputs {
               layout.function(), known.values(), global.name(), options);
       // The library's own: a stream is found as its caller has left it, and stdin and its like are
       // no variables whose addresses a program can have (C11 7.21.1p3).
-      boolean state = global.name().equals(InputObject.StandardInput.STATE);
+      boolean state =
+          global.name().equals(InputObject.StandardInput.STATE)
+              || global.name().contains(CPP_RUNTIME);
       boolean stream = info != null && info.fromSystemHeader() && Streams.isVariable(global.name());
       boolean small = global.sizeBytes() <= MOST_BYTES;
       // Pointers of the inputs may lead to it, and the layout has no choice for that.

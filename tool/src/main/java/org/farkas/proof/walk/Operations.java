@@ -198,7 +198,8 @@ final class Operations {
   }
 
   private Term within(Lead lead) {
-    return accesses.inside(lead.place(), lead.offset(), 1);
+    boolean anySize = lead.place().open() && Inputs.isNew(lead);
+    return anySize ? terms.bool(false) : accesses.inside(lead.place(), lead.offset(), 1);
   }
 
   private static Predicate signed(Predicate predicate) {

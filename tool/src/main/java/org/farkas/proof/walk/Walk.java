@@ -139,10 +139,15 @@ final class Walk {
     return refutations.refuted(condition, name, QUICK_MILLIS);
   }
 
+  /** The control flow of a function that is entered now. */
+  Code code(Function function) {
+    formula.entered(function.name());
+    return codes.computeIfAbsent(function.name(), _ -> Code.of(function));
+  }
+
   /** Walks through a function; gives the state where it returns, if it may. */
   Optional<PathState> run(Function function, PathState entry) {
-    formula.entered(function.name());
-    Code code = codes.computeIfAbsent(function.name(), _ -> Code.of(function));
+    Code code = code(function);
     for (Loops.Loop loop : code.loops().loops()) {
       if (!loop.reducible()) {
         throw new Unrepresented("a loop with several entry points", function.where());
@@ -372,7 +377,7 @@ final class Walk {
     }
   }
 
-  private List<Edge> leave(PathState state, int from, Terminator terminator) {
+  List<Edge> leave(PathState state, int from, Terminator terminator) {
     return switch (terminator) {
       case Terminator.Return t -> {
         PathState end = new PathState(state.guard, state.memory, 1);
@@ -409,11 +414,11 @@ final class Walk {
   private void step(List<Edge> edges, PathState state, int from, int to, Term condition) {
     Term guard = terms.and(state.guard, condition);
     if (!guard.isFalse()) {
-      edges.add(new Edge(from, to, state.copy(guard)));
+      edges.add(new Edge(from, to, condition.isTrue() ? state : state.copy(guard)));
     }
   }
 
-  private Datum value(PathState state, Value value) {
+  Datum value(PathState state, Value value) {
     if (value instanceof Value.Register register) {
       Datum datum = state.registers[register.index()];
       if (datum == null) {
@@ -424,7 +429,7 @@ final class Walk {
     return inputs.constant(value);
   }
 
-  private void execute(PathState state, Instruction instruction, CodePoint here) {
+  void execute(PathState state, Instruction instruction, CodePoint here) {
     Optional<Datum> result =
         switch (instruction) {
           case Instruction.Binary i ->
@@ -499,13 +504,18 @@ final class Walk {
     return data.lead(place, data.offset(0));
   }
 
-  private Optional<Datum> call(PathState state, Instruction.Call call, CodePoint here) {
+  List<Datum> arguments(PathState state, Instruction.Call call, CodePoint here) {
     List<Datum> arguments = new ArrayList<>();
     for (int i = 0; i < call.arguments().size(); i++) {
       Datum argument = value(state, call.arguments().get(i));
       long size = i < call.byValueBytes().size() ? call.byValueBytes().get(i) : 0;
       arguments.add(size > 0 ? copied(state, data.pointer(argument), size, call, here) : argument);
     }
+    return arguments;
+  }
+
+  private Optional<Datum> call(PathState state, Instruction.Call call, CodePoint here) {
+    List<Datum> arguments = arguments(state, call, here);
     Optional<String> named = Calls.named(call);
     if (named.isPresent()) {
       return functions.call(state, named.get(), call, arguments, here);
