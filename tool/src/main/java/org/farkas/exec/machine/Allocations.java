@@ -168,7 +168,9 @@ final class Allocations {
                 .input()
                 .map(input -> input.origin() instanceof InputObject.Pointee)
                 .orElse(false);
-    if (object.kind() != Kind.HEAP && !pointee) {
+    if (object.kind() != Kind.HEAP
+        && !pointee
+        && !object.name().startsWith(StaticImage.ALLOCATED)) {
       throw x.undefined(UndefinedKind.INVALID_FREE);
     }
     Contents contents = x.memory().find(object);

@@ -294,6 +294,17 @@ public final class Machine {
 
   private record Ended(State state, PathEnd end, int vouchedWords, int repeatableWords) {}
 
+  Execution execution() {
+    return execution;
+  }
+
+  /** A state at the entry of a function that has no input objects. */
+  State start(InputVector none) {
+    State state = entry(none.layout(), Optional.of(none));
+    enter(state, none.layout().function());
+    return state;
+  }
+
   private Ended end(
       InputVector inputs, long maxInstructions, Optional<List<ObservedCall>> observed) {
     State state = entry(inputs.layout(), Optional.of(inputs));

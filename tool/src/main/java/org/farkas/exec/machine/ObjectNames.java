@@ -21,7 +21,12 @@ final class ObjectNames {
         .variables()
         .forEach(
             variable -> {
-              String owner = variable.enclosingFunction().map(f -> " of " + f + "()").orElse("");
+              String owner =
+                  variable
+                      .enclosingFunction()
+                      .filter(f -> !f.isEmpty())
+                      .map(f -> " of " + f + "()")
+                      .orElse("");
               ofVariables.put(variable.irName(), variable.name() + owner);
             });
   }

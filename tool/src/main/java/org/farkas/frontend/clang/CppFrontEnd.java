@@ -20,6 +20,7 @@ import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.frontend.clang.driver.ClangTools;
 import org.farkas.frontend.clang.link.ModuleLinker;
 import org.farkas.frontend.clang.link.SettableVariables;
+import org.farkas.frontend.clang.lowering.Startup;
 import org.farkas.ir.Module;
 import org.farkas.model.Decision;
 import org.farkas.source.CallCounts;
@@ -59,15 +60,17 @@ final class CppFrontEnd {
     Path bitcode = scratch.resolve(stem + BitcodeFile.CPP_SUFFIX);
     List<String> flags = sources.flags().with(LIBRARY_FLAGS).preprocessed();
     compile(source, instrumented, flags, bitcode);
-    Module module =
+    Module lowered =
         BitcodeReader.link(
                 List.of(bitcode),
                 List.of(source.columns()),
                 ModuleLinker.Inline.NONE,
                 missing -> LibraryBitcode.files(tools, given.original(), missing))
             .module();
+    Startup startup = new Startup(lowered, source.model(file));
+    Module module = startup.module();
     return new Program(
-        settled(source.model(file), module),
+        settled(startup.described(source.model(file)), module),
         file,
         instrumented,
         List.of(),

@@ -21,6 +21,7 @@ import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.FullDisk;
 import org.farkas.frontend.clang.Program;
+import org.farkas.frontend.clang.lowering.CppRuntime;
 import org.farkas.frontend.clang.text.ForeignAssembly;
 import org.farkas.testcase.StubNames;
 
@@ -50,6 +51,8 @@ public final class NativeBuild {
   private static final List<String> CPP_LINK_FLAGS =
       List.of(
           "-Wl,--wrap=_Znwm,--wrap=_Znam,--wrap=_ZdlPv,--wrap=_ZdaPv,--wrap=_ZdlPvm,--wrap=_ZdaPvm",
+          "-Wl,--wrap=_ZnwmRKSt9nothrow_t,--wrap=_ZnamRKSt9nothrow_t",
+          CppRuntime.linkFlag(),
           "-Wl,--unresolved-symbols=ignore-all",
           "-lstdc++");
 

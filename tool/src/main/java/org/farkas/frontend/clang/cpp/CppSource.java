@@ -32,6 +32,7 @@ import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.frontend.clang.driver.CrossTarget;
 import org.farkas.frontend.clang.instrument.DecisionFinder;
 import org.farkas.frontend.clang.instrument.Instrumenter;
+import org.farkas.frontend.clang.lowering.CppRuntime;
 import org.farkas.frontend.clang.text.Columns;
 import org.farkas.model.Decision;
 import org.farkas.model.EdgeModel;
@@ -214,6 +215,7 @@ public final class CppSource {
   /** The instrumented text, the run-time functions and the entries, with one byte a char. */
   public String text() {
     StringBuilder added = new StringBuilder("\n# 1 \"farkas-runtime\"\n").append(runtime());
+    added.append(CppRuntime.libraryModels());
     for (FunctionInfo function : functions) {
       function
           .cpp()

@@ -5,12 +5,14 @@ import static org.bytedeco.llvm.global.LLVM.LLVMGetCalledValue;
 import static org.bytedeco.llvm.global.LLVM.LLVMGetFirstGlobalAlias;
 import static org.bytedeco.llvm.global.LLVM.LLVMGetNamedFunction;
 import static org.bytedeco.llvm.global.LLVM.LLVMGetNextGlobalAlias;
+import static org.bytedeco.llvm.global.LLVM.LLVMGetNumOperands;
 import static org.bytedeco.llvm.global.LLVM.LLVMGetOperand;
 import static org.bytedeco.llvm.global.LLVM.LLVMIsAFunction;
 import static org.bytedeco.llvm.global.LLVM.LLVMIsDeclaration;
 import static org.bytedeco.llvm.global.LLVM.LLVMRemoveCallSiteEnumAttribute;
 import static org.bytedeco.llvm.global.LLVM.LLVMRemoveEnumAttributeAtIndex;
 import static org.bytedeco.llvm.global.LLVM.LLVMReplaceAllUsesWith;
+import static org.bytedeco.llvm.global.LLVM.LLVMSetOperand;
 import static org.farkas.frontend.clang.lowering.ModuleEditor.FUNCTION;
 import static org.farkas.frontend.clang.lowering.ModuleEditor.RUNTIME;
 import static org.farkas.frontend.clang.lowering.ModuleEditor.attribute;
@@ -39,16 +41,44 @@ public final class CppLowering {
   /** A call of a function with this prefix is unsupported; the rest of the name is the reason. */
   public static final String UNSUPPORTED = "__farkas_unsupported:";
 
-  private static final String EXCEPTION =
-      "_ZNSt\\d+(exception|bad_alloc|bad_array_new_length|(logic|runtime|domain|length|range|overflow|underflow)_error|invalid_argument|out_of_range)";
+  private static final String WITH_MESSAGE =
+      "_ZNK?St\\d+((logic|runtime|domain|length|range|overflow|underflow)_error|invalid_argument|out_of_range)";
+
+  private static final String WITHOUT_MESSAGE =
+      "_ZNSt\\d+(exception|bad_alloc|bad_array_new_length|bad_cast)";
 
   /** The models that stand for several symbols. */
   private static final Map<Pattern, String> SHARED =
       Map.of(
-          Pattern.compile(EXCEPTION + "D[12]Ev|_ZNSaIcE[CD][12]Ev"), "nothing",
-          Pattern.compile("_ZNSaIcEC[12]ERKS_"), "copy_nothing",
-          Pattern.compile(EXCEPTION + "C[12]E(PKc|RKNSt7__cxx1112basic_string.*|[RO]K?S_)"),
-              "exception");
+          Pattern.compile(
+              "(%s|%s)D[12]Ev|_ZN(SaIcE|St8ios_base4Init)[CD][12]Ev"
+                  .formatted(WITH_MESSAGE, WITHOUT_MESSAGE)),
+          "nothing",
+          Pattern.compile("_ZNSaIcEC[12]ERKS_"),
+          "copy_nothing",
+          Pattern.compile(WITH_MESSAGE + "C[12]EPKc"),
+          "error_of_text",
+          Pattern.compile(WITH_MESSAGE + "C[12]ERKNSt7__cxx1112basic_string.*"),
+          "error_of_string",
+          Pattern.compile(WITH_MESSAGE + "C[12]E[RO]K?S_"),
+          "error_of_error",
+          Pattern.compile(WITH_MESSAGE + "4whatEv"),
+          "message",
+          Pattern.compile("_ZSt18_Rb_tree_increment.*"),
+          "next_node",
+          Pattern.compile("_ZSt18_Rb_tree_decrement.*"),
+          "previous_node",
+          Pattern.compile("_ZSt29_Rb_tree_insert_and_rebalance.*"),
+          "insert_node",
+          Pattern.compile("_ZSt28_Rb_tree_rebalance_for_erase.*"),
+          "erase_node");
+
+  /** It orders pointers into different objects, which its model avoids. */
+  private static final String STRING_OVERLAP =
+      "_ZNKSt7__cxx1112basic_stringIcSt11char_traitsIcESaIcEE11_M_disjunctEPKc";
+
+  /** Inline methods that use the format of a stream, which the model of {@code std::cin} lacks. */
+  private static final Pattern STREAM_FORMAT = Pattern.compile("_ZNK?St8ios_base\\d+[a-z_].*");
 
   /** The insertion operators of {@code std::ostream}, which return their stream. */
   private static final Pattern OUTPUT =
@@ -71,6 +101,9 @@ public final class CppLowering {
       CppLowering lowering = new CppLowering(editor);
       lowering.resolveAliases();
       editor.functions().forEach(lowering::bind);
+      lowering.keepLiteralMessages();
+      new DynamicCasts(editor).lower();
+      new StartupLists(editor).add();
       new Unwinding(editor).lower();
       editor.functions().forEach(lowering::simplify);
       new Unknowns(editor).mark();
@@ -86,8 +119,26 @@ public final class CppLowering {
     }
   }
 
+  /** The message of an exception needs no copy if it is a literal. */
+  private void keepLiteralMessages() {
+    for (LLVMValueRef call :
+        callsOf(LLVMGetNamedFunction(editor.module, RUNTIME + "error_of_text"))) {
+      if (name(LLVMGetOperand(call, 1)).startsWith(".str")) {
+        LLVMSetOperand(
+            call,
+            LLVMGetNumOperands(call) - 1,
+            LLVMGetNamedFunction(editor.module, RUNTIME + "error_of_literal"));
+      }
+    }
+  }
+
   private void bind(LLVMValueRef function) {
     String name = name(function);
+    if (name.equals(STRING_OVERLAP)) {
+      LLVMReplaceAllUsesWith(
+          function, LLVMGetNamedFunction(editor.module, RUNTIME + "outside_string"));
+      return;
+    }
     String modelName =
         SHARED.entrySet().stream()
             .filter(each -> each.getKey().matcher(name).matches())
@@ -107,6 +158,10 @@ public final class CppLowering {
         callsOf(function).forEach(call -> replace(call, LLVMGetOperand(call, 0)));
       }
       return;
+    }
+    if (STREAM_FORMAT.matcher(name(function)).matches()) {
+      editor.before(instructions(function).getFirst());
+      editor.unsupported("the format or the locale of a stream");
     }
     LLVMRemoveEnumAttributeAtIndex(function, FUNCTION, attribute("noreturn"));
     RESULT_PROMISES.forEach(each -> LLVMRemoveEnumAttributeAtIndex(function, 0, attribute(each)));

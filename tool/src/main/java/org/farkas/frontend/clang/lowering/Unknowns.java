@@ -19,12 +19,9 @@ import static org.bytedeco.llvm.global.LLVM.LLVMIntToPtr;
 import static org.bytedeco.llvm.global.LLVM.LLVMInternalLinkage;
 import static org.bytedeco.llvm.global.LLVM.LLVMIsAConstant;
 import static org.bytedeco.llvm.global.LLVM.LLVMIsAConstantExpr;
-import static org.bytedeco.llvm.global.LLVM.LLVMIsAFunction;
 import static org.bytedeco.llvm.global.LLVM.LLVMIsAGlobalAlias;
 import static org.bytedeco.llvm.global.LLVM.LLVMIsAGlobalValue;
-import static org.bytedeco.llvm.global.LLVM.LLVMIsAGlobalVariable;
 import static org.bytedeco.llvm.global.LLVM.LLVMIsDeclaration;
-import static org.bytedeco.llvm.global.LLVM.LLVMIsGlobalConstant;
 import static org.bytedeco.llvm.global.LLVM.LLVMIsThreadLocal;
 import static org.bytedeco.llvm.global.LLVM.LLVMPHI;
 import static org.bytedeco.llvm.global.LLVM.LLVMPositionBuilderAtEnd;
@@ -49,23 +46,21 @@ import static org.farkas.frontend.clang.lowering.ModuleEditor.operands;
 import static org.farkas.frontend.clang.lowering.ModuleEditor.users;
 
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.IntStream;
 import org.bytedeco.javacpp.PointerPointer;
 import org.bytedeco.llvm.LLVM.LLVMBasicBlockRef;
 import org.bytedeco.llvm.LLVM.LLVMTypeRef;
 import org.bytedeco.llvm.LLVM.LLVMValueRef;
 import org.farkas.exec.library.LibraryModels;
+import org.farkas.exec.library.StreamFunctions;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * Marks as unsupported what the machine would otherwise get wrong in a C++ program: functions and
- * variables without a definition, variables that are initialised before {@code main}, and addresses
- * that are numbers.
+ * variables without a definition, virtual inheritance, and addresses that are numbers.
  */
 @NullMarked
 final class Unknowns {
@@ -82,10 +77,6 @@ final class Unknowns {
 
   void mark() {
     editor.globals().forEach(this::classify);
-    LLVMValueRef constructors = LLVMGetNamedGlobal(editor.module, "llvm.global_ctors");
-    if (exists(constructors)) {
-      addInitialised(LLVMGetInitializer(constructors), new HashSet<>());
-    }
     int known;
     do { // a variable that points to an unknown one is unknown
       known = reasons.size();
@@ -152,7 +143,9 @@ final class Unknowns {
 
   private static boolean isForLinker(LLVMValueRef user) {
     if (exists(LLVMIsAGlobalValue(user))) {
-      return name(user).startsWith("llvm.") || exists(LLVMIsAGlobalAlias(user));
+      return name(user).startsWith("llvm.")
+          || name(user).equals(StartupLists.INITIALISERS)
+          || exists(LLVMIsAGlobalAlias(user));
     }
     return exists(LLVMIsAConstant(user)) && users(user).stream().allMatch(Unknowns::isForLinker);
   }
@@ -162,12 +155,19 @@ final class Unknowns {
     if (LLVMIsDeclaration(global) == 0) {
       if (LLVMIsThreadLocal(global) != 0) {
         reasons.put(global, "a thread_local variable");
+      } else if (name.matches("_ZT[VT].*")
+          && exists(LLVMGetNamedGlobal(editor.module, "_ZTT" + name.substring(4)))) {
+        reasons.put(global, "virtual inheritance");
       }
       return;
     }
-    if (name.matches("_ZTVSt\\d+(exception|bad_alloc|bad_array_new_length|\\w+_error)")) {
-      LLVMReplaceAllUsesWith(global, LLVMGetNamedGlobal(editor.module, RUNTIME + "table"));
-    } else if (!name.equals("__dso_handle")) {
+    LLVMValueRef model =
+        LLVMGetNamedGlobal(
+            editor.module,
+            RUNTIME + (name.matches("_ZTVSt\\d+\\w+_error") ? "message_table" : name));
+    if (name.startsWith("_Z") && exists(model)) {
+      LLVMReplaceAllUsesWith(global, model);
+    } else if (!name.matches("__dso_handle|_ZSt7nothrow")) {
       reasons.put(
           global,
           "the variable %s, which the file does not define".formatted(Demangler.readable(name)));
@@ -175,24 +175,6 @@ final class Unknowns {
     LLVMSetInitializer(global, LLVMConstNull(LLVMGlobalGetValueType(global)));
     LLVMSetLinkage(global, LLVMInternalLinkage);
     LLVMSetGlobalConstant(global, 1);
-  }
-
-  /** Adds the mutable variables that code before {@code main} can reach. */
-  private void addInitialised(LLVMValueRef value, Set<LLVMValueRef> seen) {
-    if (!exists(LLVMIsAConstant(value)) || !seen.add(value) || name(value).contains("__farkas_")) {
-      return;
-    }
-    if (exists(LLVMIsAFunction(value))) {
-      instructions(value).forEach(each -> operands(each).forEach(it -> addInitialised(it, seen)));
-      return;
-    }
-    if (exists(LLVMIsAGlobalVariable(value)) && LLVMIsGlobalConstant(value) == 0) {
-      reasons.put(
-          value,
-          "the variable %s, which is initialised at run time"
-              .formatted(Demangler.readable(name(value))));
-    }
-    operands(value).forEach(each -> addInitialised(each, seen));
   }
 
   private Optional<String> reason(LLVMValueRef value) {
@@ -227,6 +209,7 @@ final class Unknowns {
     LibraryModels.Treatment treatment = LibraryModels.treatment(name(function));
     return LLVMIsDeclaration(function) != 0
         && (name(function).matches("qsort|bsearch") // no exception would pass their models
+            || StreamFunctions.readsOnlyInput(name(function)) // suites feed only std::cin
             || treatment == LibraryModels.Treatment.STUB
             || treatment == LibraryModels.Treatment.MODELLED_FOR_INPUT);
   }

@@ -98,7 +98,8 @@ final class Unwinding {
     LLVMValueRef type = LLVMGetOperand(call, 1);
     editor.before(call);
     if (!types.addThrown(type)) {
-      editor.unsupported("an exception that is a pointer, or has several or unknown base classes");
+      editor.unsupported(
+          "an exception that is a pointer to no text, or has virtual or unknown base classes");
     }
     LLVMValueRef raised =
         editor.runtime(
@@ -201,13 +202,16 @@ final class Unwinding {
     LLVMValueRef exception = editor.runtime("land");
     LLVMValueRef type = editor.runtime("type", exception);
     LLVMValueRef selector = editor.integer(0);
+    LLVMValueRef offset = editor.integer(0);
     for (int i = LLVMGetNumClauses(pad) - 1; i >= 0; i--) {
       LLVMValueRef clause = LLVMGetClause(pad, i);
       if (LLVMGetTypeKind(LLVMTypeOf(clause)) == LLVMArrayTypeKind) {
         editor.unsupported("a dynamic exception specification");
       } else if (LLVMIsNull(clause) == 0) {
-        for (int thrown : types.caughtBy(clause)) {
-          LLVMValueRef same = LLVMBuildICmp(builder, LLVMIntEQ, type, editor.integer(thrown), "");
+        for (Map.Entry<Integer, Integer> thrown : types.caughtBy(clause).entrySet()) {
+          LLVMValueRef same =
+              LLVMBuildICmp(builder, LLVMIntEQ, type, editor.integer(thrown.getKey()), "");
+          offset = LLVMBuildSelect(builder, same, editor.integer(thrown.getValue()), offset, "");
           selector =
               LLVMBuildSelect(builder, same, editor.integer(types.number(clause)), selector, "");
         }
@@ -215,6 +219,9 @@ final class Unwinding {
     }
     LLVMValueRef pair =
         LLVMBuildInsertValue(builder, LLVMConstNull(LLVMTypeOf(pad)), exception, 0, "");
-    replace(pad, LLVMBuildInsertValue(builder, pair, editor.runtime("selector", selector), 1, ""));
+    replace(
+        pad,
+        LLVMBuildInsertValue(
+            builder, pair, editor.runtime("selector", exception, selector, offset), 1, ""));
   }
 }
