@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.source.CType;
+import org.farkas.source.ConsoleInput;
 import org.farkas.source.CppEntry;
 import org.farkas.source.SourceModel;
 import org.farkas.testcase.InputObject;
@@ -33,7 +34,8 @@ final class CppObjects {
     this.inputs = inputs;
     this.source = source;
     for (InputObject each : inputs.layout().objects()) {
-      if (each.origin() instanceof InputObject.Global) {
+      if (each.origin() instanceof InputObject.Global global
+          && !ConsoleInput.owns(global.irName())) {
         variable(each);
       }
     }

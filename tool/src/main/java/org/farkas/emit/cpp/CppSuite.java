@@ -82,7 +82,11 @@ public record CppSuite(
         #undef main
 
         """
-            .formatted(includes, include));
+            .formatted(readsConsole() ? "#include <sstream>\n" + includes : includes, include));
+  }
+
+  private boolean readsConsole() {
+    return tests.stream().anyMatch(each -> !ConsoleText.setUp(each.test()).isEmpty());
   }
 
   private static String quoted(String flag) {

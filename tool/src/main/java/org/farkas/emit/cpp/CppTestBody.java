@@ -57,7 +57,9 @@ public final class CppTestBody {
   }
 
   List<String> lines() {
-    return Stream.concat(objects.setUp().stream(), lines.stream()).toList();
+    return Stream.of(ConsoleText.setUp(test), objects.setUp(), lines)
+        .flatMap(List::stream)
+        .toList();
   }
 
   private void write(ObjectValue returned) {

@@ -1,0 +1,92 @@
+package org.farkas.emit.cpp;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.farkas.emit.request.EmissionTest;
+import org.farkas.source.ConsoleInput;
+import org.farkas.testcase.InputObject;
+import org.farkas.testcase.ObjectValue;
+import org.jspecify.annotations.NullMarked;
+
+/** The text that a test gives to {@code std::cin}. Kinds and outcomes are those of input.cpp. */
+@NullMarked
+final class ConsoleText {
+  private static final int MOST_EXTRACTIONS = 16;
+  private static final int KIND_FACTOR = 16;
+
+  private enum Kind {
+    SIGNED,
+    UNSIGNED,
+    FLOAT,
+    DOUBLE,
+    CHARACTER,
+    WORD
+  }
+
+  private ConsoleText() {}
+
+  /** The statements that feed the stream; none if the run has read nothing. */
+  static List<String> setUp(EmissionTest test) {
+    Map<String, ObjectValue> after = new HashMap<>();
+    for (InputObject each : test.inputs().layout().objects()) {
+      if (each.origin() instanceof InputObject.Global global) {
+        after.put(global.irName(), test.run().after().get(each.id()));
+      }
+    }
+    ObjectValue values = after.get(ConsoleInput.VALUES);
+    ObjectValue forms = after.get(ConsoleInput.FORMS);
+    int count = forms == null ? 0 : forms.bytes()[MOST_EXTRACTIONS];
+    if (values == null || forms == null || count < 1 || count > MOST_EXTRACTIONS) {
+      return List.of();
+    }
+    StringBuilder text = new StringBuilder();
+    for (int i = 0; i < count; i++) {
+      int form = Byte.toUnsignedInt(forms.bytes()[i]);
+      Kind kind = Kind.values()[form / KIND_FACTOR % Kind.values().length];
+      text.append(token(kind, form % KIND_FACTOR, values.bits((long) i * Long.SIZE, Long.SIZE)));
+    }
+    String literal =
+        text.chars().mapToObj(ConsoleText::escaped).collect(Collectors.joining("", "\"", "\""));
+    return List.of(
+        "static std::stringbuf console(%s);"
+            .formatted(
+                text.indexOf("\0") < 0
+                    ? literal
+                    : "std::string(%s, %d)".formatted(literal, text.length())),
+        "std::cin.rdbuf(&console);");
+  }
+
+  private static String token(Kind kind, int outcome, long bits) {
+    String huge = kind == Kind.FLOAT || kind == Kind.DOUBLE ? "1e999" : "9".repeat(20);
+    String end = outcome % 2 == 0 ? "" : "\n";
+    return switch (outcome) {
+      case 0 -> value(kind, bits) + "\n";
+      case 1 -> value(kind, bits);
+      case 3, 4 -> "-" + end;
+      case 5, 6 -> huge + end;
+      case 7, 8 -> "-" + huge + end;
+      default -> "";
+    };
+  }
+
+  private static String value(Kind kind, long bits) {
+    return switch (kind) {
+      case SIGNED -> Long.toString(bits);
+      case UNSIGNED -> Long.toUnsignedString(bits);
+      case FLOAT -> Float.toString(Float.intBitsToFloat((int) bits));
+      case DOUBLE -> Double.toString(Double.longBitsToDouble(bits));
+      case CHARACTER, WORD ->
+          (char) (bits & 0xff) + (bits >>> Byte.SIZE == 0 ? "" : value(kind, bits >>> Byte.SIZE));
+    };
+  }
+
+  private static String escaped(int character) {
+    if (character == '\n') {
+      return "\\n";
+    }
+    boolean plain = character >= ' ' && character <= '~' && "\"\\?".indexOf(character) < 0;
+    return plain ? Character.toString(character) : "\\%03o".formatted(character);
+  }
+}
