@@ -1,6 +1,7 @@
 package org.farkas.frontend.clang.lowering;
 
 import static org.bytedeco.llvm.global.LLVM.LLVMAliasGetAliasee;
+import static org.bytedeco.llvm.global.LLVM.LLVMAtomicOrderingNotAtomic;
 import static org.bytedeco.llvm.global.LLVM.LLVMGetCalledValue;
 import static org.bytedeco.llvm.global.LLVM.LLVMGetFirstGlobalAlias;
 import static org.bytedeco.llvm.global.LLVM.LLVMGetNamedFunction;
@@ -9,10 +10,12 @@ import static org.bytedeco.llvm.global.LLVM.LLVMGetNumOperands;
 import static org.bytedeco.llvm.global.LLVM.LLVMGetOperand;
 import static org.bytedeco.llvm.global.LLVM.LLVMIsAFunction;
 import static org.bytedeco.llvm.global.LLVM.LLVMIsDeclaration;
+import static org.bytedeco.llvm.global.LLVM.LLVMLoad;
 import static org.bytedeco.llvm.global.LLVM.LLVMRemoveCallSiteEnumAttribute;
 import static org.bytedeco.llvm.global.LLVM.LLVMRemoveEnumAttributeAtIndex;
 import static org.bytedeco.llvm.global.LLVM.LLVMReplaceAllUsesWith;
 import static org.bytedeco.llvm.global.LLVM.LLVMSetOperand;
+import static org.bytedeco.llvm.global.LLVM.LLVMSetOrdering;
 import static org.farkas.frontend.clang.lowering.ModuleEditor.FUNCTION;
 import static org.farkas.frontend.clang.lowering.ModuleEditor.RUNTIME;
 import static org.farkas.frontend.clang.lowering.ModuleEditor.attribute;
@@ -20,6 +23,7 @@ import static org.farkas.frontend.clang.lowering.ModuleEditor.callsOf;
 import static org.farkas.frontend.clang.lowering.ModuleEditor.chain;
 import static org.farkas.frontend.clang.lowering.ModuleEditor.exists;
 import static org.farkas.frontend.clang.lowering.ModuleEditor.instructions;
+import static org.farkas.frontend.clang.lowering.ModuleEditor.is;
 import static org.farkas.frontend.clang.lowering.ModuleEditor.isCall;
 import static org.farkas.frontend.clang.lowering.ModuleEditor.name;
 import static org.farkas.frontend.clang.lowering.ModuleEditor.replace;
@@ -165,10 +169,14 @@ public final class CppLowering {
     }
     LLVMRemoveEnumAttributeAtIndex(function, FUNCTION, attribute("noreturn"));
     RESULT_PROMISES.forEach(each -> LLVMRemoveEnumAttributeAtIndex(function, 0, attribute(each)));
-    for (LLVMValueRef call : instructions(function)) {
-      if (isCall(call) && !isModelled(LLVMGetCalledValue(call))) {
-        LLVMRemoveCallSiteEnumAttribute(call, FUNCTION, attribute("noreturn"));
-        RESULT_PROMISES.forEach(each -> LLVMRemoveCallSiteEnumAttribute(call, 0, attribute(each)));
+    for (LLVMValueRef instruction : instructions(function)) {
+      if (is(instruction, LLVMLoad) && name(LLVMGetOperand(instruction, 0)).startsWith("_ZGV")) {
+        LLVMSetOrdering(instruction, LLVMAtomicOrderingNotAtomic); // the guard of a static local
+      }
+      if (isCall(instruction) && !isModelled(LLVMGetCalledValue(instruction))) {
+        LLVMRemoveCallSiteEnumAttribute(instruction, FUNCTION, attribute("noreturn"));
+        RESULT_PROMISES.forEach(
+            each -> LLVMRemoveCallSiteEnumAttribute(instruction, 0, attribute(each)));
       }
     }
   }

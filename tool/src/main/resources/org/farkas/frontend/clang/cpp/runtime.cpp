@@ -68,6 +68,7 @@ struct __farkas_exception {
   /* Of the base that the handler gets; negative if it gets the pointer that was thrown. */
   int offset;
   bool rethrown;
+  bool released;
 };
 static __farkas_exception __farkas_cxx_exceptions[8];
 static unsigned __farkas_cxx_allocated;
@@ -109,9 +110,15 @@ void *__farkas_cxx___cxa_allocate_exception(__SIZE_TYPE__ size) {
   if (size > 224 || __farkas_cxx_allocated >= 8) {
     __farkas_many_exceptions(nullptr);
   }
+  __farkas_cxx_exceptions[__farkas_cxx_allocated].released = false;
   return &__farkas_cxx_exceptions[__farkas_cxx_allocated++];
 }
-void __farkas_cxx___cxa_free_exception(void *) {}
+void __farkas_cxx___cxa_free_exception(__farkas_exception *exception) {
+  exception->released = true;
+  while (__farkas_cxx_allocated && __farkas_cxx_exceptions[__farkas_cxx_allocated - 1].released) {
+    __farkas_cxx_allocated--;
+  }
+}
 void *__farkas_cxx___cxa_get_exception_ptr(__farkas_exception *exception) {
   return exception->offset < 0 ? *(void **)exception : exception->object + exception->offset;
 }
@@ -130,8 +137,8 @@ void __farkas_cxx___cxa_end_catch() {
     if (!exception->rethrown && exception->destroy) {
       exception->destroy(exception);
     }
-    if (!exception->rethrown && exception + 1 == __farkas_cxx_exceptions + __farkas_cxx_allocated) {
-      __farkas_cxx_allocated--;
+    if (!exception->rethrown) {
+      __farkas_cxx___cxa_free_exception(exception);
     }
   }
 }

@@ -1,0 +1,174 @@
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.farkas.report.json.ResultReader;
+import org.jspecify.annotations.NullMarked;
+
+/** Measures the figures of {@code docs/cpp-figures.md}. Run through {@code benchmarks/cpp}. */
+@NullMarked
+public final class CppFigures {
+  private static final double LIMIT_SECONDS = 30;
+
+  private final Path root;
+  private final Path scratch;
+  private final StringBuilder text = new StringBuilder();
+  private List<String> only = List.of();
+  private int hierarchies = 200;
+  private boolean write;
+  private boolean missed;
+
+  private record Generation(Path folder, JsonNode result, double seconds) {
+    int targets(String kind) {
+      return result.required("targets").required(kind).asInt();
+    }
+
+    /** The targets with a verdict, as expected.json names them. */
+    Set<String> named(String verdict) {
+      Set<String> names = new TreeSet<>();
+      for (JsonNode item : result.required("items")) {
+        if (item.required("verdict").asText().equals(verdict)) {
+          names.add(item.required("text").asText() + " " + item.required("outcome").asText());
+        }
+      }
+      return names;
+    }
+  }
+
+  private CppFigures(String[] arguments) throws IOException {
+    root = Path.of(arguments[0]).toAbsolutePath();
+    Iterator<String> rest = List.of(arguments).listIterator(1);
+    while (rest.hasNext()) {
+      String option = rest.next();
+      switch (option) {
+        case "--only" -> only = List.of(rest.next().split(",", -1));
+        case "--hierarchies" -> hierarchies = Integer.parseInt(rest.next());
+        case "--write" -> write = true;
+        default -> throw new IllegalArgumentException("unknown option " + option);
+      }
+    }
+    scratch = Files.createTempDirectory("farkas-cpp");
+  }
+
+  public static void main(String[] arguments) throws Exception {
+    Locale.setDefault(Locale.ROOT);
+    CppFigures figures = new CppFigures(arguments);
+    figures.run();
+    System.exit(figures.missed ? 1 : 0);
+  }
+
+  private void run() throws Exception {
+    JsonNode expected =
+        new ObjectMapper().readTree(root.resolve("benchmarks/classes/expected.json").toFile());
+    text.append(
+        "By `benchmarks/cpp` on %s, %d processors (%s).%n"
+            .formatted(
+                LocalDate.now(ZoneOffset.UTC),
+                Runtime.getRuntime().availableProcessors(),
+                System.getProperty("os.arch")));
+    table("The five programs of the thesis:", expected.required("thesis"), true);
+    table("The twelve own subjects:", expected.required("own"), false);
+    differential();
+    System.out.println(text);
+    if (write) {
+      Results.writeSectionOf(root.resolve("docs/cpp-figures.md"), "cpp", text.toString());
+    }
+  }
+
+  private void table(String title, JsonNode subjects, boolean trees) throws Exception {
+    text.append("\n").append(title).append("\n\n");
+    Results.header(
+        text,
+        "subject | targets | covered | infeasible | open | as expected | certificates | seconds"
+            + (trees ? " | covered by `trees`" : ""));
+    for (JsonNode subject : subjects) {
+      String name = subject.required("file").asText().replace(".cpp", "");
+      if (only.isEmpty() || only.contains(name)) {
+        Results.row(text, measure(name, subject, trees).toArray());
+      }
+    }
+  }
+
+  private List<Object> measure(String name, JsonNode subject, boolean trees) throws Exception {
+    Generation run = generate(subject, "portfolio");
+    Set<String> infeasible = new TreeSet<>();
+    subject.required("infeasible").forEach(each -> infeasible.add(each.asText()));
+    boolean right = run.targets("open") == 0 && run.named("infeasible").equals(infeasible);
+    boolean proofs = run.targets("infeasible") > 0;
+    boolean certified = !proofs || farkas(List.of("certify", run.folder().toString())).exit() == 0;
+    missed |= !right || !certified || run.seconds() > LIMIT_SECONDS;
+    List<Object> cells = new ArrayList<>(List.of(name));
+    Stream.of("total", "covered", "infeasible", "open").map(run::targets).forEach(cells::add);
+    cells.add(right ? "yes" : "no");
+    cells.add(!proofs ? "-" : certified ? "confirmed" : "not confirmed");
+    cells.add(run.seconds());
+    if (trees) {
+      int covered = generate(subject, "trees").targets("covered");
+      missed |= covered != run.targets("total") - infeasible.size();
+      cells.add(covered);
+    }
+    return cells;
+  }
+
+  private Generation generate(JsonNode subject, String strategy) throws Exception {
+    Path out = Files.createTempDirectory(scratch, "out");
+    Measured run =
+        farkas(
+            List.of(
+                "generate",
+                root.resolve("benchmarks/classes")
+                    .resolve(subject.required("file").asText())
+                    .toString(),
+                "--function=" + subject.required("function").asText(),
+                "--scope=" + subject.path("scope").asText("static"),
+                "--criterion=branch",
+                "--strategy=" + strategy,
+                "--out=" + out));
+    if (run.exit() > 1) {
+      throw new IOException("%s: exit code %d: %s".formatted(subject, run.exit(), run.output()));
+    }
+    try (Stream<Path> files = Files.walk(out)) {
+      Path result = files.filter(each -> each.endsWith("result.json")).findFirst().orElseThrow();
+      return new Generation(out, ResultReader.tree(result), run.seconds());
+    }
+  }
+
+  private Measured farkas(List<String> arguments) throws Exception {
+    return Measured.timed(
+        Stream.concat(Stream.of(root.resolve("farkas").toString()), arguments.stream()).toList(),
+        scratch);
+  }
+
+  /** The oracle is part of the tests; it runs from its source. */
+  private void differential() throws Exception {
+    List<String> command =
+        new ArrayList<>(
+            List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+    command.addAll(
+        List.of(
+            "--enable-native-access=ALL-UNNAMED",
+            "-Dorg.bytedeco.javacpp.nopointergc=true",
+            "-cp",
+            System.getProperty("java.class.path"),
+            root.resolve("tool/src/test/java/org/farkas/oracle/CppDifferential.java").toString(),
+            Integer.toString(hierarchies),
+            scratch.toString()));
+    Measured run = Measured.timed(command, scratch).decided();
+    System.err.print(run.output());
+    long differences = run.output().lines().filter(each -> each.startsWith("difference: ")).count();
+    missed |= differences > 0;
+    text.append(
+        "%nThe differential oracle finds %d differences on %d hierarchies.%n"
+            .formatted(differences, hierarchies));
+  }
+}
