@@ -45,8 +45,11 @@ public final class CppLowering {
   /** A call of a function with this prefix is unsupported; the rest of the name is the reason. */
   public static final String UNSUPPORTED = "__farkas_unsupported:";
 
-  private static final String WITH_MESSAGE =
-      "_ZNK?St\\d+((logic|runtime|domain|length|range|overflow|underflow)_error|invalid_argument|out_of_range)";
+  /** The standard exceptions that have a message, as parts of symbols. */
+  static final String ERRORS =
+      "St\\d+((logic|runtime|domain|length|range|overflow|underflow)_error|invalid_argument|out_of_range)";
+
+  private static final String WITH_MESSAGE = "_ZNK?" + ERRORS;
 
   private static final String WITHOUT_MESSAGE =
       "_ZNSt\\d+(exception|bad_alloc|bad_array_new_length|bad_cast)";

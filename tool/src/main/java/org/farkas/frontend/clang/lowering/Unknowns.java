@@ -164,7 +164,7 @@ final class Unknowns {
     LLVMValueRef model =
         LLVMGetNamedGlobal(
             editor.module,
-            RUNTIME + (name.matches("_ZTVSt\\d+\\w+_error") ? "message_table" : name));
+            RUNTIME + (name.matches("_ZTV" + CppLowering.ERRORS) ? "message_table" : name));
     if (name.startsWith("_Z") && exists(model)) {
       LLVMReplaceAllUsesWith(global, model);
     } else if (!name.matches("__dso_handle|_ZSt7nothrow")) {
