@@ -90,7 +90,7 @@ record Configured(GenerateOptions options, FunctionSections sections) {
       ConfigurationFile file, Session session, ParseResult given, List<String> own, Path source) {
     Reading reading = new Reading(file, session, said(given), own);
     List<ConfigurationFile.Entry> general = file.entries(source);
-    GenerateOptions options = reading.options(general);
+    GenerateOptions options = reading.command(general).options(source);
     if (options.functions().isEmpty() && !options.all()) {
       options = options.withFunctions(List.copyOf(file.functions(source).keySet()));
     }
@@ -102,7 +102,7 @@ record Configured(GenerateOptions options, FunctionSections sections) {
         .forEach(
             (function, entries) -> {
               List<ConfigurationFile.Entry> all = ConfigurationFile.merged(general, entries);
-              byFunction.put(function, reading.options(all));
+              byFunction.put(function, reading.command(all).options(source));
               places.put(function, file.placeOf(source, function));
               claims.addAll(reading.claims(entries, Optional.of(function)));
             });
@@ -177,10 +177,6 @@ record Configured(GenerateOptions options, FunctionSections sections) {
       Session session,
       List<ConfigurationFile.Entry> said,
       List<String> own) {
-    GenerateOptions options(List<ConfigurationFile.Entry> entries) {
-      return command(entries).options();
-    }
-
     GenerateCommand command(List<ConfigurationFile.Entry> entries) {
       List<ConfigurationFile.Entry> left = ConfigurationFile.left(entries, said);
       try {

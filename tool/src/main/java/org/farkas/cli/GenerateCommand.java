@@ -21,8 +21,10 @@ import org.farkas.base.DiagnosticException;
 import org.farkas.criteria.Criterion;
 import org.farkas.criteria.ProbeCriterion;
 import org.farkas.criteria.Scope;
+import org.farkas.emit.frameworks.PlainCpp;
 import org.farkas.emit.frameworks.SuiteFormat;
 import org.farkas.emit.frameworks.TestComp;
+import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.GenerateJob;
 import org.farkas.job.ResultWriter;
@@ -133,11 +135,11 @@ final class GenerateCommand implements Callable<ExitStatus> {
   @Option(
       names = "--framework",
       paramLabel = "NAME",
-      defaultValue = "plain",
       description =
           "C test framework: plain (default, needs none), cmocka, check, unity (also Ceedling),"
-              + " googletest, cpputest or test-comp.")
-  String framework = "plain";
+              + " googletest, cpputest or test-comp. C++: googletest (default if installed) or"
+              + " plain.")
+  String framework = "";
 
   @Mixin FormatArguments reports = new FormatArguments();
 
@@ -254,6 +256,11 @@ final class GenerateCommand implements Callable<ExitStatus> {
   }
 
   GenerateOptions options() {
+    return options(file.path());
+  }
+
+  /** The options for a file of the project, or for the file that the command names. */
+  GenerateOptions options(Path tested) {
     if (all && !functions.isEmpty()) {
       throw DiagnosticException.user(
           "bad-option", "--all and --function cannot be used together", "use only one of them");
@@ -298,7 +305,7 @@ final class GenerateCommand implements Callable<ExitStatus> {
         folder,
         force,
         paths.parse(criterion(), strategy.name),
-        format(),
+        formatOf(tested),
         new GenerateOptions.Contract(
             precondition.isEmpty() ? Optional.empty() : Optional.of(precondition),
             seeds(),
@@ -365,7 +372,7 @@ final class GenerateCommand implements Callable<ExitStatus> {
 
   private Optional<SuiteFormat> format() {
     Optional<SuiteFormat> found = SuiteFormat.named(framework);
-    if (found.isEmpty() && !framework.equals("plain")) {
+    if (found.isEmpty() && !framework.matches("plain|")) {
       String known =
           SuiteFormat.all().stream().map(SuiteFormat::name).collect(Collectors.joining(", "));
       throw DiagnosticException.user(
@@ -374,6 +381,13 @@ final class GenerateCommand implements Callable<ExitStatus> {
           "the choices are plain, " + known);
     }
     return found;
+  }
+
+  /** C++ suites are plain only on request. */
+  private Optional<SuiteFormat> formatOf(Path file) {
+    return framework.equals("plain") && ClangFrontEnd.isCpp(file)
+        ? Optional.of(new PlainCpp())
+        : format();
   }
 
   private Scope scope() {

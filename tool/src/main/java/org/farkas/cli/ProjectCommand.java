@@ -170,7 +170,7 @@ final class ProjectCommand {
     Configured configured =
         configuration
             .map(each -> Configured.of(each, session, given, session.ownArguments(), file))
-            .orElseGet(() -> new Configured(command.options(), FunctionSections.NONE));
+            .orElseGet(() -> new Configured(command.options(file), FunctionSections.NONE));
     GenerateOptions options = checked(configured.options());
     configured
         .sections()

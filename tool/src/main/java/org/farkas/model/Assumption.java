@@ -120,6 +120,8 @@ public record Assumption(
     VOLATILE,
     /** What the world around the program does. */
     ENVIRONMENT,
+    /** Which classes an object of C++ may have. */
+    OBJECTS,
     /** That a function of the user's does not return 0 for the inputs. */
     PRECONDITION,
     /**

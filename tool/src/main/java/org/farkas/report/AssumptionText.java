@@ -28,6 +28,7 @@ public final class AssumptionText {
               "no undefined behaviour: before the target is reached",
               "no undefined behaviour before the target"),
           rule("data model of (.*)", "$1"),
+          rule("objects of (.*?): (.*)", "`$1` is $2"),
           rule("effective types: .*", "strict aliasing (C11 6.5p7)"),
           rule(
               "stub effects of (.*): a call changes .*",

@@ -62,6 +62,7 @@ public record Report(
    * @param calls how often a test may call the function
    * @param volatileReads how many reads of volatile objects have values of their own in a run
    * @param missingProtection only if uncontained runs are allowed: what the container lacks
+   * @param names by identifier, the qualified names of C++ functions
    */
   public record Header(
       String toolVersion,
@@ -76,7 +77,13 @@ public record Report(
       int calls,
       int volatileReads,
       Optional<List<String>> missingProtection,
-      Optional<String> targetModel) {
+      Optional<String> targetModel,
+      Map<String, String> names) {
+    /** A function's name for readers. */
+    public String shown(String name) {
+      return names.getOrDefault(name, name);
+    }
+
     /** The header of code for this machine, which needs no model of an embedded target. */
     public Header(
         String toolVersion,
@@ -104,7 +111,8 @@ public record Report(
           calls,
           volatileReads,
           missingProtection,
-          Optional.empty());
+          Optional.empty(),
+          Map.of());
     }
   }
 

@@ -22,6 +22,10 @@ public record CppFunction(
     boolean helper,
     Optional<CppEntry> entry,
     String obstacle) {
+  public CppFunction with(CppEntry other) {
+    return new CppFunction(qualifiedName, signature, symbol, helper, Optional.of(other), obstacle);
+  }
+
   /** The same function without an entry. */
   public CppFunction refused(String reason) {
     return new CppFunction(qualifiedName, signature, symbol, helper, Optional.empty(), reason);

@@ -76,6 +76,11 @@ public record FunctionInfo(
     return cpp.filter(CppFunction::helper).isPresent();
   }
 
+  /** False for a C++ function without an entry. */
+  public boolean callable() {
+    return cpp.filter(each -> each.entry().isEmpty()).isEmpty();
+  }
+
   /** A function that is not inline, and has one name. */
   public FunctionInfo(
       String name,

@@ -2,10 +2,13 @@ package org.farkas.source;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.farkas.model.Condition;
 import org.farkas.model.Decision;
@@ -101,6 +104,32 @@ public record SourceModel(
   /** Whether the file is C++. */
   public boolean isCpp() {
     return !functions.isEmpty() && functions.getFirst().cpp().isPresent();
+  }
+
+  /** The language, as results name it. */
+  public String language() {
+    return isCpp() ? "c++" : "c";
+  }
+
+  /** A function's name for readers: in C++ the qualified one, with the signature of an overload. */
+  public String shownName(String name) {
+    return function(name)
+        .map(
+            own ->
+                functions.stream()
+                            .filter(it -> it.qualifiedName().equals(own.qualifiedName()))
+                            .count()
+                        > 1
+                    ? own.signature()
+                    : own.qualifiedName())
+        .orElse(name);
+  }
+
+  /** The {@link #shownName names for readers} of some C++ functions; empty for C. */
+  public Map<String, String> shownNames(Collection<String> names) {
+    Map<String, String> shown = new TreeMap<>();
+    names.stream().filter(_ -> isCpp()).forEach(name -> shown.put(name, shownName(name)));
+    return shown;
   }
 
   /** Whether the file itself defines the function of this IR name. */

@@ -46,6 +46,7 @@ import org.farkas.cfg.CallGraph;
 import org.farkas.cfg.PointerNumbers;
 import org.farkas.criteria.Criterion;
 import org.farkas.criteria.Target;
+import org.farkas.emit.frameworks.PlainCpp;
 import org.farkas.emit.frameworks.SuiteFormat;
 import org.farkas.emit.frameworks.TestComp;
 import org.farkas.emit.frameworks.TestFramework;
@@ -425,7 +426,7 @@ public final class ClangEngine implements UnitEngine {
       SuiteOrder order = SuiteOrder.of(delivery, program);
       Delivered programs =
           source().isCpp()
-              ? cppProgram(order, delivery.options())
+              ? cppProgram(order, delivery.options()).delivered()
               : programs(order, delivery.options()).delivered();
       files.add(inputs(delivery, programs.remarks()));
       files.addAll(programs.files());
@@ -439,10 +440,13 @@ public final class ClangEngine implements UnitEngine {
     }
   }
 
-  private Delivered cppProgram(SuiteOrder order, GenerateOptions options) {
-    boolean stateful = !unit(order.function(), options.shapes()).variables().isEmpty();
-    return new CppDelivery(program, scratch.path())
-        .deliver(order, stateful, options.format().isPresent());
+  /** The same as {@link #programs} for C++. */
+  public CppDelivery.Result cppProgram(SuiteOrder order, GenerateOptions options) {
+    boolean stateful =
+        order.functions().stream()
+            .anyMatch(each -> !unit(each, options.shapes()).variables().isEmpty());
+    return new CppDelivery(program, this::calls, scratch.path())
+        .deliver(order, stateful, options.format().filter(CppDelivery::supports));
   }
 
   @Override
@@ -457,6 +461,7 @@ public final class ClangEngine implements UnitEngine {
   private SuiteOutput output(SuiteFormat format, Criterion criterion) {
     return switch (format) {
       case TestFramework framework -> suite(framework);
+      case PlainCpp _ -> throw new IllegalArgumentException("not a format of C");
       case TestComp testComp -> new TestCompSuite(testComp, criterion.name());
     };
   }

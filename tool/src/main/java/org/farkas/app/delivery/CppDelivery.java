@@ -6,6 +6,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.app.FlagPaths;
@@ -15,6 +18,7 @@ import org.farkas.base.DiagnosticException;
 import org.farkas.criteria.SuitePlan;
 import org.farkas.emit.cpp.CppSuite;
 import org.farkas.emit.cpp.CppTestBody;
+import org.farkas.emit.frameworks.PlainCpp;
 import org.farkas.emit.frameworks.SuiteFormat;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.frontend.clang.Program;
@@ -25,34 +29,62 @@ import org.farkas.job.output.OutputFile;
 import org.farkas.replay.build.NativeBuild;
 import org.farkas.replay.trial.CppTrial;
 import org.farkas.report.Remark;
+import org.farkas.source.CppDoubles;
 import org.farkas.source.FunctionInfo;
+import org.farkas.testcase.InputVector;
+import org.farkas.testcase.ObservedCall;
 import org.jspecify.annotations.NullMarked;
 
-/** Turns the planned suite of a C++ function into a test program that has been tried. */
+/**
+ * Turns the planned suite of a C++ function or file into a test program that has been tried.
+ *
+ * @param observer tells what the stubs are given in a run
+ */
 @NullMarked
-public record CppDelivery(Program program, Path scratch) {
+public record CppDelivery(
+    Program program, Function<InputVector, List<ObservedCall>> observer, Path scratch) {
   private static final String GOOGLE_TEST = "googletest";
+  private static final Pattern WARNING = Pattern.compile("warning: .*\\[(-W[\\w+-]+)=?]$");
+
+  /**
+   * A suite, and how it is built.
+   *
+   * @param flags for the compiler, as seen from the suite's folder
+   * @param libraries for the linker
+   */
+  public record Result(Delivered delivered, List<String> flags, List<String> libraries) {}
+
+  /** Whether there are C++ suites in a format. */
+  public static boolean supports(SuiteFormat format) {
+    return format instanceof PlainCpp || format.name().equals(GOOGLE_TEST);
+  }
 
   /** Refuses a format that has no C++ suites. */
   public static void requireSupported(Optional<SuiteFormat> format) {
-    if (format.filter(each -> !each.name().equals(GOOGLE_TEST)).isPresent()) {
+    if (format.filter(each -> !supports(each)).isPresent()) {
       throw ClangFlags.notForCpp(
           "suites for %s are not supported for C++".formatted(format.get().name()),
-          "remove the option: the suite is for GoogleTest if that is installed, else plain C++");
+          "use --framework googletest or --framework plain");
     }
   }
 
   /**
-   * The program, for GoogleTest if that works here. Tests that do not pass are left out.
+   * The program. Tests that do not pass are left out.
    *
-   * @param stateful whether the function uses variables that outlive a test
-   * @param required whether the user has asked for GoogleTest
+   * @param stateful whether the functions use variables that outlive a test
+   * @param format empty for GoogleTest if that works here, else plain C++
    */
-  public Delivered deliver(SuiteOrder order, boolean stateful, boolean required) {
+  public Result deliver(SuiteOrder order, boolean stateful, Optional<SuiteFormat> format) {
+    CppDoubles doubles = needed();
     Map<String, String> leftOut = new HashMap<>();
     List<CppTestBody> tests = new ArrayList<>();
     for (EmissionTest each : order.tests()) {
-      CppTestBody body = new CppTestBody(each, program.source());
+      boolean calls = each.finding().isEmpty() && !each.run().stubCalls().isEmpty();
+      CppTestBody body =
+          new CppTestBody(
+              calls ? each.observing(observer.apply(each.inputs())) : each,
+              program.source(),
+              doubles.stubs());
       body.obstacle()
           .ifPresentOrElse(reason -> leftOut.put(each.id(), reason), () -> tests.add(body));
     }
@@ -61,50 +93,82 @@ public record CppDelivery(Program program, Path scratch) {
     flags.addAll(BuildSettings.SEMANTICS_FLAGS);
     CppTrial trial =
         new CppTrial(program.clangExecutable(), order.folder(), flags, List.of(), scratch);
-    String include =
-        order.folder().relativize(program.originalFile().toAbsolutePath().normalize()).toString();
-    FunctionInfo function = program.source().function(order.function()).orElseThrow();
+    List<String> quiet = new ArrayList<>();
     while (!tests.isEmpty()) {
       CppSuite suite =
           new CppSuite(
-              function,
-              include,
+              new CppSuite.Subject(order.unit(), title(order), stateful),
+              order
+                  .folder()
+                  .relativize(program.originalFile().toAbsolutePath().normalize())
+                  .toString(),
               Stream.concat(flags.stream(), trial.linkFlags().stream()).toList(),
-              stateful,
+              doubles,
+              List.copyOf(quiet),
               List.copyOf(tests));
       CppTrial.Result result = trial.plain(suite.plain());
-      if (trial.linkFlags().isEmpty()
-          && !NativeBuild.undefined(result.problem().orElse("")).isEmpty()) {
+      String problem = result.problem().orElse("");
+      Matcher warning = WARNING.matcher(problem);
+      if (trial.linkFlags().isEmpty() && !NativeBuild.undefined(problem).isEmpty()) {
         trial =
             new CppTrial(
                 trial.clang(), trial.folder(), flags, CppTrial.WITHOUT_OTHER_FILES, scratch);
-        continue;
+      } else if (warning.find() && !quiet.contains(warning.group(1))) {
+        quiet.add(warning.group(1));
+      } else if (!problem.isEmpty()) {
+        throw notWritten(problem);
+      } else if (result.failed().isEmpty()) {
+        return written(order.plan(), suite, trial, format, leftOut);
+      } else {
+        List<CppTestBody> failed =
+            IntStream.range(0, tests.size())
+                .filter(i -> result.failed().contains(i + 1))
+                .mapToObj(tests::get)
+                .toList();
+        failed.forEach(
+            each -> leftOut.put(each.test().id(), "its results differ between compilers or runs"));
+        tests.removeAll(failed);
       }
-      if (result.problem().isPresent()) {
-        throw notWritten(result.problem().get());
-      }
-      List<CppTestBody> failed =
-          IntStream.range(0, tests.size())
-              .filter(i -> result.failed().contains(i + 1))
-              .mapToObj(tests::get)
-              .toList();
-      if (failed.isEmpty()) {
-        return delivered(order.plan(), List.of(file(suite, trial, required)), leftOut);
-      }
-      failed.forEach(
-          each -> leftOut.put(each.test().id(), "its results differ between compilers or runs"));
-      tests.removeAll(failed);
     }
-    return delivered(order.plan(), List.of(), leftOut);
+    return new Result(delivered(order.plan(), List.of(), leftOut), flags, List.of());
   }
 
-  private static OutputFile file(CppSuite suite, CppTrial trial, boolean required) {
-    Optional<String> problem = trial.googleTest(suite.googleTest());
-    if (problem.isPresent() && required) {
+  private String title(SuiteOrder order) {
+    return program
+        .source()
+        .function(order.function())
+        .map(FunctionInfo::signature)
+        .orElse(String.valueOf(program.originalFile().getFileName()));
+  }
+
+  /** The doubles that the compiled file uses. */
+  private CppDoubles needed() {
+    CppDoubles all = program.doubles();
+    return new CppDoubles(
+        all.declarations(),
+        all.stubs().stream()
+            .filter(each -> program.module().functions().containsKey(each.symbol()))
+            .toList(),
+        all.variables());
+  }
+
+  private static Result written(
+      SuitePlan plan,
+      CppSuite suite,
+      CppTrial trial,
+      Optional<SuiteFormat> format,
+      Map<String, String> leftOut) {
+    boolean plain = format.filter(PlainCpp.class::isInstance).isPresent();
+    Optional<String> problem = plain ? Optional.empty() : trial.googleTest(suite.googleTest());
+    if (problem.isPresent() && format.isPresent()) {
       throw notWritten(problem.get());
     }
-    return OutputFile.text(
-        "tests/" + suite.name(), problem.isEmpty() ? suite.googleTest() : suite.plain(), true);
+    plain |= problem.isPresent();
+    OutputFile file =
+        OutputFile.text("tests/" + suite.name(), plain ? suite.plain() : suite.googleTest(), true);
+    List<String> libraries = new ArrayList<>(plain ? List.of() : CppTrial.GOOGLE_TEST);
+    libraries.addAll(trial.linkFlags());
+    return new Result(delivered(plan, List.of(file), leftOut), trial.flags(), libraries);
   }
 
   private static DiagnosticException notWritten(String problem) {

@@ -2,6 +2,7 @@ package org.farkas.app.generate;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.farkas.app.GenerateOptions;
@@ -135,7 +136,8 @@ final class PathsUnit implements UnitOutcome {
         1,
         0,
         engine.missingProtection(),
-        engine.source().dataModel().ofTarget());
+        engine.source().dataModel().ofTarget(),
+        Map.of());
   }
 
   @Override

@@ -1,6 +1,7 @@
 package org.farkas.app.generate;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -142,9 +143,11 @@ final class TargetsUnit implements UnitOutcome {
 
   @Override
   public Report.Header header() {
+    Set<String> functions = new HashSet<>(Set.of(unit.function()));
+    unit.ledger().targets().forEach(each -> functions.add(each.function()));
     return new Report.Header(
         Version.text(),
-        UnitEngine.LANGUAGE,
+        engine.source().language(),
         options.file().toString(),
         engine.sourceHash(),
         unit.function(),
@@ -155,7 +158,8 @@ final class TargetsUnit implements UnitOutcome {
         options.source().calls().asked(unit.function()),
         engine.volatileReads(unit.function()),
         engine.missingProtection(),
-        engine.source().dataModel().ofTarget());
+        engine.source().dataModel().ofTarget(),
+        engine.source().shownNames(functions));
   }
 
   @Override

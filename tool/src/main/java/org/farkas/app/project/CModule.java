@@ -10,12 +10,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.farkas.app.GenerateOptions;
 import org.farkas.app.GeneratedFrom;
 import org.farkas.app.SourceRequest;
 import org.farkas.app.c.ClangEngine;
 import org.farkas.app.config.ContractCheck;
 import org.farkas.app.config.SetupCheck;
+import org.farkas.app.delivery.CppDelivery;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.module.ModuleRun;
 import org.farkas.app.project.module.OpenModule;
@@ -24,11 +27,14 @@ import org.farkas.app.project.sources.ProjectSources;
 import org.farkas.app.project.store.ModuleState;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.app.project.store.SuiteBuild;
+import org.farkas.app.search.StaticHelpers;
 import org.farkas.base.ContentHash;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.json.RecordJson;
 import org.farkas.emit.frameworks.SuiteFormat;
+import org.farkas.frontend.clang.ClangFrontEnd;
+import org.farkas.frontend.clang.Program;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.project.Project;
@@ -36,10 +42,11 @@ import org.farkas.report.ModuleReport;
 import org.farkas.report.Outline;
 import org.farkas.report.json.ResultJson;
 import org.farkas.source.FunctionInfo;
-import org.farkas.source.SourceModel;
 import org.jspecify.annotations.NullMarked;
 
-/** One C file of a project: reused if nothing has changed, else opened, searched and written. */
+/**
+ * One C or C++ file of a project: reused if nothing has changed, else opened, searched and written.
+ */
 @NullMarked
 final class CModule implements Project.Source {
   private final CProject project;
@@ -77,7 +84,7 @@ final class CModule implements Project.Source {
     List<String> flags = new ArrayList<>(source.flags());
     flags.addAll(
         ProjectSources.portable(
-            options.general().source().clangFlags(),
+            options.general().source().clangFlags().stream().filter(this::suits).toList(),
             ProjectFiles.real(Path.of("")),
             layout.root()));
     ModuleSource complete = new ModuleSource(source.name(), source.file(), flags);
@@ -94,6 +101,15 @@ final class CModule implements Project.Source {
       time.take(weight(), 0);
       return done(reusable.get().report().reused(), ExitStatus.DECIDED);
     };
+  }
+
+  private boolean isCpp() {
+    return ClangFrontEnd.isCpp(source.file());
+  }
+
+  /** A standard on the command line is for the files of its language. */
+  private boolean suits(String flag) {
+    return !flag.matches("-?-std=.*") || flag.contains("++") == isCpp();
   }
 
   private static Project.Done done(ModuleReport report, ExitStatus status) {
@@ -119,7 +135,8 @@ final class CModule implements Project.Source {
   }
 
   private Project.Opened compile(ModuleSource own, ModuleOptions given, String settings) {
-    Optional<LinkedFiles.Link> link = project.linked.map(linked -> linked.of(own));
+    Optional<LinkedFiles.Link> link =
+        project.linked.filter(_ -> !isCpp()).map(linked -> linked.of(own));
     ModuleSource complete =
         new ModuleSource(
             own.name(),
@@ -132,7 +149,7 @@ final class CModule implements Project.Source {
         Stream.concat(
                 asked.others().stream().map(each -> layout.relative(ProjectFiles.real(each))),
                 link.stream().flatMap(each -> each.files().stream()))
-            .filter(each -> !each.equals(own.file()))
+            .filter(each -> !each.equals(own.file()) && !isCpp())
             .distinct()
             .toList();
     SourceRequest request =
@@ -156,7 +173,7 @@ final class CModule implements Project.Source {
       ModuleState.hashes(inputFiles(engine), layout.root()).forEach(inputs::putIfAbsent);
       Map<String, Boolean> headerFunctions = new HashMap<>();
       List<String> functions =
-          functions(engine.source(), asked.calls().preconditions(), headerFunctions);
+          functions(engine.program(), asked.calls().preconditions(), headerFunctions);
       ModuleOptions options = given.withSource(request);
       new ContractCheck(engine.source(), options.general(), options.sections()).check(functions);
       engine.notes().forEach(project.user::note);
@@ -165,7 +182,7 @@ final class CModule implements Project.Source {
               problem ->
                   project.user.note(
                       problem.diagnostic().message() + ", so these tests call no setup function"));
-      engine.remark(options.general()).ifPresent(project.user::note);
+      remark(engine, options.general()).ifPresent(project.user::note);
       OpenModule module =
           new OpenModule(complete, others, engine, options, functions, layout, project.user);
       return time -> {
@@ -180,6 +197,17 @@ final class CModule implements Project.Source {
       engine.close();
       throw e;
     }
+  }
+
+  /** In a mixed project the framework may be meant for the C files. */
+  private Optional<String> remark(ClangEngine engine, GenerateOptions options) {
+    if (!isCpp()) {
+      return engine.remark(options);
+    }
+    return options
+        .format()
+        .filter(each -> !CppDelivery.supports(each))
+        .map(each -> "%s is C++, so its suite does not use %s".formatted(file(), each.name()));
   }
 
   /** Empty for a file without functions, such as a table or code that a macro turns off. */
@@ -214,9 +242,10 @@ final class CModule implements Project.Source {
    *     it
    */
   private List<String> functions(
-      SourceModel model, Set<String> preconditions, Map<String, Boolean> headerFunctions) {
+      Program program, Set<String> preconditions, Map<String, Boolean> headerFunctions) {
     List<String> functions = new ArrayList<>();
-    for (FunctionInfo each : model.functions()) {
+    Predicate<FunctionInfo> tested = testedHere(program);
+    for (FunctionInfo each : program.source().functions()) {
       if (!each.defined() || each.fromSystemHeader() || preconditions.contains(each.name())) {
         continue;
       }
@@ -224,8 +253,8 @@ final class CModule implements Project.Source {
       // A #line directive may name a file that does not exist.
       if (file.equals(source.file()) || !Files.exists(layout.root().resolve(file))) {
         functions.add(each.name());
-      } else if (project.isOwnHeader(file) && !isSystemHeader(file)) {
-        String key = file + ":" + each.name();
+      } else if (project.isOwnHeader(file) && !isSystemHeader(file) && tested.test(each)) {
+        String key = file + ":" + each.signature();
         boolean claimed = project.headerFunctions.add(key);
         headerFunctions.put(key, claimed);
         if (claimed) {
@@ -234,6 +263,18 @@ final class CModule implements Project.Source {
       }
     }
     return functions;
+  }
+
+  /** Which functions of headers this module could test: in C++, not all that it sees. */
+  private Predicate<FunctionInfo> testedHere(Program program) {
+    if (!isCpp()) {
+      return _ -> true;
+    }
+    StaticHelpers helpers = new StaticHelpers(program);
+    return function ->
+        function.helper()
+            ? helpers.isHelper(function.name())
+            : !project.belongsToOther(Path.of(function.where().file()), source.file());
   }
 
   /** Whether {@code -isystem} names its folder; a cross-compiler's headers are all read alike. */

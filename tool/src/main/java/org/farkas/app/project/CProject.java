@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.farkas.app.project.build.CMakeLists;
 import org.farkas.app.project.build.Makefile;
@@ -21,6 +22,7 @@ import org.farkas.base.Budget;
 import org.farkas.base.Category;
 import org.farkas.base.DiagnosticException;
 import org.farkas.emit.SharedRuntimeStyle;
+import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.Suggestions;
 import org.farkas.job.UserInterface;
@@ -33,7 +35,7 @@ import org.farkas.job.project.ProjectJob;
 import org.farkas.job.project.ProjectOptions;
 import org.jspecify.annotations.NullMarked;
 
-/** A C code base with the user's options, as {@link ProjectJob} takes it. */
+/** A C or C++ code base with the user's options, as {@link ProjectJob} takes it. */
 @NullMarked
 public final class CProject implements Project {
   final ProjectLayout layout;
@@ -82,10 +84,10 @@ public final class CProject implements Project {
       throw DiagnosticException.user(
           "no-sources",
           found.files().isEmpty()
-              ? selection.path() + " has no C files"
-              : "--include and --exclude leave none of the C files of " + selection.path(),
+              ? selection.path() + " has no C or C++ files"
+              : "--include and --exclude leave none of the source files of " + selection.path(),
           found.files().isEmpty()
-              ? "give a compile_commands.json, a folder with C files, or a C file"
+              ? "give a compile_commands.json, a folder with C or C++ files, or such a file"
               : "globs match paths from the project's root, such as "
                   + found.files().getFirst().file());
     }
@@ -100,7 +102,9 @@ public final class CProject implements Project {
     this.linked =
         LinkedFiles.of(
             layout,
-            found.files().stream().filter(each -> !filter.excludes(each.file())).toList(),
+            found.files().stream()
+                .filter(each -> !filter.excludes(each.file()) && !ClangFrontEnd.isCpp(each.file()))
+                .toList(),
             selection.realCallees(),
             user);
     this.modules = chosen.stream().map(each -> new CModule(this, each)).toList();
@@ -193,5 +197,15 @@ public final class CProject implements Project {
    */
   boolean isOwnHeader(Path file) {
     return !file.startsWith("..") && !filter.excludes(file) && !sources.contains(file);
+  }
+
+  /** Whether a header has the name of a C++ module but this one, which can build its objects. */
+  boolean belongsToOther(Path header, Path module) {
+    String name = ProjectSources.identifier(header.getFileName());
+    Predicate<Path> named = file -> ProjectSources.identifier(file.getFileName()).equals(name);
+    return !named.test(module)
+        && modules.stream()
+            .map(each -> Path.of(each.file()))
+            .anyMatch(named.and(ClangFrontEnd::isCpp));
   }
 }

@@ -1,6 +1,7 @@
 package org.farkas.app.report;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -49,6 +50,13 @@ final class StoredUnit {
   StoredUnit(Path folder, int firstTest) {
     this.folder = folder;
     this.result = ResultReader.tree(folder.resolve(ResultJson.FILE_NAME));
+    for (String member : List.of("items", "decisions")) {
+      for (JsonNode each : result.path(member)) {
+        if (each instanceof ObjectNode object && each.has("function")) {
+          object.put("function", shown(each.path("function").asText()));
+        }
+      }
+    }
     this.outline =
         RecordJson.read(folder.resolve(Outline.FILE_NAME), Outline.class)
             .filter(each -> each.format() == Outline.FORMAT);
@@ -111,7 +119,12 @@ final class StoredUnit {
 
   /** The tested function or class; empty for a module. */
   String function() {
-    return get("unit").path("function").asText();
+    return shown(get("unit").path("function").asText());
+  }
+
+  /** Reports show the qualified names of C++ functions. */
+  private String shown(String function) {
+    return result.path("names").path(function).asText(function);
   }
 
   String name() {
@@ -119,7 +132,10 @@ final class StoredUnit {
   }
 
   List<Outline.Body> bodies() {
-    return outline.map(Outline::functions).orElse(List.of());
+    return outline.map(Outline::functions).orElse(List.of()).stream()
+        .map(
+            it -> new Outline.Body(shown(it.name()), it.file(), it.line(), it.blocks(), it.edges()))
+        .toList();
   }
 
   /** By file, the hash of what was tested. A Java result's own hash is that of class files. */

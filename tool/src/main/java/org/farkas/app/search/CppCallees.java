@@ -1,7 +1,9 @@
 package org.farkas.app.search;
 
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.farkas.base.SourceSpan;
 import org.farkas.cfg.CallGraph;
@@ -15,17 +17,29 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class CppCallees {
-  private CppCallees() {}
+  private final CallGraph calls;
+  private final Map<String, List<String>> bodies = new LinkedHashMap<>();
+
+  CppCallees(Program program, CallGraph calls) {
+    this.calls = calls;
+    program.source().functions().stream()
+        .filter(FunctionInfo::defined)
+        .forEach(each -> bodies.put(each.name(), bodies(program, each)));
+  }
 
   static Set<String> of(Program program, CallGraph calls, String name) {
-    Set<String> reached =
-        calls.reachableFrom(bodies(program, program.source().function(name).orElseThrow()));
+    return new CppCallees(program, calls).of(name);
+  }
+
+  Set<String> of(String name) {
+    Set<String> reached = calls.reachableFrom(bodies.getOrDefault(name, List.of()));
     Set<String> callees = new LinkedHashSet<>();
-    for (FunctionInfo each : program.source().functions()) {
-      if (bodies(program, each).stream().anyMatch(reached::contains)) {
-        callees.add(each.name());
-      }
-    }
+    bodies.forEach(
+        (function, own) -> {
+          if (own.stream().anyMatch(reached::contains)) {
+            callees.add(function);
+          }
+        });
     return callees;
   }
 

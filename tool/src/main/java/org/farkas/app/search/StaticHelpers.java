@@ -44,6 +44,11 @@ public final class StaticHelpers {
     Path file = program.originalFile().normalize();
     List<FunctionInfo> defined =
         program.source().functions().stream().filter(FunctionInfo::defined).toList();
+    if (program.source().isCpp()) {
+      addCpp(program, calls, defined);
+      this.allCallersKnown = false; // objects and templates have users in other files
+      return;
+    }
     // A function of a header has callers in other files too.
     Set<String> candidates =
         defined.stream()
@@ -77,6 +82,26 @@ public final class StaticHelpers {
     }
     helpers.values().forEach(searchedThroughCallers::addAll);
     this.allCallersKnown = !HIDDEN_ENTRY.matcher(text(program)).find();
+  }
+
+  /** In C++ the helpers are the functions that are local to the file, or that tests cannot call. */
+  private void addCpp(Program program, CallGraph calls, List<FunctionInfo> defined) {
+    Set<String> candidates =
+        defined.stream()
+            .filter(each -> each.fileLocal() || !each.callable())
+            .map(FunctionInfo::name)
+            .collect(Collectors.toSet());
+    CppCallees callees = new CppCallees(program, calls);
+    for (FunctionInfo entry : defined) {
+      if (entry.callable()) {
+        Set<String> reached = callees.of(entry.name());
+        reached.retainAll(candidates);
+        reached.remove(entry.name());
+        helpers.put(entry.name(), reached);
+        searchedThroughCallers.addAll(reached);
+        reached.forEach(it -> callers.computeIfAbsent(it, _ -> new TreeSet<>()).add(entry.name()));
+      }
+    }
   }
 
   private static Set<String> reached(String entry, Set<String> candidates, CallGraph calls) {

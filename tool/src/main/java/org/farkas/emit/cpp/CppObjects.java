@@ -10,7 +10,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.source.CType;
-import org.farkas.source.CppEntry;
+import org.farkas.source.CppArgument;
+import org.farkas.source.CppStub;
 import org.farkas.source.SourceModel;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
@@ -21,10 +22,13 @@ import org.jspecify.annotations.NullMarked;
 /** The input objects that one test uses, as variables. An object is declared on its first use. */
 @NullMarked
 final class CppObjects {
+  /** The variable with the result of the unit. */
+  static final String RESULT = "result";
+
   private final InputVector inputs;
   private final SourceModel source;
   private final Map<Integer, String> names = new LinkedHashMap<>();
-  private final Set<String> taken = new HashSet<>(Set.of(CppEntry.OBJECT, "result"));
+  private final Set<String> taken = new HashSet<>(Set.of(RESULT));
   private final List<String> declarations = new ArrayList<>();
   private final List<String> assignments = new ArrayList<>();
   private boolean complete = true;
@@ -62,38 +66,48 @@ final class CppObjects {
   }
 
   /**
-   * The expression for an argument.
+   * The expression for a plain argument.
    *
    * @param exact whether it must have exactly the parameter's type
    */
-  String argument(CppEntry.Argument argument, boolean exact) {
-    boolean all = argument.passing() == CppEntry.Passing.ALL_ELEMENTS;
-    if (all || !argument.elements().isEmpty()) {
-      long size = all ? argument.elements().size() : selector(argument.parameter());
-      return argument.built(
-          argument.elements().stream().limit(size).map(each -> argument(each, true)).toList());
-    }
+  String value(CppArgument.Value argument, boolean exact) {
     InputObject object = parameter(argument.parameter());
-    CType type = object.elementType();
-    if (type instanceof CType.Record) {
-      return variable(object);
-    }
-    CppValues.Leaf leaf = CppValues.leaves("", type, 0).getFirst();
-    if (argument.passing() == CppEntry.Passing.TEXT
-        && target(leaf, value(object)) instanceof PointerTarget.Into into) {
-      ObjectValue characters = inputs.values().get(into.object());
-      return "%s(%s)"
-          .formatted(argument.type(), CppValues.text(characters, (int) into.offsetBytes()));
-    }
-    String text = initialiser(leaf, value(object));
-    boolean reference = argument.passing() == CppEntry.Passing.REFERENCE;
-    if (reference) {
-      text = text.startsWith("&") ? text.substring(1) : "(*" + text + ")";
-    }
-    boolean typed = argument.type().equals("int") && !reference;
-    return exact && !typed
-        ? "static_cast<%s%s>(%s)".formatted(argument.type(), reference ? " &" : "", text)
-        : text;
+    String text = expression(object.id());
+    boolean typed =
+        argument.type().matches("int|double|float") || object.elementType() instanceof CType.Record;
+    return exact && !typed ? "static_cast<%s>(%s)".formatted(argument.type(), text) : text;
+  }
+
+  String reference(CppArgument.Reference argument, boolean exact) {
+    String address = pointer(argument.parameter());
+    String text = address.startsWith("&") ? address.substring(1) : "(*" + address + ")";
+    return exact ? "static_cast<%s &>(%s)".formatted(argument.type(), text) : text;
+  }
+
+  /** The value of a parameter that is a pointer. */
+  String pointer(int parameter) {
+    return expression(parameter(parameter).id());
+  }
+
+  /** The literal with the string that a parameter points to. */
+  String text(int parameter) {
+    PointerTarget target = value(parameter(parameter)).pointers().get(0L);
+    complete &= target instanceof PointerTarget.Into;
+    return target instanceof PointerTarget.Into into
+        ? CppValues.text(inputs.values().get(into.object()), (int) into.offsetBytes())
+        : "\"\"";
+  }
+
+  /** The value of an object that holds a number, a pointer or a structure. */
+  String expression(int id) {
+    InputObject object = inputs.object(id);
+    return object.elementType() instanceof CType.Record
+        ? variable(object)
+        : initialiser(CppValues.leaves("", object.elementType(), 0).getFirst(), value(object));
+  }
+
+  String variable(int id) {
+    return variable(inputs.object(id));
   }
 
   private ObjectValue value(InputObject object) {
@@ -113,7 +127,9 @@ final class CppObjects {
     }
     boolean global = object.origin() instanceof InputObject.Global;
     String name =
-        object.origin() instanceof InputObject.Global it ? "::" + global(it) : fresh(object);
+        object.origin() instanceof InputObject.Global it
+            ? "::" + global(it)
+            : fresh(nameOf(object));
     names.put(object.id(), name);
     List<CppValues.Leaf> leaves = CppValues.leaves(name, type(object), 0);
     if (!global
@@ -142,6 +158,11 @@ final class CppObjects {
     return name;
   }
 
+  /** The last part of a long name, such as that of a constructor's argument, is enough. */
+  private static String nameOf(InputObject object) {
+    return object.name().replaceFirst("\\w*_(new|call)\\d_", "").replace("()", "_result");
+  }
+
   private String global(InputObject.Global global) {
     return source.variables().stream()
         .filter(each -> each.irName().equals(global.irName()))
@@ -150,10 +171,16 @@ final class CppObjects {
         .name();
   }
 
-  private String fresh(InputObject object) {
-    String stem = object.name().replaceAll("\\W+", "_").replaceAll("^_+|_+$", "");
-    String name = stem.matches("[A-Za-z].*") ? stem : "input" + stem;
-    return taken.add(name) ? name : name + "_" + object.id();
+  /** A name for a variable that no other one of the test has. */
+  String fresh(String wanted) {
+    String plain =
+        wanted.replace(CppStub.PREFIX, "").replaceAll("\\W+", "_").replaceAll("^_+|_+$", "");
+    String stem = plain.matches("[A-Za-z].*") ? plain : "input" + plain;
+    String name = stem;
+    for (int number = 2; !taken.add(name); number++) {
+      name = stem + "_" + number;
+    }
+    return name;
   }
 
   private String initialiser(CppValues.Leaf leaf, ObjectValue value) {
@@ -181,7 +208,7 @@ final class CppObjects {
     String name = variable(object);
     String pointee = CppValues.declaration(((CType.Pointer) leaf.type()).pointee(), "");
     long size = object.elementType().sizeBytes();
-    if (pointee.equals(CppValues.declaration(object.elementType(), ""))
+    if ((pointee.equals("void") || pointee.equals(CppValues.declaration(object.elementType(), "")))
         && into.offsetBytes() % size == 0) {
       long index = into.offsetBytes() / size;
       if (object.count() > 1) {
@@ -208,6 +235,9 @@ final class CppObjects {
   List<String> changes(EmissionTest test) {
     List<String> lines = new ArrayList<>();
     for (Map.Entry<Integer, String> each : new LinkedHashMap<>(names).entrySet()) {
+      if (each.getKey() >= test.run().after().size()) {
+        continue;
+      }
       InputObject object = inputs.object(each.getKey());
       ObjectValue after = test.run().after().get(object.id());
       for (CppValues.Leaf leaf : CppValues.leaves(each.getValue(), type(object), 0)) {

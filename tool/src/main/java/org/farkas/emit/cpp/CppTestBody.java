@@ -2,14 +2,19 @@ package org.farkas.emit.cpp;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.source.CType;
+import org.farkas.source.CppArgument;
+import org.farkas.source.CppCall;
 import org.farkas.source.CppEntry;
 import org.farkas.source.CppFunction;
+import org.farkas.source.CppStub;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
 import org.farkas.testcase.ObjectValue;
@@ -19,24 +24,38 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class CppTestBody {
   private final EmissionTest test;
+  private final FunctionInfo function;
   private final CppEntry entry;
-  private final CType.Record outcome;
   private final CppObjects objects;
   private final List<String> lines = new ArrayList<>();
+  private final Set<String> doubles = new LinkedHashSet<>();
 
-  public CppTestBody(EmissionTest test, SourceModel source) {
-    FunctionInfo function = source.function(test.inputs().layout().function()).orElseThrow();
+  /**
+   * Writes the test.
+   *
+   * @param stubs those that the program may call
+   */
+  public CppTestBody(EmissionTest test, SourceModel source, List<CppStub> stubs) {
     this.test = test;
+    this.function = source.function(test.inputs().layout().function()).orElseThrow();
     this.entry = function.cpp().flatMap(CppFunction::entry).orElseThrow();
-    this.outcome = (CType.Record) function.type().result();
     this.objects = new CppObjects(test.inputs(), source);
-    if (test.run().returned().isPresent()) {
-      write(test.run().returned().get());
+    if (test.run().returned().isPresent() && test.finding().isEmpty()) {
+      write(test.run().returned().get(), stubs);
     }
   }
 
   public EmissionTest test() {
     return test;
+  }
+
+  FunctionInfo function() {
+    return function;
+  }
+
+  /** The fakes and callbacks that it needs. */
+  Set<String> doubles() {
+    return doubles;
   }
 
   /** Why the test cannot be part of a suite, if that is so. */
@@ -60,98 +79,111 @@ public final class CppTestBody {
     return Stream.concat(objects.setUp().stream(), lines.stream()).toList();
   }
 
-  private void write(ObjectValue returned) {
-    long last = returned.bits(member(CppEntry.STEP).offsetBits(), Integer.SIZE);
-    int thrown = (int) returned.bits(member(CppEntry.THROWN).offsetBits(), Integer.SIZE);
-    boolean built = entry.steps().getFirst().kind() == CppEntry.Kind.CONSTRUCT;
-    for (int index = 0; index <= last; index++) {
-      CppEntry.Step step = entry.steps().get(index);
-      Optional<CppEntry.Call> call = step.chosen(objects.selector(step.selector()));
-      if (call.isPresent()) {
-        write(step.kind(), call.get(), index == last ? thrown : 0, returned);
+  private void write(ObjectValue returned, List<CppStub> stubs) {
+    CppCalls calls =
+        new CppCalls(
+            entry,
+            objects,
+            number(CppEntry.STEP, returned),
+            (int) number(CppEntry.THROWN, returned));
+    CppCall unit = entry.unit();
+    calls.buildArguments(unit);
+    String call = calls.ended() ? "" : calls.text(unit);
+    if (!calls.ended() && !calls.throwsIn(unit, call)) {
+      calls.lines().addAll(compared(call, returned));
+      for (CppArgument.Instance each : entry.instances()) {
+        calls
+            .variable(each)
+            .ifPresent(name -> calls.lines().addAll(compared(each.views(), name, returned)));
       }
     }
-    if (built && thrown == 0 && lines.size() == 1) {
-      lines.add("(void)%s;".formatted(CppEntry.OBJECT));
-    }
-    List<String> changes = objects.changes(test);
-    if (built && !changes.isEmpty()) { // the destructor has run when the run's values are taken
-      lines.replaceAll(line -> "  " + line);
-      lines.addFirst("{");
+    List<String> after = objects.changes(test);
+    CppPlans plans = new CppPlans(test, objects, stubs);
+    after.addAll(plans.checks());
+    test.inputs()
+        .standardInput()
+        .ifPresent(
+            bytes ->
+                lines.add("farkas_input(%s, %d);".formatted(CppValues.text(bytes), bytes.length)));
+    lines.addAll(plans.plans());
+    // The destructors have run when the run's values are taken.
+    if (after.isEmpty()
+        || entry.instances().stream().allMatch(it -> calls.variable(it).isEmpty())) {
+      lines.addAll(calls.lines());
+    } else {
+      lines.add("{");
+      calls.lines().forEach(each -> lines.add("  " + each));
       lines.add("}");
     }
-    lines.addAll(changes);
+    lines.addAll(after);
+    doubles.addAll(calls.doubles());
+    doubles.addAll(plans.owners());
   }
 
-  private void write(CppEntry.Kind kind, CppEntry.Call call, int thrown, ObjectValue returned) {
-    String text =
-        call.text(
-            call.arguments().stream()
-                .map(each -> objects.argument(each, call.overloaded()))
-                .toList());
-    if (kind == CppEntry.Kind.CONSTRUCT) {
-      String arguments = call.arguments().isEmpty() ? "{}" : text;
-      if (thrown == 0) {
-        lines.add("%s %s%s;".formatted(entry.objectType(), CppEntry.OBJECT, arguments));
-        return;
+  /** The call of the unit, and the checks of its result. */
+  private List<String> compared(String call, ObjectValue returned) {
+    List<CppEntry.View> views = entry.result();
+    boolean scalar =
+        views.size() == 1 && !(member(views.getFirst().member()).type() instanceof CType.Record);
+    List<String> checks = compared(views, scalar ? call : CppObjects.RESULT, returned);
+    if (checks.isEmpty()) {
+      return List.of("(void)%s;".formatted(call));
+    }
+    return scalar
+        ? checks
+        : Stream.concat(
+                Stream.of("auto &&%s = %s;".formatted(CppObjects.RESULT, call)), checks.stream())
+            .toList();
+  }
+
+  private List<String> compared(List<CppEntry.View> views, String value, ObjectValue returned) {
+    List<String> checks = new ArrayList<>();
+    Set<String> unknown = new HashSet<>();
+    for (CppEntry.View view : views) {
+      CType.Field field = member(view.member());
+      if (!view.guard().isEmpty()
+          && (unknown.contains(view.guard()) || number(view.guard(), returned) <= view.index())) {
+        continue;
       }
-      text = entry.objectType() + arguments;
+      List<CppValues.Leaf> all = CppValues.leaves(view.of(value), field.type(), field.offsetBits());
+      List<CppValues.Leaf> known =
+          all.stream().filter(each -> !each.skipped(test.skipped().ofReturned())).toList();
+      if (known.size() < all.size()) {
+        unknown.add(view.member());
+      }
+      if (field.type() instanceof CType.Array && known.size() == all.size()) {
+        checks.add(text(view.of(value), field, number(view.guard(), returned), returned));
+      } else if (!(field.type() instanceof CType.Array)) {
+        // Later checks would read what does not exist if a size is wrong.
+        boolean guards = views.stream().anyMatch(each -> each.guard().equals(view.member()));
+        known.stream()
+            .map(each -> objects.expectation(each, returned))
+            .map(each -> guards ? each.replaceFirst("^EXPECT_", "ASSERT_") : each)
+            .forEach(checks::add);
+      }
     }
-    if (thrown > entry.exceptions().size()) {
-      lines.add("EXPECT_ANY_THROW((void)%s);".formatted(text));
-    } else if (thrown > 0) {
-      lines.add("EXPECT_THROW((void)%s, %s);".formatted(text, entry.exceptions().get(thrown - 1)));
-    } else if (call.views().isEmpty()) {
-      compare(call, text, returned);
-    } else {
-      lines.add("const auto result = %s;".formatted(text));
-      call.views().forEach(each -> compare(each, returned));
-    }
+    return checks;
   }
 
-  private void compare(CppEntry.View view, ObjectValue returned) {
-    CType.Field field = member(view.member());
-    List<CppValues.Leaf> leaves =
-        CppValues.leaves("result" + view.accessor(), field.type(), field.offsetBits());
-    if (leaves.stream().anyMatch(each -> each.skipped(test.skipped().ofReturned()))) {
-      return;
-    }
-    if (field.type() instanceof CType.Array array) {
-      int start = (int) leaves.getFirst().offsetBytes();
-      byte[] bytes = Arrays.copyOfRange(returned.bytes(), start, start + (int) array.count());
-      String expected = CppValues.text(new ObjectValue(bytes, new TreeMap<>()), 0);
-      lines.add(
-          "EXPECT_EQ(std::string(result.substr(0, %d).c_str()), %s);"
-              .formatted(array.count(), expected));
-    } else {
-      lines.add(CppValues.expectation(leaves.getFirst(), returned));
-    }
+  private static String text(String value, CType.Field field, long size, ObjectValue returned) {
+    int start = (int) (field.offsetBits() / Byte.SIZE);
+    int length = (int) Math.min(size, field.type().sizeBytes());
+    String expected = CppValues.text(Arrays.copyOfRange(returned.bytes(), start, start + length));
+    return "EXPECT_EQ(%s, %s);"
+        .formatted(
+            length < size ? "%s.substr(0, %d)".formatted(value, length) : value,
+            expected.contains("\\000")
+                ? "std::string(%s, %d)".formatted(expected, length)
+                : expected);
   }
 
-  private void compare(CppEntry.Call call, String text, ObjectValue returned) {
-    List<CppValues.Leaf> leaves = List.of();
-    boolean structure = false;
-    if (!call.result().isEmpty()) {
-      CType.Field field = member(call.result());
-      structure = field.type() instanceof CType.Record;
-      leaves =
-          CppValues.leaves(structure ? call.result() : text, field.type(), field.offsetBits())
-              .stream()
-              .filter(each -> !each.skipped(test.skipped().ofReturned()))
-              .toList();
-    }
-    if (leaves.isEmpty()) {
-      lines.add("(void)%s;".formatted(text));
-    } else if (structure) {
-      lines.add("const auto %s = %s;".formatted(call.result(), text));
-    }
-    leaves.forEach(each -> lines.add(objects.expectation(each, returned)));
+  private long number(String member, ObjectValue returned) {
+    CType.Field field = member(member);
+    return returned.bits(field.offsetBits(), (int) field.type().sizeBytes() * Byte.SIZE);
   }
 
   private CType.Field member(String name) {
-    return outcome.fields().stream()
-        .filter(each -> each.name().equals(name))
-        .findFirst()
-        .orElseThrow();
+    return ((CType.Record) function.type().result())
+        .fields().stream().filter(each -> each.name().equals(name)).findFirst().orElseThrow();
   }
 }

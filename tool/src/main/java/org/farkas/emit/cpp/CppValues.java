@@ -1,6 +1,7 @@
 package org.farkas.emit.cpp;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.farkas.emit.request.SkippedBytes;
 import org.farkas.emit.syntax.Literals;
@@ -60,6 +61,7 @@ final class CppValues {
       case CType.Array(CType element, long count) -> declaration(element, name + "[" + count + "]");
       case CType.Pointer pointer ->
           declaration(pointer.pointee(), (pointer.pointeeConst() ? "const *" : "*") + name);
+      case CType.Void _ -> ("void " + name).strip();
       case CType.Int it -> (it.spelling() + " " + name).strip();
       case CType.Enumeration it -> (it.spelling() + " " + name).strip();
       case CType.Floating it -> (it.spelling() + " " + name).strip();
@@ -91,9 +93,17 @@ final class CppValues {
 
   /** The characters up to a NUL as a string literal. */
   static String text(ObjectValue characters, int start) {
+    int end = start;
+    while (end < characters.sizeBytes() && characters.byteAt(end) != 0) {
+      end++;
+    }
+    return text(Arrays.copyOfRange(characters.bytes(), start, end));
+  }
+
+  static String text(byte[] characters) {
     StringBuilder literal = new StringBuilder("\"");
-    for (int i = start; i < characters.sizeBytes() && characters.byteAt(i) != 0; i++) {
-      int code = Byte.toUnsignedInt(characters.byteAt(i));
+    for (byte each : characters) {
+      int code = Byte.toUnsignedInt(each);
       boolean plain = code >= ' ' && code <= '~' && "\"\\?".indexOf(code) < 0;
       literal.append(plain ? Character.toString(code) : "\\%03o".formatted(code));
     }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** What suites can be written for, beside plain programs. */
-public sealed interface SuiteFormat permits TestFramework, TestComp {
+public sealed interface SuiteFormat permits TestFramework, TestComp, PlainCpp {
   /** As users name it, such as {@code cmocka}. */
   String name();
 

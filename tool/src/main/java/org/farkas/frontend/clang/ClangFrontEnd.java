@@ -35,6 +35,7 @@ import org.farkas.ir.Module;
 import org.farkas.model.Decision;
 import org.farkas.source.CallCounts;
 import org.farkas.source.CallSequence;
+import org.farkas.source.CppDoubles;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
 
@@ -151,7 +152,8 @@ public final class ClangFrontEnd {
           module,
           sources.notes(),
           sources.clangRefusal(),
-          sources.copies());
+          sources.copies(),
+          CppDoubles.NONE);
     } catch (IOException e) {
       if (FullDisk.caused(e, scratchDir)) {
         throw FullDisk.failure(
@@ -239,7 +241,8 @@ public final class ClangFrontEnd {
     }
   }
 
-  private static boolean isCpp(Path file) {
+  /** Whether a file's name says that it is C++. */
+  public static boolean isCpp(Path file) {
     String name = file.getFileName().toString();
     return CPLUSPLUS.stream().anyMatch(name.toLowerCase(Locale.ROOT)::endsWith)
         || name.endsWith(".C")

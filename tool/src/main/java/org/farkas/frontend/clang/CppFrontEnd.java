@@ -23,6 +23,7 @@ import org.farkas.frontend.clang.link.SettableVariables;
 import org.farkas.ir.Module;
 import org.farkas.model.Decision;
 import org.farkas.source.CallCounts;
+import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
 import org.jspecify.annotations.NullMarked;
@@ -78,7 +79,8 @@ final class CppFrontEnd {
         module,
         Stream.concat(sources.notes().stream(), source.notes().stream()).toList(),
         sources.clangRefusal(),
-        HostCopies.NONE);
+        HostCopies.NONE,
+        source.doubles());
   }
 
   private static void requireSupported(Set<Decision.Kind> onRequest, CallCounts calls) {
@@ -98,7 +100,7 @@ final class CppFrontEnd {
     }
   }
 
-  /** An entry that clang refuses, for a private type say, is left out. */
+  /** An entry, call or stub that clang refuses, for a private type say, is left out. */
   private void compile(CppSource source, Path instrumented, List<String> flags, Path bitcode)
       throws IOException {
     while (true) {
@@ -110,7 +112,7 @@ final class CppFrontEnd {
         if (!e.diagnostic().code().equals("compile-error")) {
           throw e;
         }
-        if (!source.dropEntry(e.diagnostic())) {
+        if (!source.dropRefused(driver.errors(instrumented, flags, "FARKAS_BITCODE"))) {
           throw ClangFlags.notForCpp(
               "this C++ code cannot be instrumented: %s: %s"
                   .formatted(e.diagnostic().where(), e.diagnostic().message()),
@@ -135,7 +137,10 @@ final class CppFrontEnd {
                     && !each.name().contains("__farkas_"))
         .forEach(each -> hidden.add(each.name()));
     Set<String> files =
-        model.functions().stream().map(each -> each.where().file()).collect(Collectors.toSet());
+        model.functions().stream()
+            .filter(FunctionInfo::defined)
+            .map(each -> each.where().file())
+            .collect(Collectors.toSet());
     Set<String> bodies =
         module.functions().values().stream()
             .filter(each -> !each.declaration() && files.contains(each.where().file()))

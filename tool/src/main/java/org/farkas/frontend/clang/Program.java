@@ -9,6 +9,7 @@ import org.farkas.exec.library.LibraryModels;
 import org.farkas.frontend.clang.dialect.HostCopies;
 import org.farkas.frontend.clang.driver.BuildSettings;
 import org.farkas.ir.Module;
+import org.farkas.source.CppDoubles;
 import org.farkas.source.SourceModel;
 import org.farkas.source.SourceWords;
 
@@ -34,6 +35,7 @@ import org.farkas.source.SourceWords;
  * @param notes what the user should know about how the files were read
  * @param clangRefusal why only gcc compiles the original files, if that is so
  * @param copies what suites compile in place of the original files
+ * @param doubles the stubs and fakes of a C++ file
  */
 public record Program(
     SourceModel source,
@@ -47,7 +49,8 @@ public record Program(
     Module module,
     List<String> notes,
     Optional<String> clangRefusal,
-    HostCopies copies) {
+    HostCopies copies,
+    CppDoubles doubles) {
 
   /**
    * The same of a program; what a file defines by itself, the compiler must not take for what it

@@ -32,6 +32,9 @@ public record CppTrial(
   public static final List<String> WITHOUT_OTHER_FILES =
       List.of("-no-pie", "-Wl,--unresolved-symbols=ignore-all");
 
+  /** What a program for GoogleTest is linked with. */
+  public static final List<String> GOOGLE_TEST = List.of("-lgtest_main", "-lgtest", "-pthread");
+
   private static final Pattern FAILED = Pattern.compile("(?m)^not ok (\\d+) - ");
   private static final Pattern OWN_WARNING = Pattern.compile("(?m)^<stdin>:\\d+:\\d+: warning: .*");
 
@@ -61,11 +64,7 @@ public record CppTrial(
 
   /** Why a GoogleTest program does not build or pass, if that is so. */
   public Optional<String> googleTest(String text) {
-    return with(
-            compilers().getFirst(),
-            text,
-            ReplayRuntime.FRAMEWORK_TRIAL_FILE,
-            List.of("-lgtest_main", "-lgtest", "-pthread"))
+    return with(compilers().getFirst(), text, ReplayRuntime.FRAMEWORK_TRIAL_FILE, GOOGLE_TEST)
         .problem();
   }
 

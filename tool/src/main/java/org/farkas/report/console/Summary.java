@@ -49,7 +49,7 @@ public final class Summary {
     line(
         "%s in %s: %s coverage, %s%s"
             .formatted(
-                style.bold(header.function()),
+                style.bold(header.shown(header.function())),
                 header.file(),
                 criterion(header.criterion()),
                 Style.duration(report.effort().wallMillis()),

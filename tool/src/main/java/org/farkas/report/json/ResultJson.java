@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import org.farkas.base.SourceSpan;
@@ -67,6 +68,13 @@ public final class ResultJson {
     json.writeStringField("function", header.function());
     json.writeEndObject();
     json.writeStringField("language", header.language());
+    if (!header.names().isEmpty()) {
+      json.writeObjectFieldStart("names");
+      for (Map.Entry<String, String> each : header.names().entrySet()) {
+        json.writeStringField(each.getKey(), each.getValue());
+      }
+      json.writeEndObject();
+    }
     json.writeStringField("sourceHash", header.sourceHash());
     json.writeStringField("criterion", header.criterion());
     json.writeStringField("strategy", header.strategy());

@@ -71,6 +71,7 @@ public final class VerdictAssumptions {
                   + " environment, strtok's text, static results)",
               false));
     }
+    result.addAll(CppAssumptions.of(unit.function(), stubs));
     declaredArrays(unit, result);
     if (looksAtAddresses(unit)) {
       result.add(

@@ -78,6 +78,7 @@ public final class SideQuestions {
           POINTER_VALUES,
           VOLATILE,
           ENVIRONMENT,
+          OBJECTS,
           IMPLEMENTATION,
           LOCALE,
           DATA_MODEL,

@@ -81,6 +81,7 @@ public final class GuessGrowth {
             POINTER_VALUES,
             VOLATILE,
             ENVIRONMENT,
+            OBJECTS,
             IMPLEMENTATION,
             LOCALE,
             PRECONDITION,

@@ -105,6 +105,7 @@ final class OpenTexts {
           POINTER_VALUES,
           VOLATILE,
           ENVIRONMENT,
+          OBJECTS,
           PRECONDITION,
           IMPLEMENTATION,
           LOCALE,

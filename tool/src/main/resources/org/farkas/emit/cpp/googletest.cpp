@@ -1,10 +1,14 @@
 /* Runs a test in a process of its own, so that it finds the variables as the program starts. */
+inline void farkas_child(void (*test)()) {
+  test();
+  const auto *result = ::testing::UnitTest::GetInstance()->current_test_info()->result();
+  for (int i = 0; i < result->total_part_count(); i++) {
+    const auto &part = result->GetTestPartResult(i);
+    std::fprintf(stderr, "line %d: %s\n", part.line_number(), part.message());
+  }
+  std::exit(result->Failed() ? 1 : 0);
+}
+
 inline void farkas_alone(void (*test)()) {
-  EXPECT_EXIT(
-      {
-        test();
-        std::fflush(nullptr);
-        _exit(::testing::Test::HasFailure() ? 1 : 0);
-      },
-      ::testing::ExitedWithCode(0), "");
+  EXPECT_EXIT(farkas_child(test), ::testing::ExitedWithCode(0), "");
 }

@@ -12,6 +12,9 @@ inline void farkas_check(bool holds, int line, const char *text) {
 #define EXPECT_FALSE(condition) farkas_check(!(condition), __LINE__, "not " #condition)
 #define EXPECT_EQ(actual, expected) \
   farkas_check((actual) == (expected), __LINE__, #actual " == " #expected)
+#define ASSERT_TRUE(condition) EXPECT_TRUE(condition); if (farkas_failed) return
+#define ASSERT_FALSE(condition) EXPECT_FALSE(condition); if (farkas_failed) return
+#define ASSERT_EQ(actual, expected) EXPECT_EQ(actual, expected); if (farkas_failed) return
 #define EXPECT_THROW(statement, type)                            \
   try {                                                          \
     statement;                                                   \
@@ -33,8 +36,7 @@ inline int farkas_run(int number, const char *name, void (*test)()) {
   if (child == 0) {
     alarm(10);
     test();
-    std::fflush(nullptr);
-    _exit(farkas_failed ? 1 : 0);
+    std::exit(farkas_failed ? 1 : 0);
   }
   int status = 1;
   bool passed = child > 0 && waitpid(child, &status, 0) == child && status == 0;

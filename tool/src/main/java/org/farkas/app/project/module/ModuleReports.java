@@ -43,7 +43,7 @@ final class ModuleReports {
           layout.portable(module.engine.source().function(name).orElseThrow().where());
       functions.add(
           new ModuleReport.FunctionEntry(
-              name,
+              report.header().shown(name),
               where.file(),
               Totals.of(items.getOrDefault(name, List.of())),
               reused.test(name)));
@@ -59,7 +59,7 @@ final class ModuleReports {
               layout.portable(each.where()),
               layout.portable(each.message()),
               verdicts.rank(each),
-              SuiteSelection.functionOf(each.inputs()),
+              report.header().shown(SuiteSelection.functionOf(each.inputs())),
               suite.plan().findings().get(i)));
     }
     Map<String, Report.TestEntry> tests =
@@ -73,9 +73,17 @@ final class ModuleReports {
         (int) report.tests().stream().filter(Report.TestEntry::inSuite).count(),
         functions,
         byCriterion,
-        report.items().stream().flatMap(item -> gap(item, tests, layout).stream()).toList(),
+        report.items().stream()
+            .flatMap(
+                item -> gap(item, report.header().shown(item.function()), tests, layout).stream())
+            .toList(),
         findings,
-        changes,
+        changes.stream()
+            .map(
+                each ->
+                    new ModuleReport.Change(
+                        report.header().shown(each.function()), each.test(), each.difference()))
+            .toList(),
         module.engine.source().dataModel().assumption().subject(),
         coveredOnlyDirectly(module, suite));
   }
@@ -98,13 +106,16 @@ final class ModuleReports {
   }
 
   private static Optional<ModuleReport.Gap> gap(
-      Report.Item item, Map<String, Report.TestEntry> tests, ProjectLayout layout) {
+      Report.Item item,
+      String function,
+      Map<String, Report.TestEntry> tests,
+      ProjectLayout layout) {
     BiFunction<ModuleReport.GapKind, String, Optional<ModuleReport.Gap>> gap =
         (kind, detail) ->
             Optional.of(
                 new ModuleReport.Gap(
                     item.key(),
-                    item.function(),
+                    function,
                     layout.portable(item.where()),
                     item.text(),
                     item.outcome(),

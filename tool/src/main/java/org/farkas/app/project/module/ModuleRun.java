@@ -58,7 +58,7 @@ public final class ModuleRun {
     this.options = options;
     this.time = time;
     this.verdicts = new ModuleVerdicts(module, searches);
-    for (String name : module.functions) {
+    for (String name : module.functions.stream().filter(module::isCallable).toList()) {
       searches.put(
           name,
           new FunctionSearch(
@@ -161,6 +161,11 @@ public final class ModuleRun {
 
   /** A helper that is proved infeasible from its callers depends on them. */
   private boolean reused(String function) {
+    if (!module.isCallable(function)) {
+      return searches.values().stream()
+          .filter(each -> module.helpers.callers(function).contains(each.name()))
+          .allMatch(each -> each.store().unchanged() && !each.searched());
+    }
     FunctionSearch search = Objects.requireNonNull(searches.get(function));
     boolean provedByCallers =
         search.scopeTargets().stream()

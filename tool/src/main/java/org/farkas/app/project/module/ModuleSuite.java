@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.farkas.app.GenerateOptions;
-import org.farkas.app.UnitEngine;
+import org.farkas.app.delivery.CppDelivery;
 import org.farkas.app.delivery.SuiteOrder;
 import org.farkas.app.delivery.TestDelivery;
 import org.farkas.app.generate.SearchResults;
@@ -76,23 +76,9 @@ record ModuleSuite(
       SuiteOrder order =
           SuiteOrder.ofModule(
               module.name, folder, found, plan, module.engine.program(), module.layout.root());
-      TestDelivery.Result result = module.engine.programs(order, options);
-      delivered = result.delivered();
-      List<String> files =
-          delivered.files().stream()
-              .filter(OutputFile::forUser)
-              .map(file -> Path.of(file.path()).getFileName().toString())
-              .filter(file -> !file.startsWith("findings_"))
-              .toList();
-      if (!files.isEmpty()) {
-        build =
-            Optional.of(
-                SuiteBuild.of(
-                    result.request(),
-                    files,
-                    options.format().map(TestFramework.class::cast),
-                    folder));
-      }
+      Written written = module.engine.source().isCpp() ? ofCpp(module, order) : ofC(module, order);
+      delivered = written.delivered();
+      build = written.build();
     } catch (DiagnosticException e) {
       if (e.diagnostic().code().equals(FullDisk.CODE)) {
         throw e;
@@ -114,11 +100,42 @@ record ModuleSuite(
     return new ModuleSuite(found, plan, delivered, build, report);
   }
 
+  private record Written(Delivered delivered, Optional<SuiteBuild> build) {}
+
+  private static Written ofC(OpenModule module, SuiteOrder order) {
+    GenerateOptions options = module.options.general();
+    TestDelivery.Result result = module.engine.programs(order, options);
+    Optional<TestFramework> framework = options.format().map(TestFramework.class::cast);
+    return new Written(
+        result.delivered(),
+        files(result.delivered())
+            .map(files -> SuiteBuild.of(result.request(), files, framework, order.folder())));
+  }
+
+  private static Written ofCpp(OpenModule module, SuiteOrder order) {
+    CppDelivery.Result result = module.engine.cppProgram(order, module.options.general());
+    return new Written(
+        result.delivered(),
+        files(result.delivered())
+            .map(files -> SuiteBuild.ofCpp(files.getFirst(), result.flags(), result.libraries())));
+  }
+
+  /** The names of the suite's files; empty if it has none. */
+  private static Optional<List<String>> files(Delivered delivered) {
+    List<String> files =
+        delivered.files().stream()
+            .filter(OutputFile::forUser)
+            .map(file -> Path.of(file.path()).getFileName().toString())
+            .filter(file -> !file.startsWith("findings_"))
+            .toList();
+    return Optional.of(files).filter(each -> !each.isEmpty());
+  }
+
   private static Report.Header header(OpenModule module) {
     GenerateOptions options = module.options.general();
     return new Report.Header(
         Version.text(),
-        UnitEngine.LANGUAGE,
+        module.engine.source().language(),
         module.paths.file().toString(),
         module.engine.sourceHash(),
         "",
@@ -128,7 +145,9 @@ record ModuleSuite(
         Optional.empty(),
         1,
         0,
-        module.engine.missingProtection());
+        module.engine.missingProtection(),
+        Optional.empty(),
+        module.engine.source().shownNames(module.functions));
   }
 
   /** The inputs of the tests that were left out although their runs end. */

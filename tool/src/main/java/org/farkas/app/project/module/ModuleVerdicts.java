@@ -91,10 +91,22 @@ final class ModuleVerdicts {
         .filter(Verdict.Open.class::isInstance)
         .map(Verdict.Open.class::cast)
         .findFirst()
-        .orElse(
-            new Verdict.Open(
-                new OpenReason.OutOfBudget("no time was left for its function"),
-                SourceSpan.UNKNOWN));
+        .orElse(new Verdict.Open(unsearched(target.function()), SourceSpan.UNKNOWN));
+  }
+
+  private OpenReason unsearched(String function) {
+    return module
+        .engine
+        .source()
+        .function(function)
+        .orElseThrow()
+        .cpp()
+        .filter(each -> each.entry().isEmpty() && !module.helpers.isHelper(function))
+        .<OpenReason>map(
+            each ->
+                new OpenReason.Unsupported(
+                    each.helper() ? "no unit of this file calls it" : each.obstacle()))
+        .orElse(new OpenReason.OutOfBudget("no time was left for its function"));
   }
 
   /**

@@ -76,6 +76,11 @@ public final class OpenModule {
     this.paths = new StoredPaths(root.toString(), source.file(), others, source.flags());
   }
 
+  /** Whether a function has a search of its own; in C++, only its callers may be able to run it. */
+  boolean isCallable(String function) {
+    return engine.source().function(function).orElseThrow().callable();
+  }
+
   Ledger ledger(Set<String> scope) {
     return Ledger.of(engine.source(), options.general().criterion(), scope);
   }

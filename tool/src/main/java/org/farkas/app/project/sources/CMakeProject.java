@@ -26,7 +26,7 @@ final class CMakeProject {
   /** The folder of the output that keeps the headers which CMake generates; suites need them. */
   private static final String GENERATED = "generated/cmake";
 
-  private static final Pattern HEADER = Pattern.compile(".*\\.(h|inc|def|inl)");
+  private static final Pattern HEADER = Pattern.compile(".*\\.(h|hh|hpp|hxx|inc|def|inl)");
   private static final long TIMEOUT_MILLIS = 600_000;
 
   private CMakeProject() {}

@@ -29,7 +29,7 @@ final class CompilationDatabase {
   private CompilationDatabase() {}
 
   /**
-   * The C files; of a file that is compiled twice, the first entry.
+   * The C and C++ files; of a file that is compiled twice, the first entry.
    *
    * @param notes is told of files in other languages
    */
@@ -39,7 +39,7 @@ final class CompilationDatabase {
     Set<Path> others = new HashSet<>();
     for (int i = 0; i < entries.size(); i++) {
       SourceFile entry = entry(entries.get(i), database, i + 1);
-      if (entry.file().toString().endsWith(".c")) {
+      if (ProjectSources.isSource(entry.file())) {
         files.putIfAbsent(entry.file(), entry);
       } else {
         others.add(entry.file());
@@ -47,7 +47,7 @@ final class CompilationDatabase {
     }
     if (!others.isEmpty()) {
       notes.accept(
-          "skipping %d files that are not C"
+          "skipping %d files that are not C or C++"
               .formatted(others.size())
               .replace(" 1 files that are", " 1 file that is"));
     }

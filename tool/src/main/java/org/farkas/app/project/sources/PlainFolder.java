@@ -24,7 +24,8 @@ import org.farkas.job.output.Manifest;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * A folder without a build description: its C files, each with the header folders that it needs.
+ * A folder without a build description: its source files, each with the header folders that it
+ * needs.
  */
 @NullMarked
 final class PlainFolder {
@@ -55,10 +56,7 @@ final class PlainFolder {
     List<Path> files = new ArrayList<>();
     list(folder, out, files);
     PlainFolder plain = new PlainFolder(folder, files);
-    return files.stream()
-        .filter(file -> file.toString().endsWith(".c"))
-        .map(plain::source)
-        .toList();
+    return files.stream().filter(ProjectSources::isSource).map(plain::source).toList();
   }
 
   private static void list(Path folder, Path out, List<Path> files) {

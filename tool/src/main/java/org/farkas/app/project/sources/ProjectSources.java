@@ -23,7 +23,7 @@ import org.farkas.job.output.OutputFolder;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The C files of a project.
+ * The C and C++ files of a project.
  *
  * @param root absolute, without links; all sources lie in it
  * @param files in the order of their paths
@@ -75,6 +75,11 @@ public record ProjectSources(Path root, List<ModuleSource> files) {
                     .anyMatch(Files::exists))
         .findFirst()
         .orElse(folder.endsWith("build") ? parent(folder) : folder);
+  }
+
+  /** Whether a file is compiled by itself, as C or as C++. */
+  static boolean isSource(Path file) {
+    return file.toString().matches("(?s).*\\.(c|C|cc|cpp|cxx|c\\+\\+)");
   }
 
   public static boolean isDatabase(Path given) {

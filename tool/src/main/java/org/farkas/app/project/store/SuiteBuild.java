@@ -60,6 +60,19 @@ public record SuiteBuild(
         unity ? unityFolder(request.compilerFlags(), folder) : "");
   }
 
+  /** The build of the suite of a C++ file. */
+  public static SuiteBuild ofCpp(String file, List<String> flags, List<String> libraries) {
+    return new SuiteBuild(
+        file.replaceFirst("\\.cpp$", ""),
+        false,
+        ClangFrontEnd.widthFlags(flags),
+        List.of(new Part(file, flags)),
+        libraries,
+        "",
+        false,
+        "");
+  }
+
   private static String unityFolder(List<String> flags, Path folder) {
     return flags.stream()
         .map(flag -> flag.replaceFirst("^-I", ""))
@@ -72,11 +85,10 @@ public record SuiteBuild(
     return parts.stream().anyMatch(Part::cpp);
   }
 
-  /** The flags of one file. A C++ runner gets only the width of the program. */
+  /** The flags of one file. Of those for C files, a C++ file gets only the width. */
   public List<String> flagsOf(Part part) {
-    return part.cpp()
-        ? widthFlags()
-        : Stream.concat(flags.stream(), part.flags().stream()).toList();
+    return Stream.concat((part.cpp() ? widthFlags() : flags).stream(), part.flags().stream())
+        .toList();
   }
 
   /** The checksums of the files that the suite compiles copies of, if there are any. */

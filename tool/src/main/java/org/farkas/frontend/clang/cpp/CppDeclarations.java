@@ -17,18 +17,25 @@ import static org.bytedeco.llvm.global.clang.CXCursor_Namespace;
 import static org.bytedeco.llvm.global.clang.CXCursor_StructDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_UnionDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_VarDecl;
+import static org.bytedeco.llvm.global.clang.CXLinkage_External;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isDefaulted;
+import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isPureVirtual;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_getMangling;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_isNull;
+import static org.bytedeco.llvm.global.clang.clang_getCursorDefinition;
+import static org.bytedeco.llvm.global.clang.clang_getCursorLinkage;
 import static org.bytedeco.llvm.global.clang.clang_getCursorSemanticParent;
 import static org.bytedeco.llvm.global.clang.clang_getCursorUSR;
 import static org.bytedeco.llvm.global.clang.clang_getSpecializedCursorTemplate;
+import static org.bytedeco.llvm.global.clang.clang_isCursorDefinition;
 import static org.bytedeco.llvm.global.clang.clang_isDeclaration;
 
 import java.lang.foreign.Linker;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -43,6 +50,8 @@ import org.jspecify.annotations.NullMarked;
 final class CppDeclarations {
   private final List<AstNode> definitions = new ArrayList<>();
   private final List<AstNode> variables = new ArrayList<>();
+  private final List<AstNode> classes = new ArrayList<>();
+  private final Map<String, AstNode> undefined = new LinkedHashMap<>();
   private final Map<String, Set<String>> overloads = new HashMap<>();
   private final Set<String> taken = new HashSet<>();
 
@@ -53,6 +62,11 @@ final class CppDeclarations {
   private void add(AstNode node) {
     if (!node.usersText()) {
       return;
+    }
+    if (CppNames.isClass(node.kind())
+        && clang_isCursorDefinition(node.cursor()) != 0
+        && !templated(node)) {
+      classes.add(node);
     }
     switch (node.kind()) {
       case CXCursor_Namespace,
@@ -90,7 +104,30 @@ final class CppDeclarations {
                 each -> each.kind() == CXCursor_CompoundStmt || each.kind() == CXCursor_CXXTryStmt);
     if (body && clang_CXXMethod_isDefaulted(node.cursor()) == 0) {
       definitions.add(node);
+    } else if (lacksBody(node)) {
+      undefined.putIfAbsent(clang_getCursorUSR(node.cursor()).getString(), node);
     }
+  }
+
+  /** Whether another file is to define it. */
+  private static boolean lacksBody(AstNode function) {
+    CXCursor cursor = function.cursor();
+    return clang_Cursor_isNull(clang_getCursorDefinition(cursor)) != 0
+        && clang_CXXMethod_isDefaulted(cursor) == 0
+        && (clang_CXXMethod_isPureVirtual(cursor) == 0 || function.kind() == CXCursor_Destructor)
+        && clang_getCursorLinkage(cursor) == CXLinkage_External
+        && CppClasses.isAvailable(function)
+        && !templated(function);
+  }
+
+  /** The functions that the file leaves to other files. */
+  Collection<AstNode> undefined() {
+    return undefined.values();
+  }
+
+  /** The classes that are defined, and are no templates. */
+  List<AstNode> classes() {
+    return classes;
   }
 
   /** The functions with a body, in the order of the text. */
@@ -103,8 +140,7 @@ final class CppDeclarations {
   }
 
   boolean overloaded(CXCursor function) {
-    return function.kind() == CXCursor_Constructor
-        || overloads.getOrDefault(CppNames.qualified(function), Set.of()).size() > 1;
+    return overloads.getOrDefault(CppNames.qualified(function), Set.of()).size() > 1;
   }
 
   /** A new name for a function's entry, which is no symbol of the file or of the C library. */

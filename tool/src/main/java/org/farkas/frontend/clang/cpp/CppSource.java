@@ -3,6 +3,8 @@ package org.farkas.frontend.clang.cpp;
 import static org.bytedeco.llvm.global.clang.CXCursor_FriendDecl;
 import static org.bytedeco.llvm.global.clang.CXLinkage_External;
 import static org.bytedeco.llvm.global.clang.CXTLS_None;
+import static org.bytedeco.llvm.global.clang.clang_Cursor_isNull;
+import static org.bytedeco.llvm.global.clang.clang_getCursorDefinition;
 import static org.bytedeco.llvm.global.clang.clang_getCursorLinkage;
 import static org.bytedeco.llvm.global.clang.clang_getCursorTLSKind;
 import static org.bytedeco.llvm.global.clang.clang_isCursorDefinition;
@@ -10,6 +12,7 @@ import static org.bytedeco.llvm.global.clang.clang_isCursorDefinition;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.lang.foreign.Linker;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,10 +22,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bytedeco.llvm.clang.CXCursor;
-import org.farkas.base.Diagnostic;
 import org.farkas.base.SourceSpan;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
@@ -37,8 +40,10 @@ import org.farkas.model.Decision;
 import org.farkas.model.EdgeModel;
 import org.farkas.source.CType;
 import org.farkas.source.CompilerChoices;
+import org.farkas.source.CppDoubles;
 import org.farkas.source.CppEntry;
 import org.farkas.source.CppFunction;
+import org.farkas.source.CppStub;
 import org.farkas.source.DataModel;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.Imports;
@@ -55,11 +60,20 @@ public final class CppSource {
   private static final Pattern DIGIT_SEPARATOR =
       Pattern.compile("'(?<=\\b\\d[\\w.']{0,80}')(?=\\w)");
 
+  /** Where an error starts; its notes follow it. */
+  private static final Pattern ERROR = Pattern.compile("(?m)^(?=.*: (fatal )?error: )");
+
+  private static final Pattern GENERATED =
+      Pattern.compile("(?m)^(%s|%s)([^/:]+)/?(\\d*):".formatted(EntryText.MARKER, StubText.MARKER));
+
   private static final CType.Function NO_ENTRY =
       new CType.Function(new CType.Void(), List.of(), false, true);
 
   private final List<FunctionInfo> functions;
-  private final List<VariableInfo> variables;
+  private final Map<String, VariableInfo> variables = new LinkedHashMap<>();
+  private final Map<String, String> storage = new LinkedHashMap<>();
+  private final Map<CppStub, FunctionInfo> stubs;
+  private final Map<String, String> fakes;
   private final DecisionFinder finder;
   private final Instrumenter.Instrumented instrumented;
   private final DataModel dataModel;
@@ -81,29 +95,31 @@ public final class CppSource {
     ThrownTypes thrown = new ThrownTypes(types);
     finder =
         DecisionFinder.ofCpp(original, DIGIT_SEPARATOR.matcher(text).replaceAll("0"), onRequest);
-    finder.observe(thrown::look);
+    MemberUses uses = new MemberUses();
+    finder.observe(
+        node -> {
+          thrown.look(node);
+          uses.look(node);
+        });
     Map<String, AstNode> named = new LinkedHashMap<>();
     for (AstNode node : declarations.definitions()) {
       String name = declarations.entryName(node);
       named.put(name, node);
+      uses.enter(node);
       finder.function(name, node);
     }
     finder.finish();
+    CppClasses classes = new CppClasses(types, declarations.classes());
+    StubPlan plan = new StubPlan(types, classes, text, uses.usedAnywhere(), thrown.caught());
+    declarations.undefined().forEach(plan::declared);
+    CppFile file = new CppFile(declarations, types, classes, uses, plan);
     functions = new ArrayList<>();
-    for (Map.Entry<String, AstNode> each : named.entrySet()) {
-      EntryPlan plan = new EntryPlan(types, declarations::overloaded);
-      functions.add(
-          describe(
-              each.getKey(),
-              each.getValue(),
-              plan,
-              thrown.all(),
-              original.whereNamed(each.getValue())));
-    }
-    variables =
-        declarations.variables().stream()
-            .flatMap(each -> input(each, types, original).stream())
-            .toList();
+    named.forEach(
+        (name, node) ->
+            functions.add(describe(name, node, file, thrown.all(), original.whereNamed(node))));
+    declarations.variables().forEach(each -> addVariable(each, file, original));
+    stubs = new LinkedHashMap<>(plan.stubs());
+    fakes = new LinkedHashMap<>(plan.declarations());
     instrumented = Instrumenter.instrumentCpp(text, finder.sites());
     effectiveTypes = flags.effectiveTypes() && !text.contains("may_alias");
   }
@@ -119,7 +135,7 @@ public final class CppSource {
   }
 
   private static FunctionInfo describe(
-      String name, AstNode node, EntryPlan plan, List<String> exceptions, SourceSpan where) {
+      String name, AstNode node, CppFile file, List<String> exceptions, SourceSpan where) {
     CXCursor cursor = node.cursor();
     String qualified = CppNames.qualified(cursor);
     boolean friend = node.parent() != null && node.parent().kind() == CXCursor_FriendDecl;
@@ -128,19 +144,18 @@ public final class CppSource {
             || friend
             || !CppNames.isPublic(cursor)
             || qualified.equals("main");
-    Optional<String> obstacle =
+    EntryPlan plan = new EntryPlan(file, cursor);
+    Optional<CppEntry> entry = helper ? Optional.empty() : plan.plan(exceptions);
+    String obstacle =
         helper
-            ? Optional.of(
-                "templates, private and protected methods, friends that are defined in a class, and"
-                    + " main are not units; test a caller")
-            : plan.plan(cursor);
-    Optional<CppEntry> entry =
-        obstacle.isEmpty() ? Optional.of(plan.entry(exceptions)) : Optional.empty();
+            ? "templates, private and protected methods, friends that are defined in a class, and"
+                + " main are not units; test a caller"
+            : plan.obstacle();
     return new FunctionInfo(
         name,
         name,
-        entry.isPresent() ? plan.type(name) : NO_ENTRY,
-        entry.isPresent() ? plan.parameters() : List.of(),
+        entry.isPresent() ? plan.signature().type(name) : NO_ENTRY,
+        entry.isPresent() ? plan.signature().parameters() : List.of(),
         helper || clang_getCursorLinkage(cursor) != CXLinkage_External,
         true,
         false,
@@ -154,15 +169,34 @@ public final class CppSource {
                 CppDeclarations.symbol(node),
                 helper,
                 entry,
-                obstacle.orElse(""))));
+                obstacle)));
+  }
+
+  /** A plain variable that the file only declares is defined here, so that it is an input too. */
+  private void addVariable(AstNode node, CppFile file, OriginalText original) {
+    CXCursor cursor = node.cursor();
+    boolean foreign =
+        clang_Cursor_isNull(clang_getCursorDefinition(cursor)) != 0
+            && file.stubs().isMentioned(node)
+            && Linker.nativeLinker().defaultLookup().find(node.spelling()).isEmpty();
+    if (foreign || clang_isCursorDefinition(cursor) != 0) {
+      input(node, file.types(), original)
+          .ifPresent(
+              each -> {
+                variables.put(each.irName(), each);
+                if (foreign) {
+                  storage.put(
+                      each.irName(), "__typeof__(%1$s) %1$s = {};\n".formatted(each.name()));
+                }
+              });
+    }
   }
 
   /** The variable, if tests can set it. */
   private static Optional<VariableInfo> input(
       AstNode node, PlainTypes types, OriginalText original) {
     CXCursor cursor = node.cursor();
-    if (clang_isCursorDefinition(cursor) == 0
-        || CppDeclarations.templated(node)
+    if (CppDeclarations.templated(node)
         || !CppNames.isPublic(cursor)
         || CTypeReader.constant(node.type())
         || clang_getCursorTLSKind(cursor) != CXTLS_None) {
@@ -191,10 +225,19 @@ public final class CppSource {
   public SourceModel model(Path file) {
     // No analysis says where the order of evaluation matters, so every proof names it.
     Set<String> names = functions.stream().map(FunctionInfo::name).collect(Collectors.toSet());
+    List<FunctionInfo> all = new ArrayList<>(functions);
+    all.add(StubText.choice(CppStub.BEYOND));
+    stubs.forEach(
+        (stub, ofC) -> {
+          all.add(ofC);
+          if (!stub.exceptions().isEmpty()) {
+            all.add(StubText.choice(stub.throwing()));
+          }
+        });
     return new SourceModel(
         file,
-        functions,
-        variables,
+        all,
+        List.copyOf(variables.values()),
         finder.decisions(),
         finder.conditions(),
         finder.switches(),
@@ -213,7 +256,9 @@ public final class CppSource {
 
   /** The instrumented text, the run-time functions and the entries, with one byte a char. */
   public String text() {
-    StringBuilder added = new StringBuilder("\n# 1 \"farkas-runtime\"\n").append(runtime());
+    StringBuilder added =
+        new StringBuilder("\n# 1 \"farkas-runtime\"\n").append(resource("runtime.cpp"));
+    added.append(resource("entries.cpp")).append(StubText.of(doubles(), stubs));
     for (FunctionInfo function : functions) {
       function
           .cpp()
@@ -225,13 +270,17 @@ public final class CppSource {
             added.toString().getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
   }
 
-  private static String runtime() {
-    try (InputStream in =
-        Objects.requireNonNull(CppSource.class.getResourceAsStream("runtime.cpp"))) {
+  private static String resource(String name) {
+    try (InputStream in = Objects.requireNonNull(CppSource.class.getResourceAsStream(name))) {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** The stubs, fakes and variables that stand for the rest of the program. */
+  public CppDoubles doubles() {
+    return new CppDoubles(fakes, List.copyOf(stubs.keySet()), storage);
   }
 
   public Columns columns() {
@@ -243,27 +292,63 @@ public final class CppSource {
     return finder.skipped();
   }
 
-  /** Leaves out the entry that a compiler error is about. Returns whether there is one. */
-  public boolean dropEntry(Diagnostic error) {
+  /**
+   * Leaves out the entries, calls and stubs that the compiler's messages are about. Returns whether
+   * there are any.
+   */
+  public boolean dropRefused(String messages) {
+    boolean dropped = false;
+    List<Matcher> places = new ArrayList<>();
+    List<String> errors = new ArrayList<>();
+    for (String error : ERROR.splitAsStream(messages).toList()) {
+      Matcher place = GENERATED.matcher(error);
+      if (place.find()) {
+        places.add(place);
+        errors.add(error.lines().findFirst().orElse("").replaceFirst(".*?error: ", ""));
+      }
+    }
+    for (int i = 0; i < places.size(); i++) {
+      Matcher place = places.get(i);
+      dropped |=
+          place.group(1).equals(StubText.MARKER)
+              ? dropDouble(place.group(2))
+              : dropEntry(place.group(2), place.group(3), errors.get(i));
+    }
+    return dropped;
+  }
+
+  private boolean dropDouble(String name) {
+    if (storage.remove(name) != null) {
+      return variables.remove(name) != null;
+    }
+    return fakes.remove(name) != null || stubs.keySet().removeIf(it -> it.symbol().equals(name));
+  }
+
+  private boolean dropEntry(String name, String call, String error) {
     for (int i = 0; i < functions.size(); i++) {
       FunctionInfo each = functions.get(i);
       CppFunction cpp = each.cpp().orElseThrow();
-      if (cpp.entry().isPresent() && error.where().file().equals(EntryText.MARKER + each.name())) {
+      if (cpp.entry().isPresent() && each.name().equals(name)) {
+        boolean whole = call.isEmpty();
+        CppFunction rest =
+            whole
+                ? cpp.refused(error)
+                : cpp.with(cpp.entry().get().without(Integer.parseInt(call)));
         functions.set(
             i,
             new FunctionInfo(
-                each.name(),
-                each.name(),
-                NO_ENTRY,
-                List.of(),
+                name,
+                name,
+                whole ? NO_ENTRY : each.type(),
+                whole ? List.of() : each.parameters(),
                 each.fileLocal(),
                 true,
                 false,
                 false,
                 false,
                 each.where(),
-                Optional.of(cpp.refused(error.message().lines().findFirst().orElse("")))));
-        return true;
+                Optional.of(rest)));
+        return !rest.equals(cpp);
       }
     }
     return false;

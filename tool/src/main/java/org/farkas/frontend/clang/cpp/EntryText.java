@@ -1,22 +1,32 @@
 package org.farkas.frontend.clang.cpp;
 
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.farkas.base.ContentHash;
 import org.farkas.source.AbiTypes;
 import org.farkas.source.CType;
+import org.farkas.source.CppArgument;
+import org.farkas.source.CppArgument.Instance;
+import org.farkas.source.CppArgument.Recipe;
+import org.farkas.source.CppArgument.Step;
+import org.farkas.source.CppCall;
 import org.farkas.source.CppEntry;
 import org.farkas.source.FunctionInfo;
 import org.jspecify.annotations.NullMarked;
 
-/** Writes the definition of a {@link CppEntry}. */
+/**
+ * Writes the definition of a {@link CppEntry}. It builds and destroys objects in the same order as
+ * an emitted test does.
+ */
 @NullMarked
 final class EntryText {
-  /** Line markers give each entry a file of its own, so that an error names its entry. */
+  /** Line markers give each entry and call a file of its own, so that an error names them. */
   static final String MARKER = "farkas-entry/";
 
   /** The value of a selector that stands for all that the entry cannot build. */
-  private static final int BEYOND = 201;
+  static final int BEYOND = 201;
 
   private final FunctionInfo function;
   private final CppEntry entry;
@@ -33,8 +43,17 @@ final class EntryText {
     return new EntryText(function, entry).write();
   }
 
+  private void line(String format, Object... values) {
+    out.append(format.formatted(values)).append('\n');
+  }
+
+  private void mark(String suffix) {
+    line("# 1 \"%s%s%s\"", MARKER, function.name(), suffix);
+  }
+
   private String write() {
-    out.append("# 1 \"%s%s\"\nstruct %s {".formatted(MARKER, function.name(), outcome.spelling()));
+    mark("");
+    line("struct %s {", outcome.spelling());
     outcome.fields().forEach(each -> out.append(declaration(each)));
     List<CType> types = function.type().parameters();
     String head =
@@ -45,61 +64,199 @@ final class EntryText {
                 IntStream.range(0, types.size())
                     .mapToObj(i -> abi(types.get(i)) + " " + parameter(i))
                     .collect(Collectors.joining(", ")));
-    out.append(
-        " };\n%s __asm__(\"%s\");\n__attribute__((used)) %s {\n"
-            .formatted(head, function.name(), head));
-    out.append("%s __farkas_out = {}; __farkas_cxx_start();\n".formatted(outcome.spelling()));
-    out.append("#ifdef __cpp_exceptions\ntry\n#endif\n{\n");
-    body();
-    out.append("}\n#ifdef __cpp_exceptions\n");
+    line(" };\n%s __asm__(\"%s\");\n__attribute__((used)) %s {", head, function.name(), head);
+    line("%s __farkas_out = {}; __farkas_cxx_start();", outcome.spelling());
+    line("#ifdef __cpp_exceptions\ntry\n#endif\n{");
+    entry.instances().forEach(this::declare);
+    buildArguments(entry.unit());
+    unit();
+    line("}\n#ifdef __cpp_exceptions");
     int number = 1;
     for (String type : entry.exceptions()) {
-      out.append("catch (%s const &) { __farkas_out.thrown = %d; }\n".formatted(type, number++));
+      line("catch (%s const &) { __farkas_out.thrown = %d; }", type, number++);
     }
-    out.append("catch (...) { __farkas_out.thrown = %d; }\n#endif\n".formatted(number));
-    return out.append("return __farkas_out; }\n").toString();
+    line("catch (...) { __farkas_out.thrown = %d; }\n#endif\nreturn __farkas_out; }", number);
+    return out.toString();
   }
 
-  private void body() {
-    CppEntry.Step first = entry.steps().getFirst();
-    if (first.kind() != CppEntry.Kind.CONSTRUCT) {
-      stepsFrom(0);
+  private void declare(Instance object) {
+    line("__typeof__(%s) *%s = nullptr;", object.type(), pointer(object.id()));
+    if (!object.passing().owner().isEmpty()) {
+      line("%s __farkas_owner%d;", object.passing().owner(), object.id());
       return;
     }
-    if (entry.steps().stream().anyMatch(each -> each.kind() == CppEntry.Kind.PREPARE)) {
-      out.append(longerHistory(BEYOND + 1, "nullptr")); // these constructors may all fail
-    }
-    for (int i = first.choices().size(); i >= 1; i--) {
-      out.append(i == 1 ? "{" : "if (%s == %d) {".formatted(parameter(first.selector()), i));
-      CppEntry.Call call = first.choices().get(i - 1);
-      out.append(bounds(call));
-      out.append(
-          " %s %s%s;\n"
-              .formatted(
-                  entry.objectType(),
-                  CppEntry.OBJECT,
-                  call.arguments().isEmpty() ? "{}" : text(call)));
-      stepsFrom(1);
-      out.append(i == 1 ? "}\n" : "} else ");
+    for (Recipe each : object.recipes()) {
+      if (!each.construction().choices().stream()
+          .allMatch(call -> call.form() == CppCall.Form.ACCESSOR)) {
+        line("__farkas_slot<%s> %s;", each.type(), slot(each));
+      }
     }
   }
 
-  private void stepsFrom(int first) {
-    for (int index = first; index < entry.steps().size(); index++) {
-      CppEntry.Step step = entry.steps().get(index);
-      out.append("__farkas_out.step = %d;\n".formatted(index));
-      if (step.kind() == CppEntry.Kind.PREPARE) {
-        out.append("switch (%s) {".formatted(parameter(step.selector())));
-        for (int i = 0; i < step.choices().size(); i++) {
-          out.append(" case %d: %s break;".formatted(i + 1, statement(step.choices().get(i))));
-        }
-        out.append(" }\n");
-        continue;
+  private void unit() {
+    CppCall unit = entry.unit();
+    line("__farkas_out.step = %d;", unit.id());
+    if (entry.result().isEmpty()) {
+      line("(void)%s;", text(unit));
+    } else if (entry.result().getFirst().pattern().equals(CppEntry.View.WHOLE)) {
+      keep(entry.result(), text(unit));
+    } else {
+      line("auto &&__farkas_result = %s;", text(unit));
+      keep(entry.result(), "__farkas_result");
+    }
+    for (Instance each : entry.instances()) {
+      if (!each.views().isEmpty()) {
+        line("if (%s) {", pointer(each.id()));
+        keep(each.views(), "(*%s)".formatted(pointer(each.id())));
+        line("}");
       }
-      if (step.kind() == CppEntry.Kind.UNIT && first > 0) {
-        out.append(longerHistory(BEYOND, "__builtin_addressof(%s)".formatted(CppEntry.OBJECT)));
+    }
+  }
+
+  private void keep(List<CppEntry.View> views, String value) {
+    for (CppEntry.View view : views) {
+      CType type =
+          outcome.fields().stream()
+              .filter(each -> each.name().equals(view.member()))
+              .findFirst()
+              .orElseThrow()
+              .type();
+      if (!view.guard().isEmpty()) {
+        line("if (__farkas_out.%s > %d)", view.guard(), view.index());
       }
-      step.choices().forEach(call -> out.append(statement(call)).append('\n'));
+      if (type instanceof CType.Array array) {
+        line(
+            "__builtin_memcpy(__farkas_out.%1$s, %2$s.data(), %3$s < %4$d ? %3$s : %4$d);",
+            view.member(), view.of(value), "__farkas_out." + view.guard(), array.count());
+      } else {
+        line("__farkas_out.%s = (%s)%s;", view.member(), abi(type), view.of(value));
+      }
+    }
+  }
+
+  private void buildArguments(CppCall call) {
+    call.inOrder().forEach(this::build);
+  }
+
+  /** Writes the statements that must precede the argument's expression. */
+  private void build(CppArgument argument) {
+    switch (argument) {
+      case CppArgument.Text it ->
+          bound(
+              "!" + parameter(it.parameter()),
+              "a std::string or string_view with a NUL character in it",
+              "nullptr");
+      case CppArgument.Span it ->
+          beyond(
+              it.size(), "a std::span input with more than %d elements".formatted(it.capacity()));
+      case CppArgument.Callback it -> beyond(it.selector(), "a callback that is not a stub");
+      case CppArgument.Elements it -> elements(it);
+      case Instance it -> instance(it);
+      case CppArgument.Value _, CppArgument.Reference _, CppArgument.Self _ -> {}
+    }
+  }
+
+  private void elements(CppArgument.Elements list) {
+    int count = list.elements().size();
+    if (list.longer()) {
+      beyond(list.size(), "a std::vector input with more than %d elements".formatted(count));
+    }
+    for (int i = 0; i < count; i++) {
+      if (!(list.elements().get(i) instanceof CppArgument.Value)) {
+        line(list.size() < 0 ? "{" : "if (%s > %d) {".formatted(parameter(list.size()), i));
+        build(list.elements().get(i));
+        line("}");
+      }
+    }
+  }
+
+  private void instance(Instance object) {
+    String selector = parameter(object.selector());
+    if (!object.beyond().isEmpty()) { // the constructors may all fail
+      bound(selector + " == " + (BEYOND + 1), object.beyond(), "nullptr");
+    }
+    if (object.passing().nullable()) {
+      line("if (%s == %d) {} else", selector, Instance.NULL);
+    }
+    if (object.same() >= 0) {
+      line("if (%s == %d) {} else", selector, Instance.SAME);
+    }
+    for (int i = object.recipes().size() - 1; i > 0; i--) {
+      line("if (%s == %d) {", selector, i);
+      recipe(object, object.recipes().get(i));
+      line("} else");
+    }
+    line("{");
+    object.recipes().stream().findFirst().ifPresent(first -> recipe(object, first));
+    line("}");
+    if (!object.beyond().isEmpty()) {
+      bound(selector + " == " + BEYOND, object.beyond(), "(const void *)" + pointer(object.id()));
+    }
+  }
+
+  private void recipe(Instance object, Recipe recipe) {
+    String self = "__farkas_self" + object.id();
+    line("__typeof__(%s) *%s;", recipe.type(), self);
+    choose(recipe.construction(), true, this::buildArguments);
+    recipe.preparation().stream()
+        .filter(step -> step.choices().stream().anyMatch(EntryText::needsStatements))
+        .forEach(step -> choose(step, false, this::buildArguments));
+    choose(recipe.construction(), true, call -> construct(object, recipe, call, self));
+    line("%s = %s;", pointer(object.id()), self);
+    for (Step step : recipe.preparation()) {
+      choose(step, false, call -> line("__farkas_out.step = %d; %s;", call.id(), text(call)));
+    }
+  }
+
+  private static boolean needsStatements(CppCall call) {
+    return !call.arguments().stream()
+        .allMatch(
+            each ->
+                each instanceof CppArgument.Value
+                    || each instanceof CppArgument.Reference
+                    || each instanceof CppArgument.Self);
+  }
+
+  private void construct(Instance object, Recipe recipe, CppCall call, String self) {
+    line("__farkas_out.step = %d;", call.id());
+    String created = recipe.type() + call.initialiser(values(call));
+    if (!object.passing().owner().isEmpty()) {
+      line("__farkas_owner%d.reset(%s = new %s);", object.id(), self, created);
+    } else if (call.form() == CppCall.Form.ACCESSOR) {
+      line("%s = __builtin_addressof(%s);", self, text(call));
+    } else {
+      line(
+          "%1$s = ::new ((void *)__builtin_addressof(%2$s.value)) %3$s; %2$s.built = true;",
+          self, slot(recipe), created);
+    }
+  }
+
+  /**
+   * Writes something for the call that a step selects.
+   *
+   * @param required whether the first call is the default
+   */
+  private void choose(Step step, boolean required, Consumer<CppCall> writer) {
+    line(step.selector() < 0 ? "{" : "switch (%s) {".formatted(parameter(step.selector())));
+    for (int i = 0; i < step.choices().size(); i++) {
+      CppCall call = step.choices().get(i);
+      String label = required && i == 0 ? "default:" : "case %d:".formatted(i + 1);
+      line(step.selector() < 0 ? "{" : label + " {");
+      if (!entry.omitted().contains(call.id())) {
+        mark(required && step.choices().size() == 1 ? "" : "/" + call.id());
+        writer.accept(call);
+        mark("");
+      } else if (required) {
+        bound("true", "a constructor that tests cannot call", "nullptr");
+      }
+      line(step.selector() < 0 ? "}" : "} break;");
+    }
+    line("}");
+  }
+
+  private void beyond(int selector, String reason) {
+    if (selector >= 0) {
+      bound(parameter(selector) + " == " + BEYOND, reason, "nullptr");
     }
   }
 
@@ -107,32 +264,19 @@ final class EntryText {
    * A path on which something unknown happens. Every prover finds it in the way of the unit's
    * targets, so a limit on the inputs is never taken for a proof. It has the line of the unit.
    */
-  private String bound(String condition, String call) {
-    String file =
-        function.where().file().replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
-    return "\n# %d \"%s\"\nif (%s) %s;\n# 1 \"%s%s\"\n"
-        .formatted(function.where().line(), file, condition, call, MARKER, function.name());
+  private void bound(String condition, String reason, String object) {
+    line("# %d %s", function.where().line(), quoted(function.where().file()));
+    line(
+        "if (%s) FARKAS_BOUND(__farkas_bound_%s, %s, (%s))",
+        condition,
+        new ContentHash().add(reason).toString().substring(0, 16),
+        quoted(reason),
+        object);
+    mark("");
   }
 
-  private String longerHistory(int value, String object) {
-    return bound(
-        parameter(entry.steps().get(1).selector()) + " == " + value,
-        "__farkas_longer_history(%s)".formatted(object));
-  }
-
-  /** The inputs that stand for the strings and vectors that the entry cannot build. */
-  private String bounds(CppEntry.Call call) {
-    StringBuilder bounds = new StringBuilder();
-    for (CppEntry.Argument each : call.arguments()) {
-      if (each.passing() == CppEntry.Passing.TEXT) {
-        bounds.append(bound("!" + parameter(each.parameter()), "__farkas_other_string(nullptr)"));
-      } else if (each.passing() == CppEntry.Passing.FIRST_ELEMENTS) {
-        bounds.append(
-            bound(
-                parameter(each.parameter()) + " == " + BEYOND, "__farkas_longer_vector(nullptr)"));
-      }
-    }
-    return bounds.toString();
+  static String quoted(String text) {
+    return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + '"';
   }
 
   private static String declaration(CType.Field member) {
@@ -141,60 +285,80 @@ final class EntryText {
         : " %s %s;".formatted(abi(member.type()), member.name());
   }
 
-  private String statement(CppEntry.Call call) {
-    if (!call.result().isEmpty()) {
-      return bounds(call) + keep(call.result(), text(call));
-    }
-    if (call.views().isEmpty()) {
-      return bounds(call) + "(void)%s;".formatted(text(call));
-    }
-    String parts =
-        call.views().stream()
-            .map(each -> keep(each.member(), "__farkas_result" + each.accessor()))
-            .collect(Collectors.joining(" "));
-    return bounds(call) + "{ const auto &__farkas_result = %s; %s }".formatted(text(call), parts);
+  private static String text(CppCall call) {
+    return call.text(values(call));
   }
 
-  private String keep(String member, String value) {
-    CType type =
-        outcome.fields().stream()
-            .filter(each -> each.name().equals(member))
-            .findFirst()
-            .orElseThrow()
-            .type();
-    return type instanceof CType.Array array
-        ? "__builtin_memcpy(__farkas_out.%1$s, %2$s, __farkas_result.size() < %3$d ? __farkas_result.size() : %3$d);"
-            .formatted(member, value, array.count())
-        : "__farkas_out.%s = (%s)%s;".formatted(member, abi(type), value);
+  private static List<String> values(CppCall call) {
+    return call.arguments().stream().map(EntryText::expression).toList();
   }
 
-  private static String text(CppEntry.Call call) {
-    return call.text(call.arguments().stream().map(EntryText::argument).toList());
-  }
-
-  private static String argument(CppEntry.Argument argument) {
-    String parameter = parameter(argument.parameter());
-    List<String> elements = argument.elements().stream().map(EntryText::argument).toList();
-    return switch (argument.passing()) {
-      case VALUE -> "(%s)%s".formatted(argument.type(), parameter);
-      case REFERENCE -> "(*(%s *)%s)".formatted(argument.type(), parameter);
-      case TEXT -> "(%s)(const char *)%s".formatted(argument.type(), parameter);
-      case ALL_ELEMENTS -> argument.built(elements);
-      case SOME_ELEMENTS, FIRST_ELEMENTS ->
-          IntStream.range(0, elements.size())
-              .mapToObj(
-                  size ->
-                      "%s == %d ? %s : "
-                          .formatted(parameter, size, argument.built(elements.subList(0, size))))
-              .collect(Collectors.joining("", "(", argument.built(elements) + ")"));
+  private static String expression(CppArgument argument) {
+    return switch (argument) {
+      case CppArgument.Value it -> "((%s)%s)".formatted(it.type(), parameter(it.parameter()));
+      case CppArgument.Reference it ->
+          "(*(%s *)%s)".formatted(it.type(), parameter(it.parameter()));
+      case CppArgument.Text it ->
+          "((%s)(const char *)%s)".formatted(it.type(), parameter(it.parameter()));
+      case CppArgument.Span it ->
+          "%s((%s *)%s, (__SIZE_TYPE__)(%s))"
+              .formatted(
+                  it.type(),
+                  it.element(),
+                  parameter(it.parameter()),
+                  it.size() < 0
+                      ? it.capacity()
+                      : "%1$s < %2$d ? %1$s : %2$d".formatted(parameter(it.size()), it.capacity()));
+      case CppArgument.Callback it ->
+          "(%1$s == 1 ? static_cast<%2$s>(nullptr) : static_cast<%2$s>(&%3$s))"
+              .formatted(parameter(it.selector()), it.type(), it.stub().owner());
+      case CppArgument.Elements it -> expression(it);
+      case CppArgument.Self it -> "(*__farkas_self%d)".formatted(it.instance());
+      case Instance it -> expression(it);
     };
+  }
+
+  private static String expression(CppArgument.Elements list) {
+    List<String> elements = list.elements().stream().map(each -> expression(each)).toList();
+    return IntStream.range(0, list.size() < 0 ? 0 : elements.size())
+        .mapToObj(
+            size ->
+                "%s == %d ? %s : "
+                    .formatted(parameter(list.size()), size, list.built(elements.subList(0, size))))
+        .collect(Collectors.joining("", "(", list.built(elements) + ")"));
+  }
+
+  private static String expression(Instance object) {
+    String pointer =
+        object.same() < 0
+            ? pointer(object.id())
+            : "(%s == %d ? %s : %s)"
+                .formatted(
+                    parameter(object.selector()),
+                    Instance.SAME,
+                    pointer(object.same()),
+                    pointer(object.id()));
+    CppArgument.Passing passing = object.passing();
+    String value = passing.use() == CppArgument.Use.ADDRESS ? pointer : "*" + pointer;
+    return "static_cast<%s>(%s)"
+        .formatted(
+            passing.parameterType(),
+            passing.owner().isEmpty() ? value : "__farkas_owner" + object.id());
+  }
+
+  private static String slot(Recipe recipe) {
+    return "__farkas_slot" + recipe.construction().choices().getFirst().id();
+  }
+
+  private static String pointer(int instance) {
+    return "__farkas_object" + instance;
   }
 
   private static String parameter(int index) {
     return "__farkas_argument" + index;
   }
 
-  private static String abi(CType type) {
+  static String abi(CType type) {
     return AbiTypes.spell(type).orElseThrow();
   }
 }

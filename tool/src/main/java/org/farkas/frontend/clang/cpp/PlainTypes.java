@@ -16,10 +16,10 @@ import static org.bytedeco.llvm.global.clang.CXType_ConstantArray;
 import static org.bytedeco.llvm.global.clang.CXType_Double;
 import static org.bytedeco.llvm.global.clang.CXType_Enum;
 import static org.bytedeco.llvm.global.clang.CXType_Float;
-import static org.bytedeco.llvm.global.clang.CXType_LValueReference;
 import static org.bytedeco.llvm.global.clang.CXType_LongLong;
 import static org.bytedeco.llvm.global.clang.CXType_Pointer;
 import static org.bytedeco.llvm.global.clang.CXType_Record;
+import static org.bytedeco.llvm.global.clang.CXType_Void;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isVirtual;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_getOffsetOfField;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_isAnonymousRecordDecl;
@@ -88,20 +88,6 @@ final class PlainTypes {
                     || each instanceof CType.Enumeration);
   }
 
-  /** The name of a string class, if a parameter of this type accepts a temporary of it. */
-  static Optional<String> text(CXType parameter) {
-    boolean reference = parameter.kind() == CXType_LValueReference;
-    CXType value = reference ? clang_getPointeeType(parameter) : parameter;
-    if (reference && !CTypeReader.constant(value)) {
-      return Optional.empty();
-    }
-    return switch (CppNames.unqualified(value)) {
-      case "std::basic_string<char>" -> Optional.of("std::string");
-      case "std::basic_string_view<char>" -> Optional.of("std::string_view");
-      default -> Optional.empty();
-    };
-  }
-
   /** The type {@code const char *}. */
   CType characters() {
     return new CType.Pointer(
@@ -120,8 +106,9 @@ final class PlainTypes {
     CXType type = clang_getCanonicalType(sugared);
     return switch (type.kind()) {
       case CXType_Pointer ->
-          clang_getPointeeType(type).kind() != CXType_ConstantArray
-              && plain(clang_getPointeeType(type), seen);
+          clang_getPointeeType(type).kind() == CXType_Void
+              || (clang_getPointeeType(type).kind() != CXType_ConstantArray
+                  && plain(clang_getPointeeType(type), seen));
       case CXType_ConstantArray ->
           clang_getNumElements(type) > 0 && plain(clang_getArrayElementType(type), seen);
       case CXType_Record -> !seen.add(CppNames.unqualified(type)) || plainRecord(type, seen);
@@ -137,6 +124,11 @@ final class PlainTypes {
 
   /** Whether code at file scope can name a class or enumeration, and without template arguments. */
   static boolean nameable(CXType type) {
+    return accessible(type) && CppNames.unqualified(type).matches("[\\w: ]+");
+  }
+
+  /** Whether it is neither local nor a private or protected member. */
+  static boolean accessible(CXType type) {
     CXCursor scope = clang_getTypeDeclaration(clang_getCanonicalType(type));
     for (; clang_isDeclaration(scope.kind()) != 0; scope = clang_getCursorSemanticParent(scope)) {
       int kind = scope.kind();
@@ -149,7 +141,7 @@ final class PlainTypes {
         return false;
       }
     }
-    return CppNames.unqualified(type).matches("[\\w: ]+");
+    return true;
   }
 
   private boolean plainRecord(CXType type, Set<String> seen) {
@@ -184,6 +176,7 @@ final class PlainTypes {
       case CXType_Pointer -> pointerTo(clang_getPointeeType(type));
       case CXType_ConstantArray ->
           new CType.Array(convert(clang_getArrayElementType(type)), clang_getNumElements(type));
+      case CXType_Void -> new CType.Void();
       case CXType_Record -> record(type, name);
       default -> {
         CType number = numbers.read(clang_getUnqualifiedType(type));

@@ -1,60 +1,137 @@
 package org.farkas.frontend.clang.cpp;
 
-import static org.bytedeco.llvm.global.clang.CXType_Record;
-import static org.bytedeco.llvm.global.clang.clang_Type_getTemplateArgumentAsType;
+import static org.bytedeco.llvm.global.clang.CXCursor_FieldDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_UnionDecl;
+import static org.bytedeco.llvm.global.clang.CXType_Pointer;
+import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isConst;
+import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isVirtual;
+import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.bytedeco.llvm.clang.CXType;
+import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.CTypeReader;
 import org.farkas.source.CType;
+import org.farkas.source.CppEntry.View;
 import org.jspecify.annotations.NullMarked;
 
-/** The parts of results of library types that tests compare. */
+/** The parts of one value that tests compare. */
 @NullMarked
 final class ResultViews {
-  private static final int CHARACTERS = 32;
+  private static final int CHARACTERS = 64;
+  private static final int ELEMENTS = 16;
+  private static final int OTHER_ELEMENTS = 4;
+  private static final int MOST_DEPTH = 3;
   private static final CType BOOL = new CType.Int("bool", 8, false, CType.IntKind.BOOL, 1);
   private static final CType CHAR = new CType.Int("char", 8, true, CType.IntKind.CHAR, 1);
   private static final CType SIZE =
       new CType.Int("unsigned int", 32, false, CType.IntKind.OTHER, 4);
 
-  private ResultViews() {}
+  /** A part, which exists if the member {@code guard} is empty or greater than {@code index}. */
+  private record Part(String pattern, String guard, int index, int depth) {
+    Part then(String suffix) {
+      return new Part(pattern + suffix, guard, index, depth + 1);
+    }
 
-  /** The types of the parts, by their accessors. */
-  static Map<String, CType> of(CXType result, PlainTypes types) {
-    Map<String, CType> parts = new LinkedHashMap<>();
-    // A reference may refer to a temporary argument, which is gone when its parts are read.
-    String name = result.kind() == CXType_Record ? CppNames.unqualified(result) : "";
-    switch (name.substring(0, Math.max(0, name.indexOf('<')))) {
-      case "std::optional" -> {
-        parts.put(".has_value()", BOOL);
-        number(result, 0, types)
-            .ifPresent(
-                each ->
-                    parts.put(
-                        ".value_or(static_cast<%s>(0))"
-                            .formatted(
-                                CppNames.unqualified(
-                                    clang_Type_getTemplateArgumentAsType(result, 0))),
-                        each));
-      }
-      case "std::pair" -> {
-        number(result, 0, types).ifPresent(each -> parts.put(".first", each));
-        number(result, 1, types).ifPresent(each -> parts.put(".second", each));
-      }
-      case "std::unique_ptr" -> parts.put(".operator bool()", BOOL);
-      case "std::vector", "std::basic_string", "std::basic_string_view" ->
-          parts.put(".size()", SIZE);
-      default -> {}
+    Part inner(String inner, String size, int position) {
+      return new Part(inner.formatted(pattern), size, position, depth + 1);
     }
-    if (name.equals("std::basic_string<char>")) {
-      parts.put(".data()", new CType.Array(CHAR, CHARACTERS));
-    }
-    return parts;
   }
 
-  private static Optional<CType> number(CXType template, int argument, PlainTypes types) {
-    return types.number(clang_Type_getTemplateArgumentAsType(template, argument));
+  private final CppFile file;
+  private final EntrySignature signature;
+  private final List<View> views = new ArrayList<>();
+
+  ResultViews(CppFile file, EntrySignature signature) {
+    this.file = file;
+    this.signature = signature;
+  }
+
+  /** A view comes after the one that guards it. */
+  List<View> of(CXType type) {
+    add(CppTypes.referred(type), new Part(View.WHOLE, "", 0, 0));
+    return List.copyOf(views);
+  }
+
+  private String view(CType type, Part part) {
+    views.add(new View(signature.member(type), part.pattern(), part.guard(), part.index()));
+    return views.getLast().member();
+  }
+
+  private void add(CXType type, Part part) {
+    Optional<CType> plain = file.types().read(type);
+    if (plain.isPresent()) {
+      plain
+          .filter(each -> !(each instanceof CType.Array))
+          .filter(each -> part.depth() == 0 || !each.containsPointer())
+          .ifPresent(each -> view(each, part));
+    } else if (type.kind() == CXType_Pointer && part.depth() == 0) {
+      view(BOOL, part.inner("(%s != nullptr)", "", 0));
+    } else if (part.depth() > MOST_DEPTH || (part.depth() > 0 && !signature.hasRoom())) {
+      return;
+    } else if (CppTypes.text(type).isPresent()) {
+      view(
+          new CType.Array(CHAR, CHARACTERS), part.inner("%s", view(SIZE, part.then(".size()")), 0));
+    } else if (CppClasses.isUsers(type)) {
+      members(type, part);
+    } else {
+      library(type, part);
+    }
+  }
+
+  private void library(CXType type, Part part) {
+    switch (CppTypes.template(type)) {
+      case "std::optional" ->
+          add(
+              CppTypes.argument(type, 0),
+              part.inner("(*%s)", view(BOOL, part.then(".has_value()")), 0));
+      case "std::unique_ptr" ->
+          add(
+              CppTypes.argument(type, 0),
+              part.inner(
+                  "(*%s)",
+                  view(BOOL, part.inner("(%s != nullptr)", part.guard(), part.index())), 0));
+      case "std::pair" -> {
+        add(CppTypes.argument(type, 0), part.then(".first"));
+        add(CppTypes.argument(type, 1), part.then(".second"));
+      }
+      case "std::chrono::duration" -> add(CppTypes.argument(type, 0), part.then(".count()"));
+      case "std::vector", "std::array", "std::span" -> {
+        CXType element = CppTypes.argument(type, 0);
+        String size = view(SIZE, part.then(".size()"));
+        boolean many = part.depth() == 0 && file.types().number(element).isPresent();
+        int count =
+            Math.min(many ? ELEMENTS : OTHER_ELEMENTS, CppTypes.extent(type).orElse(ELEMENTS));
+        for (int i = 0; i < count; i++) {
+          add(element, part.inner("%s[" + i + "]", size, i));
+        }
+      }
+      default -> {}
+    }
+  }
+
+  /** The public members, and the methods that only return a member. */
+  private void members(CXType type, Part part) {
+    for (AstNode field : file.classes().visible(type, CXCursor_FieldDecl)) {
+      if (!field.spelling().isEmpty()
+          && clang_getTypeDeclaration(type).kind() != CXCursor_UnionDecl) {
+        add(CppTypes.of(field.cursor()), part.then("." + field.spelling()));
+      }
+    }
+    Set<String> names = new HashSet<>();
+    for (AstNode method : file.classes().methods(type)) {
+      CXType result = CppTypes.result(method.cursor());
+      if (CppClasses.isGetter(method)
+          && (clang_CXXMethod_isConst(method.cursor()) != 0
+              || (part.depth() == 0 && !CTypeReader.constant(type)))
+          && clang_CXXMethod_isVirtual(method.cursor()) == 0
+          && names.add(method.spelling())) {
+        add(CppTypes.referred(result), part.then(".%s()".formatted(method.spelling())));
+      }
+    }
   }
 }

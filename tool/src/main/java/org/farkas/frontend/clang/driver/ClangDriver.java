@@ -126,6 +126,18 @@ public final class ClangDriver {
     run(command);
   }
 
+  /** All errors of a text, with their notes. */
+  public String errors(Path text, List<String> flags, String define) throws IOException {
+    List<String> command = new ArrayList<>(List.of(clang.toString()));
+    command.addAll(flags);
+    command.addAll(COMMON);
+    command.addAll(List.of("-fsyntax-only", "-ferror-limit=0", "-fbracket-depth=100000"));
+    command.addAll(List.of("-D" + define, "-x", language, argument(text)));
+    Path errors = Files.createTempFile(scratch, "clang", ".err");
+    status(command, Redirect.DISCARD, Redirect.to(errors.toFile()));
+    return text(errors);
+  }
+
   /** The {@code #define} lines of the macros that clang predefines with these flags. */
   String predefinedMacros(List<String> flags) {
     try {

@@ -60,6 +60,7 @@ import org.bytedeco.llvm.LLVM.LLVMBasicBlockRef;
 import org.bytedeco.llvm.LLVM.LLVMTypeRef;
 import org.bytedeco.llvm.LLVM.LLVMValueRef;
 import org.farkas.exec.library.LibraryModels;
+import org.farkas.source.CppStub;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -226,6 +227,7 @@ final class Unknowns {
   static boolean hasNoMeaning(LLVMValueRef function) {
     LibraryModels.Treatment treatment = LibraryModels.treatment(name(function));
     return LLVMIsDeclaration(function) != 0
+        && !name(function).startsWith(CppStub.PREFIX)
         && (name(function).matches("qsort|bsearch") // no exception would pass their models
             || treatment == LibraryModels.Treatment.STUB
             || treatment == LibraryModels.Treatment.MODELLED_FOR_INPUT);

@@ -1,0 +1,219 @@
+package org.farkas.emit.cpp;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.farkas.source.CppArgument;
+import org.farkas.source.CppArgument.Instance;
+import org.farkas.source.CppArgument.Recipe;
+import org.farkas.source.CppArgument.Step;
+import org.farkas.source.CppCall;
+import org.farkas.source.CppEntry;
+import org.jspecify.annotations.NullMarked;
+
+/** The statements that build the objects of one test, in the order of its entry. */
+@NullMarked
+final class CppCalls {
+  private final CppEntry entry;
+  private final CppObjects objects;
+  private final long lastCall;
+  private final int thrown;
+  private final List<String> lines = new ArrayList<>();
+  private final Map<Integer, String> variables = new LinkedHashMap<>();
+  private final Map<Integer, String> selves = new HashMap<>();
+  private final Set<String> doubles = new LinkedHashSet<>();
+  private boolean ended;
+
+  /**
+   * Starts with no statement.
+   *
+   * @param lastCall the id of the last call that the run began
+   * @param thrown which exception that call threw; see {@link CppEntry#THROWN}
+   */
+  CppCalls(CppEntry entry, CppObjects objects, long lastCall, int thrown) {
+    this.entry = entry;
+    this.objects = objects;
+    this.lastCall = lastCall;
+    this.thrown = thrown;
+  }
+
+  List<String> lines() {
+    return lines;
+  }
+
+  /** The fakes and callbacks that the statements name. */
+  Set<String> doubles() {
+    return doubles;
+  }
+
+  /** Whether a call has thrown, so that nothing follows. */
+  boolean ended() {
+    return ended;
+  }
+
+  /** The variable of an instance, if the test has one. */
+  Optional<String> variable(Instance instance) {
+    return Optional.ofNullable(variables.get(instance.id()));
+  }
+
+  /** Whether the call is the one that throws; then this writes it. */
+  boolean throwsIn(CppCall call, String text) {
+    if (thrown == 0 || call.id() != lastCall) {
+      return false;
+    }
+    if (call.id() != entry.unit().id()) {
+      variables.values().forEach(each -> lines.add("(void)%s;".formatted(each)));
+    }
+    String statement = (text.endsWith(")") ? "(void)%s" : "(void)(%s)").formatted(text);
+    lines.add(
+        thrown > entry.exceptions().size()
+            ? "EXPECT_ANY_THROW(%s);".formatted(statement)
+            : "EXPECT_THROW(%s, %s);".formatted(statement, entry.exceptions().get(thrown - 1)));
+    ended = true;
+    return true;
+  }
+
+  void buildArguments(CppCall call) {
+    call.inOrder().forEach(this::build);
+  }
+
+  private void build(CppArgument argument) {
+    if (argument instanceof CppArgument.Elements list) {
+      present(list).forEach(this::build);
+    } else if (argument instanceof Instance object && !ended) {
+      recipe(object).ifPresent(recipe -> build(object, recipe));
+    }
+  }
+
+  private Optional<Recipe> recipe(Instance object) {
+    return object.chosen(objects.selector(object.selector()));
+  }
+
+  private List<CppArgument> present(CppArgument.Elements list) {
+    long size = list.size() < 0 ? list.elements().size() : objects.selector(list.size());
+    return list.elements().stream().limit(size).toList();
+  }
+
+  private Optional<CppCall> chosen(Step step) {
+    return step.chosen(objects.selector(step.selector()))
+        .filter(call -> !entry.omitted().contains(call.id()));
+  }
+
+  private void build(Instance object, Recipe recipe) {
+    CppCall construction =
+        chosen(recipe.construction()).orElse(recipe.construction().choices().getFirst());
+    List<CppCall> preparation =
+        recipe.preparation().stream().flatMap(step -> chosen(step).stream()).toList();
+    buildArguments(construction);
+    preparation.forEach(this::buildArguments);
+    if (recipe.fake()) {
+      doubles.add(recipe.type());
+    }
+    if (ended || throwsIn(construction, text(construction))) {
+      return;
+    }
+    declare(object, recipe, construction);
+    for (CppCall call : preparation) {
+      if (!ended && !throwsIn(call, text(call))) {
+        lines.add((call.form() == CppCall.Form.METHOD ? "(void)" : "") + text(call) + ";");
+      }
+    }
+  }
+
+  private void declare(Instance object, Recipe recipe, CppCall call) {
+    String name = objects.fresh(object.name());
+    String owner = object.passing().owner();
+    String type = recipe.type();
+    String initialiser = call.initialiser(values(call));
+    variables.put(object.id(), name);
+    if (!owner.isEmpty()) {
+      lines.add("%s %s(new %s%s);".formatted(owner, name, type, initialiser));
+      selves.put(object.id(), "(*static_cast<%s *>(%s.get()))".formatted(type, name));
+      return;
+    }
+    selves.put(object.id(), name);
+    lines.add(
+        switch (call.form()) {
+          case CONSTRUCTOR, BRACES -> "%s %s%s;".formatted(type, name, initialiser);
+          case ACCESSOR -> "%s &%s = %s;".formatted(type, name, text(call));
+          case FUNCTION, METHOD, ASSIGNMENT, VALUE -> "auto %s = %s;".formatted(name, text(call));
+        });
+  }
+
+  String text(CppCall call) {
+    return call.text(values(call));
+  }
+
+  private List<String> values(CppCall call) {
+    List<String> values = new ArrayList<>();
+    for (CppArgument each : call.arguments()) {
+      boolean receiver = values.isEmpty() && call.hasReceiver();
+      boolean exact = call.overloaded() || call.form() == CppCall.Form.VALUE;
+      values.add(expression(each, exact && !receiver));
+    }
+    return values;
+  }
+
+  /**
+   * The expression for an argument.
+   *
+   * @param exact whether it must have exactly the parameter's type
+   */
+  private String expression(CppArgument argument, boolean exact) {
+    return switch (argument) {
+      case CppArgument.Value it -> objects.value(it, exact);
+      case CppArgument.Reference it -> objects.reference(it, exact);
+      case CppArgument.Text it -> "%s(%s)".formatted(it.type(), objects.text(it.parameter()));
+      case CppArgument.Span it ->
+          "%s(%s, std::size_t{%d})"
+              .formatted(
+                  it.type(),
+                  objects.pointer(it.parameter()),
+                  it.size() < 0
+                      ? it.capacity()
+                      : Math.min(it.capacity(), objects.selector(it.size())));
+      case CppArgument.Elements it ->
+          it.built(present(it).stream().map(each -> expression(each, true)).toList());
+      case CppArgument.Callback it -> callback(it, exact);
+      case CppArgument.Self it -> Objects.requireNonNull(selves.get(it.instance()));
+      case Instance it -> instance(it, exact);
+    };
+  }
+
+  private String callback(CppArgument.Callback callback, boolean exact) {
+    boolean empty = objects.selector(callback.selector()) == 1;
+    if (!empty) {
+      doubles.add(callback.stub().owner());
+    }
+    String text = empty ? "nullptr" : "&" + callback.stub().owner();
+    return exact ? "static_cast<%s>(%s)".formatted(callback.type(), text) : text;
+  }
+
+  private String instance(Instance object, boolean exact) {
+    CppArgument.Passing passing = object.passing();
+    boolean same = object.same() >= 0 && objects.selector(object.selector()) == Instance.SAME;
+    String name = variables.get(same ? object.same() : object.id());
+    if (name == null && !passing.owner().isEmpty()) {
+      name = objects.fresh(object.name());
+      variables.put(object.id(), name);
+      lines.add("%s %s;".formatted(passing.owner(), name));
+    }
+    String text =
+        switch (passing.use()) {
+          case OBJECT -> Objects.requireNonNull(name);
+          case MOVED -> "std::move(%s)".formatted(name);
+          case ADDRESS -> name == null ? "nullptr" : "&" + name;
+        };
+    boolean itself = passing.parameterType().equals(object.type() + " &");
+    return exact
+            && !(itself && recipe(object).filter(it -> it.type().equals(object.type())).isPresent())
+        ? "static_cast<%s>(%s)".formatted(passing.parameterType(), text)
+        : text;
+  }
+}

@@ -1,0 +1,259 @@
+package org.farkas.frontend.clang.cpp;
+
+import static org.bytedeco.llvm.global.clang.CXAvailability_NotAvailable;
+import static org.bytedeco.llvm.global.clang.CXCursor_CXXBaseSpecifier;
+import static org.bytedeco.llvm.global.clang.CXCursor_CXXMethod;
+import static org.bytedeco.llvm.global.clang.CXCursor_CXXThisExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_CompoundStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_Constructor;
+import static org.bytedeco.llvm.global.clang.CXCursor_ConversionFunction;
+import static org.bytedeco.llvm.global.clang.CXCursor_Destructor;
+import static org.bytedeco.llvm.global.clang.CXCursor_FieldDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_MemberRefExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_ReturnStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_StructDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_UnionDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_UsingDeclaration;
+import static org.bytedeco.llvm.global.clang.CXRefQualifier_RValue;
+import static org.bytedeco.llvm.global.clang.CXType_Record;
+import static org.bytedeco.llvm.global.clang.CX_CXXPrivate;
+import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isConst;
+import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isDefaulted;
+import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isPureVirtual;
+import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isStatic;
+import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isVirtual;
+import static org.bytedeco.llvm.global.clang.clang_CXXRecord_isAbstract;
+import static org.bytedeco.llvm.global.clang.clang_Cursor_getNumArguments;
+import static org.bytedeco.llvm.global.clang.clang_Cursor_isAnonymousRecordDecl;
+import static org.bytedeco.llvm.global.clang.clang_Location_isInSystemHeader;
+import static org.bytedeco.llvm.global.clang.clang_Type_getCXXRefQualifier;
+import static org.bytedeco.llvm.global.clang.clang_Type_getSizeOf;
+import static org.bytedeco.llvm.global.clang.clang_getCXXAccessSpecifier;
+import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
+import static org.bytedeco.llvm.global.clang.clang_getCursorAvailability;
+import static org.bytedeco.llvm.global.clang.clang_getCursorDefinition;
+import static org.bytedeco.llvm.global.clang.clang_getCursorLocation;
+import static org.bytedeco.llvm.global.clang.clang_getCursorSpelling;
+import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
+import static org.bytedeco.llvm.global.clang.clang_isDeclaration;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bytedeco.llvm.clang.CXType;
+import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.Expressions;
+import org.jspecify.annotations.NullMarked;
+
+/** The members, bases and derived classes of a file's classes. */
+@NullMarked
+final class CppClasses {
+  private final PlainTypes types;
+  private final List<AstNode> defined;
+  private final Map<String, List<AstNode>> members = new HashMap<>();
+  private final Map<String, List<CXType>> derived = new HashMap<>();
+
+  /**
+   * Starts with nothing read.
+   *
+   * @param defined the classes that the user's text defines
+   */
+  CppClasses(PlainTypes types, List<AstNode> defined) {
+    this.types = types;
+    this.defined = defined;
+  }
+
+  /** Whether it is a complete class of the user's that code at file scope can name. */
+  static boolean isUsers(CXType type) {
+    return type.kind() == CXType_Record
+        && clang_Type_getSizeOf(type) > 0
+        && clang_Location_isInSystemHeader(clang_getCursorLocation(clang_getTypeDeclaration(type)))
+            == 0
+        && PlainTypes.accessible(type)
+        && !CppNames.unqualified(type).contains("(");
+  }
+
+  static boolean isAbstract(CXType type) {
+    return clang_CXXRecord_isAbstract(clang_getTypeDeclaration(type)) != 0;
+  }
+
+  /** The class's own members of one kind; libclang shows none of a template's instance. */
+  List<AstNode> own(CXType type, int kind) {
+    return members.computeIfAbsent(CppNames.unqualified(type), _ -> types.members(type)).stream()
+        .filter(each -> each.kind() == kind)
+        .toList();
+  }
+
+  private List<CXType> bases(CXType type, boolean onlyPublic) {
+    return own(type, CXCursor_CXXBaseSpecifier).stream()
+        .filter(each -> !onlyPublic || CppNames.isPublic(each.cursor()))
+        .map(each -> clang_getCanonicalType(each.type()))
+        .toList();
+  }
+
+  /** The class and all its bases, each before its own bases. */
+  List<CXType> hierarchy(CXType type) {
+    return Stream.concat(
+            Stream.of(type), bases(type, false).stream().flatMap(each -> hierarchy(each).stream()))
+        .toList();
+  }
+
+  /** The public members of one kind, with the inherited ones that no name hides. */
+  List<AstNode> visible(CXType type, int kind) {
+    List<AstNode> own = own(type, kind);
+    Set<String> names = own.stream().map(AstNode::spelling).collect(Collectors.toSet());
+    return Stream.concat(
+            own.stream().filter(each -> CppNames.isPublic(each.cursor()) && isAvailable(each)),
+            bases(type, true).stream()
+                .flatMap(base -> visible(base, kind).stream())
+                .filter(each -> !names.contains(each.spelling()))
+                .filter(each -> !each.spelling().equals("operator=")))
+        .toList();
+  }
+
+  /** The public methods that need an object and can be called on a variable. */
+  List<AstNode> methods(CXType type) {
+    return visible(type, CXCursor_CXXMethod).stream()
+        .filter(each -> clang_CXXMethod_isStatic(each.cursor()) == 0)
+        .filter(each -> clang_Type_getCXXRefQualifier(each.type()) != CXRefQualifier_RValue)
+        .toList();
+  }
+
+  static boolean isAvailable(AstNode member) {
+    return clang_getCursorAvailability(member.cursor()) != CXAvailability_NotAvailable;
+  }
+
+  /** The constructors that it declares, and those that it inherits with {@code using}. */
+  List<AstNode> constructors(CXType type) {
+    String name = clang_getCursorSpelling(clang_getTypeDeclaration(type)).getString();
+    boolean inherits =
+        own(type, CXCursor_UsingDeclaration).stream().anyMatch(it -> it.spelling().equals(name));
+    return Stream.concat(
+            own(type, CXCursor_Constructor).stream(),
+            bases(type, false).stream()
+                .filter(_ -> inherits)
+                .flatMap(base -> constructors(base).stream()))
+        .toList();
+  }
+
+  /** Whether a test can destroy it; a fake can also call a protected destructor. */
+  boolean isDestructible(CXType type, boolean byFake) {
+    return own(type, CXCursor_Destructor).stream()
+        .allMatch(each -> isAvailable(each) && isCallable(each, byFake));
+  }
+
+  static boolean isCallable(AstNode member, boolean byFake) {
+    return byFake
+        ? clang_getCXXAccessSpecifier(member.cursor()) != CX_CXXPrivate
+        : CppNames.isPublic(member.cursor());
+  }
+
+  /** Whether all objects of the class are alike: it has no data, and no constructor does work. */
+  boolean isStateless(CXType type) {
+    return hierarchy(type).stream()
+        .allMatch(
+            each ->
+                CppTypes.template(each).isEmpty()
+                    && !hasData(each)
+                    && own(each, CXCursor_Constructor).stream().allMatch(CppClasses::doesNothing));
+  }
+
+  private static boolean doesNothing(AstNode constructor) {
+    return clang_CXXMethod_isDefaulted(constructor.cursor()) != 0
+        || !isAvailable(constructor)
+        || (constructor.children().size() == 1
+            && constructor.lastChild().kind() == CXCursor_CompoundStmt
+            && constructor.lastChild().children().isEmpty());
+  }
+
+  private boolean hasData(CXType type) {
+    return !own(type, CXCursor_FieldDecl).isEmpty()
+        || Stream.of(CXCursor_UnionDecl, CXCursor_StructDecl)
+            .flatMap(kind -> own(type, kind).stream())
+            .anyMatch(each -> clang_Cursor_isAnonymousRecordDecl(each.cursor()) != 0);
+  }
+
+  /** Whether the file could notice what a method without a body does to its object. */
+  boolean showsState(CXType type, Set<String> usedFields) {
+    return hierarchy(type).stream()
+        .anyMatch(
+            each ->
+                !CppTypes.template(each).isEmpty()
+                    || (hasData(each) && own(each, CXCursor_FieldDecl).isEmpty())
+                    || own(each, CXCursor_FieldDecl).stream()
+                        .anyMatch(
+                            field ->
+                                CppNames.isPublic(field.cursor())
+                                    || usedFields.contains(field.spelling())));
+  }
+
+  boolean isPolymorphic(CXType type) {
+    return hierarchy(type).stream()
+        .flatMap(
+            each ->
+                Stream.concat(
+                    own(each, CXCursor_CXXMethod).stream(),
+                    own(each, CXCursor_Destructor).stream()))
+        .anyMatch(each -> clang_CXXMethod_isVirtual(each.cursor()) != 0);
+  }
+
+  /** The pure virtual methods that no class of its hierarchy overrides. */
+  List<AstNode> pureMethods(CXType type) {
+    Set<String> seen = new HashSet<>();
+    return hierarchy(type).stream()
+        .flatMap(
+            each ->
+                Stream.concat(
+                    own(each, CXCursor_CXXMethod).stream(),
+                    own(each, CXCursor_ConversionFunction).stream()))
+        .filter(each -> seen.add(overridable(each)))
+        .filter(each -> clang_CXXMethod_isPureVirtual(each.cursor()) != 0)
+        .toList();
+  }
+
+  private static String overridable(AstNode method) {
+    return method.spelling()
+        + CppTypes.parameters(CppTypes.of(method.cursor())).stream().map(CppNames::of).toList()
+        + clang_CXXMethod_isConst(method.cursor());
+  }
+
+  /** The classes that the file derives publicly from this one, and that are not abstract. */
+  List<CXType> derived(CXType base) {
+    return derived.computeIfAbsent(
+        CppNames.unqualified(base),
+        name ->
+            defined.stream()
+                .map(each -> CppTypes.of(each.cursor()))
+                .filter(each -> derives(each, name) && !isAbstract(each))
+                .toList());
+  }
+
+  private boolean derives(CXType type, String base) {
+    return bases(type, true).stream()
+        .anyMatch(each -> CppNames.unqualified(each).equals(base) || derives(each, base));
+  }
+
+  /** Whether a method only returns a member, so that it cannot fail. */
+  static boolean isGetter(AstNode declaration) {
+    AstNode method =
+        new AstNode(declaration.unit(), clang_getCursorDefinition(declaration.cursor()), null, -1);
+    if (clang_isDeclaration(method.kind()) == 0
+        || method.children().isEmpty()
+        || clang_Cursor_getNumArguments(method.cursor()) != 0) {
+      return false;
+    }
+    List<AstNode> body = method.lastChild().children();
+    if (body.size() != 1
+        || body.getFirst().kind() != CXCursor_ReturnStmt
+        || body.getFirst().children().isEmpty()) {
+      return false;
+    }
+    AstNode value = Expressions.withoutParentheses(body.getFirst().child(0));
+    return value.kind() == CXCursor_MemberRefExpr
+        && value.children().stream().allMatch(each -> each.kind() == CXCursor_CXXThisExpr);
+  }
+}

@@ -1,0 +1,12 @@
+package org.farkas.frontend.clang.cpp;
+
+import org.jspecify.annotations.NullMarked;
+
+/** What the entries of one file are planned from. It is valid as long as the file's tree is. */
+@NullMarked
+record CppFile(
+    CppDeclarations declarations,
+    PlainTypes types,
+    CppClasses classes,
+    MemberUses uses,
+    StubPlan stubs) {}

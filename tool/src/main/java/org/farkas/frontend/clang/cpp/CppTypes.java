@@ -1,0 +1,101 @@
+package org.farkas.frontend.clang.cpp;
+
+import static org.bytedeco.llvm.global.clang.CXType_IncompleteArray;
+import static org.bytedeco.llvm.global.clang.CXType_LValueReference;
+import static org.bytedeco.llvm.global.clang.CXType_Pointer;
+import static org.bytedeco.llvm.global.clang.CXType_RValueReference;
+import static org.bytedeco.llvm.global.clang.CXType_Record;
+import static org.bytedeco.llvm.global.clang.clang_Type_getTemplateArgumentAsType;
+import static org.bytedeco.llvm.global.clang.clang_getArgType;
+import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
+import static org.bytedeco.llvm.global.clang.clang_getCursorResultType;
+import static org.bytedeco.llvm.global.clang.clang_getCursorType;
+import static org.bytedeco.llvm.global.clang.clang_getNumArgTypes;
+import static org.bytedeco.llvm.global.clang.clang_getPointeeType;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.bytedeco.llvm.clang.CXCursor;
+import org.bytedeco.llvm.clang.CXType;
+import org.jspecify.annotations.NullMarked;
+
+/** Questions about canonical types. */
+@NullMarked
+final class CppTypes {
+  private static final Pattern LAST_NUMBER = Pattern.compile(".*, (\\d{1,9})(?:UL?)?>");
+
+  private CppTypes() {}
+
+  static CXType of(CXCursor declaration) {
+    return clang_getCanonicalType(clang_getCursorType(declaration));
+  }
+
+  static CXType result(CXCursor function) {
+    return clang_getCanonicalType(clang_getCursorResultType(function));
+  }
+
+  static List<CXType> parameters(CXType function) {
+    return IntStream.range(0, clang_getNumArgTypes(function))
+        .mapToObj(i -> clang_getArgType(function, i))
+        .toList();
+  }
+
+  static boolean isReference(CXType type) {
+    return type.kind() == CXType_LValueReference || type.kind() == CXType_RValueReference;
+  }
+
+  /** What a reference refers to; any other type itself. */
+  static CXType referred(CXType type) {
+    return isReference(type) ? clang_getPointeeType(type) : type;
+  }
+
+  /** What a reference or pointer stands for; any other type itself. */
+  static CXType target(CXType type) {
+    return type.kind() == CXType_Pointer ? clang_getPointeeType(type) : referred(type);
+  }
+
+  /** The template that a class is an instance of, such as {@code std::vector}; or empty. */
+  static String template(CXType type) {
+    String name = type.kind() == CXType_Record ? CppNames.unqualified(type) : "";
+    return name.endsWith(">") ? name.substring(0, name.indexOf('<')) : "";
+  }
+
+  static CXType argument(CXType template, int index) {
+    return clang_getCanonicalType(clang_Type_getTemplateArgumentAsType(template, index));
+  }
+
+  /** The length of a {@code std::array}, or of a {@code std::span} that has a fixed one. */
+  static Optional<Integer> extent(CXType type) {
+    Matcher number = LAST_NUMBER.matcher(CppNames.unqualified(type));
+    return number.matches() ? Optional.of(Integer.valueOf(number.group(1))) : Optional.empty();
+  }
+
+  /** The usual name of a string class. */
+  static Optional<String> text(CXType type) {
+    return switch (CppNames.unqualified(type)) {
+      case "std::basic_string<char>" -> Optional.of("std::string");
+      case "std::basic_string_view<char>" -> Optional.of("std::string_view");
+      default -> Optional.empty();
+    };
+  }
+
+  /** Whether it is a {@code std::unique_ptr} to one object, with the default deleter. */
+  static boolean isOwner(CXType type) {
+    return template(type).equals("std::unique_ptr")
+        && argument(type, 0).kind() != CXType_IncompleteArray
+        && template(argument(type, 1)).equals("std::default_delete");
+  }
+
+  /** The type as it can stand before a name. */
+  static String declarable(CXType type) {
+    String name = CppNames.of(type);
+    return name.matches(".*[(\\[].*") ? "__typeof__(%s) ".formatted(name) : spaced(name);
+  }
+
+  private static String spaced(String name) {
+    return name.endsWith("*") || name.endsWith("&") ? name : name + " ";
+  }
+}

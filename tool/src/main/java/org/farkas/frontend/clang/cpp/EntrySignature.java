@@ -1,0 +1,103 @@
+package org.farkas.frontend.clang.cpp;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.farkas.source.CType;
+import org.farkas.source.CppEntry;
+import org.farkas.source.FunctionInfo;
+import org.jspecify.annotations.NullMarked;
+
+/** Collects the parameters and the result members of one entry. */
+@NullMarked
+final class EntrySignature {
+  static final CType SELECTOR = new CType.Int("unsigned char", 8, false, CType.IntKind.OTHER, 1);
+
+  private static final CType INT = new CType.Int("int", 32, true, CType.IntKind.OTHER, 4);
+
+  /** Beyond this many parameters, an entry gets only what it needs to call the unit. */
+  private static final int ROOM = 200;
+
+  private final List<FunctionInfo.Parameter> parameters = new ArrayList<>();
+  private final List<CType> passed = new ArrayList<>();
+  private final Map<String, CType> results = new LinkedHashMap<>();
+  private int ids;
+
+  EntrySignature() {
+    results.put(CppEntry.STEP, INT);
+    results.put(CppEntry.THROWN, INT);
+  }
+
+  /** A new id for a call or an instance. */
+  int id() {
+    return ++ids;
+  }
+
+  int selector(String name) {
+    return value(name, SELECTOR);
+  }
+
+  int value(String name, CType type) {
+    return add(name, type, type);
+  }
+
+  /** A pointer to so many elements that is never NULL, like {@code T name[count]} in C. */
+  int array(String name, CType.Pointer pointer, int count) {
+    return add(
+        name, new CType.Array(pointer.pointee(), count), pointer.to(pointer.pointee(), count));
+  }
+
+  private int add(String name, CType declared, CType adjusted) {
+    boolean taken = parameters.stream().anyMatch(each -> each.name().equals(name));
+    parameters.add(
+        new FunctionInfo.Parameter(taken ? name + "_" + parameters.size() : name, declared));
+    passed.add(adjusted);
+    return parameters.size() - 1;
+  }
+
+  /** Adds a member to the result, and returns its name. */
+  String member(CType type) {
+    String name = "part" + results.size();
+    results.put(name, type);
+    return name;
+  }
+
+  boolean hasRoom() {
+    return parameters.size() < ROOM && results.size() < ROOM;
+  }
+
+  /** Plans something, and takes its parameters back if that fails. */
+  <T> Optional<T> attempt(Supplier<Optional<T>> plan) {
+    int before = parameters.size();
+    Optional<T> planned = plan.get();
+    if (planned.isEmpty()) {
+      parameters.subList(before, parameters.size()).clear();
+      passed.subList(before, passed.size()).clear();
+    }
+    return planned;
+  }
+
+  List<FunctionInfo.Parameter> parameters() {
+    return List.copyOf(parameters);
+  }
+
+  /** The type of the entry of this name. */
+  CType.Function type(String name) {
+    List<CType.Field> fields = new ArrayList<>();
+    long size = 0;
+    int alignment = 1;
+    for (Map.Entry<String, CType> each : results.entrySet()) {
+      CType type = each.getValue();
+      long offset = Math.ceilDiv(size, type.alignBytes()) * type.alignBytes();
+      fields.add(new CType.Field(each.getKey(), type, offset * Byte.SIZE, -1));
+      size = offset + type.sizeBytes();
+      alignment = Math.max(alignment, type.alignBytes());
+    }
+    CType.Record outcome = new CType.Record("__farkas_outcome_" + name, false);
+    outcome.complete(Math.ceilDiv(size, alignment) * alignment, alignment, fields);
+    return new CType.Function(outcome, List.copyOf(passed), false, true);
+  }
+}

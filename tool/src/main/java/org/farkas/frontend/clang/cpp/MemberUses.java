@@ -1,0 +1,109 @@
+package org.farkas.frontend.clang.cpp;
+
+import static org.bytedeco.llvm.global.clang.CXCursor_BinaryOperator;
+import static org.bytedeco.llvm.global.clang.CXCursor_CXXMethod;
+import static org.bytedeco.llvm.global.clang.CXCursor_CallExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_MemberRefExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_UnexposedExpr;
+import static org.bytedeco.llvm.global.clang.CXType_Bool;
+import static org.bytedeco.llvm.global.clang.CXType_ConstantArray;
+import static org.bytedeco.llvm.global.clang.CXType_Pointer;
+import static org.bytedeco.llvm.global.clang.CXType_Record;
+import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
+import static org.bytedeco.llvm.global.clang.clang_getPointeeType;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.farkas.frontend.clang.ast.AstNode;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * What functions and their callees do with data members and pointers, judged by the syntax. It only
+ * chooses the calls that an entry offers, so no verdict depends on it.
+ */
+@NullMarked
+final class MemberUses {
+  /**
+   * What code does.
+   *
+   * @param used the names of the members that it mentions
+   * @param written those that it may change
+   * @param tested the types that it compares pointers to, or tests them for null
+   * @param callees the names of the functions that it calls
+   */
+  record Uses(Set<String> used, Set<String> written, Set<String> tested, Set<String> callees) {
+    private static Uses none() {
+      return new Uses(new HashSet<>(), new HashSet<>(), new HashSet<>(), new HashSet<>());
+    }
+
+    private void add(Uses other) {
+      used.addAll(other.used);
+      written.addAll(other.written);
+      tested.addAll(other.tested);
+      callees.addAll(other.callees);
+    }
+  }
+
+  /** By unqualified name, so that a call also stands for overloads and overriders. */
+  private final Map<String, Uses> direct = new HashMap<>();
+
+  private final Map<String, Uses> closed = new HashMap<>();
+  private Uses current = Uses.none();
+
+  /** The nodes that follow belong to this function. */
+  void enter(AstNode function) {
+    current = direct.computeIfAbsent(function.spelling(), _ -> Uses.none());
+  }
+
+  void look(AstNode node) {
+    AstNode parent = node.parent();
+    if (node.kind() == CXCursor_CallExpr) {
+      current.callees().add(node.spelling());
+    } else if (node.kind() == CXCursor_MemberRefExpr
+        && node.referenced().kind() != CXCursor_CXXMethod) {
+      current.used().add(node.spelling());
+      int type = node.canonicalTypeKind();
+      boolean scalar = type != CXType_Record && type != CXType_ConstantArray;
+      if (!scalar || parent == null || parent.kind() != CXCursor_UnexposedExpr) {
+        current.written().add(node.spelling());
+      }
+    }
+    if (parent != null
+        && (parent.kind() == CXCursor_UnexposedExpr || parent.kind() == CXCursor_BinaryOperator)
+        && parent.canonicalTypeKind() == CXType_Bool
+        && node.canonicalTypeKind() == CXType_Pointer) {
+      current
+          .tested()
+          .add(CppNames.unqualified(clang_getPointeeType(clang_getCanonicalType(node.type()))));
+    }
+  }
+
+  /** Of the functions of this name, with all that they call. */
+  Uses of(String function) {
+    return closed.computeIfAbsent(
+        function,
+        _ -> {
+          Uses all = Uses.none();
+          Set<String> seen = new HashSet<>(Set.of(function));
+          Deque<String> pending = new ArrayDeque<>(seen);
+          while (!pending.isEmpty()) {
+            Uses own = direct.getOrDefault(pending.remove(), Uses.none());
+            all.add(own);
+            own.callees().stream().filter(seen::add).forEach(pending::add);
+          }
+          return all;
+        });
+  }
+
+  /** The members that any function of the file mentions. */
+  Set<String> usedAnywhere() {
+    return direct.values().stream()
+        .flatMap(each -> each.used().stream())
+        .collect(Collectors.toSet());
+  }
+}

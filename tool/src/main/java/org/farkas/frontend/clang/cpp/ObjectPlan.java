@@ -1,0 +1,213 @@
+package org.farkas.frontend.clang.cpp;
+
+import static org.bytedeco.llvm.global.clang.CXType_FunctionProto;
+import static org.bytedeco.llvm.global.clang.CXType_LValueReference;
+import static org.bytedeco.llvm.global.clang.CXType_Pointer;
+import static org.bytedeco.llvm.global.clang.CXType_Record;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.bytedeco.llvm.clang.CXCursor;
+import org.bytedeco.llvm.clang.CXType;
+import org.farkas.frontend.clang.ast.CTypeReader;
+import org.farkas.frontend.clang.cpp.ArgumentPlan.Place;
+import org.farkas.source.CppArgument;
+import org.farkas.source.CppArgument.Instance;
+import org.farkas.source.CppArgument.Passing;
+import org.farkas.source.CppArgument.Recipe;
+import org.farkas.source.CppArgument.Use;
+import org.farkas.source.CppCall;
+import org.farkas.source.CppEntry;
+import org.jspecify.annotations.NullMarked;
+
+/** Chooses the classes that an object of one entry may have, and how the object is passed. */
+@NullMarked
+final class ObjectPlan {
+  private static final int MOST_DEPTH = 3;
+  private static final int MOST_CLASSES = 6;
+  private static final String RECEIVER = "object";
+  private static final String LONGER_HISTORY =
+      "an object that a constructor and at most two public calls do not build";
+
+  private final CppFile file;
+  private final CppClasses classes;
+  private final EntrySignature signature;
+  private final MemberUses.Uses unit;
+  private final ArgumentPlan arguments;
+  private final RecipePlan recipes;
+
+  /** The classes of the objects so far; two of one class could be the same object. */
+  private final Set<String> planned = new HashSet<>();
+
+  private Optional<Instance> receiver = Optional.empty();
+
+  ObjectPlan(CppFile file, EntrySignature signature, MemberUses.Uses unit, ArgumentPlan arguments) {
+    this.file = file;
+    this.classes = file.classes();
+    this.signature = signature;
+    this.unit = unit;
+    this.arguments = arguments;
+    this.recipes = new RecipePlan(file, signature, unit, arguments);
+  }
+
+  /** The object of a method. An abstract class gets its fake, which keeps the class's methods. */
+  Optional<CppArgument> receiver(CXType type) {
+    int id = signature.id();
+    receiver =
+        recipes
+            .of(type, id, RECEIVER, Place.UNIT)
+            .map(recipe -> own(id, type, recipe, classes.isStateless(type) ? "" : LONGER_HISTORY));
+    planned.add(CppNames.unqualified(type));
+    return receiver.map(CppArgument.class::cast);
+  }
+
+  /** The object that a constructor under test builds. */
+  Optional<CppArgument> constructed(CXType type, CXCursor constructor, List<CppArgument> values) {
+    return recipes
+        .only(type, constructor, values)
+        .map(recipe -> own(signature.id(), type, recipe, ""));
+  }
+
+  private Instance own(int id, CXType type, Recipe recipe, String beyond) {
+    String name = CppNames.unqualified(type);
+    return new Instance(
+        id,
+        RECEIVER,
+        name,
+        new Passing(name + " &", Use.OBJECT, "", false),
+        beyond.isEmpty() ? -1 : signature.selector(RECEIVER),
+        List.of(recipe),
+        -1,
+        beyond,
+        new ResultViews(file, signature).of(type));
+  }
+
+  CppCall method(CXType type, CXCursor method, CppArgument object, List<CppArgument> values) {
+    return recipes.method(type, method, object, values);
+  }
+
+  /** A variable with a value of a library type, which the call may change or keep. */
+  CppArgument variable(CXType parameter, String name, CppArgument value, Place place) {
+    CXType target = CppTypes.target(parameter);
+    String type = CppTypes.text(target).orElse(CppNames.unqualified(target));
+    Passing passing = passing(parameter, "", isTested(parameter));
+    boolean alike = passing.use() == Use.OBJECT && CTypeReader.constant(target);
+    return new Instance(
+        signature.id(),
+        name,
+        type,
+        passing,
+        alike ? -1 : signature.selector(place.prefix() + name + "_object"),
+        List.of(holding(type, value)),
+        -1,
+        alike ? "" : "a %s that is null or overlaps another input".formatted(type),
+        views(parameter, place));
+  }
+
+  private Recipe holding(String type, CppArgument value) {
+    return new Recipe(
+        type, false, new CppArgument.Step(-1, List.of(arguments.value(value))), List.of());
+  }
+
+  /** An object of a class, or in a {@code std::unique_ptr}; empty if none can be built. */
+  Optional<CppArgument> argument(CXType parameter, String name, Place place) {
+    CXType target = CppTypes.target(parameter);
+    boolean owned = CppTypes.isOwner(target);
+    boolean pointer = parameter.kind() == CXType_Pointer;
+    CXType type = owned ? CppTypes.argument(target, 0) : target;
+    if ((!owned && !pointer && type.kind() != CXType_Record) || (owned && pointer)) {
+      return Optional.empty();
+    }
+    int id = signature.id();
+    List<CXType> candidates = new ArrayList<>(List.of(type));
+    if ((owned || parameter.kind() != CXType_Record) && classes.isPolymorphic(type)) {
+      candidates.addAll(classes.derived(type));
+    }
+    List<Recipe> found = new ArrayList<>();
+    for (CXType each : candidates) {
+      if (place.depth() <= MOST_DEPTH
+          && (found.isEmpty() || (found.size() < MOST_CLASSES && signature.hasRoom()))) {
+        recipe(each, id, name, place).ifPresent(found::add);
+      }
+    }
+    if (found.isEmpty() && (!(pointer || owned) || type.kind() == CXType_FunctionProto)) {
+      return Optional.empty();
+    }
+    String typeName = CppNames.unqualified(type);
+    Passing passing =
+        passing(
+            parameter,
+            owned ? CppNames.unqualified(target) : "",
+            owned || found.isEmpty() || isTested(parameter));
+    boolean complete =
+        planned.add(typeName)
+            && found.size() == candidates.size()
+            && candidates.stream().allMatch(each -> isWhollyBuilt(each, owned))
+            && (!pointer || passing.nullable());
+    return Optional.of(
+        new Instance(
+            id,
+            name,
+            typeName,
+            passing,
+            signature.selector(place.prefix() + name),
+            found,
+            receiver
+                .filter(it -> it.type().equals(typeName) && place.depth() == 0)
+                .filter(_ -> !owned && passing.use() != Use.MOVED)
+                .map(Instance::id)
+                .orElse(-1),
+            complete ? "" : beyond(found, typeName),
+            owned || found.isEmpty() ? List.of() : views(parameter, place)));
+  }
+
+  private static String beyond(List<Recipe> found, String type) {
+    return found.isEmpty() ? "a %s, which tests cannot build".formatted(type) : LONGER_HISTORY;
+  }
+
+  private boolean isWhollyBuilt(CXType type, boolean owned) {
+    return (owned && file.types().number(type).isPresent())
+        || (CppClasses.isUsers(type) && classes.isStateless(type));
+  }
+
+  private Optional<Recipe> recipe(CXType type, int id, String name, Place place) {
+    if (CppClasses.isUsers(type) && file.types().read(type).isEmpty()) {
+      return recipes.of(type, id, name, place);
+    }
+    Optional<CppArgument> value =
+        file.types().read(type).isPresent()
+            ? arguments.of(type, name + "_value", place)
+            : signature.attempt(() -> arguments.temporary(type, name + "_value", place));
+    return value.map(each -> holding(CppNames.unqualified(type), each));
+  }
+
+  /** Null is offered only to code that tests for it; elsewhere it would only yield false alarms. */
+  private boolean isTested(CXType parameter) {
+    return parameter.kind() == CXType_Pointer
+        && unit.tested().contains(CppNames.unqualified(CppTypes.target(parameter)));
+  }
+
+  private static Passing passing(CXType parameter, String owner, boolean nullable) {
+    Use use =
+        switch (parameter.kind()) {
+          case CXType_Pointer -> Use.ADDRESS;
+          case CXType_LValueReference -> Use.OBJECT;
+          default -> Use.MOVED;
+        };
+    String type = CppNames.of(parameter) + (parameter.kind() == CXType_Record ? " &&" : "");
+    return new Passing(type, use, owner, nullable);
+  }
+
+  /** Tests compare the unit's own arguments, if it may change them. */
+  private List<CppEntry.View> views(CXType parameter, Place place) {
+    CXType target = CppTypes.target(parameter);
+    boolean shared =
+        parameter.kind() == CXType_Pointer || parameter.kind() == CXType_LValueReference;
+    return place.depth() == 0 && shared && !CTypeReader.constant(target)
+        ? new ResultViews(file, signature).of(target)
+        : List.of();
+  }
+}

@@ -1,0 +1,89 @@
+package org.farkas.frontend.clang.cpp;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.farkas.base.SourceSpan;
+import org.farkas.source.CType;
+import org.farkas.source.CppDoubles;
+import org.farkas.source.CppStub;
+import org.farkas.source.FunctionInfo;
+import org.jspecify.annotations.NullMarked;
+
+/** Writes the {@link CppDoubles} for the instrumented text. */
+@NullMarked
+final class StubText {
+  /** Line markers give each definition a file of its own, so that an error names it. */
+  static final String MARKER = "farkas-double/";
+
+  private StubText() {}
+
+  static String of(CppDoubles doubles, Map<CppStub, FunctionInfo> ofC) {
+    StringBuilder out = new StringBuilder(choice("__farkas_beyond", CppStub.BEYOND));
+    Stream.of(doubles.variables(), doubles.declarations())
+        .forEach(all -> all.forEach((name, text) -> out.append(marker(name)).append(text)));
+    for (CppStub each : doubles.stubs()) {
+      out.append(marker(each.symbol()));
+      out.append(definition(each, Objects.requireNonNull(ofC.get(each)).type()));
+    }
+    return out.toString();
+  }
+
+  /** The description of a stub of C that only makes a choice. */
+  static FunctionInfo choice(String symbol) {
+    return new FunctionInfo(
+        symbol,
+        new CType.Function(EntrySignature.SELECTOR, List.of(), false, true),
+        List.of(),
+        false,
+        false,
+        false,
+        false,
+        SourceSpan.UNKNOWN);
+  }
+
+  private static String choice(String identifier, String symbol) {
+    return "unsigned char %s() noexcept __asm__(\"%s\");\n".formatted(identifier, symbol);
+  }
+
+  private static String marker(String name) {
+    return "# 1 \"%s%s\"\n".formatted(MARKER, name);
+  }
+
+  private static String definition(CppStub stub, CType.Function type) {
+    String name = "__farkas_stub_of_" + stub.name();
+    StringBuilder out = new StringBuilder();
+    out.append(
+        "%s %s(%s) noexcept __asm__(\"%s\");\n"
+            .formatted(
+                EntryText.abi(type.result()),
+                name,
+                type.parameters().stream().map(EntryText::abi).collect(Collectors.joining(", ")),
+                stub.symbol()));
+    StringBuilder body = new StringBuilder();
+    if (stub.incomplete()) {
+      // A function without source or model ends the path, and may call back and throw.
+      out.append(
+          "void %s_real() __asm__(%s);\n"
+              .formatted(name, EntryText.quoted("the real " + stub.signature())));
+      body.append(
+          "if (__farkas_beyond() == %d) FARKAS_REAL(%s_real)\n".formatted(EntryText.BEYOND, name));
+    }
+    String arguments =
+        stub.passed().stream()
+            .map(each -> "(%s)%s".formatted(EntryText.abi(each.type()), each.expression()))
+            .collect(Collectors.joining(", "));
+    String call = "((%s)%s(%s))".formatted(stub.resultType(), name, arguments);
+    if (!stub.exceptions().isEmpty()) {
+      out.append(choice(name + "_throws", stub.throwing()));
+      body.append("switch (%s_throws()) {".formatted(name));
+      for (int i = 0; i < stub.exceptions().size(); i++) {
+        body.append(" case %d: %s; throw %s;".formatted(i + 1, call, stub.exceptions().get(i)));
+      }
+      body.append(" }\n");
+    }
+    return out.append("%s {\n%s%s }\n".formatted(stub.head(), body, stub.ending(call))).toString();
+  }
+}

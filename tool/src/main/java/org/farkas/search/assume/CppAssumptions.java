@@ -1,0 +1,60 @@
+package org.farkas.search.assume;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.farkas.model.Assumption;
+import org.farkas.source.CppArgument;
+import org.farkas.source.CppCall;
+import org.farkas.source.CppFunction;
+import org.farkas.source.CppStub;
+import org.farkas.source.FunctionInfo;
+import org.jspecify.annotations.NullMarked;
+
+/** Which objects the proofs of a C++ unit are about. */
+@NullMarked
+final class CppAssumptions {
+  private CppAssumptions() {}
+
+  /**
+   * What a unit's proofs assume.
+   *
+   * @param stubs the functions without source that it may call
+   */
+  static List<Assumption> of(FunctionInfo unit, Set<String> stubs) {
+    Set<Assumption> all = new LinkedHashSet<>();
+    unit.cpp().flatMap(CppFunction::entry).stream()
+        .flatMap(entry -> entry.instances().stream())
+        .filter(each -> each.beyond().isEmpty())
+        .filter(each -> each.recipes().stream().anyMatch(CppAssumptions::isOfClass))
+        .forEach(each -> all.add(objects(each)));
+    if (stubs.stream().anyMatch(each -> each.startsWith(CppStub.PREFIX))
+        && stubs.stream().noneMatch(each -> each.endsWith(".throws"))) {
+      all.add(new Assumption(Assumption.Kind.ENVIRONMENT, "", "stubs throw no exception", false));
+    }
+    return List.copyOf(all);
+  }
+
+  private static boolean isOfClass(CppArgument.Recipe recipe) {
+    return recipe.construction().choices().getFirst().form() != CppCall.Form.VALUE;
+  }
+
+  private static Assumption objects(CppArgument.Instance instance) {
+    String classes =
+        instance.recipes().stream()
+            .map(
+                each ->
+                    each.fake()
+                        ? "a class that implements only the pure virtual methods of %s, as stubs"
+                            .formatted(instance.type())
+                        : "class " + each.type())
+            .collect(Collectors.joining(", or of "));
+    return new Assumption(
+        Assumption.Kind.OBJECTS,
+        instance.name(),
+        "%sone separate object of %s"
+            .formatted(instance.passing().nullable() ? "null, or " : "", classes),
+        false);
+  }
+}

@@ -1,0 +1,147 @@
+package org.farkas.source;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * How a {@link CppEntry} makes an argument from its own parameters, which are named by index. A
+ * <em>selector</em> is a parameter that chooses among alternatives, or -1 if there is no choice.
+ */
+@NullMarked
+public sealed interface CppArgument {
+  /** A number, pointer or plain structure. */
+  record Value(int parameter, String type) implements CppArgument {}
+
+  /** A reference to a plain object of this type; the parameter is its address. */
+  record Reference(int parameter, String type) implements CppArgument {}
+
+  /** A {@code std::string} or {@code std::string_view}; the parameter is a string of C. */
+  record Text(int parameter, String type) implements CppArgument {}
+
+  /**
+   * A {@code std::span} over the first elements of an array.
+   *
+   * @param size the selector with their number; larger values mean the capacity
+   * @param element their type
+   */
+  record Span(int parameter, int size, int capacity, String type, String element)
+      implements CppArgument {}
+
+  /**
+   * A library type that is built from a list in braces.
+   *
+   * @param size the selector with the number of elements; larger values mean all
+   * @param longer whether values with more elements exist
+   */
+  record Elements(int size, String type, List<CppArgument> elements, boolean longer)
+      implements CppArgument {
+    public String built(List<String> values) {
+      return type + "{" + String.join(", ", values) + "}";
+    }
+  }
+
+  /**
+   * A function pointer or {@code std::function} that calls a stub.
+   *
+   * @param selector 1 for an empty one
+   */
+  record Callback(int selector, String type, CppStub stub) implements CppArgument {}
+
+  /** The object of the {@link Instance} that is being prepared. */
+  record Self(int instance) implements CppArgument {}
+
+  /** How a call takes an {@link Instance}. */
+  enum Use {
+    OBJECT,
+    MOVED,
+    ADDRESS
+  }
+
+  /**
+   * An object in a variable.
+   *
+   * @param id unique in its entry
+   * @param name for its variable
+   * @param type the class that the call asks for
+   * @param selector chooses a recipe, from 0, or is {@link #NULL} or {@link #SAME}; other values
+   *     mean the first recipe, or null if there is none
+   * @param same the id of an instance that may be passed instead; or -1
+   * @param beyond describes the objects that exist and that no recipe builds; empty if there are
+   *     none but those of other derived classes
+   * @param views what tests compare of it after the unit
+   */
+  record Instance(
+      int id,
+      String name,
+      String type,
+      Passing passing,
+      int selector,
+      List<Recipe> recipes,
+      int same,
+      String beyond,
+      List<CppEntry.View> views)
+      implements CppArgument {
+    public static final int NULL = 100;
+    public static final int SAME = 101;
+
+    /** The recipe for a value of the selector; empty for null, and for another instance. */
+    public Optional<Recipe> chosen(long value) {
+      if ((value == NULL && passing.nullable()) || (value == SAME && same >= 0)) {
+        return Optional.empty();
+      }
+      return recipes.stream().skip(value < recipes.size() ? value : 0).findFirst();
+    }
+  }
+
+  /**
+   * How an instance is kept and passed.
+   *
+   * @param parameterType what the call declares
+   * @param owner the type of the {@code std::unique_ptr} that holds it and is passed; or empty
+   */
+  record Passing(String parameterType, Use use, String owner, boolean nullable) {}
+
+  /**
+   * A way to build an object of one class.
+   *
+   * @param fake whether Farkas has generated the class
+   * @param construction its first choice is the default
+   * @param preparation by default a step with a selector makes no call
+   */
+  record Recipe(String type, boolean fake, Step construction, List<Step> preparation) {}
+
+  /**
+   * At most one call.
+   *
+   * @param selector its value n chooses the n-th call, from 1
+   */
+  record Step(int selector, List<CppCall> choices) {
+    /** The call that a value of the selector asks for. */
+    public Optional<CppCall> chosen(long value) {
+      long number = selector < 0 ? 1 : value;
+      return number >= 1 && number <= choices.size()
+          ? Optional.of(choices.get((int) number - 1))
+          : Optional.empty();
+    }
+  }
+
+  /** The objects that it may build, each after those that it needs. */
+  default Stream<Instance> instances() {
+    return switch (this) {
+      case Elements list -> list.elements().stream().flatMap(CppArgument::instances);
+      case Instance object ->
+          Stream.concat(
+              object.recipes().stream()
+                  .flatMap(
+                      each ->
+                          Stream.concat(
+                              Stream.of(each.construction()), each.preparation().stream()))
+                  .flatMap(step -> step.choices().stream())
+                  .flatMap(CppCall::instances),
+              Stream.of(object));
+      case Value _, Reference _, Text _, Span _, Callback _, Self _ -> Stream.empty();
+    };
+  }
+}

@@ -1,0 +1,66 @@
+package org.farkas.source;
+
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * A C++ function whose body Farkas supplies: one that the file only declares, a method of a fake,
+ * or a callback. In the instrumented text the body calls a stub of C, {@link #symbol}, with the
+ * plain arguments. In a suite it follows the test's plan.
+ *
+ * @param name an identifier
+ * @param signature for readers
+ * @param owner the fake or callback that it belongs to; empty if the file declares it
+ * @param head of its definition; the parameters are {@code a0}, {@code a1} and so on
+ * @param parameters how many it has
+ * @param passed the arguments of the stub of C
+ * @param resultType of the stub of C, in C++
+ * @param ending the last statement, in which {@code @} stands for the result of the stub of C
+ * @param exceptions expressions that it may throw
+ * @param incomplete whether the real function may do more than this body, so that no proof may pass
+ *     through it
+ */
+@NullMarked
+public record CppStub(
+    String name,
+    String signature,
+    String owner,
+    String head,
+    int parameters,
+    List<Passed> passed,
+    String resultType,
+    String ending,
+    List<String> exceptions,
+    boolean incomplete) {
+  /** How the symbols of the stubs of C start; no name in a program does. */
+  public static final String PREFIX = "stub.";
+
+  /** The stub of C that says whether an incomplete stub stands for more than it does. */
+  public static final String BEYOND = PREFIX + "other.effects";
+
+  /**
+   * An argument of the stub of C.
+   *
+   * @param position of the parameter that it comes from
+   * @param reference whether it is that parameter's address
+   */
+  public record Passed(int position, boolean reference, CType type) {
+    public String expression() {
+      return (reference ? "&a" : "a") + position;
+    }
+  }
+
+  public String symbol() {
+    return PREFIX + name;
+  }
+
+  /** The stub of C whose result n makes it throw the n-th exception, from 1. */
+  public String throwing() {
+    return symbol() + ".throws";
+  }
+
+  /** The last statement, with the expression that calls the stub of C. */
+  public String ending(String call) {
+    return ending.replace("@", call);
+  }
+}
