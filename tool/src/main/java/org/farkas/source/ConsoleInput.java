@@ -7,6 +7,9 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class ConsoleInput {
+  /** The namespace of the model's functions. */
+  public static final String NAMESPACE = "__farkas_cin";
+
   /** The value of each extraction. */
   public static final String VALUES = "__farkas_cin_value";
 

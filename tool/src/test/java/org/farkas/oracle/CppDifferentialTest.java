@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @InTier(Tier.GATE)
 class CppDifferentialTest {
   private static final int HIERARCHIES = 200;
-  private static final int BATCH = 5;
+  private static final int BATCH = 4;
 
   @TempDir Path folder;
 
@@ -33,6 +33,7 @@ class CppDifferentialTest {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void theModelsBehaveAsTheLibraryDoes() throws Exception {
     String text =
         """

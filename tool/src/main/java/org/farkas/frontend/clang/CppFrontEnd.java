@@ -20,6 +20,7 @@ import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.frontend.clang.driver.ClangTools;
 import org.farkas.frontend.clang.link.ModuleLinker;
 import org.farkas.frontend.clang.link.SettableVariables;
+import org.farkas.frontend.clang.lowering.CppModules;
 import org.farkas.frontend.clang.lowering.Startup;
 import org.farkas.ir.Module;
 import org.farkas.model.Decision;
@@ -51,6 +52,7 @@ final class CppFrontEnd {
   Program load(Path file, ClangFlags given, Set<Decision.Kind> onRequest, CallCounts calls)
       throws IOException {
     requireSupported(onRequest, calls);
+    CppModules.refuse(file);
     CheckedSources sources = CheckedSources.of(List.of(file), driver, given, scratch);
     String stem = ClangFrontEnd.stem(file);
     CppSource source =

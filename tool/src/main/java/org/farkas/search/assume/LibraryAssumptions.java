@@ -22,6 +22,7 @@ import org.farkas.ir.Operands;
 import org.farkas.ir.Value;
 import org.farkas.model.Assumption;
 import org.farkas.search.UnitCode;
+import org.farkas.source.ConsoleInput;
 
 /**
  * What verdicts rest on that C leaves to the C library or to the locale, as far as the unit can
@@ -57,6 +58,14 @@ final class LibraryAssumptions {
     found.results.forEach((what, names) -> found.name(names, what.text(), result));
 
     MathRanges.assumption(unit.module(), unit.functions()).ifPresent(result::add);
+    if (unit.functions().stream().anyMatch(each -> each.contains(ConsoleInput.NAMESPACE))) {
+      result.add(
+          new Assumption(
+              Assumption.Kind.ENVIRONMENT,
+              "std::cin",
+              "has its initial state and format at the call, and no read error",
+              false));
+    }
     if (!found.locale.isEmpty()) {
       String subject = String.join(", ", found.locale);
       result.add(new Assumption(Assumption.Kind.LOCALE, subject, "the locale is C's", false));

@@ -280,7 +280,14 @@ public final class ProofObstacles {
     return blocking(target).stream()
         .min(
             Comparator.comparingInt((Blocker each) -> rank(each.reason()))
-                .thenComparingInt(each -> lasting(each, target)));
+                .thenComparingInt(each -> lasting(each, target))
+                .thenComparingInt(each -> task.source().isCpp() ? linesBefore(each, target) : 0));
+  }
+
+  /** In C++ an unsupported call may call back or throw, so most blockers reach most targets. */
+  private static int linesBefore(Blocker blocker, Target target) {
+    int lines = target.where().line() - blocker.where().line();
+    return lines < 0 ? Integer.MAX_VALUE : lines;
   }
 
   /**

@@ -252,8 +252,17 @@ final class Runs {
       return result;
     }
 
+    /** A run that has left the graph may have another function at this depth. */
+    private boolean isReplaced(Activation activation) {
+      List<CodePoint> stack = state.stack();
+      return activation.depth() < stack.size()
+          && !stack.get(activation.depth()).function().equals(activation.function().name());
+    }
+
     private Optional<Term> value(Term variable) {
       return switch (words.name(variable).orElse(null)) {
+        case Vocabulary.Register(Activation activation, _) when isReplaced(activation) ->
+            Optional.empty();
         case Vocabulary.Register(Activation activation, int index) ->
             reader
                 .register(state, activation.depth(), index, variable.widthBits())

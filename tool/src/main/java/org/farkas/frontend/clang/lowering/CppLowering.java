@@ -84,9 +84,6 @@ public final class CppLowering {
   private static final String STRING_OVERLAP =
       "_ZNKSt7__cxx1112basic_stringIcSt11char_traitsIcESaIcEE11_M_disjunctEPKc";
 
-  /** Inline methods that use the format of a stream, which the model of {@code std::cin} lacks. */
-  private static final Pattern STREAM_FORMAT = Pattern.compile("_ZNK?St8ios_base\\d+[a-z_].*");
-
   /** The insertion operators of {@code std::ostream}, which return their stream. */
   private static final Pattern OUTPUT =
       Pattern.compile(
@@ -109,6 +106,7 @@ public final class CppLowering {
       lowering.resolveAliases();
       editor.functions().forEach(lowering::bind);
       lowering.keepLiteralMessages();
+      UnsupportedFeatures.mark(editor);
       new DynamicCasts(editor).lower();
       new StartupLists(editor).add();
       new Unwinding(editor).lower();
@@ -165,10 +163,6 @@ public final class CppLowering {
         callsOf(function).forEach(call -> replace(call, LLVMGetOperand(call, 0)));
       }
       return;
-    }
-    if (STREAM_FORMAT.matcher(name(function)).matches()) {
-      editor.before(instructions(function).getFirst());
-      editor.unsupported("the format or the locale of a stream");
     }
     LLVMRemoveEnumAttributeAtIndex(function, FUNCTION, attribute("noreturn"));
     RESULT_PROMISES.forEach(each -> LLVMRemoveEnumAttributeAtIndex(function, 0, attribute(each)));

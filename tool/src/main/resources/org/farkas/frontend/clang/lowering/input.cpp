@@ -76,7 +76,8 @@ static unsigned take(char &to) {
     return kNothing;
   }
   __farkas_cin_form[__farkas_cxx_extractions - 1] = 16 * kCharacter; /* it never meets the end */
-  bits() = is_space(bits()) ? '_' : (unsigned char)bits();
+  unsigned char character = bits() ^ 'a'; /* so that the simplest input is a letter */
+  bits() = is_space(character) ? '_' : character;
   to = bits();
   return kValue;
 }
