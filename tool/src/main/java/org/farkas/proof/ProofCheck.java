@@ -53,20 +53,14 @@ public final class ProofCheck {
     if (!unit.source().isCpp()) {
       return merged(targets, argument, named);
     }
-    // Single paths suit containers and exceptions; they come first if the search could list them.
-    boolean listed = argument instanceof Certificate.Exhaustion;
-    Outcome first = listed ? byPaths(targets, named) : merged(targets, argument, named);
-    List<Target> open = first.open(targets);
-    if (open.isEmpty()) {
-      return first;
-    }
-    return first.then(listed ? merged(open, argument, named) : byPaths(open, named), "", !listed);
-  }
-
-  private Outcome byPaths(List<Target> targets, Set<Assumption.Kind> named) {
+    // Single paths suit containers and exceptions, but they may be many unless a search listed
+    // them.
+    long millis = argument instanceof Certificate.Exhaustion ? timeoutMillis : timeoutMillis / 4;
     Attempt attempt = new Attempt(unit, solver, new Hints(MANY_ITERATIONS, List.of()), named);
-    return Outcome.untried(targets)
-        .then(attempt.runByPaths(targets, timeoutMillis), "paths-", true);
+    Outcome first =
+        Outcome.untried(targets).then(attempt.runByPaths(targets, millis), "paths-", true);
+    List<Target> open = first.open(targets);
+    return open.isEmpty() ? first : first.then(merged(open, argument, named), "", false);
   }
 
   private Outcome merged(
