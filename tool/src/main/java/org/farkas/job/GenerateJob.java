@@ -90,7 +90,8 @@ public final class GenerateJob {
         model.functions().stream()
             .filter(
                 each -> each.defined() && !each.fromSystemHeader() && !chosen.contains(each.name()))
-            .map(SourceFunction::name)
+            .filter(each -> !each.helper())
+            .map(SourceFunction::qualifiedName)
             .toList();
     if (!skipped.isEmpty()) {
       user.note(

@@ -86,6 +86,7 @@ import org.farkas.solve.smt.BitwuzlaSolver;
 import org.farkas.solve.smt.Z3Solver;
 import org.farkas.source.CallCounts;
 import org.farkas.source.CallSequence;
+import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.Preparations;
 import org.farkas.source.PreparedEntry;
@@ -240,7 +241,13 @@ public final class ClangEngine implements UnitEngine {
 
   @Override
   public boolean compares(String function) {
-    return Optional.ofNullable(program.module().functions().get(function)).stream()
+    String body =
+        source()
+            .function(function)
+            .flatMap(FunctionInfo::cpp)
+            .map(CppFunction::symbol)
+            .orElse(function);
+    return Optional.ofNullable(program.module().functions().get(body)).stream()
         .flatMap(each -> each.blocks().stream())
         .flatMap(block -> block.instructions().stream())
         .anyMatch(

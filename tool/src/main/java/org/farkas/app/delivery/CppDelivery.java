@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -106,7 +107,18 @@ public record CppDelivery(
               doubles,
               List.copyOf(quiet),
               List.copyOf(tests));
-      CppTrial.Result result = trial.plain(suite.plain());
+      CppTrial.Result result = trial.withClang(suite.plain());
+      if (result.passed()) {
+        boolean plain = format.filter(PlainCpp.class::isInstance).isPresent();
+        Optional<String> refusal = plain ? Optional.empty() : trial.googleTest(suite.googleTest());
+        if (!plain && refusal.isEmpty()) {
+          return written(order.plan(), suite, trial, false, leftOut);
+        }
+        result = trial.withGcc(suite.plain()); // it tells which tests fail
+        if (result.passed() && refusal.isPresent() && format.isPresent()) {
+          throw notWritten(refusal.get());
+        }
+      }
       String problem = result.problem().orElse("");
       Matcher warning = WARNING.matcher(problem);
       if (trial.linkFlags().isEmpty() && !NativeBuild.undefined(problem).isEmpty()) {
@@ -118,11 +130,12 @@ public record CppDelivery(
       } else if (!problem.isEmpty()) {
         throw notWritten(problem);
       } else if (result.failed().isEmpty()) {
-        return written(order.plan(), suite, trial, format, leftOut);
+        return written(order.plan(), suite, trial, true, leftOut);
       } else {
+        Set<Integer> numbers = result.failed();
         List<CppTestBody> failed =
             IntStream.range(0, tests.size())
-                .filter(i -> result.failed().contains(i + 1))
+                .filter(i -> numbers.contains(i + 1))
                 .mapToObj(tests::get)
                 .toList();
         failed.forEach(
@@ -153,17 +166,7 @@ public record CppDelivery(
   }
 
   private static Result written(
-      SuitePlan plan,
-      CppSuite suite,
-      CppTrial trial,
-      Optional<SuiteFormat> format,
-      Map<String, String> leftOut) {
-    boolean plain = format.filter(PlainCpp.class::isInstance).isPresent();
-    Optional<String> problem = plain ? Optional.empty() : trial.googleTest(suite.googleTest());
-    if (problem.isPresent() && format.isPresent()) {
-      throw notWritten(problem.get());
-    }
-    plain |= problem.isPresent();
+      SuitePlan plan, CppSuite suite, CppTrial trial, boolean plain, Map<String, String> leftOut) {
     OutputFile file =
         OutputFile.text("tests/" + suite.name(), plain ? suite.plain() : suite.googleTest(), true);
     List<String> libraries = new ArrayList<>(plain ? List.of() : CppTrial.GOOGLE_TEST);

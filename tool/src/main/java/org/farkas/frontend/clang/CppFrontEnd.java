@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,6 +22,7 @@ import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.frontend.clang.driver.ClangTools;
 import org.farkas.frontend.clang.link.ModuleLinker;
 import org.farkas.frontend.clang.link.SettableVariables;
+import org.farkas.ir.Global;
 import org.farkas.ir.Module;
 import org.farkas.model.Decision;
 import org.farkas.source.CallCounts;
@@ -60,13 +63,14 @@ final class CppFrontEnd {
     Path bitcode = scratch.resolve(stem + BitcodeFile.CPP_SUFFIX);
     List<String> flags = sources.flags().with(LIBRARY_FLAGS).preprocessed();
     compile(source, instrumented, flags, bitcode);
-    Module module =
+    Module linked =
         BitcodeReader.link(
                 List.of(bitcode),
                 List.of(source.columns()),
                 ModuleLinker.Inline.NONE,
                 missing -> LibraryBitcode.files(tools, given.original(), missing))
             .module();
+    Module module = declaring(linked, source.doubles().variables().keySet());
     return new Program(
         settled(source.model(file), module),
         file,
@@ -120,6 +124,17 @@ final class CppFrontEnd {
         }
       }
     }
+  }
+
+  /** The variables that only got storage have no known initial value. */
+  private static Module declaring(Module module, Set<String> foreign) {
+    LinkedHashMap<String, Global> globals = new LinkedHashMap<>(module.globals());
+    globals.replaceAll(
+        (name, it) ->
+            foreign.contains(name)
+                ? new Global(name, it.sizeBytes(), it.alignBytes(), false, false, Optional.empty())
+                : it);
+    return new Module(module.functions(), globals, module.pointerBytes(), module.littleEndian());
   }
 
   /** Mutable variables that tests cannot set are hidden, so that no proof rests on their values. */

@@ -93,7 +93,7 @@ final class HarnessWriter {
     pointerTypes.forEach((name, type) -> writeStub(name, name, Optional.of(type)));
     Set<String> defined = definedVariables();
     for (VariableInfo variable : source.variables()) {
-      if (!defined.contains(variable.name())) {
+      if (!defined.contains(variable.name()) && !source.isCpp()) {
         writeStorage(variable);
       }
     }

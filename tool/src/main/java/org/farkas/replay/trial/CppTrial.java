@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.replay.build.LinkCommand;
 import org.farkas.replay.build.NativeBuild;
@@ -44,28 +43,28 @@ public record CppTrial(
    * @param failed the numbers of the tests that did not pass, from 1
    * @param problem what else is wrong
    */
-  public record Result(Set<Integer> failed, Optional<String> problem) {}
-
-  /** The machine's g++ if it has one, and the clang that Farkas carries. */
-  private List<String> compilers() {
-    return Stream.concat(TrialSource.compiler(true).stream(), Stream.of(clang.toString())).toList();
-  }
-
-  /** Tries a program without a framework with each compiler, until one has something to say. */
-  public Result plain(String text) {
-    Result result = new Result(Set.of(), Optional.empty());
-    for (String compiler : compilers()) {
-      if (result.failed().isEmpty() && result.problem().isEmpty()) {
-        result = with(compiler, text, ReplayRuntime.TRIAL_FILE, List.of());
-      }
+  public record Result(Set<Integer> failed, Optional<String> problem) {
+    public boolean passed() {
+      return failed.isEmpty() && problem.isEmpty();
     }
-    return result;
   }
 
-  /** Why a GoogleTest program does not build or pass, if that is so. */
+  /** Tries a program without a framework with the clang that Farkas carries. */
+  public Result withClang(String text) {
+    return with(clang.toString(), text, ReplayRuntime.TRIAL_FILE, List.of());
+  }
+
+  /** The same with the machine's g++, if it has one. */
+  public Result withGcc(String text) {
+    return TrialSource.compiler(true)
+        .map(compiler -> with(compiler, text, ReplayRuntime.TRIAL_FILE, List.of()))
+        .orElse(new Result(Set.of(), Optional.empty()));
+  }
+
+  /** Why a GoogleTest program does not build or pass, with g++ if possible; if that is so. */
   public Optional<String> googleTest(String text) {
-    return with(compilers().getFirst(), text, ReplayRuntime.FRAMEWORK_TRIAL_FILE, GOOGLE_TEST)
-        .problem();
+    String compiler = TrialSource.compiler(true).orElse(clang.toString());
+    return with(compiler, text, ReplayRuntime.FRAMEWORK_TRIAL_FILE, GOOGLE_TEST).problem();
   }
 
   private Result with(String compiler, String text, String container, List<String> libraries) {

@@ -29,11 +29,24 @@ final class CppAssumptions {
         .filter(each -> each.beyond().isEmpty())
         .filter(each -> each.recipes().stream().anyMatch(CppAssumptions::isOfClass))
         .forEach(each -> all.add(objects(each)));
+    if (unit.cpp().flatMap(CppFunction::entry).stream()
+        .flatMap(entry -> entry.unit().arguments().stream())
+        .anyMatch(CppAssumptions::isOfLibrary)) {
+      all.add(
+          new Assumption(
+              Assumption.Kind.OBJECTS, "", "those of library types overlap no other input", false));
+    }
     if (stubs.stream().anyMatch(each -> each.startsWith(CppStub.PREFIX))
         && stubs.stream().noneMatch(each -> each.endsWith(".throws"))) {
       all.add(new Assumption(Assumption.Kind.ENVIRONMENT, "", "stubs throw no exception", false));
     }
     return List.copyOf(all);
+  }
+
+  private static boolean isOfLibrary(CppArgument argument) {
+    return argument instanceof CppArgument.Elements
+        || (argument instanceof CppArgument.Instance object
+            && object.recipes().stream().noneMatch(CppAssumptions::isOfClass));
   }
 
   private static boolean isOfClass(CppArgument.Recipe recipe) {

@@ -172,7 +172,7 @@ public final class CppSource {
                 obstacle)));
   }
 
-  /** A plain variable that the file only declares is defined here, so that it is an input too. */
+  /** A plain variable that the file only declares gets storage, and is an input too. */
   private void addVariable(AstNode node, CppFile file, OriginalText original) {
     CXCursor cursor = node.cursor();
     boolean foreign =
@@ -215,7 +215,7 @@ public final class CppSource {
                     true,
                     false,
                     local,
-                    true,
+                    clang_isCursorDefinition(cursor) != 0,
                     false,
                     false,
                     Optional.empty(),

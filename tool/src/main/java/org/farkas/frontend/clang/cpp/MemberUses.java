@@ -4,6 +4,7 @@ import static org.bytedeco.llvm.global.clang.CXCursor_BinaryOperator;
 import static org.bytedeco.llvm.global.clang.CXCursor_CXXMethod;
 import static org.bytedeco.llvm.global.clang.CXCursor_CallExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_MemberRefExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_ParenExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_UnexposedExpr;
 import static org.bytedeco.llvm.global.clang.CXType_Bool;
 import static org.bytedeco.llvm.global.clang.CXType_ConstantArray;
@@ -73,14 +74,23 @@ final class MemberUses {
         current.written().add(node.spelling());
       }
     }
-    if (parent != null
-        && (parent.kind() == CXCursor_UnexposedExpr || parent.kind() == CXCursor_BinaryOperator)
-        && parent.canonicalTypeKind() == CXType_Bool
-        && node.canonicalTypeKind() == CXType_Pointer) {
+    if (node.canonicalTypeKind() == CXType_Pointer && isTested(node)) {
       current
           .tested()
           .add(CppNames.unqualified(clang_getPointeeType(clang_getCanonicalType(node.type()))));
     }
+  }
+
+  private static boolean isTested(AstNode pointer) {
+    AstNode outer = pointer.parent();
+    while (outer != null
+        && outer.canonicalTypeKind() == CXType_Pointer
+        && (outer.kind() == CXCursor_UnexposedExpr || outer.kind() == CXCursor_ParenExpr)) {
+      outer = outer.parent();
+    }
+    return outer != null
+        && outer.canonicalTypeKind() == CXType_Bool
+        && (outer.kind() == CXCursor_UnexposedExpr || outer.kind() == CXCursor_BinaryOperator);
   }
 
   /** Of the functions of this name, with all that they call. */

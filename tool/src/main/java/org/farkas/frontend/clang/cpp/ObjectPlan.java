@@ -31,6 +31,8 @@ final class ObjectPlan {
   private static final String RECEIVER = "object";
   private static final String LONGER_HISTORY =
       "an object that a constructor and at most two public calls do not build";
+  private static final String OVERLAPPING =
+      "an object of type %s that is null, or overlaps another input";
 
   private final CppFile file;
   private final CppClasses classes;
@@ -103,7 +105,7 @@ final class ObjectPlan {
         alike ? -1 : signature.selector(place.prefix() + name + "_object"),
         List.of(holding(type, value)),
         -1,
-        alike ? "" : "a %s that is null or overlaps another input".formatted(type),
+        alike ? "" : OVERLAPPING.formatted(type),
         views(parameter, place));
   }
 
@@ -145,7 +147,8 @@ final class ObjectPlan {
     boolean complete =
         planned.add(typeName)
             && found.size() == candidates.size()
-            && candidates.stream().allMatch(each -> isWhollyBuilt(each, owned))
+            && candidates.stream()
+                .allMatch(each -> CppClasses.isUsers(each) && classes.isStateless(each))
             && (!pointer || passing.nullable());
     return Optional.of(
         new Instance(
@@ -160,17 +163,20 @@ final class ObjectPlan {
                 .filter(_ -> !owned && passing.use() != Use.MOVED)
                 .map(Instance::id)
                 .orElse(-1),
-            complete ? "" : beyond(found, typeName),
+            complete ? "" : beyond(found, type),
             owned || found.isEmpty() ? List.of() : views(parameter, place)));
   }
 
-  private static String beyond(List<Recipe> found, String type) {
-    return found.isEmpty() ? "a %s, which tests cannot build".formatted(type) : LONGER_HISTORY;
-  }
-
-  private boolean isWhollyBuilt(CXType type, boolean owned) {
-    return (owned && file.types().number(type).isPresent())
-        || (CppClasses.isUsers(type) && classes.isStateless(type));
+  private String beyond(List<Recipe> found, CXType type) {
+    String name = CppNames.unqualified(type);
+    if (found.isEmpty()) {
+      return "an object of type %s, which tests cannot build".formatted(name);
+    }
+    boolean histories =
+        CppClasses.isUsers(type)
+            && file.types().read(type).isEmpty()
+            && !(classes.isStateless(type) && found.size() == 1);
+    return histories ? LONGER_HISTORY : OVERLAPPING.formatted(name);
   }
 
   private Optional<Recipe> recipe(CXType type, int id, String name, Place place) {
