@@ -43,8 +43,8 @@ class CppInputsTest extends CppFixture {
       };
       int twice(Sensor &s) {
         int first = s.read(0);
-        if (first == s.read(0)) return 0;
-        if (first + 0u == 7u && first != 7) return 1;
+        int second = s.read(0);
+        if (first == second) { if (first != second) return 1; }
         return 2;
       }
       """;
@@ -95,7 +95,7 @@ class CppInputsTest extends CppFixture {
 
   @Test
   void aProofNamesItsObjects() throws IOException {
-    assertThat(plainly("twice", HEATER)).containsExactly("first != 7 true infeasible");
+    assertThat(plainly("twice", HEATER)).containsExactly("first != second true infeasible");
 
     assertThat(words()).contains("only the pure virtual methods of Sensor", "throw no exception");
     assertCertified();

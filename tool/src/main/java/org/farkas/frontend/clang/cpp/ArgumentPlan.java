@@ -25,6 +25,7 @@ import org.jspecify.annotations.NullMarked;
 /** Chooses how one entry makes an argument of a type. Classes are left to {@link ObjectPlan}. */
 @NullMarked
 final class ArgumentPlan {
+  private static final int PREPARING_CALLS = 2;
   private static final int VECTOR_ELEMENTS = 4;
   private static final int VECTOR_OBJECTS = 2;
   private static final int SPAN_ELEMENTS = 8;
@@ -37,17 +38,29 @@ final class ArgumentPlan {
    * @param depth how many objects it is part of
    * @param calls how many calls may prepare an object here
    * @param kept whether the callee may keep a reference, so that a temporary will not do
+   * @param uses what the unit and the other callees that get it do
    */
-  record Place(String prefix, int depth, int calls, boolean kept) {
-    static final Place UNIT = new Place("", 0, 2, false);
+  record Place(String prefix, int depth, int calls, boolean kept, MemberUses.Uses uses) {
+    /** The place of the unit's own arguments. */
+    static Place ofUnit(MemberUses.Uses uses) {
+      return new Place("", 0, PREPARING_CALLS, false, uses);
+    }
 
     Place keeping() {
-      return new Place(prefix, depth, calls, true);
+      return new Place(prefix, depth, calls, true, uses);
     }
 
     /** The place of an argument of a call that builds something here. */
     Place within(String name, int preparingCalls) {
-      return new Place(prefix + name + "_", depth + 1, preparingCalls, true);
+      return new Place(prefix + name + "_", depth + 1, preparingCalls, true, uses);
+    }
+
+    Place ofElement() {
+      return new Place(prefix, depth + 1, Math.min(1, calls), true, uses);
+    }
+
+    Place usedBy(MemberUses.Uses callee) {
+      return new Place(prefix, depth, calls, kept, uses.and(callee));
     }
   }
 
@@ -55,10 +68,10 @@ final class ArgumentPlan {
   private final EntrySignature signature;
   private final ObjectPlan objects;
 
-  ArgumentPlan(CppFile file, EntrySignature signature, MemberUses.Uses unit) {
+  ArgumentPlan(CppFile file, EntrySignature signature) {
     this.file = file;
     this.signature = signature;
-    this.objects = new ObjectPlan(file, signature, unit, this);
+    this.objects = new ObjectPlan(file, signature, this);
   }
 
   ObjectPlan objects() {
@@ -80,7 +93,8 @@ final class ArgumentPlan {
   }
 
   /** The arguments of a call that builds an object. An unsupported one may keep its default. */
-  Optional<List<CppArgument>> of(AstNode function, Place place) {
+  Optional<List<CppArgument>> of(AstNode function, Place outer) {
+    Place place = outer.usedBy(file.uses().of(function.spelling()));
     return signature.attempt(
         () -> {
           List<CppArgument> all = new ArrayList<>();
@@ -176,7 +190,7 @@ final class ArgumentPlan {
   private Optional<CppArgument> elements(
       CXType type, String name, Place place, List<CXType> types, boolean fewer) {
     int size = fewer ? signature.selector(place.prefix() + name + "_size") : -1;
-    Place inner = new Place(place.prefix(), place.depth() + 1, Math.min(1, place.calls()), true);
+    Place inner = place.ofElement();
     List<CppArgument> elements = new ArrayList<>();
     for (CXType each : types) {
       Optional<CppArgument> element = of(each, name + "_" + elements.size(), inner);

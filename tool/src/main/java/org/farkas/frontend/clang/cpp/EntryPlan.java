@@ -28,14 +28,15 @@ final class EntryPlan {
   private final CXCursor function;
   private final EntrySignature signature = new EntrySignature();
   private final ArgumentPlan arguments;
+  private final ArgumentPlan.Place unit;
   private String obstacle = "";
 
   EntryPlan(CppFile file, CXCursor function) {
     this.file = file;
     this.function = function;
-    this.arguments =
-        new ArgumentPlan(
-            file, signature, file.uses().of(clang_getCursorSpelling(function).getString()));
+    this.arguments = new ArgumentPlan(file, signature);
+    this.unit =
+        ArgumentPlan.Place.ofUnit(file.uses().of(clang_getCursorSpelling(function).getString()));
   }
 
   EntrySignature signature() {
@@ -66,7 +67,7 @@ final class EntryPlan {
     }
     CXCursor scope = clang_getCursorSemanticParent(function);
     if (!CppNames.isClass(scope.kind()) || clang_CXXMethod_isStatic(function) != 0) {
-      return own(ArgumentPlan.Place.UNIT)
+      return own(unit)
           .map(
               own ->
                   arguments.call(
@@ -78,7 +79,7 @@ final class EntryPlan {
     }
     ObjectPlan objects = arguments.objects();
     if (function.kind() == CXCursor_Constructor) {
-      return own(ArgumentPlan.Place.UNIT.keeping())
+      return own(unit.keeping())
           .flatMap(
               own ->
                   objects
@@ -89,7 +90,7 @@ final class EntryPlan {
     Optional<CppArgument> receiver =
         file.types().read(owner).isPresent()
             ? Optional.of(plainReceiver(owner))
-            : objects.receiver(owner);
+            : objects.receiver(owner, unit);
     if (receiver.isEmpty()) {
       return refused(
           "its class has no public destructor, or no public constructor or static factory with"
@@ -98,8 +99,7 @@ final class EntryPlan {
     if (function.kind() == CXCursor_Destructor) {
       return receiver.map(arguments::value);
     }
-    return own(ArgumentPlan.Place.UNIT)
-        .map(own -> objects.method(owner, function, receiver.get(), own));
+    return own(unit).map(own -> objects.method(owner, function, receiver.get(), own));
   }
 
   private CppArgument plainReceiver(CXType owner) {

@@ -42,6 +42,13 @@ final class MemberUses {
       return new Uses(new HashSet<>(), new HashSet<>(), new HashSet<>(), new HashSet<>());
     }
 
+    Uses and(Uses other) {
+      Uses both = none();
+      both.add(this);
+      both.add(other);
+      return both;
+    }
+
     private void add(Uses other) {
       used.addAll(other.used);
       written.addAll(other.written);

@@ -37,7 +37,6 @@ final class ObjectPlan {
   private final CppFile file;
   private final CppClasses classes;
   private final EntrySignature signature;
-  private final MemberUses.Uses unit;
   private final ArgumentPlan arguments;
   private final RecipePlan recipes;
 
@@ -46,21 +45,20 @@ final class ObjectPlan {
 
   private Optional<Instance> receiver = Optional.empty();
 
-  ObjectPlan(CppFile file, EntrySignature signature, MemberUses.Uses unit, ArgumentPlan arguments) {
+  ObjectPlan(CppFile file, EntrySignature signature, ArgumentPlan arguments) {
     this.file = file;
     this.classes = file.classes();
     this.signature = signature;
-    this.unit = unit;
     this.arguments = arguments;
-    this.recipes = new RecipePlan(file, signature, unit, arguments);
+    this.recipes = new RecipePlan(file, signature, arguments);
   }
 
   /** The object of a method. An abstract class gets its fake, which keeps the class's methods. */
-  Optional<CppArgument> receiver(CXType type) {
+  Optional<CppArgument> receiver(CXType type, Place place) {
     int id = signature.id();
     receiver =
         recipes
-            .of(type, id, RECEIVER, Place.UNIT)
+            .of(type, id, RECEIVER, place)
             .map(recipe -> own(id, type, recipe, classes.isStateless(type) ? "" : LONGER_HISTORY));
     planned.add(CppNames.unqualified(type));
     return receiver.map(CppArgument.class::cast);
@@ -95,7 +93,7 @@ final class ObjectPlan {
   CppArgument variable(CXType parameter, String name, CppArgument value, Place place) {
     CXType target = CppTypes.target(parameter);
     String type = CppTypes.text(target).orElse(CppNames.unqualified(target));
-    Passing passing = passing(parameter, "", isTested(parameter));
+    Passing passing = passing(parameter, "", isTested(parameter, place));
     boolean alike = passing.use() == Use.OBJECT && CTypeReader.constant(target);
     return new Instance(
         signature.id(),
@@ -143,7 +141,7 @@ final class ObjectPlan {
         passing(
             parameter,
             owned ? CppNames.unqualified(target) : "",
-            owned || found.isEmpty() || isTested(parameter));
+            owned || found.isEmpty() || isTested(parameter, place));
     boolean complete =
         planned.add(typeName)
             && found.size() == candidates.size()
@@ -191,9 +189,9 @@ final class ObjectPlan {
   }
 
   /** Null is offered only to code that tests for it; elsewhere it would only yield false alarms. */
-  private boolean isTested(CXType parameter) {
+  private static boolean isTested(CXType parameter, Place place) {
     return parameter.kind() == CXType_Pointer
-        && unit.tested().contains(CppNames.unqualified(CppTypes.target(parameter)));
+        && place.uses().tested().contains(CppNames.unqualified(CppTypes.target(parameter)));
   }
 
   private static Passing passing(CXType parameter, String owner, boolean nullable) {

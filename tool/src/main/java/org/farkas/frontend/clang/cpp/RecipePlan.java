@@ -43,17 +43,15 @@ final class RecipePlan {
   private final CppFile file;
   private final CppClasses classes;
   private final EntrySignature signature;
-  private final MemberUses.Uses unit;
   private final ArgumentPlan arguments;
 
   /** The classes whose constructions are being planned; they are no arguments of these. */
   private final Set<String> building = new HashSet<>();
 
-  RecipePlan(CppFile file, EntrySignature signature, MemberUses.Uses unit, ArgumentPlan arguments) {
+  RecipePlan(CppFile file, EntrySignature signature, ArgumentPlan arguments) {
     this.file = file;
     this.classes = file.classes();
     this.signature = signature;
-    this.unit = unit;
     this.arguments = arguments;
   }
 
@@ -76,7 +74,7 @@ final class RecipePlan {
     if (constructions.getFirst().form() != CppCall.Form.BRACES) {
       preparation.addAll(assignments(type, self, name, place));
     }
-    List<AstNode> methods = place.calls() > 0 ? mutators(type) : List.of();
+    List<AstNode> methods = place.calls() > 0 ? mutators(type, place) : List.of();
     for (int number = 1; number <= place.calls() && !methods.isEmpty(); number++) {
       preparation.add(calls(type, methods, self, name + "_call" + number, place));
     }
@@ -189,7 +187,8 @@ final class RecipePlan {
     building.add(CppNames.unqualified(type));
     for (AstNode field : fields) {
       boolean wanted =
-          unit.used().contains(field.spelling()) || (aggregate && fields.size() <= MOST_FIELDS);
+          place.uses().used().contains(field.spelling())
+              || (aggregate && fields.size() <= MOST_FIELDS);
       if (wanted && isAssignable(field) && !field.spelling().isEmpty()) {
         assign(self, field.spelling(), CppTypes.of(field.cursor()), place.within(name, 0), calls);
       }
@@ -225,13 +224,13 @@ final class RecipePlan {
    * The methods that may change what the unit reads, most members first; then those that may change
    * what these methods read.
    */
-  private List<AstNode> mutators(CXType type) {
+  private List<AstNode> mutators(CXType type, Place place) {
     List<AstNode> methods =
         classes.methods(type).stream()
             .filter(each -> clang_CXXMethod_isConst(each.cursor()) == 0)
             .filter(each -> clang_Cursor_isNull(clang_getCursorDefinition(each.cursor())) == 0)
             .toList();
-    List<AstNode> direct = writing(methods, unit.used());
+    List<AstNode> direct = writing(methods, place.uses().used());
     Set<String> needed = new HashSet<>();
     direct.forEach(each -> needed.addAll(file.uses().of(each.spelling()).used()));
     return Stream.concat(direct.stream(), writing(methods, needed).stream()).distinct().toList();
