@@ -116,11 +116,18 @@ public sealed interface CppArgument {
    * At most one call.
    *
    * @param selector its value n chooses the n-th call, from 1
+   * @param usual whether the first call is made unless the selector is {@link #SKIP}
    */
-  record Step(int selector, List<CppCall> choices) {
+  record Step(int selector, List<CppCall> choices, boolean usual) {
+    public static final int SKIP = 100;
+
+    public Step(int selector, List<CppCall> choices) {
+      this(selector, choices, false);
+    }
+
     /** The call that a value of the selector asks for. */
     public Optional<CppCall> chosen(long value) {
-      long number = selector < 0 ? 1 : value;
+      long number = selector < 0 || (usual && value != SKIP) ? 1 : value;
       return number >= 1 && number <= choices.size()
           ? Optional.of(choices.get((int) number - 1))
           : Optional.empty();

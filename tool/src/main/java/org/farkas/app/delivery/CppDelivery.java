@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.app.FlagPaths;
 import org.farkas.base.Category;
@@ -77,7 +76,7 @@ public record CppDelivery(
    */
   public Result deliver(SuiteOrder order, boolean stateful, Optional<SuiteFormat> format) {
     CppDoubles doubles = needed();
-    Map<String, String> leftOut = new HashMap<>();
+    Map<String, Remark> noted = new HashMap<>();
     List<CppTestBody> tests = new ArrayList<>();
     for (EmissionTest each : order.tests()) {
       boolean calls = each.finding().isEmpty() && !each.run().stubCalls().isEmpty();
@@ -87,7 +86,8 @@ public record CppDelivery(
               program.source(),
               doubles.stubs());
       body.obstacle()
-          .ifPresentOrElse(reason -> leftOut.put(each.id(), reason), () -> tests.add(body));
+          .ifPresentOrElse(
+              reason -> noted.put(each.id(), new Remark.LeftOut(reason)), () -> tests.add(body));
     }
     List<String> flags =
         new ArrayList<>(FlagPaths.rebased(order.flags(), order.flagsFrom(), order.folder()));
@@ -112,7 +112,7 @@ public record CppDelivery(
         boolean plain = format.filter(PlainCpp.class::isInstance).isPresent();
         Optional<String> refusal = plain ? Optional.empty() : trial.googleTest(suite.googleTest());
         if (!plain && refusal.isEmpty()) {
-          return written(order.plan(), suite, trial, false, leftOut);
+          return written(order.plan(), suite, trial, false, noted);
         }
         result = trial.withGcc(suite.plain()); // it tells which tests fail
         if (result.passed() && refusal.isPresent() && format.isPresent()) {
@@ -130,20 +130,29 @@ public record CppDelivery(
       } else if (!problem.isEmpty()) {
         throw notWritten(problem);
       } else if (result.failed().isEmpty()) {
-        return written(order.plan(), suite, trial, true, leftOut);
+        return written(order.plan(), suite, trial, true, noted);
       } else {
-        Set<Integer> numbers = result.failed();
-        List<CppTestBody> failed =
-            IntStream.range(0, tests.size())
-                .filter(i -> numbers.contains(i + 1))
-                .mapToObj(tests::get)
-                .toList();
-        failed.forEach(
-            each -> leftOut.put(each.test().id(), "its results differ between compilers or runs"));
-        tests.removeAll(failed);
+        retry(tests, result.failed(), noted, doubles);
       }
     }
-    return new Result(delivered(order.plan(), List.of(), leftOut), flags, List.of());
+    return new Result(delivered(order.plan(), List.of(), noted), flags, List.of());
+  }
+
+  /** A test that fails is tried once more without its comparisons, and then left out. */
+  private void retry(
+      List<CppTestBody> tests, Set<Integer> failed, Map<String, Remark> noted, CppDoubles doubles) {
+    String reason = "its results differ between compilers or runs";
+    for (int index = tests.size() - 1; index >= 0; index--) {
+      EmissionTest test = tests.get(index).test();
+      if (failed.contains(index + 1) && noted.containsKey(test.id())) {
+        noted.put(test.id(), new Remark.LeftOut(reason));
+        tests.remove(index);
+      } else if (failed.contains(index + 1)) {
+        noted.put(test.id(), new Remark.NotCompared(reason));
+        EmissionTest unchecked = TestDelivery.withoutComparison(test);
+        tests.set(index, new CppTestBody(unchecked, program.source(), doubles.stubs()));
+      }
+    }
   }
 
   private String title(SuiteOrder order) {
@@ -166,12 +175,12 @@ public record CppDelivery(
   }
 
   private static Result written(
-      SuitePlan plan, CppSuite suite, CppTrial trial, boolean plain, Map<String, String> leftOut) {
+      SuitePlan plan, CppSuite suite, CppTrial trial, boolean plain, Map<String, Remark> noted) {
     OutputFile file =
         OutputFile.text("tests/" + suite.name(), plain ? suite.plain() : suite.googleTest(), true);
     List<String> libraries = new ArrayList<>(plain ? List.of() : CppTrial.GOOGLE_TEST);
     libraries.addAll(trial.linkFlags());
-    return new Result(delivered(plan, List.of(file), leftOut), trial.flags(), libraries);
+    return new Result(delivered(plan, List.of(file), noted), trial.flags(), libraries);
   }
 
   private static DiagnosticException notWritten(String problem) {
@@ -184,13 +193,13 @@ public record CppDelivery(
   }
 
   private static Delivered delivered(
-      SuitePlan plan, List<OutputFile> files, Map<String, String> leftOut) {
+      SuitePlan plan, List<OutputFile> files, Map<String, Remark> noted) {
     Map<String, Remark> remarks = new HashMap<>();
     Stream.concat(plan.tests().stream().map(SuitePlan.PlannedTest::name), plan.findings().stream())
         .forEach(
             name ->
-                Optional.ofNullable(leftOut.get(EmissionTests.id(name)))
-                    .ifPresent(reason -> remarks.put(name, new Remark.LeftOut(reason))));
+                Optional.ofNullable(noted.get(EmissionTests.id(name)))
+                    .ifPresent(remark -> remarks.put(name, remark)));
     return new Delivered(files, remarks, Optional.empty());
   }
 }

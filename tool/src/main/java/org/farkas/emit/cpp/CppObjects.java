@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.source.CType;
+import org.farkas.source.ConsoleInput;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppStub;
 import org.farkas.source.SourceModel;
@@ -37,7 +38,8 @@ final class CppObjects {
     this.inputs = inputs;
     this.source = source;
     for (InputObject each : inputs.layout().objects()) {
-      if (each.origin() instanceof InputObject.Global) {
+      if (each.origin() instanceof InputObject.Global global
+          && !ConsoleInput.owns(global.irName())) {
         variable(each);
       }
     }

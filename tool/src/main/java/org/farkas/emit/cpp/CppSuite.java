@@ -62,7 +62,7 @@ public record CppSuite(
 
   /** The program for GoogleTest. */
   public String googleTest() {
-    boolean alone = subject.stateful() || readsInput();
+    boolean alone = subject.stateful();
     StringBuilder out =
         head(
             " -lgtest_main -lgtest -pthread",
@@ -73,10 +73,6 @@ public record CppSuite(
       write(out, test, alone ? start + " farkas_alone([] {" : start, alone ? "}); }" : "}");
     }
     return out.toString();
-  }
-
-  private boolean readsInput() {
-    return tests.stream().anyMatch(each -> each.test().inputs().standardInput().isPresent());
   }
 
   private static String name(CppTestBody test) {
@@ -98,11 +94,11 @@ public record CppSuite(
         comment("  g++ %s -o test_%s %s%s".formatted(quoted, subject.unit(), name(), libraries)));
     Stream.of("climits cmath cstdio cstdlib cstring limits string utility vector".split(" ", -1))
         .forEach(each -> out.append("#include <").append(each).append(">\n"));
+    if (tests.stream().anyMatch(each -> !ConsoleText.setUp(each.test()).isEmpty())) {
+      out.append("#include <sstream>\n");
+    }
     out.append("\n#include <unistd.h>\n").append(includes);
-    Stream.of(
-            helpers,
-            stubs.isEmpty() ? "" : resource("stubs.cpp"),
-            readsInput() ? resource("input.cpp") : "")
+    Stream.of(helpers, stubs.isEmpty() ? "" : resource("stubs.cpp"))
         .filter(each -> !each.isEmpty())
         .forEach(each -> out.append('\n').append(each));
     out.append(

@@ -76,7 +76,9 @@ public final class CppTestBody {
   }
 
   List<String> lines() {
-    return Stream.concat(objects.setUp().stream(), lines.stream()).toList();
+    return Stream.of(ConsoleText.setUp(test), objects.setUp(), lines)
+        .flatMap(List::stream)
+        .toList();
   }
 
   private void write(ObjectValue returned, List<CppStub> stubs) {
@@ -100,11 +102,6 @@ public final class CppTestBody {
     List<String> after = objects.changes(test);
     CppPlans plans = new CppPlans(test, objects, stubs);
     after.addAll(plans.checks());
-    test.inputs()
-        .standardInput()
-        .ifPresent(
-            bytes ->
-                lines.add("farkas_input(%s, %d);".formatted(CppValues.text(bytes), bytes.length)));
     lines.addAll(plans.plans());
     // The destructors have run when the run's values are taken.
     if (after.isEmpty()

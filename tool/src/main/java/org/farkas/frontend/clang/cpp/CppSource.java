@@ -35,6 +35,7 @@ import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.frontend.clang.driver.CrossTarget;
 import org.farkas.frontend.clang.instrument.DecisionFinder;
 import org.farkas.frontend.clang.instrument.Instrumenter;
+import org.farkas.frontend.clang.lowering.CppRuntime;
 import org.farkas.frontend.clang.text.Columns;
 import org.farkas.model.Decision;
 import org.farkas.model.EdgeModel;
@@ -258,6 +259,7 @@ public final class CppSource {
   public String text() {
     StringBuilder added =
         new StringBuilder("\n# 1 \"farkas-runtime\"\n").append(resource("runtime.cpp"));
+    added.append(CppRuntime.libraryModels());
     added.append(resource("entries.cpp")).append(StubText.of(doubles(), stubs));
     for (FunctionInfo function : functions) {
       function

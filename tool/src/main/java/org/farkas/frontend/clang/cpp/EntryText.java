@@ -240,7 +240,10 @@ final class EntryText {
     line(step.selector() < 0 ? "{" : "switch (%s) {".formatted(parameter(step.selector())));
     for (int i = 0; i < step.choices().size(); i++) {
       CppCall call = step.choices().get(i);
-      String label = required && i == 0 ? "default:" : "case %d:".formatted(i + 1);
+      String label =
+          step.usual()
+              ? "case %d: break; default:".formatted(Step.SKIP)
+              : required && i == 0 ? "default:" : "case %d:".formatted(i + 1);
       line(step.selector() < 0 ? "{" : label + " {");
       if (!entry.omitted().contains(call.id())) {
         mark(required && step.choices().size() == 1 ? "" : "/" + call.id());

@@ -3,14 +3,19 @@ package org.farkas.frontend.clang.cpp;
 import static org.bytedeco.llvm.global.clang.CXCursor_CXXMethod;
 import static org.bytedeco.llvm.global.clang.CXCursor_Constructor;
 import static org.bytedeco.llvm.global.clang.CXCursor_FieldDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_MemberRef;
 import static org.bytedeco.llvm.global.clang.CXType_ConstantArray;
+import static org.bytedeco.llvm.global.clang.CXType_Record;
+import static org.bytedeco.llvm.global.clang.CXType_Void;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isConst;
+import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isDefaulted;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isStatic;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_isNull;
 import static org.bytedeco.llvm.global.clang.clang_getArrayElementType;
 import static org.bytedeco.llvm.global.clang.clang_getCursorDefinition;
 import static org.bytedeco.llvm.global.clang.clang_getCursorSpelling;
 import static org.bytedeco.llvm.global.clang.clang_getNumElements;
+import static org.bytedeco.llvm.global.clang.clang_isExpression;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
@@ -39,6 +45,7 @@ final class RecipePlan {
   private static final int MOST_METHODS = 8;
   private static final int MOST_FIELDS = 16;
   private static final int MOST_ELEMENTS = 16;
+  private static final Pattern INITIALISER = Pattern.compile("(?i)init|initiali[sz]e|begin|setup");
 
   private final CppFile file;
   private final CppClasses classes;
@@ -74,6 +81,7 @@ final class RecipePlan {
     if (constructions.getFirst().form() != CppCall.Form.BRACES) {
       preparation.addAll(assignments(type, self, name, place));
     }
+    initialisation(type, self, name, place).ifPresent(preparation::add);
     List<AstNode> methods = place.calls() > 0 ? mutators(type, place) : List.of();
     for (int number = 1; number <= place.calls() && !methods.isEmpty(); number++) {
       preparation.add(calls(type, methods, self, name + "_call" + number, place));
@@ -218,6 +226,57 @@ final class RecipePlan {
                       ""))
           .ifPresent(to::add);
     }
+  }
+
+  /**
+   * The call of a method such as {@code init}, which finishes the construction. Tests may omit it
+   * only if the members that it sets have values without it.
+   */
+  private Optional<Step> initialisation(CXType type, CppArgument self, String name, Place place) {
+    for (AstNode each : classes.methods(type)) {
+      if (INITIALISER.matcher(each.spelling()).matches()
+          && !file.uses().of(each.spelling()).written().isEmpty()
+          && clang_CXXMethod_isConst(each.cursor()) == 0
+          && (CppTypes.result(each.cursor()).kind() == CXType_Void
+              || file.types().number(CppTypes.result(each.cursor())).isPresent())) {
+        Optional<CppCall> call =
+            arguments
+                .of(each, place.within(name + "_" + each.spelling(), 0))
+                .map(values -> method(type, each.cursor(), self, values));
+        if (call.isPresent()) {
+          boolean needed = leavesUnset(type, file.uses().of(each.spelling()).written());
+          int selector = needed ? -1 : signature.selector(place.prefix() + name + "_initialised");
+          return Optional.of(new Step(selector, List.of(call.get()), true));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Whether the constructors seem to give one of these members no value. */
+  private boolean leavesUnset(CXType type, Set<String> members) {
+    List<AstNode> constructors =
+        classes.own(type, CXCursor_Constructor).stream()
+            .filter(each -> clang_CXXMethod_isDefaulted(each.cursor()) == 0)
+            .map(
+                each ->
+                    new AstNode(each.unit(), clang_getCursorDefinition(each.cursor()), null, -1))
+            .filter(each -> each.kind() == CXCursor_Constructor)
+            .toList();
+    Set<String> unset = new HashSet<>(members);
+    for (AstNode each : constructors) {
+      unset.removeAll(file.uses().of(each.spelling()).written());
+      each.children().stream()
+          .filter(child -> child.kind() == CXCursor_MemberRef)
+          .forEach(child -> unset.remove(child.spelling()));
+    }
+    return !constructors.isEmpty()
+        && classes.own(type, CXCursor_FieldDecl).stream()
+            .filter(field -> unset.contains(field.spelling()))
+            .filter(field -> field.canonicalTypeKind() != CXType_Record)
+            .anyMatch(
+                field ->
+                    field.children().stream().noneMatch(it -> clang_isExpression(it.kind()) != 0));
   }
 
   /**
