@@ -285,7 +285,7 @@ public final class TestDelivery {
     return result;
   }
 
-  private static EmissionTest withoutComparison(EmissionTest test) {
+  static EmissionTest withoutComparison(EmissionTest test) {
     List<String> comments = new ArrayList<>(test.comments());
     comments.add("results differ between compilers or runs, and are not compared");
     return new EmissionTest(

@@ -62,7 +62,7 @@ public record CppSuite(
 
   /** The program for GoogleTest. */
   public String googleTest() {
-    boolean alone = subject.stateful() || readsInput();
+    boolean alone = subject.stateful();
     StringBuilder out =
         head(
             " -lgtest_main -lgtest -pthread",
@@ -73,10 +73,6 @@ public record CppSuite(
       write(out, test, alone ? start + " farkas_alone([] {" : start, alone ? "}); }" : "}");
     }
     return out.toString();
-  }
-
-  private boolean readsInput() {
-    return tests.stream().anyMatch(each -> each.test().inputs().standardInput().isPresent());
   }
 
   private static String name(CppTestBody test) {
@@ -102,10 +98,7 @@ public record CppSuite(
       out.append("#include <sstream>\n");
     }
     out.append("\n#include <unistd.h>\n").append(includes);
-    Stream.of(
-            helpers,
-            stubs.isEmpty() ? "" : resource("stubs.cpp"),
-            readsInput() ? resource("input.cpp") : "")
+    Stream.of(helpers, stubs.isEmpty() ? "" : resource("stubs.cpp"))
         .filter(each -> !each.isEmpty())
         .forEach(each -> out.append('\n').append(each));
     out.append(

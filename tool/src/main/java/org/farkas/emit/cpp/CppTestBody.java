@@ -102,11 +102,6 @@ public final class CppTestBody {
     List<String> after = objects.changes(test);
     CppPlans plans = new CppPlans(test, objects, stubs);
     after.addAll(plans.checks());
-    test.inputs()
-        .standardInput()
-        .ifPresent(
-            bytes ->
-                lines.add("farkas_input(%s, %d);".formatted(CppValues.text(bytes), bytes.length)));
     lines.addAll(plans.plans());
     // The destructors have run when the run's values are taken.
     if (after.isEmpty()

@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,6 +24,7 @@ import org.farkas.frontend.clang.link.ModuleLinker;
 import org.farkas.frontend.clang.link.SettableVariables;
 import org.farkas.frontend.clang.lowering.CppModules;
 import org.farkas.frontend.clang.lowering.Startup;
+import org.farkas.ir.Global;
 import org.farkas.ir.Module;
 import org.farkas.model.Decision;
 import org.farkas.source.CallCounts;
@@ -70,7 +73,8 @@ final class CppFrontEnd {
                 ModuleLinker.Inline.NONE,
                 missing -> LibraryBitcode.files(tools, given.original(), missing))
             .module();
-    Startup startup = new Startup(lowered, source.model(file));
+    Startup startup =
+        new Startup(declaring(lowered, source.doubles().variables().keySet()), source.model(file));
     Module module = startup.module();
     return new Program(
         settled(startup.described(source.model(file)), module),
@@ -125,6 +129,17 @@ final class CppFrontEnd {
         }
       }
     }
+  }
+
+  /** The variables that only got storage have no known initial value. */
+  private static Module declaring(Module module, Set<String> foreign) {
+    LinkedHashMap<String, Global> globals = new LinkedHashMap<>(module.globals());
+    globals.replaceAll(
+        (name, it) ->
+            foreign.contains(name)
+                ? new Global(name, it.sizeBytes(), it.alignBytes(), false, false, Optional.empty())
+                : it);
+    return new Module(module.functions(), globals, module.pointerBytes(), module.littleEndian());
   }
 
   /** Mutable variables that tests cannot set are hidden, so that no proof rests on their values. */

@@ -31,11 +31,12 @@ final class ObjectPlan {
   private static final String RECEIVER = "object";
   private static final String LONGER_HISTORY =
       "an object that a constructor and at most two public calls do not build";
+  private static final String OVERLAPPING =
+      "an object of type %s that is null, or overlaps another input";
 
   private final CppFile file;
   private final CppClasses classes;
   private final EntrySignature signature;
-  private final MemberUses.Uses unit;
   private final ArgumentPlan arguments;
   private final RecipePlan recipes;
 
@@ -44,21 +45,20 @@ final class ObjectPlan {
 
   private Optional<Instance> receiver = Optional.empty();
 
-  ObjectPlan(CppFile file, EntrySignature signature, MemberUses.Uses unit, ArgumentPlan arguments) {
+  ObjectPlan(CppFile file, EntrySignature signature, ArgumentPlan arguments) {
     this.file = file;
     this.classes = file.classes();
     this.signature = signature;
-    this.unit = unit;
     this.arguments = arguments;
-    this.recipes = new RecipePlan(file, signature, unit, arguments);
+    this.recipes = new RecipePlan(file, signature, arguments);
   }
 
   /** The object of a method. An abstract class gets its fake, which keeps the class's methods. */
-  Optional<CppArgument> receiver(CXType type) {
+  Optional<CppArgument> receiver(CXType type, Place place) {
     int id = signature.id();
     receiver =
         recipes
-            .of(type, id, RECEIVER, Place.UNIT)
+            .of(type, id, RECEIVER, place)
             .map(recipe -> own(id, type, recipe, classes.isStateless(type) ? "" : LONGER_HISTORY));
     planned.add(CppNames.unqualified(type));
     return receiver.map(CppArgument.class::cast);
@@ -93,7 +93,7 @@ final class ObjectPlan {
   CppArgument variable(CXType parameter, String name, CppArgument value, Place place) {
     CXType target = CppTypes.target(parameter);
     String type = CppTypes.text(target).orElse(CppNames.unqualified(target));
-    Passing passing = passing(parameter, "", isTested(parameter));
+    Passing passing = passing(parameter, "", isTested(parameter, place));
     boolean alike = passing.use() == Use.OBJECT && CTypeReader.constant(target);
     return new Instance(
         signature.id(),
@@ -103,7 +103,7 @@ final class ObjectPlan {
         alike ? -1 : signature.selector(place.prefix() + name + "_object"),
         List.of(holding(type, value)),
         -1,
-        alike ? "" : "a %s that is null or overlaps another input".formatted(type),
+        alike ? "" : OVERLAPPING.formatted(type),
         views(parameter, place));
   }
 
@@ -141,11 +141,12 @@ final class ObjectPlan {
         passing(
             parameter,
             owned ? CppNames.unqualified(target) : "",
-            owned || found.isEmpty() || isTested(parameter));
+            owned || found.isEmpty() || isTested(parameter, place));
     boolean complete =
         planned.add(typeName)
             && found.size() == candidates.size()
-            && candidates.stream().allMatch(each -> isWhollyBuilt(each, owned))
+            && candidates.stream()
+                .allMatch(each -> CppClasses.isUsers(each) && classes.isStateless(each))
             && (!pointer || passing.nullable());
     return Optional.of(
         new Instance(
@@ -160,17 +161,20 @@ final class ObjectPlan {
                 .filter(_ -> !owned && passing.use() != Use.MOVED)
                 .map(Instance::id)
                 .orElse(-1),
-            complete ? "" : beyond(found, typeName),
+            complete ? "" : beyond(found, type),
             owned || found.isEmpty() ? List.of() : views(parameter, place)));
   }
 
-  private static String beyond(List<Recipe> found, String type) {
-    return found.isEmpty() ? "a %s, which tests cannot build".formatted(type) : LONGER_HISTORY;
-  }
-
-  private boolean isWhollyBuilt(CXType type, boolean owned) {
-    return (owned && file.types().number(type).isPresent())
-        || (CppClasses.isUsers(type) && classes.isStateless(type));
+  private String beyond(List<Recipe> found, CXType type) {
+    String name = CppNames.unqualified(type);
+    if (found.isEmpty()) {
+      return "an object of type %s, which tests cannot build".formatted(name);
+    }
+    boolean histories =
+        CppClasses.isUsers(type)
+            && file.types().read(type).isEmpty()
+            && !(classes.isStateless(type) && found.size() == 1);
+    return histories ? LONGER_HISTORY : OVERLAPPING.formatted(name);
   }
 
   private Optional<Recipe> recipe(CXType type, int id, String name, Place place) {
@@ -185,9 +189,9 @@ final class ObjectPlan {
   }
 
   /** Null is offered only to code that tests for it; elsewhere it would only yield false alarms. */
-  private boolean isTested(CXType parameter) {
+  private static boolean isTested(CXType parameter, Place place) {
     return parameter.kind() == CXType_Pointer
-        && unit.tested().contains(CppNames.unqualified(CppTypes.target(parameter)));
+        && place.uses().tested().contains(CppNames.unqualified(CppTypes.target(parameter)));
   }
 
   private static Passing passing(CXType parameter, String owner, boolean nullable) {
