@@ -125,10 +125,11 @@ public final class CppDifferential {
   }
 
   private static String result(FunctionInfo function, ConcreteRun run) {
+    String member = function.cpp().orElseThrow().entry().orElseThrow().result().getFirst().member();
     long offsetBits =
         ((CType.Record) function.type().result())
             .fields().stream()
-                .filter(each -> each.name().equals("result"))
+                .filter(each -> each.name().equals(member))
                 .findFirst()
                 .orElseThrow()
                 .offsetBits();
