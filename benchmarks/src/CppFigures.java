@@ -156,6 +156,8 @@ public final class CppFigures {
             List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
     command.addAll(
         List.of(
+            "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=1",
             "--enable-native-access=ALL-UNNAMED",
             "-Dorg.bytedeco.javacpp.nopointergc=true",
             "-cp",

@@ -82,11 +82,14 @@ public final class CppDifferential {
     Iterator<String> expected = output(folder, folder.resolve("driver").toString()).iterator();
     Program program =
         ClangFrontEnd.load(file, List.of("-w"), Files.createDirectories(folder.resolve("scratch")));
+    TermContext terms = Simplifications.newContext();
+    Machine machine =
+        new Machine(program.module(), program.source(), terms, MachineOptions.DEFAULT);
     List<String> differences = new ArrayList<>();
     for (String namespace : namespaces) {
       for (long input : inputs(namespace)) {
         String wanted = expected.next();
-        results(program, namespace + "_run", input).stream()
+        results(program, machine, terms, namespace + "_run", input).stream()
             .filter(each -> !each.equals(wanted))
             .forEach(
                 each ->
@@ -101,10 +104,9 @@ public final class CppDifferential {
     return new Random(namespace.hashCode()).longs(VECTORS, 0, 1L << Integer.SIZE).toArray();
   }
 
-  private static List<String> results(Program program, String name, long input) {
-    TermContext terms = Simplifications.newContext();
-    Machine machine =
-        new Machine(program.module(), program.source(), terms, MachineOptions.DEFAULT);
+  private static List<String> results(
+      Program program, Machine machine, TermContext terms, String name, long input) {
+
     FunctionInfo function = program.source().function(name).orElseThrow();
     InputLayout layout =
         LayoutBuilder.build(

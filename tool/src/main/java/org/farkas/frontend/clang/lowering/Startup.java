@@ -160,7 +160,7 @@ public final class Startup {
       Function function = module.functions().get(next);
       Stream<String> named =
           function == null
-              ? Stream.ofNullable(module.globals().get(next)).flatMap(Startup::pointees)
+              ? Optional.ofNullable(module.globals().get(next)).stream().flatMap(Startup::pointees)
               : function.blocks().stream().flatMap(Startup::values).flatMap(Startup::symbols);
       named.filter(reached::add).forEach(pending::add);
     }

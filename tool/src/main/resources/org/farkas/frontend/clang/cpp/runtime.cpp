@@ -51,7 +51,7 @@ void FARKAS_ALLOCATION(_ZdaPvm)(void *block, __SIZE_TYPE__) { __builtin_free(blo
 static void __farkas_cxx_start() {}
 #else
 FARKAS_UNSUPPORTED(__farkas_many_exceptions,
-                   "more than 8 exceptions at a time, or one of more than 224 bytes")
+                   "more than 64 exceptions at a time, or one of more than 224 bytes")
 FARKAS_UNSUPPORTED(__farkas_library_method, "delete of a standard exception")
 FARKAS_UNSUPPORTED(__farkas_unknown_message,
                    "what() of an exception from at(), or of a long computed message")
@@ -68,10 +68,10 @@ struct __farkas_exception {
   /* Of the base that the handler gets; negative if it gets the pointer that was thrown. */
   int offset;
   bool rethrown;
-  bool released;
+  bool used;
 };
-static __farkas_exception __farkas_cxx_exceptions[8];
-static unsigned __farkas_cxx_allocated;
+/* Two arrays, because a state copies the whole of an array that it writes to. */
+static __farkas_exception __farkas_cxx_exceptions[4], __farkas_cxx_more_exceptions[60];
 static __farkas_exception *__farkas_cxx_flying;
 static __farkas_exception *__farkas_cxx_caught;
 /* Set while functions return because of an exception; tested after each call that may throw. */
@@ -81,7 +81,6 @@ static bool __farkas_cxx_started;
 
 static void __farkas_cxx_start() {
   __farkas_cxx_started = true;
-  __farkas_cxx_allocated = 0;
   __farkas_cxx_caught = nullptr;
   __farkas_cxx_unwinding = 0;
 }
@@ -107,18 +106,20 @@ void __farkas_cxx_throw(__farkas_exception *exception, int type, void (*destroy)
   __farkas_cxx_resume(exception);
 }
 void *__farkas_cxx___cxa_allocate_exception(__SIZE_TYPE__ size) {
-  if (size > 224 || __farkas_cxx_allocated >= 8) {
-    __farkas_many_exceptions(nullptr);
+  for (int i = 0; i < 64 && size <= 224; i++) {
+    __farkas_exception *exception = __farkas_cxx_exceptions + (i & 3);
+    if (i >= 4) {
+      exception = __farkas_cxx_more_exceptions + (i - 4);
+    }
+    if (!exception->used) {
+      exception->used = true;
+      return exception;
+    }
   }
-  __farkas_cxx_exceptions[__farkas_cxx_allocated].released = false;
-  return &__farkas_cxx_exceptions[__farkas_cxx_allocated++];
+  __farkas_many_exceptions(nullptr);
+  return nullptr;
 }
-void __farkas_cxx___cxa_free_exception(__farkas_exception *exception) {
-  exception->released = true;
-  while (__farkas_cxx_allocated && __farkas_cxx_exceptions[__farkas_cxx_allocated - 1].released) {
-    __farkas_cxx_allocated--;
-  }
-}
+void __farkas_cxx___cxa_free_exception(__farkas_exception *exception) { exception->used = false; }
 void *__farkas_cxx___cxa_get_exception_ptr(__farkas_exception *exception) {
   return exception->offset < 0 ? *(void **)exception : exception->object + exception->offset;
 }
