@@ -236,6 +236,7 @@ final class TargetsUnit implements UnitOutcome {
   public Optional<String> advice(Report report) {
     boolean fits =
         options.source().calls().volatileReads() == 0
+            && !engine.source().isCpp()
             && VolatileAdvice.fits(report)
             && engine.readsVolatile(unit.function());
     return fits ? Optional.of(VolatileAdvice.of(unit.function())) : Optional.empty();

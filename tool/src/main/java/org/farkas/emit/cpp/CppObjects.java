@@ -1,6 +1,7 @@
 package org.farkas.emit.cpp;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,6 +30,7 @@ final class CppObjects {
   private final InputVector inputs;
   private final SourceModel source;
   private final Map<Integer, String> names = new LinkedHashMap<>();
+  private final Map<Integer, String> handles = new HashMap<>();
   private final Set<String> taken = new HashSet<>(Set.of(RESULT));
   private final List<String> declarations = new ArrayList<>();
   private final List<String> assignments = new ArrayList<>();
@@ -160,6 +162,17 @@ final class CppObjects {
     return name;
   }
 
+  /** Stands for an object of an incomplete type, of which only the address matters. */
+  private String handle(InputObject object) {
+    return handles.computeIfAbsent(
+        object.id(),
+        _ -> {
+          String name = fresh(nameOf(object));
+          declarations.add("long double %s = 0;".formatted(name));
+          return name;
+        });
+  }
+
   /** The last part of a long name, such as that of a constructor's argument, is enough. */
   private static String nameOf(InputObject object) {
     return object.name().replaceFirst("\\w*_(new|call)\\d_", "").replace("()", "_result");
@@ -204,6 +217,10 @@ final class CppObjects {
       return target instanceof PointerTarget.Null ? Optional.of("nullptr") : Optional.empty();
     }
     InputObject object = inputs.object(into.object());
+    if (object.elementType() instanceof CType.Record record && !record.complete()) {
+      return Optional.of(
+          "reinterpret_cast<%s *>(&%s)".formatted(record.spelling(), handle(object)));
+    }
     if (object.count() == 0 || object.origin() instanceof InputObject.InitialVariable) {
       return Optional.empty();
     }

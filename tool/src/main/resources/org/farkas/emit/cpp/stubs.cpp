@@ -1,6 +1,11 @@
 /* A stub follows the farkas_stub of the running test. Beyond its plan it returns zero and writes
    nothing. Calls and arguments count from 0; arguments of class types do not count. */
 struct farkas_nothing {};
+template <typename T> struct farkas_optional {
+  bool present;
+  T value;
+};
+[[noreturn]] inline void farkas_exit(int) { std::exit(1); }
 
 struct farkas_argument {
   long long number;

@@ -162,8 +162,9 @@ public final class ModuleRun {
   /** A helper that is proved infeasible from its callers depends on them. */
   private boolean reused(String function) {
     if (!module.isCallable(function)) {
+      Set<String> callers = module.helpers.callers(function);
       return searches.values().stream()
-          .filter(each -> module.helpers.callers(function).contains(each.name()))
+          .filter(each -> callers.isEmpty() || callers.contains(each.name()))
           .allMatch(each -> each.store().unchanged() && !each.searched());
     }
     FunctionSearch search = Objects.requireNonNull(searches.get(function));

@@ -93,14 +93,17 @@ final class ArgumentPlan {
   }
 
   /** The arguments of a call that builds an object. An unsupported one may keep its default. */
-  Optional<List<CppArgument>> of(AstNode function, Place outer) {
+  Optional<List<CppArgument>> of(CXType owner, AstNode function, Place outer) {
     Place place = outer.usedBy(file.uses().of(function.spelling()));
     return signature.attempt(
         () -> {
           List<CppArgument> all = new ArrayList<>();
           for (CXType type : CppTypes.parameters(CppTypes.of(function.cursor()))) {
             Optional<CppArgument> next =
-                of(type, parameterName(function.cursor(), all.size()), place);
+                of(
+                    CppTypes.within(owner, type),
+                    parameterName(function.cursor(), all.size()),
+                    place);
             if (next.isEmpty()) {
               return Optional.of(all).filter(_ -> hasDefault(function, all.size()));
             }

@@ -81,8 +81,11 @@ final class CppClasses {
     return clang_CXXRecord_isAbstract(clang_getTypeDeclaration(type)) != 0;
   }
 
-  /** The class's own members of one kind; libclang shows none of a template's instance. */
+  /** The class's own members of one kind. */
   List<AstNode> own(CXType type, int kind) {
+    if (type.kind() != CXType_Record) {
+      return List.of(); // a base that depends on a template's parameters
+    }
     return members.computeIfAbsent(CppNames.unqualified(type), _ -> types.members(type)).stream()
         .filter(each -> each.kind() == kind)
         .toList();
@@ -91,7 +94,7 @@ final class CppClasses {
   private List<CXType> bases(CXType type, boolean onlyPublic) {
     return own(type, CXCursor_CXXBaseSpecifier).stream()
         .filter(each -> !onlyPublic || CppNames.isPublic(each.cursor()))
-        .map(each -> clang_getCanonicalType(each.type()))
+        .map(each -> CppTypes.within(type, clang_getCanonicalType(each.type())))
         .toList();
   }
 
@@ -157,7 +160,8 @@ final class CppClasses {
     return hierarchy(type).stream()
         .allMatch(
             each ->
-                CppTypes.template(each).isEmpty()
+                each.kind() == CXType_Record
+                    && CppTypes.template(each).isEmpty()
                     && !hasData(each)
                     && own(each, CXCursor_Constructor).stream().allMatch(CppClasses::doesNothing));
   }
@@ -182,7 +186,8 @@ final class CppClasses {
     return hierarchy(type).stream()
         .anyMatch(
             each ->
-                !CppTypes.template(each).isEmpty()
+                each.kind() != CXType_Record
+                    || !CppTypes.template(each).isEmpty()
                     || (hasData(each) && own(each, CXCursor_FieldDecl).isEmpty())
                     || own(each, CXCursor_FieldDecl).stream()
                         .anyMatch(

@@ -4,10 +4,12 @@ import static org.bytedeco.llvm.global.clang.CXCursor_FriendDecl;
 import static org.bytedeco.llvm.global.clang.CXLinkage_External;
 import static org.bytedeco.llvm.global.clang.CXTLS_None;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_isNull;
+import static org.bytedeco.llvm.global.clang.clang_Type_getSizeOf;
 import static org.bytedeco.llvm.global.clang.clang_getCursorDefinition;
 import static org.bytedeco.llvm.global.clang.clang_getCursorLinkage;
 import static org.bytedeco.llvm.global.clang.clang_getCursorTLSKind;
 import static org.bytedeco.llvm.global.clang.clang_isCursorDefinition;
+import static org.bytedeco.llvm.global.clang.clang_isPODType;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -173,7 +175,7 @@ public final class CppSource {
                 obstacle)));
   }
 
-  /** A plain variable that the file only declares gets storage, and is an input too. */
+  /** A variable that the file only declares gets storage, unless it needs a constructor. */
   private void addVariable(AstNode node, CppFile file, OriginalText original) {
     CXCursor cursor = node.cursor();
     boolean foreign =
@@ -181,26 +183,30 @@ public final class CppSource {
             && file.stubs().isMentioned(node)
             && Linker.nativeLinker().defaultLookup().find(node.spelling()).isEmpty();
     if (foreign || clang_isCursorDefinition(cursor) != 0) {
-      input(node, file.types(), original)
-          .ifPresent(
-              each -> {
-                variables.put(each.irName(), each);
-                if (foreign) {
-                  storage.put(
-                      each.irName(), "__typeof__(%1$s) %1$s = {};\n".formatted(each.name()));
-                }
-              });
+      input(node, file.types(), original).ifPresent(each -> variables.put(each.irName(), each));
     }
+    if (foreign
+        && isSettable(node)
+        && clang_isPODType(node.type()) != 0
+        && clang_Type_getSizeOf(node.type()) > 0) {
+      storage.put(
+          CppDeclarations.symbol(node),
+          "__typeof__(%1$s) %1$s = {};\n".formatted(CppNames.qualified(cursor)));
+    }
+  }
+
+  private static boolean isSettable(AstNode variable) {
+    return !CppDeclarations.templated(variable)
+        && CppNames.isPublic(variable.cursor())
+        && !CTypeReader.constant(variable.type())
+        && clang_getCursorTLSKind(variable.cursor()) == CXTLS_None;
   }
 
   /** The variable, if tests can set it. */
   private static Optional<VariableInfo> input(
       AstNode node, PlainTypes types, OriginalText original) {
     CXCursor cursor = node.cursor();
-    if (CppDeclarations.templated(node)
-        || !CppNames.isPublic(cursor)
-        || CTypeReader.constant(node.type())
-        || clang_getCursorTLSKind(cursor) != CXTLS_None) {
+    if (!isSettable(node)) {
       return Optional.empty();
     }
     boolean local = clang_getCursorLinkage(cursor) != CXLinkage_External;
@@ -321,7 +327,8 @@ public final class CppSource {
 
   private boolean dropDouble(String name) {
     if (storage.remove(name) != null) {
-      return variables.remove(name) != null;
+      variables.remove(name);
+      return true;
     }
     return fakes.remove(name) != null || stubs.keySet().removeIf(it -> it.symbol().equals(name));
   }

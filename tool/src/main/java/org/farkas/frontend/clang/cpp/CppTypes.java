@@ -5,6 +5,7 @@ import static org.bytedeco.llvm.global.clang.CXType_LValueReference;
 import static org.bytedeco.llvm.global.clang.CXType_Pointer;
 import static org.bytedeco.llvm.global.clang.CXType_RValueReference;
 import static org.bytedeco.llvm.global.clang.CXType_Record;
+import static org.bytedeco.llvm.global.clang.clang_Type_getNumTemplateArguments;
 import static org.bytedeco.llvm.global.clang.clang_Type_getTemplateArgumentAsType;
 import static org.bytedeco.llvm.global.clang.clang_getArgType;
 import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class CppTypes {
   private static final Pattern LAST_NUMBER = Pattern.compile(".*, (\\d{1,9})(?:UL?)?>");
+  private static final Pattern TYPE_PARAMETER = Pattern.compile("type-parameter-0-(\\d+)");
 
   private CppTypes() {}
 
@@ -65,6 +67,17 @@ final class CppTypes {
 
   static CXType argument(CXType template, int index) {
     return clang_getCanonicalType(clang_Type_getTemplateArgumentAsType(template, index));
+  }
+
+  /**
+   * A type in a member of a class. A parameter of the class's template, or a reference to one,
+   * becomes its argument; other dependent types stay, and are not supported.
+   */
+  static CXType within(CXType owner, CXType member) {
+    Matcher parameter = TYPE_PARAMETER.matcher(CppNames.unqualified(referred(member)));
+    return parameter.matches() && clang_Type_getNumTemplateArguments(owner) > 0
+        ? argument(owner, Integer.parseInt(parameter.group(1)))
+        : member;
   }
 
   /** The length of a {@code std::array}, or of a {@code std::span} that has a fixed one. */

@@ -2,6 +2,7 @@ package org.farkas.frontend.clang.cpp;
 
 import static org.bytedeco.llvm.global.clang.CXCursor_CXXBaseSpecifier;
 import static org.bytedeco.llvm.global.clang.CXCursor_CXXMethod;
+import static org.bytedeco.llvm.global.clang.CXCursor_ClassTemplate;
 import static org.bytedeco.llvm.global.clang.CXCursor_Constructor;
 import static org.bytedeco.llvm.global.clang.CXCursor_ConversionFunction;
 import static org.bytedeco.llvm.global.clang.CXCursor_Destructor;
@@ -21,19 +22,21 @@ import static org.bytedeco.llvm.global.clang.CXType_Pointer;
 import static org.bytedeco.llvm.global.clang.CXType_Record;
 import static org.bytedeco.llvm.global.clang.CXType_Void;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isVirtual;
-import static org.bytedeco.llvm.global.clang.clang_Cursor_getOffsetOfField;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_isAnonymousRecordDecl;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_isBitField;
 import static org.bytedeco.llvm.global.clang.clang_Location_isInSystemHeader;
 import static org.bytedeco.llvm.global.clang.clang_Type_getAlignOf;
+import static org.bytedeco.llvm.global.clang.clang_Type_getOffsetOf;
 import static org.bytedeco.llvm.global.clang.clang_Type_getSizeOf;
 import static org.bytedeco.llvm.global.clang.clang_getArrayElementType;
 import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
+import static org.bytedeco.llvm.global.clang.clang_getCursorDefinition;
 import static org.bytedeco.llvm.global.clang.clang_getCursorLocation;
 import static org.bytedeco.llvm.global.clang.clang_getCursorSemanticParent;
 import static org.bytedeco.llvm.global.clang.clang_getFieldDeclBitWidth;
 import static org.bytedeco.llvm.global.clang.clang_getNumElements;
 import static org.bytedeco.llvm.global.clang.clang_getPointeeType;
+import static org.bytedeco.llvm.global.clang.clang_getSpecializedCursorTemplate;
 import static org.bytedeco.llvm.global.clang.clang_getTemplateCursorKind;
 import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
 import static org.bytedeco.llvm.global.clang.clang_getUnqualifiedType;
@@ -96,10 +99,23 @@ final class PlainTypes {
         unit.pointerBytes());
   }
 
-  /** The members of a class, or the constants of an enumeration. */
+  /** The members of a class; of an instance of the user's template, those of the template. */
   List<AstNode> members(CXType type) {
     CXCursor declaration = clang_getTypeDeclaration(clang_getCanonicalType(type));
-    return new AstNode(unit, declaration, null, -1).children();
+    List<AstNode> own = new AstNode(unit, declaration, null, -1).children();
+    CXCursor template = clang_getSpecializedCursorTemplate(declaration);
+    boolean instance =
+        own.stream().noneMatch(each -> clang_isDeclaration(each.kind()) != 0)
+            && template.kind() == CXCursor_ClassTemplate
+            && clang_Location_isInSystemHeader(clang_getCursorLocation(template)) == 0;
+    return instance
+        ? new AstNode(unit, clang_getCursorDefinition(template), null, -1).children()
+        : own;
+  }
+
+  /** Whether it is a structure that is only declared, so that a pointer to it is a handle. */
+  static boolean isHandle(CXType type) {
+    return type.kind() == CXType_Record && clang_Type_getSizeOf(type) < 0 && nameable(type);
   }
 
   private boolean plain(CXType sugared, Set<String> seen) {
@@ -107,6 +123,7 @@ final class PlainTypes {
     return switch (type.kind()) {
       case CXType_Pointer ->
           clang_getPointeeType(type).kind() == CXType_Void
+              || isHandle(clang_getPointeeType(type))
               || (clang_getPointeeType(type).kind() != CXType_ConstantArray
                   && plain(clang_getPointeeType(type), seen));
       case CXType_ConstantArray ->
@@ -147,14 +164,13 @@ final class PlainTypes {
   private boolean plainRecord(CXType type, Set<String> seen) {
     CXCursor declaration = clang_getTypeDeclaration(type);
     List<AstNode> members = members(type);
-    return nameable(type)
+    return CppClasses.isUsers(type)
         && declaration.kind() != CXCursor_UnionDecl
-        && clang_Location_isInSystemHeader(clang_getCursorLocation(declaration)) == 0
         && members.stream().anyMatch(each -> each.kind() == CXCursor_FieldDecl)
-        && members.stream().allMatch(each -> plainMember(each, seen));
+        && members.stream().allMatch(each -> plainMember(type, each, seen));
   }
 
-  private boolean plainMember(AstNode member, Set<String> seen) {
+  private boolean plainMember(CXType owner, AstNode member, Set<String> seen) {
     CXCursor cursor = member.cursor();
     return switch (member.kind()) {
       case CXCursor_CXXBaseSpecifier, CXCursor_Constructor, CXCursor_Destructor -> false;
@@ -164,9 +180,17 @@ final class PlainTypes {
       case CXCursor_FieldDecl ->
           CppNames.isPublic(cursor)
               && !CTypeReader.constant(member.type())
-              && plain(member.type(), seen);
+              && !CppTypes.isReference(CppTypes.of(cursor))
+              && (CppTypes.template(owner).isEmpty() || isFieldOfInstance(owner, member))
+              && plain(CppTypes.within(owner, member.type()), seen);
       default -> clang_Cursor_isAnonymousRecordDecl(cursor) == 0;
     };
+  }
+
+  private static boolean isFieldOfInstance(CXType owner, AstNode field) {
+    return clang_Cursor_isBitField(field.cursor()) == 0
+        && clang_Type_getOffsetOf(owner, field.spelling()) >= 0
+        && !CTypeReader.constant(CppTypes.within(owner, field.type()));
   }
 
   private CType convert(CXType sugared) {
@@ -199,6 +223,9 @@ final class PlainTypes {
     }
     CType.Record record = new CType.Record(name, false);
     records.put(name, record);
+    if (isHandle(type)) {
+      return record;
+    }
     List<CType.Field> fields = new ArrayList<>();
     for (AstNode member : members(type)) {
       CXCursor field = member.cursor();
@@ -207,8 +234,8 @@ final class PlainTypes {
         fields.add(
             new CType.Field(
                 member.spelling(),
-                convert(member.type()),
-                clang_Cursor_getOffsetOfField(field),
+                convert(CppTypes.within(type, member.type())),
+                clang_Type_getOffsetOf(type, member.spelling()),
                 width));
       }
     }

@@ -128,7 +128,7 @@ final class RecipePlan {
     for (AstNode each : candidates) {
       if (calls.isEmpty() || (calls.size() < MOST_CONSTRUCTORS && signature.hasRoom())) {
         arguments
-            .of(each, place.within(name + "_new" + (calls.size() + 1), calling))
+            .of(type, each, place.within(name + "_new" + (calls.size() + 1), calling))
             .map(values -> call(type, each, values))
             .ifPresent(calls::add);
       }
@@ -174,7 +174,9 @@ final class RecipePlan {
         () -> {
           List<CppArgument> values = new ArrayList<>();
           for (AstNode each : fields) {
-            arguments.of(CppTypes.of(each.cursor()), each.spelling(), place).ifPresent(values::add);
+            arguments
+                .of(CppTypes.within(type, CppTypes.of(each.cursor())), each.spelling(), place)
+                .ifPresent(values::add);
           }
           return Optional.of(
                   new CppCall(signature.id(), CppCall.Form.BRACES, built(type), values, false, ""))
@@ -198,7 +200,12 @@ final class RecipePlan {
           place.uses().used().contains(field.spelling())
               || (aggregate && fields.size() <= MOST_FIELDS);
       if (wanted && isAssignable(field) && !field.spelling().isEmpty()) {
-        assign(self, field.spelling(), CppTypes.of(field.cursor()), place.within(name, 0), calls);
+        assign(
+            self,
+            field.spelling(),
+            CppTypes.within(type, CppTypes.of(field.cursor())),
+            place.within(name, 0),
+            calls);
       }
     }
     building.remove(CppNames.unqualified(type));
@@ -241,7 +248,7 @@ final class RecipePlan {
               || file.types().number(CppTypes.result(each.cursor())).isPresent())) {
         Optional<CppCall> call =
             arguments
-                .of(each, place.within(name + "_" + each.spelling(), 0))
+                .of(type, each, place.within(name + "_" + each.spelling(), 0))
                 .map(values -> method(type, each.cursor(), self, values));
         if (call.isPresent()) {
           boolean needed = leavesUnset(type, file.uses().of(each.spelling()).written());
@@ -324,7 +331,7 @@ final class RecipePlan {
     for (AstNode each : methods) {
       if (calls.size() < MOST_METHODS && signature.hasRoom()) {
         arguments
-            .of(each, place.within(name + "_" + CppNames.identifier(each.spelling()), 0))
+            .of(type, each, place.within(name + "_" + CppNames.identifier(each.spelling()), 0))
             .map(values -> method(type, each.cursor(), self, values))
             .ifPresent(calls::add);
       }

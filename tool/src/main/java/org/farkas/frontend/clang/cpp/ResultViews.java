@@ -26,7 +26,7 @@ final class ResultViews {
   private static final int ELEMENTS = 16;
   private static final int OTHER_ELEMENTS = 4;
   private static final int MOST_DEPTH = 3;
-  private static final CType BOOL = new CType.Int("bool", 8, false, CType.IntKind.BOOL, 1);
+  static final CType BOOL = new CType.Int("bool", 8, false, CType.IntKind.BOOL, 1);
   private static final CType CHAR = new CType.Int("char", 8, true, CType.IntKind.CHAR, 1);
   private static final CType SIZE =
       new CType.Int("unsigned int", 32, false, CType.IntKind.OTHER, 4);
@@ -119,12 +119,12 @@ final class ResultViews {
     for (AstNode field : file.classes().visible(type, CXCursor_FieldDecl)) {
       if (!field.spelling().isEmpty()
           && clang_getTypeDeclaration(type).kind() != CXCursor_UnionDecl) {
-        add(CppTypes.of(field.cursor()), part.then("." + field.spelling()));
+        add(CppTypes.within(type, CppTypes.of(field.cursor())), part.then("." + field.spelling()));
       }
     }
     Set<String> names = new HashSet<>();
     for (AstNode method : file.classes().methods(type)) {
-      CXType result = CppTypes.result(method.cursor());
+      CXType result = CppTypes.within(type, CppTypes.result(method.cursor()));
       if (CppClasses.isGetter(method)
           && (clang_CXXMethod_isConst(method.cursor()) != 0
               || (part.depth() == 0 && !CTypeReader.constant(type)))

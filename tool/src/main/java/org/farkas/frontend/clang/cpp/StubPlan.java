@@ -12,7 +12,6 @@ import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isConst;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isStatic;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isVirtual;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_getArgument;
-import static org.bytedeco.llvm.global.clang.clang_Type_getSizeOf;
 import static org.bytedeco.llvm.global.clang.clang_getCursorExceptionSpecificationType;
 import static org.bytedeco.llvm.global.clang.clang_getCursorSemanticParent;
 import static org.bytedeco.llvm.global.clang.clang_getCursorSpelling;
@@ -192,7 +191,7 @@ final class StubPlan {
       incomplete |= !pass(shape, i, passed, parameters) && !isInert(declared.get(i));
     }
     CXType result = clang_getResultType(shape.type());
-    Optional<CType> value = types.read(CppTypes.referred(result)).filter(StubPlan::isResult);
+    Outcome outcome = outcome(shape, result);
     boolean returns = !neverReturns(shape);
     boolean throwing = caught.isPresent() && !isNoexcept(shape);
     CppStub stub =
@@ -203,23 +202,19 @@ final class StubPlan {
             "inline " + head(shape) + initialisers(shape),
             declared.size(),
             passed,
-            value.isPresent() ? CppNames.unqualified(CppTypes.referred(result)) : "void",
-            returns ? ending(shape, result, value.isPresent()) : SKIPPED + "__builtin_exit(0);",
+            outcome.spelling(),
+            returns ? outcome.ending() : SKIPPED + "farkas_exit(0);",
             throwing ? caught.orElseThrow() : List.of(),
             incomplete
                 || throwing
-                || (result.kind() != CXType_Void
-                    && (value.isEmpty() || CppTypes.isReference(result)))
+                || !outcome.complete()
                 || (owner.isEmpty() && changesObject(shape)));
     stubs.put(
         stub,
         new FunctionInfo(
             stub.symbol(),
             new CType.Function(
-                value.orElse(new CType.Void()),
-                passed.stream().map(CppStub.Passed::type).toList(),
-                false,
-                true),
+                outcome.type(), passed.stream().map(CppStub.Passed::type).toList(), false, true),
             parameters,
             false,
             false,
@@ -274,9 +269,7 @@ final class StubPlan {
   private boolean isInert(CXType type) {
     CXType target = CppTypes.target(type);
     boolean readOnly = type.kind() == CXType_Record || CTypeReader.constant(target);
-    return (target.kind() == CXType_Record
-            && CppTypes.template(target).isEmpty()
-            && clang_Type_getSizeOf(target) < 0)
+    return PlainTypes.isHandle(target)
         || (readOnly
             && (CppTypes.text(target).isPresent()
                 || types.read(target).filter(each -> !each.containsPointer()).isPresent()));
@@ -297,15 +290,56 @@ final class StubPlan {
         .isPresent();
   }
 
-  private String ending(Shape shape, CXType result, boolean plain) {
-    String type = CppNames.unqualified(CppTypes.referred(result));
-    if (result.kind() == CXType_Void) {
-      return "@;";
-    } else if (!CppTypes.isReference(result)) {
-      return plain ? "return @;" : SKIPPED + "return {};";
-    } else if (plain) {
-      return "static %s result; result = @; return result;".formatted(type);
+  /**
+   * How a stub gets its result.
+   *
+   * @param type that the stub of C returns
+   * @param spelling of that in C++
+   * @param complete whether it can yield every value of the declared type
+   */
+  private record Outcome(CType type, String spelling, String ending, boolean complete) {}
+
+  private Outcome outcome(Shape shape, CXType result) {
+    CXType referred = CppTypes.referred(result);
+    String type = CppNames.unqualified(referred);
+    boolean reference = CppTypes.isReference(result);
+    Optional<CType> plain = types.read(referred).filter(StubPlan::isResult);
+    if (plain.isPresent()) {
+      String kept = "static %s result; result = @; return result;".formatted(type);
+      return new Outcome(plain.get(), type, reference ? kept : "return @;", !reference);
     }
+    if (type.equals("std::basic_string<char>") && !reference) {
+      String ending = "const char *text = @; return text ? text : \"\";";
+      return new Outcome(types.characters(), "const char *", ending, false);
+    }
+    Optional<CType> inner =
+        CppTypes.template(result).equals("std::optional")
+            ? types.read(CppTypes.argument(result, 0))
+            : Optional.empty();
+    if (inner.isPresent()) {
+      String name = "farkas_optional<%s>".formatted(CppNames.of(CppTypes.argument(result, 0)));
+      String ending = "auto result = @; if (!result.present) return {}; return result.value;";
+      return new Outcome(optional(name, inner.get()), name, ending, true);
+    }
+    boolean none = result.kind() == CXType_Void;
+    String ending = none ? "@;" : SKIPPED + (reference ? referring(shape, type) : "return {};");
+    return new Outcome(new CType.Void(), "void", ending, none);
+  }
+
+  private static CType optional(String name, CType value) {
+    CType.Record record = new CType.Record(name, false);
+    int offset = value.alignBytes();
+    record.complete(
+        offset + value.sizeBytes(),
+        offset,
+        List.of(
+            new CType.Field("present", ResultViews.BOOL, 0, -1),
+            new CType.Field("value", value, (long) offset * Byte.SIZE, -1)));
+    return record;
+  }
+
+  /** Returns a reference to an object of a class. */
+  private static String referring(Shape shape, String type) {
     boolean own =
         shape
             .declaration()
@@ -313,7 +347,7 @@ final class StubPlan {
             .map(each -> CppNames.of(CppTypes.of(clang_getCursorSemanticParent(each.cursor()))))
             .filter(type::equals)
             .isPresent();
-    return SKIPPED + (own ? "return *this;" : "static %s result{}; return result;".formatted(type));
+    return own ? "return *this;" : "static %s result{}; return result;".formatted(type);
   }
 
   private boolean neverReturns(Shape shape) {

@@ -20,3 +20,10 @@ template <class T> struct __farkas_slot {
     if (built) value.~T();
   }
 };
+
+/* Suites define these too. */
+template <typename T> struct farkas_optional {
+  bool present;
+  T value;
+};
+[[noreturn]] void farkas_exit(int) noexcept __asm__("exit");
