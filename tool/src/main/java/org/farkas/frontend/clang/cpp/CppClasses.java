@@ -55,7 +55,8 @@ final class CppClasses {
   private final PlainTypes types;
   private final List<AstNode> defined;
   private final Map<String, List<AstNode>> members = new HashMap<>();
-  private final Map<String, List<CXType>> derived = new HashMap<>();
+  private final Map<String, List<AstNode>> visible = new HashMap<>();
+  private final Map<String, List<AstNode>> derived = new HashMap<>();
 
   /**
    * Starts with nothing read.
@@ -65,6 +66,12 @@ final class CppClasses {
   CppClasses(PlainTypes types, List<AstNode> defined) {
     this.types = types;
     this.defined = defined;
+  }
+
+  /** Drops the cursors that were read, before the scope that holds them is closed. */
+  void forget() {
+    members.clear();
+    visible.clear();
   }
 
   /** Whether it is a complete class of the user's that code at file scope can name. */
@@ -107,6 +114,16 @@ final class CppClasses {
 
   /** The public members of one kind, with the inherited ones that no name hides. */
   List<AstNode> visible(CXType type, int kind) {
+    String key = kind + " " + CppNames.unqualified(type);
+    List<AstNode> known = visible.get(key);
+    if (known == null) {
+      known = inherited(type, kind);
+      visible.put(key, known);
+    }
+    return known;
+  }
+
+  private List<AstNode> inherited(CXType type, int kind) {
     List<AstNode> own = own(type, kind);
     Set<String> names = own.stream().map(AstNode::spelling).collect(Collectors.toSet());
     return Stream.concat(
@@ -228,13 +245,15 @@ final class CppClasses {
 
   /** The classes that the file derives publicly from this one, and that are not abstract. */
   List<CXType> derived(CXType base) {
-    return derived.computeIfAbsent(
-        CppNames.unqualified(base),
-        name ->
-            defined.stream()
-                .map(each -> CppTypes.of(each.cursor()))
-                .filter(each -> derives(each, name) && !isAbstract(each))
-                .toList());
+    List<AstNode> found =
+        derived.computeIfAbsent(
+            CppNames.unqualified(base),
+            name ->
+                defined.stream().filter(it -> derives(CppTypes.of(it.cursor()), name)).toList());
+    return found.stream()
+        .map(it -> CppTypes.of(it.cursor()))
+        .filter(it -> !isAbstract(it))
+        .toList();
   }
 
   private boolean derives(CXType type, String base) {

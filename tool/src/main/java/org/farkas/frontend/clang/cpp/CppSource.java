@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.bytedeco.javacpp.PointerScope;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.farkas.base.SourceSpan;
 import org.farkas.frontend.clang.ast.AstNode;
@@ -117,9 +118,14 @@ public final class CppSource {
     declarations.undefined().forEach(plan::declared);
     CppFile file = new CppFile(declarations, types, classes, uses, plan);
     functions = new ArrayList<>();
-    named.forEach(
-        (name, node) ->
-            functions.add(describe(name, node, file, thrown.all(), original.whereNamed(node))));
+    for (Map.Entry<String, AstNode> each : named.entrySet()) {
+      AstNode node = each.getValue();
+      SourceSpan where = original.whereNamed(node);
+      try (PointerScope _ = new PointerScope()) {
+        functions.add(describe(each.getKey(), node, file, thrown.all(), where));
+        classes.forget();
+      }
+    }
     declarations.variables().forEach(each -> addVariable(each, file, original));
     stubs = new LinkedHashMap<>(plan.stubs());
     fakes = new LinkedHashMap<>(plan.declarations());

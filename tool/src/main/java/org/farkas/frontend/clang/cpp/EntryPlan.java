@@ -26,7 +26,7 @@ import org.jspecify.annotations.NullMarked;
 final class EntryPlan {
   private final CppFile file;
   private final CXCursor function;
-  private final EntrySignature signature = new EntrySignature();
+  private final EntrySignature signature;
   private final ArgumentPlan arguments;
   private final ArgumentPlan.Place unit;
   private String obstacle = "";
@@ -34,6 +34,7 @@ final class EntryPlan {
   EntryPlan(CppFile file, CXCursor function) {
     this.file = file;
     this.function = function;
+    this.signature = new EntrySignature(file.declarations().definitions().size());
     this.arguments = new ArgumentPlan(file, signature);
     this.unit =
         ArgumentPlan.Place.ofUnit(file.uses().of(clang_getCursorSpelling(function).getString()));

@@ -18,15 +18,27 @@ final class EntrySignature {
 
   private static final CType INT = new CType.Int("int", 32, true, CType.IntKind.OTHER, 4);
 
-  /** Beyond this many parameters, an entry gets only what it needs to call the unit. */
+  /** Beyond this many parameters or compared parts, an entry gets only what the unit needs. */
   private static final int ROOM = 200;
 
+  /** The same for calls and objects. A file's entries share a total, since all are compiled. */
+  private static final int LEAST_IDS = 40;
+
+  private static final int IDS_OF_FILE = 10_000;
+
+  private final int mostIds;
   private final List<FunctionInfo.Parameter> parameters = new ArrayList<>();
   private final List<CType> passed = new ArrayList<>();
   private final Map<String, CType> results = new LinkedHashMap<>();
   private int ids;
 
-  EntrySignature() {
+  /**
+   * Starts without parameters.
+   *
+   * @param functions how many the file defines
+   */
+  EntrySignature(int functions) {
+    mostIds = Math.clamp(IDS_OF_FILE / functions, LEAST_IDS, ROOM);
     results.put(CppEntry.STEP, INT);
     results.put(CppEntry.THROWN, INT);
   }
@@ -66,7 +78,11 @@ final class EntrySignature {
   }
 
   boolean hasRoom() {
-    return parameters.size() < ROOM && results.size() < ROOM;
+    return parameters.size() < ROOM && ids < mostIds;
+  }
+
+  boolean hasRoomForParts() {
+    return results.size() < mostIds;
   }
 
   /** Plans something, and takes its parameters back if that fails. */

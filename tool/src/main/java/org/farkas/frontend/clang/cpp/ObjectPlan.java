@@ -128,8 +128,10 @@ final class ObjectPlan {
     }
     List<Recipe> found = new ArrayList<>();
     for (CXType each : candidates) {
+      // Only the unit and its object's constructor get a choice of classes.
+      int most = place.calls() > 0 ? MOST_CLASSES : 1;
       if (place.depth() <= MOST_DEPTH
-          && (found.isEmpty() || (found.size() < MOST_CLASSES && signature.hasRoom()))) {
+          && (found.isEmpty() || (found.size() < most && signature.hasRoom()))) {
         recipe(each, id, name, place).ifPresent(found::add);
       }
     }

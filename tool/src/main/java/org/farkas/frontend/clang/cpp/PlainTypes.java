@@ -69,6 +69,7 @@ final class PlainTypes {
   private final CTypeReader numbers;
   private final boolean signedChar;
   private final Map<String, CType.Record> records = new HashMap<>();
+  private final Map<String, Optional<CType>> known = new HashMap<>();
 
   PlainTypes(TranslationUnit unit, DataModel model) {
     this.signedChar = model.signedChar();
@@ -78,7 +79,9 @@ final class PlainTypes {
 
   /** Empty if the type is not plain. */
   Optional<CType> read(CXType type) {
-    return plain(type, new HashSet<>()) ? Optional.of(convert(type)) : Optional.empty();
+    return known.computeIfAbsent(
+        CppNames.of(type),
+        _ -> plain(type, new HashSet<>()) ? Optional.of(convert(type)) : Optional.empty());
   }
 
   /** Empty unless the type is a number or an enumeration. */

@@ -125,8 +125,9 @@ final class RecipePlan {
     classes.visible(type, CXCursor_CXXMethod).stream()
         .filter(each -> !fake && isFactory(each, type, destructible))
         .forEach(candidates::add);
+    int most = place.depth() <= 1 ? MOST_CONSTRUCTORS : 1;
     for (AstNode each : candidates) {
-      if (calls.isEmpty() || (calls.size() < MOST_CONSTRUCTORS && signature.hasRoom())) {
+      if (calls.isEmpty() || (calls.size() < most && signature.hasRoom())) {
         arguments
             .of(type, each, place.within(name + "_new" + (calls.size() + 1), calling))
             .map(values -> call(type, each, values))

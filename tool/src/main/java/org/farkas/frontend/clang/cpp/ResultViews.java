@@ -71,7 +71,7 @@ final class ResultViews {
           .ifPresent(each -> view(each, part));
     } else if (type.kind() == CXType_Pointer && part.depth() == 0) {
       view(BOOL, part.inner("(%s != nullptr)", "", 0));
-    } else if (part.depth() > MOST_DEPTH || (part.depth() > 0 && !signature.hasRoom())) {
+    } else if (part.depth() > MOST_DEPTH || (part.depth() > 0 && !signature.hasRoomForParts())) {
       return;
     } else if (CppTypes.text(type).isPresent()) {
       view(
