@@ -2,6 +2,7 @@ package org.farkas.source;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
@@ -15,12 +16,17 @@ import org.jspecify.annotations.NullMarked;
  * @param unit its arguments include the object of a method; of a constructor or destructor it is
  *     only that object
  * @param result what tests compare of the unit's result
+ * @param earlier by id, the results of calls that prepare an object
  * @param exceptions the types that are told apart, derived classes before their bases
  * @param omitted the ids of calls that the compiler has refused
  */
 @NullMarked
 public record CppEntry(
-    CppCall unit, List<View> result, List<String> exceptions, Set<Integer> omitted) {
+    CppCall unit,
+    List<View> result,
+    Map<Integer, View> earlier,
+    List<String> exceptions,
+    Set<Integer> omitted) {
   /** The member with the id of the last call that began. */
   public static final String STEP = "step";
 
@@ -53,7 +59,7 @@ public record CppEntry(
   public CppEntry without(int call) {
     Set<Integer> more = new HashSet<>(omitted);
     more.add(call);
-    return new CppEntry(unit, result, exceptions, Set.copyOf(more));
+    return new CppEntry(unit, result, earlier, exceptions, Set.copyOf(more));
   }
 
   /** The objects that it may build, each after those that it needs. */

@@ -86,7 +86,7 @@ class CppInputsTest extends CppFixture {
             "struct FakeSensor final : Sensor",
             "(void)limit.set(40);",
             "Heater object(sensor, limit);",
-            "(FakeSensor_read_current, {41});",
+            "(FakeSensor_read_current, {41",
             "hal_read_stub.writes(0, 1, ",
             "EXPECT_EQ(hal_read_stub.argument(0, 0), 7);",
             "::hal_mode = 3;")
@@ -156,6 +156,45 @@ class CppInputsTest extends CppFixture {
     assertThat(suite("f"))
         .contains(
             "EXPECT_EQ(result[0], 17);", "EXPECT_EQ(result[1], 4);", "EXPECT_EQ(log, \"kept\");");
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void firmwareIdiomsGetInputs() throws IOException {
+    String text =
+        """
+        #include <optional>
+        struct Queue;
+        struct Port { void (*done)(int); };
+        extern Port port;
+        extern "C" Queue *create(Port *);
+        template <typename T> struct Result { bool ok; T value; };
+        Result<short> measure();
+        std::optional<int> peek();
+        template <typename T> class Box {
+         public:
+          bool put(const T &value) { value_ = value; return true; }
+          T get() const { return value_; }
+         private:
+          T value_{};
+        };
+        class Driver {
+         public:
+          Driver() {}
+          void init() { queue_ = create(&port); }
+          int run(const Box<int> &box) {
+            if (!queue_ || box.get() != 12) return 0;
+            if (measure().value == 5 && peek() == 6) return 1;
+            return 2;
+          }
+         private:
+          Queue *queue_;
+        };
+        """;
+
+    assertThat(plainly("Driver::run", text)).isEmpty();
+    assertThat(result("Driver_run").get("findings")).isEmpty();
+    assertThat(suite("Driver_run")).contains("object.init();", "EXPECT_TRUE(box.put(12));");
   }
 
   @Test

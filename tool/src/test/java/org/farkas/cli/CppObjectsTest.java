@@ -89,8 +89,8 @@ class CppObjectsTest extends CppFixture {
         """;
 
     assertThat(notCoveredIn(text)).isEmpty();
-    assertThat(suite("name")).contains("EXPECT_EQ(result.size(), 7u);", "\"running\");");
-    assertThat(suite("find")).contains("EXPECT_FALSE(result.has_value());", ", 21);");
+    assertThat(suite("name")).contains("ASSERT_EQ(result.size(), 7u);", "\"running\");");
+    assertThat(suite("find")).contains("ASSERT_FALSE(result.has_value());", ", 21);");
   }
 
   @Test

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppArgument.Instance;
 import org.farkas.source.CppArgument.Recipe;
@@ -24,6 +25,7 @@ final class CppCalls {
   private final CppObjects objects;
   private final long lastCall;
   private final int thrown;
+  private final BiFunction<CppCall, String, String> statement;
   private final List<String> lines = new ArrayList<>();
   private final Map<Integer, String> variables = new LinkedHashMap<>();
   private final Map<Integer, String> selves = new HashMap<>();
@@ -35,8 +37,15 @@ final class CppCalls {
    *
    * @param lastCall the id of the last call that the run began
    * @param thrown which exception that call threw; see {@link CppEntry#THROWN}
+   * @param statement makes a preparing call, with its text, a statement
    */
-  CppCalls(CppEntry entry, CppObjects objects, long lastCall, int thrown) {
+  CppCalls(
+      CppEntry entry,
+      CppObjects objects,
+      long lastCall,
+      int thrown,
+      BiFunction<CppCall, String, String> statement) {
+    this.statement = statement;
     this.entry = entry;
     this.objects = objects;
     this.lastCall = lastCall;
@@ -70,11 +79,11 @@ final class CppCalls {
     if (call.id() != entry.unit().id()) {
       variables.values().forEach(each -> lines.add("(void)%s;".formatted(each)));
     }
-    String statement = (text.endsWith(")") ? "(void)%s" : "(void)(%s)").formatted(text);
+    String discarded = (text.endsWith(")") ? "(void)%s" : "(void)(%s)").formatted(text);
     lines.add(
         thrown > entry.exceptions().size()
-            ? "EXPECT_ANY_THROW(%s);".formatted(statement)
-            : "EXPECT_THROW(%s, %s);".formatted(statement, entry.exceptions().get(thrown - 1)));
+            ? "EXPECT_ANY_THROW(%s);".formatted(discarded)
+            : "EXPECT_THROW(%s, %s);".formatted(discarded, entry.exceptions().get(thrown - 1)));
     ended = true;
     return true;
   }
@@ -121,7 +130,7 @@ final class CppCalls {
     declare(object, recipe, construction);
     for (CppCall call : preparation) {
       if (!ended && !throwsIn(call, text(call))) {
-        lines.add((call.form() == CppCall.Form.METHOD ? "(void)" : "") + text(call) + ";");
+        lines.add(statement.apply(call, text(call)));
       }
     }
   }

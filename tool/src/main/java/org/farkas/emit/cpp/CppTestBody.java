@@ -87,7 +87,8 @@ public final class CppTestBody {
             entry,
             objects,
             number(CppEntry.STEP, returned),
-            (int) number(CppEntry.THROWN, returned));
+            (int) number(CppEntry.THROWN, returned),
+            (call, text) -> preparing(call, text, returned));
     CppCall unit = entry.unit();
     calls.buildArguments(unit);
     String call = calls.ended() ? "" : calls.text(unit);
@@ -115,6 +116,13 @@ public final class CppTestBody {
     lines.addAll(after);
     doubles.addAll(calls.doubles());
     doubles.addAll(plans.owners());
+  }
+
+  private String preparing(CppCall call, String text, ObjectValue returned) {
+    return compared(Stream.ofNullable(entry.earlier().get(call.id())).toList(), text, returned)
+        .stream()
+        .findFirst()
+        .orElse((call.form() == CppCall.Form.METHOD ? "(void)" : "") + text + ";");
   }
 
   /** The call of the unit, and the checks of its result. */

@@ -1,5 +1,6 @@
 package org.farkas.app.project.module;
 
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -164,7 +165,9 @@ public final class ModuleRun {
     if (!module.isCallable(function)) {
       Set<String> callers = module.helpers.callers(function);
       return searches.values().stream()
-          .filter(each -> callers.isEmpty() || callers.contains(each.name()))
+          .filter(
+              each ->
+                  Collections.disjoint(callers, searches.keySet()) || callers.contains(each.name()))
           .allMatch(each -> each.store().unchanged() && !each.searched());
     }
     FunctionSearch search = Objects.requireNonNull(searches.get(function));

@@ -58,6 +58,7 @@ final class EntryPlan {
                     call.form() == CppCall.Form.VALUE
                         ? List.of()
                         : new ResultViews(file, signature).of(CppTypes.result(function)),
+                    signature.earlier(),
                     exceptions,
                     Set.of()));
   }

@@ -1,12 +1,14 @@
 package org.farkas.frontend.clang.cpp;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.farkas.source.CType;
+import org.farkas.source.CppCall;
 import org.farkas.source.CppEntry;
 import org.farkas.source.FunctionInfo;
 import org.jspecify.annotations.NullMarked;
@@ -30,6 +32,7 @@ final class EntrySignature {
   private final List<FunctionInfo.Parameter> parameters = new ArrayList<>();
   private final List<CType> passed = new ArrayList<>();
   private final Map<String, CType> results = new LinkedHashMap<>();
+  private final Map<Integer, CppEntry.View> earlier = new HashMap<>();
   private int ids;
 
   /**
@@ -75,6 +78,15 @@ final class EntrySignature {
     String name = "part" + results.size();
     results.put(name, type);
     return name;
+  }
+
+  /** Lets tests compare the result of a call that prepares an object. */
+  void compare(CppCall call, CType result) {
+    earlier.put(call.id(), new CppEntry.View(member(result), CppEntry.View.WHOLE, "", 0));
+  }
+
+  Map<Integer, CppEntry.View> earlier() {
+    return Map.copyOf(earlier);
   }
 
   boolean hasRoom() {

@@ -88,7 +88,9 @@ final class EntryText {
     for (Recipe each : object.recipes()) {
       if (!each.construction().choices().stream()
           .allMatch(call -> call.form() == CppCall.Form.ACCESSOR)) {
-        line("__farkas_slot<%s> %s;", each.type(), slot(each));
+        line(
+            "__farkas_room<%1$s> %2$s; __farkas_guard<%1$s> __farkas_guard_%2$s = {};",
+            each.type(), slot(object, each));
       }
     }
   }
@@ -204,7 +206,17 @@ final class EntryText {
     choose(recipe.construction(), true, call -> construct(object, recipe, call, self));
     line("%s = %s;", pointer(object.id()), self);
     for (Step step : recipe.preparation()) {
-      choose(step, false, call -> line("__farkas_out.step = %d; %s;", call.id(), text(call)));
+      choose(step, false, this::prepare);
+    }
+  }
+
+  private void prepare(CppCall call) {
+    line("__farkas_out.step = %d;", call.id());
+    CppEntry.View result = entry.earlier().get(call.id());
+    if (result == null) {
+      line("%s;", text(call));
+    } else {
+      keep(List.of(result), text(call));
     }
   }
 
@@ -226,8 +238,8 @@ final class EntryText {
       line("%s = __builtin_addressof(%s);", self, text(call));
     } else {
       line(
-          "%1$s = ::new ((void *)__builtin_addressof(%2$s.value)) %3$s; %2$s.built = true;",
-          self, slot(recipe), created);
+          "%1$s = __farkas_guard_%2$s.built = ::new ((void *)&%2$s) %3$s;",
+          self, slot(object, recipe), created);
     }
   }
 
@@ -349,8 +361,9 @@ final class EntryText {
             passing.owner().isEmpty() ? value : "__farkas_owner" + object.id());
   }
 
-  private static String slot(Recipe recipe) {
-    return "__farkas_slot" + recipe.construction().choices().getFirst().id();
+  /** Findings show this name. */
+  private static String slot(Instance object, Recipe recipe) {
+    return object.name() + "_" + recipe.construction().choices().getFirst().id();
   }
 
   private static String pointer(int instance) {

@@ -250,7 +250,7 @@ final class RecipePlan {
         Optional<CppCall> call =
             arguments
                 .of(type, each, place.within(name + "_" + each.spelling(), 0))
-                .map(values -> method(type, each.cursor(), self, values));
+                .map(values -> preparing(type, each.cursor(), self, values));
         if (call.isPresent()) {
           boolean needed = leavesUnset(type, file.uses().of(each.spelling()).written());
           int selector = needed ? -1 : signature.selector(place.prefix() + name + "_initialised");
@@ -333,11 +333,20 @@ final class RecipePlan {
       if (calls.size() < MOST_METHODS && signature.hasRoom()) {
         arguments
             .of(type, each, place.within(name + "_" + CppNames.identifier(each.spelling()), 0))
-            .map(values -> method(type, each.cursor(), self, values))
+            .map(values -> preparing(type, each.cursor(), self, values))
             .ifPresent(calls::add);
       }
     }
     return new Step(selector, calls);
+  }
+
+  private CppCall preparing(
+      CXType type, CXCursor method, CppArgument self, List<CppArgument> values) {
+    CppCall call = method(type, method, self, values);
+    file.types()
+        .number(CppTypes.within(type, CppTypes.result(method)))
+        .ifPresent(result -> signature.compare(call, result));
+    return call;
   }
 
   /** The call of a method. A fake's methods hide the overloads of its base class. */

@@ -11,13 +11,16 @@
 #define FARKAS_REAL(function) { __builtin_trap(); }
 #endif
 
-/* Room for an object that only some paths build. */
-template <class T> struct __farkas_slot {
-  union { T value; };
-  bool built;
-  __farkas_slot() noexcept : built(false) {}
-  ~__farkas_slot() {
-    if (built) value.~T();
+/* Room for an object that only some paths build, and what destroys that object. */
+template <class T> union __farkas_room {
+  T value;
+  __farkas_room() noexcept {}
+  ~__farkas_room() {}
+};
+template <class T> struct __farkas_guard {
+  T *built;
+  ~__farkas_guard() {
+    if (built) built->~T();
   }
 };
 
