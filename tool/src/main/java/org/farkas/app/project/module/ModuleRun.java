@@ -1,5 +1,6 @@
 package org.farkas.app.project.module;
 
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -162,8 +163,11 @@ public final class ModuleRun {
   /** A helper that is proved infeasible from its callers depends on them. */
   private boolean reused(String function) {
     if (!module.isCallable(function)) {
+      Set<String> callers = module.helpers.callers(function);
       return searches.values().stream()
-          .filter(each -> module.helpers.callers(function).contains(each.name()))
+          .filter(
+              each ->
+                  Collections.disjoint(callers, searches.keySet()) || callers.contains(each.name()))
           .allMatch(each -> each.store().unchanged() && !each.searched());
     }
     FunctionSearch search = Objects.requireNonNull(searches.get(function));

@@ -1,12 +1,14 @@
 package org.farkas.frontend.clang.cpp;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.farkas.source.CType;
+import org.farkas.source.CppCall;
 import org.farkas.source.CppEntry;
 import org.farkas.source.FunctionInfo;
 import org.jspecify.annotations.NullMarked;
@@ -18,15 +20,28 @@ final class EntrySignature {
 
   private static final CType INT = new CType.Int("int", 32, true, CType.IntKind.OTHER, 4);
 
-  /** Beyond this many parameters, an entry gets only what it needs to call the unit. */
+  /** Beyond this many parameters or compared parts, an entry gets only what the unit needs. */
   private static final int ROOM = 200;
 
+  /** The same for calls and objects. A file's entries share a total, since all are compiled. */
+  private static final int LEAST_IDS = 40;
+
+  private static final int IDS_OF_FILE = 10_000;
+
+  private final int mostIds;
   private final List<FunctionInfo.Parameter> parameters = new ArrayList<>();
   private final List<CType> passed = new ArrayList<>();
   private final Map<String, CType> results = new LinkedHashMap<>();
+  private final Map<Integer, CppEntry.View> earlier = new HashMap<>();
   private int ids;
 
-  EntrySignature() {
+  /**
+   * Starts without parameters.
+   *
+   * @param functions how many the file defines
+   */
+  EntrySignature(int functions) {
+    mostIds = Math.clamp(IDS_OF_FILE / functions, LEAST_IDS, ROOM);
     results.put(CppEntry.STEP, INT);
     results.put(CppEntry.THROWN, INT);
   }
@@ -65,8 +80,21 @@ final class EntrySignature {
     return name;
   }
 
+  /** Lets tests compare the result of a call that prepares an object. */
+  void compare(CppCall call, CType result) {
+    earlier.put(call.id(), new CppEntry.View(member(result), CppEntry.View.WHOLE, "", 0));
+  }
+
+  Map<Integer, CppEntry.View> earlier() {
+    return Map.copyOf(earlier);
+  }
+
   boolean hasRoom() {
-    return parameters.size() < ROOM && results.size() < ROOM;
+    return parameters.size() < ROOM && ids < mostIds;
+  }
+
+  boolean hasRoomForParts() {
+    return results.size() < mostIds;
   }
 
   /** Plans something, and takes its parameters back if that fails. */

@@ -125,10 +125,11 @@ final class RecipePlan {
     classes.visible(type, CXCursor_CXXMethod).stream()
         .filter(each -> !fake && isFactory(each, type, destructible))
         .forEach(candidates::add);
+    int most = place.depth() <= 1 ? MOST_CONSTRUCTORS : 1;
     for (AstNode each : candidates) {
-      if (calls.isEmpty() || (calls.size() < MOST_CONSTRUCTORS && signature.hasRoom())) {
+      if (calls.isEmpty() || (calls.size() < most && signature.hasRoom())) {
         arguments
-            .of(each, place.within(name + "_new" + (calls.size() + 1), calling))
+            .of(type, each, place.within(name + "_new" + (calls.size() + 1), calling))
             .map(values -> call(type, each, values))
             .ifPresent(calls::add);
       }
@@ -174,7 +175,9 @@ final class RecipePlan {
         () -> {
           List<CppArgument> values = new ArrayList<>();
           for (AstNode each : fields) {
-            arguments.of(CppTypes.of(each.cursor()), each.spelling(), place).ifPresent(values::add);
+            arguments
+                .of(CppTypes.within(type, CppTypes.of(each.cursor())), each.spelling(), place)
+                .ifPresent(values::add);
           }
           return Optional.of(
                   new CppCall(signature.id(), CppCall.Form.BRACES, built(type), values, false, ""))
@@ -198,7 +201,12 @@ final class RecipePlan {
           place.uses().used().contains(field.spelling())
               || (aggregate && fields.size() <= MOST_FIELDS);
       if (wanted && isAssignable(field) && !field.spelling().isEmpty()) {
-        assign(self, field.spelling(), CppTypes.of(field.cursor()), place.within(name, 0), calls);
+        assign(
+            self,
+            field.spelling(),
+            CppTypes.within(type, CppTypes.of(field.cursor())),
+            place.within(name, 0),
+            calls);
       }
     }
     building.remove(CppNames.unqualified(type));
@@ -241,8 +249,8 @@ final class RecipePlan {
               || file.types().number(CppTypes.result(each.cursor())).isPresent())) {
         Optional<CppCall> call =
             arguments
-                .of(each, place.within(name + "_" + each.spelling(), 0))
-                .map(values -> method(type, each.cursor(), self, values));
+                .of(type, each, place.within(name + "_" + each.spelling(), 0))
+                .map(values -> preparing(type, each.cursor(), self, values));
         if (call.isPresent()) {
           boolean needed = leavesUnset(type, file.uses().of(each.spelling()).written());
           int selector = needed ? -1 : signature.selector(place.prefix() + name + "_initialised");
@@ -324,12 +332,21 @@ final class RecipePlan {
     for (AstNode each : methods) {
       if (calls.size() < MOST_METHODS && signature.hasRoom()) {
         arguments
-            .of(each, place.within(name + "_" + CppNames.identifier(each.spelling()), 0))
-            .map(values -> method(type, each.cursor(), self, values))
+            .of(type, each, place.within(name + "_" + CppNames.identifier(each.spelling()), 0))
+            .map(values -> preparing(type, each.cursor(), self, values))
             .ifPresent(calls::add);
       }
     }
     return new Step(selector, calls);
+  }
+
+  private CppCall preparing(
+      CXType type, CXCursor method, CppArgument self, List<CppArgument> values) {
+    CppCall call = method(type, method, self, values);
+    file.types()
+        .number(CppTypes.within(type, CppTypes.result(method)))
+        .ifPresent(result -> signature.compare(call, result));
+    return call;
   }
 
   /** The call of a method. A fake's methods hide the overloads of its base class. */
