@@ -99,7 +99,7 @@ public sealed interface CppArgument {
    * How an instance is kept and passed.
    *
    * @param parameterType what the call declares
-   * @param owner the type of the {@code std::unique_ptr} that holds it and is passed; or empty
+   * @param owner the type of the smart pointer that holds it and is passed; or empty
    */
   record Passing(String parameterType, Use use, String owner, boolean nullable) {}
 

@@ -84,6 +84,10 @@ final class CppObjects {
 
   String reference(CppArgument.Reference argument, boolean exact) {
     String address = pointer(argument.parameter());
+    if (argument.type().endsWith("]")) {
+      complete &= address.matches("[\\w:]+"); // it does not overlap another array
+      return address;
+    }
     String text = address.startsWith("&") ? address.substring(1) : "(*" + address + ")";
     return exact ? "static_cast<%s &>(%s)".formatted(argument.type(), text) : text;
   }

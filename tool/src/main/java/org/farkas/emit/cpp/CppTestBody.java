@@ -119,8 +119,8 @@ public final class CppTestBody {
   }
 
   private String preparing(CppCall call, String text, ObjectValue returned) {
-    return compared(Stream.ofNullable(entry.earlier().get(call.id())).toList(), text, returned)
-        .stream()
+    CppEntry.View result = entry.earlier().get(call.id());
+    return compared(result == null ? List.of() : List.of(result), text, returned).stream()
         .findFirst()
         .orElse((call.form() == CppCall.Form.METHOD ? "(void)" : "") + text + ";");
   }

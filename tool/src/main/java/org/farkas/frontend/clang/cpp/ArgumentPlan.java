@@ -5,6 +5,7 @@ import static org.bytedeco.llvm.global.clang.CXType_LValueReference;
 import static org.bytedeco.llvm.global.clang.CXType_Pointer;
 import static org.bytedeco.llvm.global.clang.CXType_RValueReference;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_getArgument;
+import static org.bytedeco.llvm.global.clang.clang_getArrayElementType;
 import static org.bytedeco.llvm.global.clang.clang_getCursorSpelling;
 import static org.bytedeco.llvm.global.clang.clang_getPointeeType;
 import static org.bytedeco.llvm.global.clang.clang_isExpression;
@@ -131,6 +132,15 @@ final class ArgumentPlan {
 
   private Optional<CppArgument> plain(CXType type, String name) {
     CXType value = CppTypes.referred(type);
+    if (type.kind() == CXType_LValueReference
+        && file.types().read(value).orElse(null) instanceof CType.Array array
+        && array.count() > 1
+        && !(array.element() instanceof CType.Array)) {
+      CType.Pointer pointer = file.types().pointerTo(clang_getArrayElementType(value));
+      return Optional.of(
+          new CppArgument.Reference(
+              signature.array(name, pointer, (int) array.count()), CppNames.of(value)));
+    }
     return file.types()
         .read(value)
         .filter(each -> !(each instanceof CType.Array))

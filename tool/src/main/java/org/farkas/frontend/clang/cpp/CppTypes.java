@@ -95,11 +95,13 @@ final class CppTypes {
     };
   }
 
-  /** Whether it is a {@code std::unique_ptr} to one object, with the default deleter. */
+  /** Whether it is a smart pointer to one object, with the default deleter. */
   static boolean isOwner(CXType type) {
-    return template(type).equals("std::unique_ptr")
-        && argument(type, 0).kind() != CXType_IncompleteArray
-        && template(argument(type, 1)).equals("std::default_delete");
+    boolean unique =
+        template(type).equals("std::unique_ptr")
+            && template(argument(type, 1)).equals("std::default_delete");
+    return (unique || template(type).equals("std::shared_ptr"))
+        && argument(type, 0).kind() != CXType_IncompleteArray;
   }
 
   /** The type as it can stand before a name. */

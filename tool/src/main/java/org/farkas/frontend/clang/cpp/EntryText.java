@@ -43,6 +43,7 @@ final class EntryText {
     return new EntryText(function, entry).write();
   }
 
+  @SuppressWarnings("AnnotateFormatMethod") // the annotation is no dependency of Farkas
   private void line(String format, Object... values) {
     out.append(format.formatted(values)).append('\n');
   }
@@ -312,7 +313,7 @@ final class EntryText {
     return switch (argument) {
       case CppArgument.Value it -> "((%s)%s)".formatted(it.type(), parameter(it.parameter()));
       case CppArgument.Reference it ->
-          "(*(%s *)%s)".formatted(it.type(), parameter(it.parameter()));
+          "(*(__typeof__(%s) *)%s)".formatted(it.type(), parameter(it.parameter()));
       case CppArgument.Text it ->
           "((%s)(const char *)%s)".formatted(it.type(), parameter(it.parameter()));
       case CppArgument.Span it ->

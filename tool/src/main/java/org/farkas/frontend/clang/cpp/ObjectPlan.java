@@ -112,7 +112,7 @@ final class ObjectPlan {
         type, false, new CppArgument.Step(-1, List.of(arguments.value(value))), List.of());
   }
 
-  /** An object of a class, or in a {@code std::unique_ptr}; empty if none can be built. */
+  /** An object of a class, or in a smart pointer; empty if none can be built. */
   Optional<CppArgument> argument(CXType parameter, String name, Place place) {
     CXType target = CppTypes.target(parameter);
     boolean owned = CppTypes.isOwner(target);
@@ -149,6 +149,7 @@ final class ObjectPlan {
             && found.size() == candidates.size()
             && candidates.stream()
                 .allMatch(each -> CppClasses.isUsers(each) && classes.isStateless(each))
+            && !CppTypes.template(target).equals("std::shared_ptr") // it may have other owners
             && (!pointer || passing.nullable());
     return Optional.of(
         new Instance(
