@@ -269,7 +269,7 @@ final class CModule implements Project.Source {
       if (file.equals(source.file()) || !Files.exists(layout.root().resolve(file))) {
         functions.add(each.name());
       } else if (project.isOwnHeader(file) && !isSystemHeader(file) && tested.test(each)) {
-        String key = file + ":" + each.signature();
+        String key = file + ":" + program.source().shownName(each.name());
         boolean claimed = project.headerFunctions.add(key);
         headerFunctions.put(key, claimed);
         if (claimed) {

@@ -59,7 +59,13 @@ final class ObjectPlan {
     receiver =
         recipes
             .of(type, id, RECEIVER, place)
-            .map(recipe -> own(id, type, recipe, classes.isStateless(type) ? "" : LONGER_HISTORY));
+            .map(
+                recipe ->
+                    own(
+                        id,
+                        type,
+                        recipe,
+                        classes.isStateless(type) && isDirect(recipe) ? "" : LONGER_HISTORY));
     planned.add(CppNames.unqualified(type));
     return receiver.map(CppArgument.class::cast);
   }
@@ -147,6 +153,7 @@ final class ObjectPlan {
     boolean complete =
         planned.add(typeName)
             && found.size() == candidates.size()
+            && found.stream().allMatch(ObjectPlan::isDirect)
             && candidates.stream()
                 .allMatch(each -> CppClasses.isUsers(each) && classes.isStateless(each))
             && !CppTypes.template(target).equals("std::shared_ptr") // it may have other owners
@@ -166,6 +173,11 @@ final class ObjectPlan {
                 .orElse(-1),
             complete ? "" : beyond(found, type),
             owned || found.isEmpty() ? List.of() : views(parameter, place)));
+  }
+
+  /** A factory may change variables, which a user could change again before the unit's call. */
+  private static boolean isDirect(Recipe recipe) {
+    return recipe.construction().choices().getFirst().form() == CppCall.Form.CONSTRUCTOR;
   }
 
   private String beyond(List<Recipe> found, CXType type) {

@@ -23,11 +23,6 @@
 #endif
 
 extern "C" {
-FARKAS_UNSUPPORTED(__farkas_longer_history,
-                   "an object that a constructor and at most two public calls do not build")
-FARKAS_UNSUPPORTED(__farkas_longer_vector, "a std::vector input with more than 4 elements")
-FARKAS_UNSUPPORTED(__farkas_other_string, "a std::string or string_view with a NUL character in it")
-
 void *FARKAS_ALLOCATION(_Znwm)(__SIZE_TYPE__ size) {
   void *block = __builtin_malloc(size);
   if (!block) {
