@@ -2,6 +2,8 @@ package org.farkas.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** A project run with C and C++ files. */
@@ -42,5 +44,30 @@ class CppProjectTest extends ProjectFixture {
 
     edit("pump.cpp", "return 1", "return 2");
     assertThat(shell("make -C farkas-out/tests test")).isNotZero();
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void aChangedResultIsReportedButANewMethodIsNot() throws Exception {
+    file(
+        "pump.cpp",
+        """
+        class Pump {
+         public:
+          int level() const { return level_; }
+          void step(int n) { if (n > 5) level_ = 2; }
+         private:
+          int level_ = 0;
+        };
+        """);
+    assertThat(run("--framework", "plain")).as(said()).isZero();
+
+    edit("pump.cpp", " private:", "  void set(int level) { level_ = level; }\n private:");
+    assertThat(run("--framework", "plain")).as(said()).isZero();
+    assertThat(said()).contains("Pump::step: tests now build its inputs differently");
+
+    edit("pump.cpp", "level_ = 2", "level_ = 3");
+    assertThat(run("--framework", "plain")).isNotZero();
+    assertThat(said()).contains("Changed behaviour", "object_level is 3, expected 2");
   }
 }

@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.farkas.app.search.UnitSearches;
 import org.farkas.model.RunEnd;
 import org.farkas.replay.store.StoredTest;
+import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
@@ -28,7 +29,9 @@ public final class ChangedBehaviour {
     if (!run.end().equals(test.end())) {
       return List.of("%s before, %s now".formatted(text(test.end()), text(run.end())));
     }
+    FunctionInfo function = source.function(inputs.layout().function()).orElseThrow();
     return test.results().get().differences(source, inputs, run).stream()
+        .flatMap(each -> CppDifferences.split(function, each))
         .map(
             each ->
                 "%s is %s, expected %s"

@@ -21,6 +21,7 @@ import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.app.rerun.ChangedBehaviour;
 import org.farkas.app.search.RunUnits;
 import org.farkas.base.Budget;
+import org.farkas.base.ContentHash;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.SourceSpan;
 import org.farkas.base.json.RecordJson;
@@ -40,6 +41,7 @@ import org.farkas.search.Candidate;
 import org.farkas.search.RequiredPrecondition;
 import org.farkas.search.StrategyResult;
 import org.farkas.search.portfolio.Strategy;
+import org.farkas.source.CppFunction;
 import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
 
@@ -49,6 +51,9 @@ final class FunctionStore {
   /** Runs the seeds and nothing else. */
   private static final Strategy SEEDS_ONLY =
       new Strategy("stored", List.of(), Strategy.RandomUse.NEVER);
+
+  /** The key of {@link #entryPlan} among the stored calls; no test has this name. */
+  private static final String ENTRY_PLAN = "entry plan";
 
   private static final long SEEDS_MILLIS = 600_000;
 
@@ -96,9 +101,14 @@ final class FunctionStore {
     unchanged =
         state.filter(each -> each.fingerprint().code().equals(fingerprint.code())).isPresent();
     if (!unchanged && suite.isPresent()) {
-      changes =
-          StoredBehaviour.changes(
-              module.engine, suite.get(), state.map(FunctionState::calls).orElse(Map.of()));
+      Map<String, List<String>> calls = state.map(FunctionState::calls).orElse(Map.of());
+      if (calls.getOrDefault(ENTRY_PLAN, entryPlan()).equals(entryPlan())) {
+        changes = StoredBehaviour.changes(module.engine, suite.get(), calls);
+      } else {
+        module.user.note(
+            module.engine.source().shownName(function)
+                + ": tests now build its inputs differently, so old results are not compared");
+      }
     }
     StrategyResult confirmed =
         suite.map(each -> confirm(each, whole)).orElse(FunctionResult.NONE.asStrategyResult());
@@ -112,6 +122,20 @@ final class FunctionStore {
             Map.of(),
             FunctionResult.NONE.progress());
     return unchanged ? withVerdicts(tests, state.orElseThrow(), path) : tests;
+  }
+
+  /** A hash of the calls that the inputs of a C++ function select; empty for C. */
+  private List<String> entryPlan() {
+    return module
+        .engine
+        .source()
+        .function(function)
+        .orElseThrow()
+        .cpp()
+        .flatMap(CppFunction::entry)
+        .map(entry -> new ContentHash().add(entry.unit().toString()).add(entry.result().toString()))
+        .map(hash -> List.of(hash.toString()))
+        .orElse(List.of());
   }
 
   private Fingerprint fingerprint() {
@@ -239,6 +263,9 @@ final class FunctionStore {
     OutputFile file = InputsFile.of(delivery, module.engine, Map.of(), module.paths);
     module.layout.out().store(new OutputFile(folder + "/" + file.path(), file.content(), false));
     writtenCalls = new HashMap<>();
+    if (module.engine.source().isCpp()) {
+      writtenCalls.put(ENTRY_PLAN, entryPlan());
+    }
     for (SuitePlan.PlannedTest planned : plan.tests()) {
       Candidate test = result.tests().get(planned.test());
       if (test.clean() && test.run().end().kind() == RunEnd.Kind.RETURNED) {

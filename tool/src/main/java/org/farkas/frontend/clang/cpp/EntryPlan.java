@@ -57,7 +57,7 @@ final class EntryPlan {
                     call,
                     call.form() == CppCall.Form.VALUE
                         ? List.of()
-                        : new ResultViews(file, signature).of(CppTypes.result(function)),
+                        : new ResultViews(file, signature, "result").of(CppTypes.result(function)),
                     signature.earlier(),
                     exceptions,
                     Set.of()));

@@ -73,16 +73,22 @@ final class EntrySignature {
     return parameters.size() - 1;
   }
 
-  /** Adds a member to the result, and returns its name. */
-  String member(CType type) {
-    String name = "part" + results.size();
+  /** Adds a member for an expression to the result. Reports of changed behaviour show its name. */
+  String member(String expression, CType type) {
+    String stem = CppNames.identifier(expression).replaceFirst("^_", "");
+    String name = stem;
+    for (int number = 2; results.containsKey(name); number++) {
+      name = stem + "_" + number;
+    }
     results.put(name, type);
     return name;
   }
 
   /** Lets tests compare the result of a call that prepares an object. */
   void compare(CppCall call, CType result) {
-    earlier.put(call.id(), new CppEntry.View(member(result), CppEntry.View.WHOLE, "", 0));
+    earlier.put(
+        call.id(),
+        new CppEntry.View(member("earlier_" + call.callee(), result), CppEntry.View.WHOLE, "", 0));
   }
 
   Map<Integer, CppEntry.View> earlier() {

@@ -88,7 +88,7 @@ final class ObjectPlan {
         List.of(recipe),
         -1,
         beyond,
-        new ResultViews(file, signature).of(type));
+        new ResultViews(file, signature, RECEIVER).of(type));
   }
 
   CppCall method(CXType type, CXCursor method, CppArgument object, List<CppArgument> values) {
@@ -110,7 +110,7 @@ final class ObjectPlan {
         List.of(holding(type, value)),
         -1,
         alike ? "" : OVERLAPPING.formatted(type),
-        views(parameter, place));
+        views(parameter, name, place));
   }
 
   private Recipe holding(String type, CppArgument value) {
@@ -172,7 +172,7 @@ final class ObjectPlan {
                 .map(Instance::id)
                 .orElse(-1),
             complete ? "" : beyond(found, type),
-            owned || found.isEmpty() ? List.of() : views(parameter, place)));
+            owned || found.isEmpty() ? List.of() : views(parameter, name, place)));
   }
 
   /** A factory may change variables, which a user could change again before the unit's call. */
@@ -221,12 +221,12 @@ final class ObjectPlan {
   }
 
   /** Tests compare the unit's own arguments, if it may change them. */
-  private List<CppEntry.View> views(CXType parameter, Place place) {
+  private List<CppEntry.View> views(CXType parameter, String name, Place place) {
     CXType target = CppTypes.target(parameter);
     boolean shared =
         parameter.kind() == CXType_Pointer || parameter.kind() == CXType_LValueReference;
     return place.depth() == 0 && shared && !CTypeReader.constant(target)
-        ? new ResultViews(file, signature).of(target)
+        ? new ResultViews(file, signature, "final_" + name).of(target)
         : List.of();
   }
 }

@@ -44,9 +44,11 @@ final class ResultViews {
 
   private final CppFile file;
   private final EntrySignature signature;
+  private final String name;
   private final List<View> views = new ArrayList<>();
 
-  ResultViews(CppFile file, EntrySignature signature) {
+  ResultViews(CppFile file, EntrySignature signature, String name) {
+    this.name = name;
     this.file = file;
     this.signature = signature;
   }
@@ -58,7 +60,12 @@ final class ResultViews {
   }
 
   private String view(CType type, Part part) {
-    views.add(new View(signature.member(type), part.pattern(), part.guard(), part.index()));
+    views.add(
+        new View(
+            signature.member(part.pattern().replace(View.WHOLE, name), type),
+            part.pattern(),
+            part.guard(),
+            part.index()));
     return views.getLast().member();
   }
 
