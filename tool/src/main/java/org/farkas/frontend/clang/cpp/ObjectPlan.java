@@ -59,7 +59,13 @@ final class ObjectPlan {
     receiver =
         recipes
             .of(type, id, RECEIVER, place)
-            .map(recipe -> own(id, type, recipe, classes.isStateless(type) ? "" : LONGER_HISTORY));
+            .map(
+                recipe ->
+                    own(
+                        id,
+                        type,
+                        recipe,
+                        classes.isStateless(type) && isDirect(recipe) ? "" : LONGER_HISTORY));
     planned.add(CppNames.unqualified(type));
     return receiver.map(CppArgument.class::cast);
   }
@@ -82,7 +88,7 @@ final class ObjectPlan {
         List.of(recipe),
         -1,
         beyond,
-        new ResultViews(file, signature).of(type));
+        new ResultViews(file, signature, RECEIVER).of(type));
   }
 
   CppCall method(CXType type, CXCursor method, CppArgument object, List<CppArgument> values) {
@@ -104,7 +110,7 @@ final class ObjectPlan {
         List.of(holding(type, value)),
         -1,
         alike ? "" : OVERLAPPING.formatted(type),
-        views(parameter, place));
+        views(parameter, name, place));
   }
 
   private Recipe holding(String type, CppArgument value) {
@@ -112,7 +118,7 @@ final class ObjectPlan {
         type, false, new CppArgument.Step(-1, List.of(arguments.value(value))), List.of());
   }
 
-  /** An object of a class, or in a {@code std::unique_ptr}; empty if none can be built. */
+  /** An object of a class, or in a smart pointer; empty if none can be built. */
   Optional<CppArgument> argument(CXType parameter, String name, Place place) {
     CXType target = CppTypes.target(parameter);
     boolean owned = CppTypes.isOwner(target);
@@ -147,8 +153,10 @@ final class ObjectPlan {
     boolean complete =
         planned.add(typeName)
             && found.size() == candidates.size()
+            && found.stream().allMatch(ObjectPlan::isDirect)
             && candidates.stream()
                 .allMatch(each -> CppClasses.isUsers(each) && classes.isStateless(each))
+            && !CppTypes.template(target).equals("std::shared_ptr") // it may have other owners
             && (!pointer || passing.nullable());
     return Optional.of(
         new Instance(
@@ -164,7 +172,12 @@ final class ObjectPlan {
                 .map(Instance::id)
                 .orElse(-1),
             complete ? "" : beyond(found, type),
-            owned || found.isEmpty() ? List.of() : views(parameter, place)));
+            owned || found.isEmpty() ? List.of() : views(parameter, name, place)));
+  }
+
+  /** A factory may change variables, which a user could change again before the unit's call. */
+  private static boolean isDirect(Recipe recipe) {
+    return recipe.construction().choices().getFirst().form() == CppCall.Form.CONSTRUCTOR;
   }
 
   private String beyond(List<Recipe> found, CXType type) {
@@ -208,12 +221,12 @@ final class ObjectPlan {
   }
 
   /** Tests compare the unit's own arguments, if it may change them. */
-  private List<CppEntry.View> views(CXType parameter, Place place) {
+  private List<CppEntry.View> views(CXType parameter, String name, Place place) {
     CXType target = CppTypes.target(parameter);
     boolean shared =
         parameter.kind() == CXType_Pointer || parameter.kind() == CXType_LValueReference;
     return place.depth() == 0 && shared && !CTypeReader.constant(target)
-        ? new ResultViews(file, signature).of(target)
+        ? new ResultViews(file, signature, "final_" + name).of(target)
         : List.of();
   }
 }
