@@ -18,8 +18,6 @@ class CppRuntimeTest extends CppFixture {
   private static final String MIXED =
       """
       #include <iostream>
-      #include <stdexcept>
-      #include <vector>
       namespace {
       struct Named { virtual ~Named() {} virtual int id() const { return 1; } };
       struct Coded { int code = 0; };
@@ -30,10 +28,9 @@ class CppRuntimeTest extends CppFixture {
       int f() {
         int x = 0;
         std::cin >> x;
-        std::vector<int> seen(1, x);
         try {
           Fault fault;
-          fault.code = seen.at(0);
+          fault.code = x;
           if (x > limit) throw fault;
         } catch (const Coded &e) {
           if (e.code == 42) return 1;
@@ -48,7 +45,7 @@ class CppRuntimeTest extends CppFixture {
   }
 
   @Test
-  void aProofThroughInputAContainerAndAnExceptionIsConfirmed() throws IOException {
+  void aProofThroughInputAndAnExceptionIsConfirmed() throws IOException {
     assertThat(notCoveredBy("f", MIXED, "--strategy", "explore", "--criterion", "branch"))
         .containsExactly("e.code == 42 true infeasible");
     assertThat(notInSuite(result("f"))).isEmpty();

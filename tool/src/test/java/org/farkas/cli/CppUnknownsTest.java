@@ -13,19 +13,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CppUnknownsTest extends CppFixture {
   private static final String UNKNOWNS =
       """
-      [[noreturn]] void die(int);
-      void later(int (*)(int));
-      inline int compute() { static int calls; return calls += 5; }
-      static const int computed = compute();
+      #include <cstdlib>
+      #include <ctime>
+      #include <stdexcept>
+      static const long started = std::time(nullptr);
       struct A { int a; };
-      struct B { int b; };
-      struct Both : A, B {};
-      static void fail(int x) { die(x); }
+      struct Shared : virtual A {};
+      static int order(const void *a, const void *) { return *static_cast<const int *>(a) > 2 ? 1 : 0; }
+      static void fail(int x) { std::__throw_future_error(x); }
       int f(int x) {
-        try { if (x == 1) fail(x); } catch (int e) { if (e == 3) return 3; }
-        try { if (x == 2) throw Both{{1}, {2}}; } catch (const B &b) { if (b.b == 2) return 4; }
-        if (x == 3) later([](int v) { return v > 2 ? 1 : 0; });
-        if (x == 4) return computed == 5 ? 1 : 0;
+        try { if (x == 1) fail(x); } catch (const std::logic_error &e) { if (*e.what()) return 3; }
+        try { if (x == 2) throw Shared(); } catch (const A &a) { if (a.a == 0) return 4; }
+        if (x == 3) { int both[] = {1, 4}; std::qsort(both, 2, sizeof(int), order); }
+        if (x == 4) return started == 5 ? 1 : 0;
         if (x == 5) return *reinterpret_cast<volatile int *>(0x40000) == 9 ? 1 : 0;
         return 0;
       }
@@ -40,10 +40,10 @@ class CppUnknownsTest extends CppFixture {
 
     assertThat(words())
         .contains(
-            "a call of die(int)",
+            "a call of std::__throw_future_error(int)",
             "unit.cpp:8",
-            "the variable computed, which is initialised at run time");
-    assertThat(suite("f")).contains("--unresolved-symbols", "EXPECT_EQ(::f(0), 0);");
+            "the variable started, whose initialiser depends on the environment");
+    assertThat(suite("f")).contains("EXPECT_EQ(::f(0), 0);");
   }
 
   @ParameterizedTest

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @InTier(Tier.GATE)
 class CppDifferentialTest {
   private static final int HIERARCHIES = 200;
-  private static final int BATCH = 4;
+  private static final int BATCH = 2;
 
   @TempDir Path folder;
 
