@@ -50,6 +50,21 @@ public final class ProofCheck {
       List<Target> targets, Certificate.Argument argument, List<Assumption> assumptions) {
     Set<Assumption.Kind> named = EnumSet.noneOf(Assumption.Kind.class);
     assumptions.forEach(assumption -> named.add(assumption.kind()));
+    if (!unit.source().isCpp()) {
+      return merged(targets, argument, named);
+    }
+    // Single paths suit containers and exceptions, but they may be many unless a search listed
+    // them.
+    long millis = argument instanceof Certificate.Exhaustion ? timeoutMillis : timeoutMillis / 4;
+    Attempt attempt = new Attempt(unit, solver, new Hints(MANY_ITERATIONS, List.of()), named);
+    Outcome first =
+        Outcome.untried(targets).then(attempt.runByPaths(targets, millis), "paths-", true);
+    List<Target> open = first.open(targets);
+    return open.isEmpty() ? first : first.then(merged(open, argument, named), "", false);
+  }
+
+  private Outcome merged(
+      List<Target> targets, Certificate.Argument argument, Set<Assumption.Kind> named) {
     if (!named.contains(Assumption.Kind.NO_UNDEFINED_BEHAVIOUR)) {
       return check(targets, hints(argument), named);
     }

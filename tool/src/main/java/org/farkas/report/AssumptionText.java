@@ -31,6 +31,7 @@ public final class AssumptionText {
               "data model of (.*, for .*)",
               "$1, where no interrupt handler or device changes memory during the call"),
           rule("data model of (.*)", "$1"),
+          rule("objects of (.*?): (.*)", "`$1` is $2"),
           rule("effective types: .*", "strict aliasing (C11 6.5p7)"),
           rule(
               "stub effects of (.*): a call changes .*",

@@ -46,6 +46,7 @@ import org.farkas.cfg.CallGraph;
 import org.farkas.cfg.PointerNumbers;
 import org.farkas.criteria.Criterion;
 import org.farkas.criteria.Target;
+import org.farkas.emit.frameworks.PlainCpp;
 import org.farkas.emit.frameworks.SuiteFormat;
 import org.farkas.emit.frameworks.TestComp;
 import org.farkas.emit.frameworks.TestFramework;
@@ -85,6 +86,7 @@ import org.farkas.solve.smt.BitwuzlaSolver;
 import org.farkas.solve.smt.Z3Solver;
 import org.farkas.source.CallCounts;
 import org.farkas.source.CallSequence;
+import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.Preparations;
 import org.farkas.source.PreparedEntry;
@@ -239,7 +241,13 @@ public final class ClangEngine implements UnitEngine {
 
   @Override
   public boolean compares(String function) {
-    return Optional.ofNullable(program.module().functions().get(function)).stream()
+    String body =
+        source()
+            .function(function)
+            .flatMap(FunctionInfo::cpp)
+            .map(CppFunction::symbol)
+            .orElse(function);
+    return Optional.ofNullable(program.module().functions().get(body)).stream()
         .flatMap(each -> each.blocks().stream())
         .flatMap(block -> block.instructions().stream())
         .anyMatch(
@@ -425,7 +433,7 @@ public final class ClangEngine implements UnitEngine {
       SuiteOrder order = SuiteOrder.of(delivery, program);
       Delivered programs =
           source().isCpp()
-              ? cppProgram(order, delivery.options())
+              ? cppProgram(order, delivery.options()).delivered()
               : programs(order, delivery.options()).delivered();
       files.add(inputs(delivery, programs.remarks()));
       files.addAll(programs.files());
@@ -439,10 +447,13 @@ public final class ClangEngine implements UnitEngine {
     }
   }
 
-  private Delivered cppProgram(SuiteOrder order, GenerateOptions options) {
-    boolean stateful = !unit(order.function(), options.shapes()).variables().isEmpty();
-    return new CppDelivery(program, scratch.path())
-        .deliver(order, stateful, options.format().isPresent());
+  /** The same as {@link #programs} for C++. */
+  public CppDelivery.Result cppProgram(SuiteOrder order, GenerateOptions options) {
+    boolean stateful =
+        order.functions().stream()
+            .anyMatch(each -> !unit(each, options.shapes()).variables().isEmpty());
+    return new CppDelivery(program, this::calls, scratch.path())
+        .deliver(order, stateful, options.format().filter(CppDelivery::supports));
   }
 
   @Override
@@ -457,6 +468,7 @@ public final class ClangEngine implements UnitEngine {
   private SuiteOutput output(SuiteFormat format, Criterion criterion) {
     return switch (format) {
       case TestFramework framework -> suite(framework);
+      case PlainCpp _ -> throw new IllegalArgumentException("not a format of C");
       case TestComp testComp -> new TestCompSuite(testComp, criterion.name());
     };
   }

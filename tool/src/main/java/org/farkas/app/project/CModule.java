@@ -11,11 +11,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.farkas.app.GenerateOptions;
 import org.farkas.app.SourceRequest;
 import org.farkas.app.c.ClangEngine;
 import org.farkas.app.config.ContractCheck;
 import org.farkas.app.config.SetupCheck;
+import org.farkas.app.delivery.CppDelivery;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.module.ModuleRun;
 import org.farkas.app.project.module.OpenModule;
@@ -24,11 +27,14 @@ import org.farkas.app.project.sources.ProjectSources;
 import org.farkas.app.project.store.ModuleState;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.app.project.store.SuiteBuild;
+import org.farkas.app.search.StaticHelpers;
 import org.farkas.base.ContentHash;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.json.RecordJson;
 import org.farkas.emit.frameworks.SuiteFormat;
+import org.farkas.frontend.clang.ClangFrontEnd;
+import org.farkas.frontend.clang.Program;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.project.Parcel;
@@ -38,10 +44,11 @@ import org.farkas.report.ModuleReport;
 import org.farkas.report.Outline;
 import org.farkas.report.json.ResultJson;
 import org.farkas.source.FunctionInfo;
-import org.farkas.source.SourceModel;
 import org.jspecify.annotations.NullMarked;
 
-/** One C file of a project: reused if nothing has changed, else opened, searched and written. */
+/**
+ * One C or C++ file of a project: reused if nothing has changed, else opened, searched and written.
+ */
 @NullMarked
 final class CModule implements Project.Source {
   private final CProject project;
@@ -79,7 +86,7 @@ final class CModule implements Project.Source {
     List<String> flags = new ArrayList<>(source.flags());
     flags.addAll(
         ProjectSources.portable(
-            options.general().source().clangFlags(),
+            options.general().source().clangFlags().stream().filter(this::suits).toList(),
             ProjectFiles.real(Path.of("")),
             layout.root()));
     ModuleSource complete = new ModuleSource(source.name(), source.file(), flags);
@@ -96,6 +103,15 @@ final class CModule implements Project.Source {
       time.take(weight(), 0);
       return done(reusable.get().report().reused(), ExitStatus.DECIDED);
     };
+  }
+
+  private boolean isCpp() {
+    return ClangFrontEnd.isCpp(source.file());
+  }
+
+  /** A standard on the command line is for the files of its language. */
+  private boolean suits(String flag) {
+    return !flag.matches("-?-std=.*") || flag.contains("++") == isCpp();
   }
 
   private static Project.Done done(ModuleReport report, ExitStatus status) {
@@ -121,7 +137,8 @@ final class CModule implements Project.Source {
   }
 
   private Project.Opened compile(ModuleSource own, ModuleOptions given, String settings) {
-    Optional<LinkedFiles.Link> link = project.linked.map(linked -> linked.of(own));
+    Optional<LinkedFiles.Link> link =
+        project.linked.filter(_ -> !isCpp()).map(linked -> linked.of(own));
     ModuleSource complete =
         new ModuleSource(
             own.name(),
@@ -134,7 +151,7 @@ final class CModule implements Project.Source {
         Stream.concat(
                 asked.others().stream().map(each -> layout.relative(ProjectFiles.real(each))),
                 link.stream().flatMap(each -> each.files().stream()))
-            .filter(each -> !each.equals(own.file()))
+            .filter(each -> !each.equals(own.file()) && !isCpp())
             .distinct()
             .toList();
     SourceRequest request = ModuleTask.request(layout.root(), complete, others, asked);
@@ -150,7 +167,7 @@ final class CModule implements Project.Source {
       ModuleState.hashes(inputFiles(engine), layout.root()).forEach(inputs::putIfAbsent);
       Map<String, Boolean> headerFunctions = new HashMap<>();
       List<String> functions =
-          functions(engine.source(), asked.calls().preconditions(), headerFunctions);
+          functions(engine.program(), asked.calls().preconditions(), headerFunctions);
       ModuleOptions options = given.withSource(request);
       new ContractCheck(engine.source(), options.general(), options.sections()).check(functions);
       engine.notes().forEach(project.user::note);
@@ -159,7 +176,7 @@ final class CModule implements Project.Source {
               problem ->
                   project.user.note(
                       problem.diagnostic().message() + ", so these tests call no setup function"));
-      engine.remark(options.general()).ifPresent(project.user::note);
+      remark(engine, options.general()).ifPresent(project.user::note);
       OpenModule module =
           new OpenModule(complete, others, engine, options, functions, layout, project.user);
       Function<ModuleRun.Result, Project.Done> write =
@@ -197,6 +214,17 @@ final class CModule implements Project.Source {
     }
   }
 
+  /** In a mixed project the framework may be meant for the C files. */
+  private Optional<String> remark(ClangEngine engine, GenerateOptions options) {
+    if (!isCpp()) {
+      return engine.remark(options);
+    }
+    return options
+        .format()
+        .filter(each -> !CppDelivery.supports(each))
+        .map(each -> "%s is C++, so its suite does not use %s".formatted(file(), each.name()));
+  }
+
   /** Empty for a file without functions, such as a table or code that a macro turns off. */
   private Optional<ClangEngine> engine(SourceRequest request) {
     try {
@@ -229,9 +257,10 @@ final class CModule implements Project.Source {
    *     it
    */
   private List<String> functions(
-      SourceModel model, Set<String> preconditions, Map<String, Boolean> headerFunctions) {
+      Program program, Set<String> preconditions, Map<String, Boolean> headerFunctions) {
     List<String> functions = new ArrayList<>();
-    for (FunctionInfo each : model.functions()) {
+    Predicate<FunctionInfo> tested = testedHere(program);
+    for (FunctionInfo each : program.source().functions()) {
       if (!each.defined() || each.fromSystemHeader() || preconditions.contains(each.name())) {
         continue;
       }
@@ -239,8 +268,8 @@ final class CModule implements Project.Source {
       // A #line directive may name a file that does not exist.
       if (file.equals(source.file()) || !Files.exists(layout.root().resolve(file))) {
         functions.add(each.name());
-      } else if (project.isOwnHeader(file) && !isSystemHeader(file)) {
-        String key = file + ":" + each.name();
+      } else if (project.isOwnHeader(file) && !isSystemHeader(file) && tested.test(each)) {
+        String key = file + ":" + program.source().shownName(each.name());
         boolean claimed = project.headerFunctions.add(key);
         headerFunctions.put(key, claimed);
         if (claimed) {
@@ -249,6 +278,18 @@ final class CModule implements Project.Source {
       }
     }
     return functions;
+  }
+
+  /** Which functions of headers this module could test: in C++, not all that it sees. */
+  private Predicate<FunctionInfo> testedHere(Program program) {
+    if (!isCpp()) {
+      return _ -> true;
+    }
+    StaticHelpers helpers = new StaticHelpers(program);
+    return function ->
+        function.helper()
+            ? helpers.isHelper(function.name())
+            : !project.belongsToOther(Path.of(function.where().file()), source.file());
   }
 
   /** Whether {@code -isystem} names its folder; a cross-compiler's headers are all read alike. */

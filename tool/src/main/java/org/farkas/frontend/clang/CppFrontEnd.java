@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,9 +22,13 @@ import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.frontend.clang.driver.ClangTools;
 import org.farkas.frontend.clang.link.ModuleLinker;
 import org.farkas.frontend.clang.link.SettableVariables;
+import org.farkas.frontend.clang.lowering.CppModules;
+import org.farkas.frontend.clang.lowering.Startup;
+import org.farkas.ir.Global;
 import org.farkas.ir.Module;
 import org.farkas.model.Decision;
 import org.farkas.source.CallCounts;
+import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
 import org.jspecify.annotations.NullMarked;
@@ -49,6 +55,7 @@ final class CppFrontEnd {
   Program load(Path file, ClangFlags given, Set<Decision.Kind> onRequest, CallCounts calls)
       throws IOException {
     requireSupported(onRequest, calls);
+    CppModules.refuse(file);
     CheckedSources sources = CheckedSources.of(List.of(file), driver, given, scratch);
     String stem = ClangFrontEnd.stem(file);
     CppSource source =
@@ -59,15 +66,18 @@ final class CppFrontEnd {
     Path bitcode = scratch.resolve(stem + BitcodeFile.CPP_SUFFIX);
     List<String> flags = sources.flags().with(LIBRARY_FLAGS).preprocessed();
     compile(source, instrumented, flags, bitcode);
-    Module module =
+    Module lowered =
         BitcodeReader.link(
                 List.of(bitcode),
                 List.of(source.columns()),
                 ModuleLinker.Inline.NONE,
                 missing -> LibraryBitcode.files(tools, given.original(), missing))
             .module();
+    Startup startup =
+        new Startup(declaring(lowered, source.doubles().variables().keySet()), source.model(file));
+    Module module = startup.module();
     return new Program(
-        settled(source.model(file), module),
+        settled(startup.described(source.model(file)), module),
         file,
         instrumented,
         List.of(),
@@ -78,7 +88,8 @@ final class CppFrontEnd {
         module,
         Stream.concat(sources.notes().stream(), source.notes().stream()).toList(),
         sources.clangRefusal(),
-        HostCopies.NONE);
+        HostCopies.NONE,
+        source.doubles());
   }
 
   private static void requireSupported(Set<Decision.Kind> onRequest, CallCounts calls) {
@@ -98,7 +109,7 @@ final class CppFrontEnd {
     }
   }
 
-  /** An entry that clang refuses, for a private type say, is left out. */
+  /** An entry, call or stub that clang refuses, for a private type say, is left out. */
   private void compile(CppSource source, Path instrumented, List<String> flags, Path bitcode)
       throws IOException {
     while (true) {
@@ -110,7 +121,7 @@ final class CppFrontEnd {
         if (!e.diagnostic().code().equals("compile-error")) {
           throw e;
         }
-        if (!source.dropEntry(e.diagnostic())) {
+        if (!source.dropRefused(driver.errors(instrumented, flags, "FARKAS_BITCODE"))) {
           throw ClangFlags.notForCpp(
               "this C++ code cannot be instrumented: %s: %s"
                   .formatted(e.diagnostic().where(), e.diagnostic().message()),
@@ -118,6 +129,17 @@ final class CppFrontEnd {
         }
       }
     }
+  }
+
+  /** The variables that only got storage have no known initial value. */
+  private static Module declaring(Module module, Set<String> foreign) {
+    LinkedHashMap<String, Global> globals = new LinkedHashMap<>(module.globals());
+    globals.replaceAll(
+        (name, it) ->
+            foreign.contains(name)
+                ? new Global(name, it.sizeBytes(), it.alignBytes(), false, false, Optional.empty())
+                : it);
+    return new Module(module.functions(), globals, module.pointerBytes(), module.littleEndian());
   }
 
   /** Mutable variables that tests cannot set are hidden, so that no proof rests on their values. */
@@ -135,7 +157,10 @@ final class CppFrontEnd {
                     && !each.name().contains("__farkas_"))
         .forEach(each -> hidden.add(each.name()));
     Set<String> files =
-        model.functions().stream().map(each -> each.where().file()).collect(Collectors.toSet());
+        model.functions().stream()
+            .filter(FunctionInfo::defined)
+            .map(each -> each.where().file())
+            .collect(Collectors.toSet());
     Set<String> bodies =
         module.functions().values().stream()
             .filter(each -> !each.declaration() && files.contains(each.where().file()))

@@ -1,5 +1,6 @@
 package org.farkas.app.project.module;
 
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +59,7 @@ public final class ModuleRun {
     this.options = options;
     this.time = time;
     this.verdicts = new ModuleVerdicts(module, searches);
-    for (String name : module.functions) {
+    for (String name : module.functions.stream().filter(module::isCallable).toList()) {
       searches.put(
           name,
           new FunctionSearch(
@@ -161,6 +162,14 @@ public final class ModuleRun {
 
   /** A helper that is proved infeasible from its callers depends on them. */
   private boolean reused(String function) {
+    if (!module.isCallable(function)) {
+      Set<String> callers = module.helpers.callers(function);
+      return searches.values().stream()
+          .filter(
+              each ->
+                  Collections.disjoint(callers, searches.keySet()) || callers.contains(each.name()))
+          .allMatch(each -> each.store().unchanged() && !each.searched());
+    }
     FunctionSearch search = Objects.requireNonNull(searches.get(function));
     boolean provedByCallers =
         search.scopeTargets().stream()

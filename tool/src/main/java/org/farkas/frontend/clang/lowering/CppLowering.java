@@ -1,16 +1,21 @@
 package org.farkas.frontend.clang.lowering;
 
 import static org.bytedeco.llvm.global.LLVM.LLVMAliasGetAliasee;
+import static org.bytedeco.llvm.global.LLVM.LLVMAtomicOrderingNotAtomic;
 import static org.bytedeco.llvm.global.LLVM.LLVMGetCalledValue;
 import static org.bytedeco.llvm.global.LLVM.LLVMGetFirstGlobalAlias;
 import static org.bytedeco.llvm.global.LLVM.LLVMGetNamedFunction;
 import static org.bytedeco.llvm.global.LLVM.LLVMGetNextGlobalAlias;
+import static org.bytedeco.llvm.global.LLVM.LLVMGetNumOperands;
 import static org.bytedeco.llvm.global.LLVM.LLVMGetOperand;
 import static org.bytedeco.llvm.global.LLVM.LLVMIsAFunction;
 import static org.bytedeco.llvm.global.LLVM.LLVMIsDeclaration;
+import static org.bytedeco.llvm.global.LLVM.LLVMLoad;
 import static org.bytedeco.llvm.global.LLVM.LLVMRemoveCallSiteEnumAttribute;
 import static org.bytedeco.llvm.global.LLVM.LLVMRemoveEnumAttributeAtIndex;
 import static org.bytedeco.llvm.global.LLVM.LLVMReplaceAllUsesWith;
+import static org.bytedeco.llvm.global.LLVM.LLVMSetOperand;
+import static org.bytedeco.llvm.global.LLVM.LLVMSetOrdering;
 import static org.farkas.frontend.clang.lowering.ModuleEditor.FUNCTION;
 import static org.farkas.frontend.clang.lowering.ModuleEditor.RUNTIME;
 import static org.farkas.frontend.clang.lowering.ModuleEditor.attribute;
@@ -18,6 +23,7 @@ import static org.farkas.frontend.clang.lowering.ModuleEditor.callsOf;
 import static org.farkas.frontend.clang.lowering.ModuleEditor.chain;
 import static org.farkas.frontend.clang.lowering.ModuleEditor.exists;
 import static org.farkas.frontend.clang.lowering.ModuleEditor.instructions;
+import static org.farkas.frontend.clang.lowering.ModuleEditor.is;
 import static org.farkas.frontend.clang.lowering.ModuleEditor.isCall;
 import static org.farkas.frontend.clang.lowering.ModuleEditor.name;
 import static org.farkas.frontend.clang.lowering.ModuleEditor.replace;
@@ -39,16 +45,44 @@ public final class CppLowering {
   /** A call of a function with this prefix is unsupported; the rest of the name is the reason. */
   public static final String UNSUPPORTED = "__farkas_unsupported:";
 
-  private static final String EXCEPTION =
-      "_ZNSt\\d+(exception|bad_alloc|bad_array_new_length|(logic|runtime|domain|length|range|overflow|underflow)_error|invalid_argument|out_of_range)";
+  /** The standard exceptions that have a message, as parts of symbols. */
+  static final String ERRORS =
+      "St\\d+((logic|runtime|domain|length|range|overflow|underflow)_error|invalid_argument|out_of_range)";
+
+  private static final String WITH_MESSAGE = "_ZNK?" + ERRORS;
+
+  private static final String WITHOUT_MESSAGE =
+      "_ZNSt\\d+(exception|bad_alloc|bad_array_new_length|bad_cast)";
 
   /** The models that stand for several symbols. */
   private static final Map<Pattern, String> SHARED =
       Map.of(
-          Pattern.compile(EXCEPTION + "D[12]Ev|_ZNSaIcE[CD][12]Ev"), "nothing",
-          Pattern.compile("_ZNSaIcEC[12]ERKS_"), "copy_nothing",
-          Pattern.compile(EXCEPTION + "C[12]E(PKc|RKNSt7__cxx1112basic_string.*|[RO]K?S_)"),
-              "exception");
+          Pattern.compile(
+              "(%s|%s)D[12]Ev|_ZN(SaIcE|St8ios_base4Init)[CD][12]Ev"
+                  .formatted(WITH_MESSAGE, WITHOUT_MESSAGE)),
+          "nothing",
+          Pattern.compile("_ZNSaIcEC[12]ERKS_"),
+          "copy_nothing",
+          Pattern.compile(WITH_MESSAGE + "C[12]EPKc"),
+          "error_of_text",
+          Pattern.compile(WITH_MESSAGE + "C[12]ERKNSt7__cxx1112basic_string.*"),
+          "error_of_string",
+          Pattern.compile(WITH_MESSAGE + "C[12]E[RO]K?S_"),
+          "error_of_error",
+          Pattern.compile(WITH_MESSAGE + "4whatEv"),
+          "message",
+          Pattern.compile("_ZSt18_Rb_tree_increment.*"),
+          "next_node",
+          Pattern.compile("_ZSt18_Rb_tree_decrement.*"),
+          "previous_node",
+          Pattern.compile("_ZSt29_Rb_tree_insert_and_rebalance.*"),
+          "insert_node",
+          Pattern.compile("_ZSt28_Rb_tree_rebalance_for_erase.*"),
+          "erase_node");
+
+  /** It orders pointers into different objects, which its model avoids. */
+  private static final String STRING_OVERLAP =
+      "_ZNKSt7__cxx1112basic_stringIcSt11char_traitsIcESaIcEE11_M_disjunctEPKc";
 
   /** The insertion operators of {@code std::ostream}, which return their stream. */
   private static final Pattern OUTPUT =
@@ -71,6 +105,10 @@ public final class CppLowering {
       CppLowering lowering = new CppLowering(editor);
       lowering.resolveAliases();
       editor.functions().forEach(lowering::bind);
+      lowering.keepLiteralMessages();
+      UnsupportedFeatures.mark(editor);
+      new DynamicCasts(editor).lower();
+      new StartupLists(editor).add();
       new Unwinding(editor).lower();
       editor.functions().forEach(lowering::simplify);
       new Unknowns(editor).mark();
@@ -86,8 +124,26 @@ public final class CppLowering {
     }
   }
 
+  /** The message of an exception needs no copy if it is a literal. */
+  private void keepLiteralMessages() {
+    for (LLVMValueRef call :
+        callsOf(LLVMGetNamedFunction(editor.module, RUNTIME + "error_of_text"))) {
+      if (name(LLVMGetOperand(call, 1)).startsWith(".str")) {
+        LLVMSetOperand(
+            call,
+            LLVMGetNumOperands(call) - 1,
+            LLVMGetNamedFunction(editor.module, RUNTIME + "error_of_literal"));
+      }
+    }
+  }
+
   private void bind(LLVMValueRef function) {
     String name = name(function);
+    if (name.equals(STRING_OVERLAP)) {
+      LLVMReplaceAllUsesWith(
+          function, LLVMGetNamedFunction(editor.module, RUNTIME + "outside_string"));
+      return;
+    }
     String modelName =
         SHARED.entrySet().stream()
             .filter(each -> each.getKey().matcher(name).matches())
@@ -110,10 +166,14 @@ public final class CppLowering {
     }
     LLVMRemoveEnumAttributeAtIndex(function, FUNCTION, attribute("noreturn"));
     RESULT_PROMISES.forEach(each -> LLVMRemoveEnumAttributeAtIndex(function, 0, attribute(each)));
-    for (LLVMValueRef call : instructions(function)) {
-      if (isCall(call) && !isModelled(LLVMGetCalledValue(call))) {
-        LLVMRemoveCallSiteEnumAttribute(call, FUNCTION, attribute("noreturn"));
-        RESULT_PROMISES.forEach(each -> LLVMRemoveCallSiteEnumAttribute(call, 0, attribute(each)));
+    for (LLVMValueRef instruction : instructions(function)) {
+      if (is(instruction, LLVMLoad) && name(LLVMGetOperand(instruction, 0)).startsWith("_ZGV")) {
+        LLVMSetOrdering(instruction, LLVMAtomicOrderingNotAtomic); // the guard of a static local
+      }
+      if (isCall(instruction) && !isModelled(LLVMGetCalledValue(instruction))) {
+        LLVMRemoveCallSiteEnumAttribute(instruction, FUNCTION, attribute("noreturn"));
+        RESULT_PROMISES.forEach(
+            each -> LLVMRemoveCallSiteEnumAttribute(instruction, 0, attribute(each)));
       }
     }
   }
