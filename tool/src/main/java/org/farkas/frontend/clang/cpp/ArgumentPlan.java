@@ -101,10 +101,7 @@ final class ArgumentPlan {
           List<CppArgument> all = new ArrayList<>();
           for (CXType type : CppTypes.parameters(CppTypes.of(function.cursor()))) {
             Optional<CppArgument> next =
-                of(
-                    CppTypes.within(owner, type),
-                    parameterName(function.cursor(), all.size()),
-                    place);
+                member(owner, type, parameterName(function.cursor(), all.size()), place);
             if (next.isEmpty()) {
               return Optional.of(all).filter(_ -> hasDefault(function, all.size()));
             }
@@ -112,6 +109,19 @@ final class ArgumentPlan {
           }
           return Optional.of(all);
         });
+  }
+
+  /** An argument whose type may depend on the parameters of its class's template. */
+  private Optional<CppArgument> member(CXType owner, CXType type, String name, Place place) {
+    if (type.kind() == CXType_Pointer && CppTypes.isDependent(type)) {
+      CXType pointee = CppTypes.within(owner, clang_getPointeeType(type));
+      return file.types()
+          .read(pointee)
+          .filter(each -> !(each instanceof CType.Array))
+          .map(_ -> signature.value(place.prefix() + name, file.types().pointerTo(pointee)))
+          .map(index -> new CppArgument.Value(index, CppNames.of(pointee) + " *"));
+    }
+    return of(CppTypes.within(owner, type), name, place);
   }
 
   private static boolean hasDefault(AstNode function, int index) {
@@ -122,6 +132,9 @@ final class ArgumentPlan {
 
   /** Empty if the type is not supported. */
   Optional<CppArgument> of(CXType type, String name, Place place) {
+    if (CppTypes.isDependent(type)) {
+      return Optional.empty();
+    }
     return signature.attempt(
         () ->
             plain(type, place.prefix() + name)

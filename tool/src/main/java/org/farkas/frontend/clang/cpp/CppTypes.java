@@ -80,6 +80,10 @@ final class CppTypes {
         : member;
   }
 
+  static boolean isDependent(CXType type) {
+    return CppNames.of(type).contains("-parameter-");
+  }
+
   /** The length of a {@code std::array}, or of a {@code std::span} that has a fixed one. */
   static Optional<Integer> extent(CXType type) {
     Matcher number = LAST_NUMBER.matcher(CppNames.unqualified(type));

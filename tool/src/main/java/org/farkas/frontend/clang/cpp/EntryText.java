@@ -1,6 +1,7 @@
 package org.farkas.frontend.clang.cpp;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -33,6 +34,9 @@ final class EntryText {
   private final CType.Record outcome;
   private final StringBuilder out = new StringBuilder();
 
+  /** The suffix of the last marker. */
+  private String current = "";
+
   private EntryText(FunctionInfo function, CppEntry entry) {
     this.function = function;
     this.entry = entry;
@@ -49,6 +53,7 @@ final class EntryText {
   }
 
   private void mark(String suffix) {
+    current = suffix;
     line("# 1 \"%s%s%s\"", MARKER, function.name(), suffix);
   }
 
@@ -68,7 +73,7 @@ final class EntryText {
     line(" };\n%s __asm__(\"%s\");\n__attribute__((used)) %s {", head, function.name(), head);
     line("%s __farkas_out = {}; __farkas_cxx_start();", outcome.spelling());
     line("#ifdef __cpp_exceptions\ntry\n#endif\n{");
-    entry.instances().forEach(this::declare);
+    entry.unit().inOrder().forEach(each -> declare(each, ""));
     buildArguments(entry.unit());
     unit();
     line("}\n#ifdef __cpp_exceptions");
@@ -78,6 +83,36 @@ final class EntryText {
     }
     line("catch (...) { __farkas_out.thrown = %d; }\n#endif\nreturn __farkas_out; }", number);
     return out.toString();
+  }
+
+  /**
+   * Declares the objects of an argument, each after those that it needs.
+   *
+   * @param call the marker's suffix for the call that an error would cost
+   */
+  private void declare(CppArgument argument, String call) {
+    if (argument instanceof CppArgument.Elements list) {
+      list.elements().forEach(each -> declare(each, call));
+    } else if (argument instanceof Instance object) {
+      for (Recipe recipe : object.recipes()) {
+        Step construction = recipe.construction();
+        declare(
+            construction, construction.choices().size() > 1 ? Optional.empty() : Optional.of(call));
+        recipe.preparation().forEach(step -> declare(step, Optional.empty()));
+      }
+      mark(call);
+      declare(object);
+      mark("");
+    }
+  }
+
+  /** The same for a step, whose calls can be omitted singly unless they belong to an outer one. */
+  private void declare(Step step, Optional<String> outer) {
+    for (CppCall each : step.choices()) {
+      if (!entry.omitted().contains(each.id())) {
+        each.inOrder().forEach(argument -> declare(argument, outer.orElse("/" + each.id())));
+      }
+    }
   }
 
   private void declare(Instance object) {
@@ -259,9 +294,10 @@ final class EntryText {
               : required && i == 0 ? "default:" : "case %d:".formatted(i + 1);
       line(step.selector() < 0 ? "{" : label + " {");
       if (!entry.omitted().contains(call.id())) {
-        mark(required && step.choices().size() == 1 ? "" : "/" + call.id());
+        String outer = current;
+        mark(required && step.choices().size() == 1 ? outer : "/" + call.id());
         writer.accept(call);
-        mark("");
+        mark(outer);
       } else if (required) {
         bound("true", "a constructor that tests cannot call", "nullptr");
       }
@@ -288,7 +324,7 @@ final class EntryText {
         new ContentHash().add(reason).toString().substring(0, 16),
         quoted(reason),
         object);
-    mark("");
+    mark(current);
   }
 
   static String quoted(String text) {
