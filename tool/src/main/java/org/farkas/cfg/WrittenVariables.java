@@ -40,6 +40,13 @@ public record WrittenVariables(Set<String> names) {
     return names;
   }
 
+  /** The variables that the supported instructions may write. No proof may rest on this. */
+  public static Set<String> visibly(Module module) {
+    Set<String> names = new LinkedHashSet<>();
+    module.functions().values().forEach(function -> addFrom(function, true, names));
+    return names;
+  }
+
   private static Set<String> used(Module module, boolean byStores) {
     Set<String> names = new LinkedHashSet<>();
     if (byStores

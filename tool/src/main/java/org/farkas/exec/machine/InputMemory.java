@@ -317,7 +317,7 @@ final class InputMemory {
       values.put(variable, constant.bigValue());
       state.assume(
           x.terms.eq(variable, constant),
-          new Assumption(Assumption.Kind.INITIAL_STATE, cell.path(), ONE_CALL, false));
+          new Assumption(Assumption.Kind.INITIAL_STATE, cell.path(), oneCall(), false));
     }
     for (PointerSlot slot : object.slots()) {
       fixInitialPointer(state, object, memory, slot, before);
@@ -335,7 +335,7 @@ final class InputMemory {
     Term asInitialised = x.terms.eq(selector, x.terms.constant(8, 0));
     List<ChoicePointer.Option> options = new ArrayList<>();
     options.add(new ChoicePointer.Option(asInitialised, value.bits, value.reference));
-    Assumption first = new Assumption(Assumption.Kind.INITIAL_STATE, slot.path(), ONE_CALL, false);
+    Assumption first = new Assumption(Assumption.Kind.INITIAL_STATE, slot.path(), oneCall(), false);
     options.add(new ChoicePointer.Option(x.terms.not(asInitialised), 0, x.program.beyond(first)));
     x.access.store(
         state.memory(), memory, offset, x.program.pointerBits(), 0, new ChoicePointer(options));
@@ -369,5 +369,10 @@ final class InputMemory {
           value.bits,
           value.reference);
     }
+  }
+
+  /** C++ has no option for more calls. */
+  private String oneCall() {
+    return x.program.source().isCpp() ? "one call, starting as initialised" : ONE_CALL;
   }
 }

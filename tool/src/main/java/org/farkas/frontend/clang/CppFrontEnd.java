@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.DiagnosticException;
+import org.farkas.cfg.WrittenVariables;
 import org.farkas.exec.library.LibraryModels;
 import org.farkas.frontend.clang.bitcode.BitcodeFile;
 import org.farkas.frontend.clang.bitcode.BitcodeReader;
@@ -27,6 +28,7 @@ import org.farkas.frontend.clang.lowering.Startup;
 import org.farkas.ir.Global;
 import org.farkas.ir.Module;
 import org.farkas.model.Decision;
+import org.farkas.source.CType;
 import org.farkas.source.CallCounts;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
@@ -144,8 +146,15 @@ final class CppFrontEnd {
 
   /** Mutable variables that tests cannot set are hidden, so that no proof rests on their values. */
   private static SourceModel settled(SourceModel model, Module module) {
+    Set<String> written = WrittenVariables.visibly(module);
+    // A static table that nothing writes keeps its initial value.
     List<VariableInfo> inputs =
         model.variables().stream()
+            .filter(
+                each ->
+                    !each.fileLocal()
+                        || !(each.type() instanceof CType.Array)
+                        || written.contains(each.irName()))
             .filter(each -> module.globals().containsKey(each.irName()))
             .toList();
     Set<String> hidden = new LinkedHashSet<>();

@@ -110,7 +110,10 @@ public final class ProofObstacles {
         result.add(
             initialState(
                 name,
-                "a variable of another file or an unnamed object, so it keeps its initial value",
+                task.source().isCpp()
+                    ? "tests do not set it, so it keeps its initial value"
+                    : "a variable of another file or an unnamed object, so it keeps its initial"
+                          + " value",
                 SourceSpan.UNKNOWN));
       }
     }

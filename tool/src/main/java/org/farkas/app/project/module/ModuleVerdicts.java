@@ -94,6 +94,13 @@ final class ModuleVerdicts {
         .orElse(new Verdict.Open(unsearched(target.function()), SourceSpan.UNKNOWN));
   }
 
+  private boolean areCallersSearched(String function) {
+    return module.helpers.callers(function).stream()
+        .allMatch(
+            each ->
+                Optional.ofNullable(searches.get(each)).filter(FunctionSearch::untried).isEmpty());
+  }
+
   private OpenReason unsearched(String function) {
     return module
         .engine
@@ -101,11 +108,16 @@ final class ModuleVerdicts {
         .function(function)
         .orElseThrow()
         .cpp()
-        .filter(each -> each.entry().isEmpty() && !module.helpers.isHelper(function))
+        .filter(
+            each ->
+                each.entry().isEmpty()
+                    && (!module.helpers.isHelper(function) || areCallersSearched(function)))
         .<OpenReason>map(
             each ->
                 new OpenReason.Unsupported(
-                    each.helper() ? "no unit of this file calls it" : each.obstacle()))
+                    each.helper()
+                        ? "no unit of this file reaches it, and it is no unit itself"
+                        : each.obstacle()))
         .orElse(new OpenReason.OutOfBudget("no time was left for its function"));
   }
 

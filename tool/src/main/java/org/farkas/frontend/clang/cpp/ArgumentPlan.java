@@ -145,6 +145,9 @@ final class ArgumentPlan {
 
   private Optional<CppArgument> plain(CXType type, String name) {
     CXType value = CppTypes.referred(type);
+    if (type.kind() == CXType_LValueReference && file.classes().mayBeCastDown(value)) {
+      return Optional.empty();
+    }
     if (type.kind() == CXType_LValueReference
         && file.types().read(value).orElse(null) instanceof CType.Array array
         && array.count() > 1

@@ -2,6 +2,7 @@ package org.farkas.frontend.clang.cpp;
 
 import static org.bytedeco.llvm.global.clang.CXAvailability_NotAvailable;
 import static org.bytedeco.llvm.global.clang.CXCursor_CXXBaseSpecifier;
+import static org.bytedeco.llvm.global.clang.CXCursor_CXXFinalAttr;
 import static org.bytedeco.llvm.global.clang.CXCursor_CXXMethod;
 import static org.bytedeco.llvm.global.clang.CXCursor_CXXThisExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_CompoundStmt;
@@ -54,6 +55,7 @@ import org.jspecify.annotations.NullMarked;
 final class CppClasses {
   private final PlainTypes types;
   private final List<AstNode> defined;
+  private final boolean casts;
   private final Map<String, List<AstNode>> members = new HashMap<>();
   private final Map<String, List<AstNode>> visible = new HashMap<>();
   private final Map<String, List<AstNode>> derived = new HashMap<>();
@@ -62,8 +64,10 @@ final class CppClasses {
    * Starts with nothing read.
    *
    * @param defined the classes that the user's text defines
+   * @param casts whether the file asks for the classes of objects
    */
-  CppClasses(PlainTypes types, List<AstNode> defined) {
+  CppClasses(PlainTypes types, List<AstNode> defined, boolean casts) {
+    this.casts = casts;
     this.types = types;
     this.defined = defined;
   }
@@ -221,6 +225,38 @@ final class CppClasses {
                     own(each, CXCursor_CXXMethod).stream(),
                     own(each, CXCursor_Destructor).stream()))
         .anyMatch(each -> clang_CXXMethod_isVirtual(each.cursor()) != 0);
+  }
+
+  /**
+   * Whether no class that the file does not know could act otherwise in its place. The fake of an
+   * interface stands for all its implementations.
+   */
+  boolean isClosed(CXType type) {
+    if (!own(type, CXCursor_CXXFinalAttr).isEmpty()) {
+      return true;
+    }
+    long virtual =
+        hierarchy(type).stream()
+            .flatMap(
+                each ->
+                    Stream.concat(
+                        own(each, CXCursor_CXXMethod).stream(),
+                        own(each, CXCursor_ConversionFunction).stream()))
+            .filter(
+                each ->
+                    clang_CXXMethod_isVirtual(each.cursor()) != 0
+                        && clang_CXXMethod_isPureVirtual(each.cursor()) == 0)
+            .count();
+    return virtual == 0 && !(casts && (isPolymorphic(type) || hasDerived(type)));
+  }
+
+  /** Whether the file casts objects, and derives a class from this one. */
+  boolean mayBeCastDown(CXType type) {
+    return casts && type.kind() == CXType_Record && hasDerived(type);
+  }
+
+  private boolean hasDerived(CXType type) {
+    return !derived(type).isEmpty();
   }
 
   /** The pure virtual methods that no class of its hierarchy overrides. */

@@ -100,21 +100,26 @@ public final class CppSource {
     finder =
         DecisionFinder.ofCpp(original, DIGIT_SEPARATOR.matcher(text).replaceAll("0"), onRequest);
     MemberUses uses = new MemberUses();
+    OutsideEffects seen = new OutsideEffects();
     finder.observe(
         node -> {
           thrown.look(node);
           uses.look(node);
+          seen.look(node);
         });
     Map<String, AstNode> named = new LinkedHashMap<>();
     for (AstNode node : declarations.definitions()) {
       String name = declarations.entryName(node);
       named.put(name, node);
       uses.enter(node);
+      seen.enter(node);
       finder.function(name, node);
     }
     finder.finish();
-    CppClasses classes = new CppClasses(types, declarations.classes());
-    StubPlan plan = new StubPlan(types, classes, text, uses.usedAnywhere(), thrown.caught());
+    CppClasses classes = new CppClasses(types, declarations.classes(), seen.seesClasses());
+    StubPlan plan =
+        new StubPlan(
+            types, classes, text, uses.usedAnywhere(), thrown.caught(), seen.seesUnwinding());
     declarations.undefined().forEach(plan::declared);
     CppFile file = new CppFile(declarations, types, classes, uses, plan);
     functions = new ArrayList<>();

@@ -34,6 +34,8 @@ final class ObjectPlan {
   private static final String OVERLAPPING =
       "an object of type %s that is null, or overlaps another input";
 
+  private static final String DERIVED = "an object of another class that is derived from %s";
+
   private final CppFile file;
   private final CppClasses classes;
   private final EntrySignature signature;
@@ -65,7 +67,11 @@ final class ObjectPlan {
                         id,
                         type,
                         recipe,
-                        classes.isStateless(type) && isDirect(recipe) ? "" : LONGER_HISTORY));
+                        !classes.isStateless(type) || !isDirect(recipe)
+                            ? LONGER_HISTORY
+                            : classes.isClosed(type)
+                                ? ""
+                                : DERIVED.formatted(CppNames.unqualified(type))));
     planned.add(CppNames.unqualified(type));
     return receiver.map(CppArgument.class::cast);
   }
@@ -129,7 +135,8 @@ final class ObjectPlan {
     }
     int id = signature.id();
     List<CXType> candidates = new ArrayList<>(List.of(type));
-    if ((owned || parameter.kind() != CXType_Record) && classes.isPolymorphic(type)) {
+    boolean copied = !owned && parameter.kind() == CXType_Record;
+    if (!copied && (classes.isPolymorphic(type) || classes.mayBeCastDown(type))) {
       candidates.addAll(classes.derived(type));
     }
     List<Recipe> found = new ArrayList<>();
@@ -152,6 +159,7 @@ final class ObjectPlan {
             owned || found.isEmpty() || isTested(parameter, place));
     boolean complete =
         planned.add(typeName)
+            && (copied || classes.isClosed(type))
             && found.size() == candidates.size()
             && found.stream().allMatch(ObjectPlan::isDirect)
             && candidates.stream()
@@ -189,7 +197,10 @@ final class ObjectPlan {
         CppClasses.isUsers(type)
             && file.types().read(type).isEmpty()
             && !(classes.isStateless(type) && found.size() == 1);
-    return histories ? LONGER_HISTORY : OVERLAPPING.formatted(name);
+    if (classes.isClosed(type)) {
+      return histories ? LONGER_HISTORY : OVERLAPPING.formatted(name);
+    }
+    return DERIVED.formatted(name) + (classes.isStateless(type) ? "" : ", or " + LONGER_HISTORY);
   }
 
   private Optional<Recipe> recipe(CXType type, int id, String name, Place place) {

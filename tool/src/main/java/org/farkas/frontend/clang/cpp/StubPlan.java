@@ -58,6 +58,7 @@ final class StubPlan {
   private final String text;
   private final Set<String> usedFields;
   private final Optional<List<String>> caught;
+  private final boolean guarded;
   private final Map<String, Integer> mentions = new HashMap<>();
   private final Set<String> names = new HashSet<>();
   private final Map<String, String> fakes = new HashMap<>();
@@ -78,13 +79,16 @@ final class StubPlan {
    * @param text the preprocessed file
    * @param usedFields the names of the data members that the file's functions mention
    * @param caught expressions that the file's handlers catch; empty if it has no handler
+   * @param guarded whether an exception would run a destructor of the file
    */
   StubPlan(
       PlainTypes types,
       CppClasses classes,
       String text,
       Set<String> usedFields,
-      Optional<List<String>> caught) {
+      Optional<List<String>> caught,
+      boolean guarded) {
+    this.guarded = guarded;
     this.types = types;
     this.classes = classes;
     this.text = text;
@@ -207,6 +211,7 @@ final class StubPlan {
             throwing ? caught.orElseThrow() : List.of(),
             incomplete
                 || throwing
+                || (guarded && !isNoexcept(shape) && !isOfC(shape))
                 || !outcome.complete()
                 || (owner.isEmpty() && changesObject(shape)));
     stubs.put(
@@ -357,6 +362,14 @@ final class StubPlan {
             .filter(each -> clang_isAttribute(each.kind()) != 0)
             .filter(each -> each.start() < each.end() && each.end() <= text.length())
             .anyMatch(each -> NO_RETURN.matcher(text.substring(each.start(), each.end())).find());
+  }
+
+  private static boolean isOfC(Shape shape) {
+    return shape
+        .declaration()
+        .map(CppDeclarations::symbol)
+        .filter(name -> !name.isEmpty() && !name.startsWith("_Z"))
+        .isPresent();
   }
 
   private static boolean isNoexcept(Shape shape) {

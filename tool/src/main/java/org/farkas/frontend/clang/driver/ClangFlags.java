@@ -207,7 +207,9 @@ public record ClangFlags(
   }
 
   private static DiagnosticException cPlusPlus() {
-    return notForCpp("C++ flags for a C file are not supported", "name the file *.cpp");
+    return notForCpp(
+        "C++ flags for a C file are not supported",
+        "name the file *.cpp; for a header, test a .cpp file that includes it");
   }
 
   /** The refusal of something that works for C only. */

@@ -42,6 +42,10 @@ void FARKAS_ALLOCATION(_ZdaPv)(void *block) { __builtin_free(block); }
 void FARKAS_ALLOCATION(_ZdlPvm)(void *block, __SIZE_TYPE__) { __builtin_free(block); }
 void FARKAS_ALLOCATION(_ZdaPvm)(void *block, __SIZE_TYPE__) { __builtin_free(block); }
 
+#if defined(FARKAS_BITCODE) && defined(_SYS_SINGLE_THREADED_H)
+/* std::shared_ptr asks whether it must count atomically. */
+char __libc_single_threaded = 1;
+#endif
 #ifndef FARKAS_BITCODE
 static void __farkas_cxx_start() {}
 #else
