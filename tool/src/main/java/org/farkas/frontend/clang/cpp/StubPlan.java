@@ -7,7 +7,6 @@ import static org.bytedeco.llvm.global.clang.CXCursor_ExceptionSpecificationKind
 import static org.bytedeco.llvm.global.clang.CXCursor_ExceptionSpecificationKind_DynamicNone;
 import static org.bytedeco.llvm.global.clang.CXCursor_FieldDecl;
 import static org.bytedeco.llvm.global.clang.CXType_Record;
-import static org.bytedeco.llvm.global.clang.CXType_Void;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isConst;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isStatic;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isVirtual;
@@ -51,7 +50,6 @@ import org.jspecify.annotations.NullMarked;
 final class StubPlan {
   private static final Pattern IDENTIFIER = Pattern.compile("[A-Za-z_]\\w*");
   private static final Pattern NO_RETURN = Pattern.compile("(?i)noreturn");
-  private static final String SKIPPED = "@; ";
 
   private final PlainTypes types;
   private final CppClasses classes;
@@ -67,7 +65,7 @@ final class StubPlan {
   private final Map<CppStub, FunctionInfo> stubs = new LinkedHashMap<>();
 
   /** A function as far as a stub depends on it; a callback has no declaration. */
-  private record Shape(String name, CXType type, Optional<AstNode> declaration) {
+  record Shape(String name, CXType type, Optional<AstNode> declaration) {
     boolean is(int kind) {
       return declaration.filter(each -> each.kind() == kind).isPresent();
     }
@@ -195,7 +193,7 @@ final class StubPlan {
       incomplete |= !pass(shape, i, passed, parameters) && !isInert(declared.get(i));
     }
     CXType result = clang_getResultType(shape.type());
-    Outcome outcome = outcome(shape, result);
+    StubResults.Outcome outcome = new StubResults(types).outcome(shape, result);
     boolean returns = !neverReturns(shape);
     boolean throwing = caught.isPresent() && !isNoexcept(shape);
     CppStub stub =
@@ -207,7 +205,7 @@ final class StubPlan {
             declared.size(),
             passed,
             outcome.spelling(),
-            returns ? outcome.ending() : SKIPPED + "farkas_exit(0);",
+            returns ? outcome.ending() : StubResults.SKIPPED + "farkas_exit(0);",
             throwing ? caught.orElseThrow() : List.of(),
             incomplete
                 || throwing
@@ -229,7 +227,7 @@ final class StubPlan {
     return stub;
   }
 
-  private static boolean isResult(CType type) {
+  static boolean isResult(CType type) {
     return !(type instanceof CType.Array);
   }
 
@@ -293,66 +291,6 @@ final class StubPlan {
                 classes.showsState(owner, usedFields)
                     || (classes.isPolymorphic(owner) && !shape.is(CXCursor_Destructor)))
         .isPresent();
-  }
-
-  /**
-   * How a stub gets its result.
-   *
-   * @param type that the stub of C returns
-   * @param spelling of that in C++
-   * @param complete whether it can yield every value of the declared type
-   */
-  private record Outcome(CType type, String spelling, String ending, boolean complete) {}
-
-  private Outcome outcome(Shape shape, CXType result) {
-    CXType referred = CppTypes.referred(result);
-    String type = CppNames.unqualified(referred);
-    boolean reference = CppTypes.isReference(result);
-    Optional<CType> plain = types.read(referred).filter(StubPlan::isResult);
-    if (plain.isPresent()) {
-      String kept = "static %s result; result = @; return result;".formatted(type);
-      return new Outcome(plain.get(), type, reference ? kept : "return @;", !reference);
-    }
-    if (type.equals("std::basic_string<char>") && !reference) {
-      String ending = "const char *text = @; return text ? text : \"\";";
-      return new Outcome(types.characters(), "const char *", ending, false);
-    }
-    Optional<CType> inner =
-        CppTypes.template(result).equals("std::optional")
-            ? types.read(CppTypes.argument(result, 0))
-            : Optional.empty();
-    if (inner.isPresent()) {
-      String name = "farkas_optional<%s>".formatted(CppNames.of(CppTypes.argument(result, 0)));
-      String ending = "auto result = @; if (!result.present) return {}; return result.value;";
-      return new Outcome(optional(name, inner.get()), name, ending, true);
-    }
-    boolean none = result.kind() == CXType_Void;
-    String ending = none ? "@;" : SKIPPED + (reference ? referring(shape, type) : "return {};");
-    return new Outcome(new CType.Void(), "void", ending, none);
-  }
-
-  private static CType optional(String name, CType value) {
-    CType.Record record = new CType.Record(name, false);
-    int offset = value.alignBytes();
-    record.complete(
-        offset + value.sizeBytes(),
-        offset,
-        List.of(
-            new CType.Field("present", ResultViews.BOOL, 0, -1),
-            new CType.Field("value", value, (long) offset * Byte.SIZE, -1)));
-    return record;
-  }
-
-  /** Returns a reference to an object of a class. */
-  private static String referring(Shape shape, String type) {
-    boolean own =
-        shape
-            .declaration()
-            .filter(each -> clang_CXXMethod_isStatic(each.cursor()) == 0)
-            .map(each -> CppNames.of(CppTypes.of(clang_getCursorSemanticParent(each.cursor()))))
-            .filter(type::equals)
-            .isPresent();
-    return own ? "return *this;" : "static %s result{}; return result;".formatted(type);
   }
 
   private boolean neverReturns(Shape shape) {
