@@ -243,7 +243,8 @@ class RegistersTest extends CommandLineFixture {
 
   @Test
   void aParameterThatIsFollowedIsTheAddressOfRegisters() throws IOException {
-    assertThat(resultOf("send", BASE)).containsExactly("compared", "finding");
+    assertThat(resultOf("send", BASE)).containsExactly("compared");
+    assertThat(result("send").toString()).contains("must be the address of device registers");
     assertThat(suite("send")).contains("farkas_map(0x40000000, ", "(0x40000000");
     assertThat(resultOf("pair", BASE)).contains("MMIO32(from + 0x10) != value true open");
   }
