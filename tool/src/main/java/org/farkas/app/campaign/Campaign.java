@@ -167,7 +167,7 @@ public final class Campaign implements Cluster {
               case "ready" ->
                   started == 0 && !spark.local()
                       ? "waiting for an executor; a worker needs free cores and"
-                            + " spark.executor.memory"
+                          + " spark.executor.memory"
                       : status;
               default -> handle(name, event).orElse(status);
             };

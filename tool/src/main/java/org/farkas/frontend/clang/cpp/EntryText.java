@@ -4,7 +4,6 @@ import static org.farkas.frontend.clang.cpp.EntryExpressions.parameter;
 import static org.farkas.frontend.clang.cpp.EntryExpressions.pointer;
 import static org.farkas.frontend.clang.cpp.EntryExpressions.slot;
 import static org.farkas.frontend.clang.cpp.EntryExpressions.text;
-import static org.farkas.frontend.clang.cpp.EntryExpressions.values;
 
 import java.util.List;
 import java.util.Optional;
@@ -273,7 +272,7 @@ final class EntryText {
 
   private void construct(Instance object, Recipe recipe, CppCall call, String self) {
     line("__farkas_out.step = %d;", call.id());
-    String created = recipe.type() + call.initialiser(values(call));
+    String created = recipe.type() + call.initialiser(EntryExpressions.values(call));
     if (!object.passing().owner().isEmpty()) {
       line("__farkas_owner%d.reset(%s = new %s);", object.id(), self, created);
     } else if (call.form() == CppCall.Form.ACCESSOR) {
