@@ -113,7 +113,7 @@ public final class ProofObstacles {
                 task.source().isCpp()
                     ? "tests do not set it, so it keeps its initial value"
                     : "a variable of another file or an unnamed object, so it keeps its initial"
-                          + " value",
+                        + " value",
                 SourceSpan.UNKNOWN));
       }
     }
