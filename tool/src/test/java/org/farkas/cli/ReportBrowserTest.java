@@ -6,6 +6,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,9 @@ import org.openqa.selenium.logging.LogType;
 
 /** The HTML report in headless Chromium. One test, because the browser takes seconds to start. */
 class ReportBrowserTest extends ReportFixture {
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final int NAVIGATION_ATTEMPTS = 3;
+
   private ChromeDriver browser;
 
   @BeforeEach
@@ -36,6 +40,7 @@ class ReportBrowserTest extends ReportFixture {
         "--headless",
         "--no-sandbox",
         "--disable-gpu",
+        "--disable-component-update",
         "--disable-dev-shm-usage",
         "--window-size=1400,900",
         "--host-resolver-rules=MAP * ~NOTFOUND");
@@ -45,6 +50,8 @@ class ReportBrowserTest extends ReportFixture {
                 .usingDriverExecutable(new File("/usr/bin/chromedriver"))
                 .build(),
             options);
+    // The driver may answer before a page is there; a search for elements then waits for it.
+    browser.manage().timeouts().implicitlyWait(PATIENCE);
   }
 
   @AfterEach
@@ -56,10 +63,11 @@ class ReportBrowserTest extends ReportFixture {
   void aReaderCanFollowEveryVerdictToItsEvidence() throws IOException {
     generateSample("--", "-DLIMIT=4");
     assertThat(farkas("report", output().toString())).as(said()).isZero();
-    browser.get(report("index.html").toUri().toString());
+    open(report("index.html"));
 
     projectPageHasTotalsAndSorts();
     browser.findElement(By.linkText("gate.c")).click();
+    awaitScript("source");
     sourceStaysText();
     aClickShowsTheDecision();
     theKeyboardReachesEveryGap();
@@ -91,7 +99,7 @@ class ReportBrowserTest extends ReportFixture {
 
   private void aClickShowsTheDecision() {
     assertThat(texts("aside > section[id]:not(#overview)")).allMatch(String::isEmpty);
-    one("#L4 .mark.infeasible").click();
+    click("#L4 .mark.infeasible");
     assertThat(texts(":target .truth tbody tr"))
         .satisfiesExactly(
             row -> assertThat(row).startsWith("1 T T - true ✓ covered T"),
@@ -126,7 +134,7 @@ class ReportBrowserTest extends ReportFixture {
   }
 
   private void theGraphShowsVerdictsWithoutColour() {
-    one("#L11 .mark.graph").click();
+    click("#L11 .mark.graph");
     assertThat(texts(":target svg .caption"))
         .containsExactlyInAnyOrder("✗ true", "✓ false", "§ true", "✓ false");
     assertThat(texts(":target svg .block.open text"))
@@ -167,7 +175,7 @@ class ReportBrowserTest extends ReportFixture {
         List.of(
             hash, "-DLIMIT=4", "--criterion mcdc", "Farkas " + Version.text(), "confirmed by z3");
     assertThat(one("body").getText()).contains(evidence).contains("--calls N", "test_gate_");
-    browser.get(report("index.html").toUri().toString());
+    open(report("index.html"));
     assertThat(one("body").getText()).contains(evidence);
   }
 
@@ -186,10 +194,11 @@ class ReportBrowserTest extends ReportFixture {
     Files.writeString(large.resolve("result.json"), "{\"format\": 1, \"items\": [" + items + "]}");
     assertThat(farkas("report", large.toString())).as(said()).isZero();
     emulate("screen", "light");
-    browser.get(large.resolve("report/index.html").toUri().toString());
+    open(large.resolve("report/index.html"));
     assertThat(one("#gaps ~ div tr:nth-child(51)").getCssValue("display")).isEqualTo("none");
     one("#gaps + input").sendKeys("why 700.");
     one("#gaps ~ div tbody tr:not([hidden]) a").click();
+    awaitScript("source");
     assertThat(one(":target h2").getText()).isEqualTo("</noscript><b>700");
     assertThat(browser.findElements(By.cssSelector(".gap"))).hasSize(1);
     browser.executeScript("dispatchEvent(new Event('beforeprint'))");
@@ -197,9 +206,36 @@ class ReportBrowserTest extends ReportFixture {
         .isEqualTo(1_001L);
   }
 
-  /** Waits for the next frame, because the page reacts to a new address after the key event. */
+  /** Opens a project page. ChromeDriver reports no error if the browser drops the navigation. */
+  private void open(Path page) throws IOException {
+    assertThat(Files.readString(page)).contains("<ul class=\"tiles\">");
+    String address = page.toUri().toString();
+    Object shown = "";
+    for (int i = 0; i < NAVIGATION_ATTEMPTS && !address.equals(shown); i++) {
+      browser.get(address);
+      shown = browser.executeScript("return location.href");
+    }
+    assertThat(shown).as(browser::getPageSource).isEqualTo(address);
+    awaitScript("project");
+  }
+
+  /** Waits until the script has set up a page of this kind. */
+  private void awaitScript(String kind) {
+    one("body." + kind + " #print:not([hidden])");
+  }
+
+  private void click(String selector) {
+    one(selector).click();
+    awaitFrame();
+  }
+
   private void press(CharSequence key) {
     browser.switchTo().activeElement().sendKeys(key);
+    awaitFrame();
+  }
+
+  /** The page reacts to a new address after the event that caused it. */
+  private void awaitFrame() {
     browser.executeAsyncScript("requestAnimationFrame(() => setTimeout(arguments[0]))");
   }
 
