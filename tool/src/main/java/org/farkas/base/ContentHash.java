@@ -1,6 +1,9 @@
 package org.farkas.base;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
@@ -23,6 +26,15 @@ public final class ContentHash {
     ContentHash hash = new ContentHash();
     hash.digest.update(bytes);
     return hash.toString();
+  }
+
+  /** The plain hash of a file; empty if it cannot be read. */
+  public static String ofFile(Path file) {
+    try {
+      return ofBytes(Files.readAllBytes(file));
+    } catch (IOException _) {
+      return "";
+    }
   }
 
   public ContentHash add(byte[] part) {

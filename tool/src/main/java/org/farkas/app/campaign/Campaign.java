@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
@@ -38,8 +39,7 @@ public final class Campaign implements Cluster {
   private final Path workingFolder = ProjectFiles.real(Path.of(""));
   private final List<Task> tasks = new ArrayList<>();
   private final SparkDriver driver;
-  private int started;
-  private int finished;
+  private boolean started;
 
   /**
    * How a task's process gets the user's options.
@@ -54,13 +54,13 @@ public final class Campaign implements Cluster {
   /**
    * A module that was added.
    *
-   * @param sent the files of its folder that went with it
+   * @param sent the files of its folder that went with it, with their hashes
    */
   private record Task(
       String file,
       Parcel parcel,
       Path archive,
-      List<Path> sent,
+      Map<Path, String> sent,
       CompletableFuture<Project.Opened> done) {}
 
   /** Prepares a campaign; Spark starts only if there are tasks. */
@@ -95,14 +95,9 @@ public final class Campaign implements Cluster {
       for (Path path : parcel.sent()) {
         shipment.add(path);
       }
+      Map<Path, String> sent = TaskArchive.hashesIn(folder);
       TaskArchive.write(archive, order, Optional.of(folder));
-      tasks.add(
-          new Task(
-              source.file(),
-              parcel,
-              archive,
-              TaskArchive.filesIn(folder),
-              new CompletableFuture<>()));
+      tasks.add(new Task(source.file(), parcel, archive, sent, new CompletableFuture<>()));
     } catch (IOException e) {
       throw notCopied(e);
     }
@@ -155,7 +150,7 @@ public final class Campaign implements Cluster {
 
   private void follow(Budget whole) throws IOException {
     String status = "starting Spark";
-    while (finished < tasks.size() && !whole.cancelled()) {
+    while (finished() < tasks.size() && !whole.cancelled()) {
       boolean alive = driver.isAlive();
       // Events are sorted, and numbers come before words: results are stored before an error ends
       // the run.
@@ -165,7 +160,7 @@ public final class Campaign implements Cluster {
             switch (name) {
               case "error" -> throw driver.failure(Files.readString(event));
               case "ready" ->
-                  started == 0 && !spark.local()
+                  !started && !spark.local()
                       ? "waiting for an executor; a worker needs free cores and"
                           + " spark.executor.memory"
                       : status;
@@ -173,16 +168,20 @@ public final class Campaign implements Cluster {
             };
         Files.delete(event);
       }
-      if (!alive && finished < tasks.size()) {
+      if (!alive && finished() < tasks.size()) {
         throw driver.failure("its driver process has ended");
       }
       user.status(
           "",
-          started == 0
+          !started
               ? status
-              : "%d of %d files done; %s".formatted(finished, tasks.size(), status));
+              : "%d of %d files done; %s".formatted(finished(), tasks.size(), status));
       LockSupport.parkNanos(POLL_NANOS);
     }
+  }
+
+  private long finished() {
+    return tasks.stream().filter(task -> task.done().isDone()).count();
   }
 
   /** Returns the new status line, if there is one. */
@@ -191,7 +190,7 @@ public final class Campaign implements Cluster {
     Task task = tasks.get(Integer.parseInt(name.substring(0, dot)));
     switch (name.substring(dot + 1)) {
       case "begun" -> {
-        started++;
+        started = true;
         return Optional.of("last started: " + task.file());
       }
       case "zip" -> task.done().complete(_ -> store(task, event));
@@ -205,7 +204,7 @@ public final class Campaign implements Cluster {
                           "check the executors' memory; if a local run of this file crashes too,"
                               + " please report it")));
     }
-    finished++;
+
     return Optional.empty();
   }
 

@@ -9,12 +9,16 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
+import org.farkas.base.ContentHash;
+import org.farkas.base.DiagnosticException;
 import org.farkas.base.json.RecordJson;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.output.OutputFolder;
@@ -56,11 +60,21 @@ final class TaskArchive {
   /**
    * Makes a folder hold the archive's files.
    *
-   * @param replaced the files of the folder that are deleted unless the archive has them
+   * @param replaced from {@link #hashesIn}; these files are deleted unless the archive has them
+   * @throws DiagnosticException if one of them was edited since then; nothing is written
    */
-  static void unpack(Path archive, Path folder, List<Path> replaced) throws IOException {
+  static void unpack(Path archive, Path folder, Map<Path, String> replaced) throws IOException {
+    replaced.forEach(
+        (file, hash) -> {
+          if (Files.exists(file) && !ContentHash.ofFile(file).equals(hash)) {
+            throw DiagnosticException.user(
+                "output-edited",
+                file + " was edited while the campaign ran, and would be overwritten",
+                "run the command again");
+          }
+        });
     OutputFolder output = new OutputFolder(folder, "", true);
-    Set<Path> stale = new HashSet<>(replaced);
+    Set<Path> stale = new HashSet<>(replaced.keySet());
     try (ZipFile zip = new ZipFile(archive.toFile())) {
       List<? extends ZipEntry> entries =
           zip.stream()
@@ -81,6 +95,10 @@ final class TaskArchive {
     for (Path file : stale) {
       Files.deleteIfExists(file);
     }
+  }
+
+  static Map<Path, String> hashesIn(Path folder) throws IOException {
+    return filesIn(folder).stream().collect(Collectors.toMap(each -> each, ContentHash::ofFile));
   }
 
   /** The file itself, or the files below a folder. */

@@ -46,7 +46,7 @@ public final class TaskRun implements UserInterface {
     try (ScratchFolder scratch = ScratchFolder.create()) {
       new Toolchain(scratch.path()).check(order);
       // This also removes what an earlier attempt left.
-      TaskArchive.unpack(task, folder, TaskArchive.filesIn(folder));
+      TaskArchive.unpack(task, folder, TaskArchive.hashesIn(folder));
       json = RecordJson.write(module.apply(place));
     } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
       var _ = user.failed("", e);

@@ -1,7 +1,5 @@
 package org.farkas.app.campaign;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -26,15 +24,7 @@ final class Toolchain {
 
   /** Empty if the file is missing. */
   String hash(String file) {
-    return hashes.computeIfAbsent(
-        file,
-        _ -> {
-          try {
-            return ContentHash.ofBytes(Files.readAllBytes(Path.of(file)));
-          } catch (IOException _) {
-            return "";
-          }
-        });
+    return hashes.computeIfAbsent(file, _ -> ContentHash.ofFile(Path.of(file)));
   }
 
   /** The first line of {@code --version}; empty if the compiler is missing. */

@@ -1,7 +1,5 @@
 package org.farkas.app.project.store;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -45,15 +43,7 @@ public record ModuleState(
   public static Map<String, String> hashes(Collection<String> files, Path root) {
     return files.stream()
         .distinct()
-        .collect(Collectors.toMap(file -> file, file -> hash(root.resolve(file))));
-  }
-
-  private static String hash(Path file) {
-    try {
-      return ContentHash.ofBytes(Files.readAllBytes(file));
-    } catch (IOException _) {
-      return "";
-    }
+        .collect(Collectors.toMap(file -> file, file -> ContentHash.ofFile(root.resolve(file))));
   }
 
   /** Whether nothing that it was made from has changed. */

@@ -1,0 +1,37 @@
+package org.farkas.app.campaign;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class TaskArchiveTest {
+  @TempDir Path folder;
+
+  @Test
+  void aResultNeverOverwritesAnEditThatWasMadeMeanwhile() throws IOException {
+    Path remote = Files.createDirectory(folder.resolve("remote"));
+    Files.writeString(remote.resolve("PumpTest.java"), "new");
+    Path archive = folder.resolve("result.zip");
+    TaskArchive.write(archive, new TaskOutcome(List.of(), List.of(), ""), Optional.of(remote));
+    Path local = Files.createDirectory(folder.resolve("local"));
+    Path test = Files.writeString(local.resolve("PumpTest.java"), "old");
+    Map<Path, String> sent = TaskArchive.hashesIn(local);
+
+    Files.writeString(test, "edited");
+    assertThatThrownBy(() -> TaskArchive.unpack(archive, local, sent))
+        .hasMessageContaining(test + " was edited while the campaign ran");
+    assertThat(test).hasContent("edited");
+
+    Files.writeString(test, "old");
+    TaskArchive.unpack(archive, local, sent);
+    assertThat(test).hasContent("new");
+  }
+}
