@@ -250,6 +250,19 @@ class RegistersTest extends CommandLineFixture {
   }
 
   @Test
+  void aNullPointerOnTheLineOfARegisterAccessIsStillAFinding() throws IOException {
+    String text =
+        """
+        int copy(uint32_t port, int k) {
+          int kept = 3, *p = k == 5 ? 0 : &kept;
+          return *(volatile uint32_t *)(port + 4) + *p;
+        }
+        """;
+    assertThat(resultOf("copy", text)).contains("finding");
+    assertThat(result("copy").get("findings").toString()).contains("null");
+  }
+
+  @Test
   void theUserSaysAtWhichAddress() throws IOException {
     assertThat(resultOf("send", BASE, "--range", "port=0x40010800..0x40010800"))
         .containsExactly("port == 0x1234567 true infeasible", "compared");

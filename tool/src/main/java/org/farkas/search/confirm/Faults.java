@@ -13,7 +13,6 @@ import java.util.Set;
 import org.farkas.base.SourceSpan;
 import org.farkas.exec.machine.PathEnd;
 import org.farkas.exec.semantics.UndefinedKind;
-import org.farkas.ir.Instruction;
 import org.farkas.model.Assumption;
 import org.farkas.model.RunEnd;
 import org.farkas.search.Finding;
@@ -63,7 +62,8 @@ public final class Faults {
       case PathEnd.Undefined undefined -> {
         if (undefined.guessedSubject().isEmpty()
             && undefined.kind() == UndefinedKind.NULL_DEREFERENCE
-            && registerAccesses.computeIfAbsent(undefined.where(), this::accessesRegister)) {
+            && registerAccesses.computeIfAbsent(
+                undefined.where(), where -> RegisterAccess.isAt(task.module(), where))) {
           require("base address", "must be the address of device registers", undefined.where());
         } else if (undefined.guessedSubject().isEmpty()) {
           find(undefined.kind().label(), undefined.where(), undefined.message(), inputs, run);
@@ -91,28 +91,6 @@ public final class Faults {
       }
       case PathEnd.Returned _, PathEnd.Exited _, PathEnd.Unsupported _, PathEnd.Approximate _ -> {}
     }
-  }
-
-  /** Whether a line makes a pointer from a number, and accesses something volatile. */
-  private boolean accessesRegister(SourceSpan where) {
-    List<Instruction> line =
-        task.module().functions().values().stream()
-            .flatMap(function -> function.blocks().stream())
-            .flatMap(block -> block.instructions().stream())
-            .filter(
-                each ->
-                    each.where().line() == where.line() && each.where().file().equals(where.file()))
-            .toList();
-    return line.stream()
-            .anyMatch(
-                each ->
-                    each instanceof Instruction.Convert convert
-                        && convert.conversion() == Instruction.Conversion.INT_TO_POINTER)
-        && line.stream()
-            .anyMatch(
-                each ->
-                    (each instanceof Instruction.Load load && load.isVolatile())
-                        || (each instanceof Instruction.Store store && store.isVolatile()));
   }
 
   /** Whether a precondition on this input might name memory that the unit never accesses. */
