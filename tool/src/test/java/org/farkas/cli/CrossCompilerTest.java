@@ -99,6 +99,8 @@ class CrossCompilerTest extends ProjectFixture {
   @ValueSource(
       strings = {
         "#include <errno.h>\nint f(int e) { return e == ETIMEDOUT && e > 112; }",
+        "#include <time.h>\nint f(int c) { return c == CLOCK_MONOTONIC && c > 2; }",
+        "#include <stdint.h>\nint f(unsigned n) { return n > UINT_FAST8_MAX && n < 200; }",
         "struct b { char c; } __attribute__((aligned)); int f(unsigned n) { return n >="
             + " sizeof(struct b) && n < 16; }",
         "int f(int x) { static __no_init int magic; return x && magic == 7; }",

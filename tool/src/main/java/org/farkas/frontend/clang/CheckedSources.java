@@ -169,6 +169,19 @@ final class CheckedSources {
       throw new DiagnosticException(withWarnings(KeywordHint.added(error, text), warnings));
     }
     notes.addAll(warnings);
+    if (dialect.hasOwnLibrary()) {
+      learnConstants(file);
+    }
+  }
+
+  private void learnConstants(Path file) throws IOException {
+    Path output = scratch.resolve(SCANNED);
+    driver.preprocess(file, flagsFor(file), false, output);
+    List<String> texts = new ArrayList<>();
+    for (Path each : seen) {
+      texts.add(unchanged.getOrDefault(each, overlay.text(each)));
+    }
+    dialect.learnConstants(texts, Files.readString(output, StandardCharsets.ISO_8859_1));
   }
 
   /** Adapts flags and files to the dialect of the last scan. Returns whether anything changed. */
@@ -184,7 +197,7 @@ final class CheckedSources {
     for (Path file : seen) {
       String current = overlay.text(file);
       String original = unchanged.getOrDefault(file, current);
-      dialect.learnNames(original, scanned);
+
       String rewritten = dialect.rewritten(file, original);
       if (!rewritten.equals(current)) {
         unchanged.put(file, original);

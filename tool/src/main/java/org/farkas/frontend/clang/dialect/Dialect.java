@@ -141,11 +141,20 @@ public final class Dialect {
     }
   }
 
-  /** Learns from one of the user's files as it was written, where macros still have their names. */
-  public void learnNames(String text, String preprocessed) {
-    if (target.filter(CrossTarget::bareMetal).isPresent()) {
-      TargetValues.constant(text, preprocessed).ifPresent(obstacles::add);
-    }
+  /** Whether the target has another C library than this machine. */
+  public boolean hasOwnLibrary() {
+    return target.filter(CrossTarget::bareMetal).isPresent();
+  }
+
+  /**
+   * Learns which constants of the C library a program uses.
+   *
+   * @param texts the user's files as they were written, where macros still have their names
+   * @param preprocessed the program with its system headers and all definitions
+   */
+  public void learnConstants(List<String> texts, String preprocessed) {
+    LibraryConstants constants = new LibraryConstants(preprocessed);
+    texts.forEach(text -> constants.obstacleIn(text).ifPresent(obstacles::add));
   }
 
   /** A user's file as this machine compiles it, with every line in its place. */
