@@ -59,13 +59,17 @@ final class JavaCommand {
     this.session = session;
     this.given = given;
     Optional<Path> path = asTyped.java.input(asTyped.file).flatMap(JavaInput::path);
-    this.configuration =
-        asTyped.config.isEmpty()
-            ? configurationFor(path.orElse(Path.of("")))
-            : Configured.find(asTyped.config, Path.of(""));
+    this.configuration = configuration(asTyped.config, path);
     configuration.ifPresent(each -> session.console().note("using the options in " + each.file()));
     this.command =
         configuration.map(file -> Configured.ofProject(file, session, given)).orElse(asTyped);
+  }
+
+  /** The file that a user names, or the one that belongs to the code. */
+  static Optional<ConfigurationFile> configuration(String named, Optional<Path> path) {
+    return named.isEmpty()
+        ? configurationFor(path.orElse(Path.of("")))
+        : Configured.find(named, Path.of(""));
   }
 
   /** The file in a project's folder; for a source file, the nearest one in its repository. */

@@ -53,7 +53,8 @@ final class ListCommand implements Callable<ExitStatus> {
       names = "--config",
       paramLabel = "FILE|none",
       description =
-          "Also read flags for clang from this file (default: farkas.yaml next to the source).")
+          "Also read flags for clang, or the class path, from this file (default: farkas.yaml next"
+              + " to the source).")
   String config = "";
 
   ListCommand(Session session) {
@@ -65,7 +66,13 @@ final class ListCommand implements Callable<ExitStatus> {
     Optional<JavaInput> classes = java.input(file);
     if (classes.isPresent()) {
       session.console().status("", "reading the classes");
-      session.console().print(ClassJobs.list(classes.get()));
+      if (java.classPath.isEmpty()) {
+        JavaCommand.configuration(config, classes.get().path()).stream()
+            .flatMap(each -> each.projectEntries().stream())
+            .filter(entry -> entry.option().equals("class-path"))
+            .forEach(entry -> java.classPath.add(entry.value()));
+      }
+      session.console().print(ClassJobs.list(java.input(file).orElseThrow()));
       return ExitStatus.DECIDED;
     }
     List<String> flags = new ArrayList<>();

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.farkas.replay.store.StoredJson;
 import org.farkas.report.json.JsonSchema;
 import org.farkas.testing.InTier;
@@ -53,6 +54,24 @@ class JavaProjectTest extends JavaFixture {
   void listCountsTheTargetsOfEachMethod() throws IOException {
     assertThat(farkas("list", java("m.Sign", SIGN).toString())).isZero();
     assertThat(out.toString()).containsPattern("Sign.of\\(int\\) +2 +0\n");
+  }
+
+  @Test
+  void listTakesTheClassPathFromTheConfiguration() throws IOException {
+    Path library =
+        compiled(17, Map.of("lib/Top.java", "package lib; public class Top { public int n; }"));
+    Path source =
+        java(
+            "m.Over",
+            "package m; public class Over { public int of(lib.Top t) { return t.n > 1 ? 1 : 0; }"
+                + " }");
+    Files.writeString(
+        source.resolveSibling("farkas.yaml"),
+        "class-path: [../../%s]\n".formatted(library.getFileName()));
+
+    assertThat(farkas("list", source.toString())).as(said()).isZero();
+    assertThat(out.toString()).containsPattern("Over.of\\(Top\\) +2 ");
+    assertThat(farkas("list", source.toString(), "--config", "none")).isNotZero();
   }
 
   @Test
