@@ -18,6 +18,7 @@ import org.farkas.app.config.ConfigurationFile;
 import org.farkas.app.generate.CSubject;
 import org.farkas.app.project.sources.ProjectSources;
 import org.farkas.base.DiagnosticException;
+import org.farkas.cli.strategy.StrategyArguments;
 import org.farkas.criteria.Criterion;
 import org.farkas.criteria.ProbeCriterion;
 import org.farkas.criteria.Scope;
@@ -294,7 +295,7 @@ final class GenerateCommand implements Callable<ExitStatus> {
         all,
         scope(),
         criterion(),
-        strategy.parse(),
+        strategy.parse(FileArguments::path),
         shapes(),
         new Work(
             budgetMillis,

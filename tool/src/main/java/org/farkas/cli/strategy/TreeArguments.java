@@ -1,10 +1,12 @@
-package org.farkas.cli;
+package org.farkas.cli.strategy;
 
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.farkas.base.DiagnosticException;
@@ -58,14 +60,12 @@ final class TreeArguments {
    * The strategies of this family with the options applied.
    *
    * @param chosen the value of {@code --strategy}, to refuse options that do not apply to it
+   * @param paths reads a file name that the user gave
    */
-  List<Strategy> strategies(String chosen) {
+  List<Strategy> strategies(String chosen, Function<String, Path> paths) {
     Strategy trees =
         new TreeOptions(
-                backend(),
-                repeats(),
-                loopCounts(),
-                Optional.ofNullable(exportFolder).map(FileArguments::path))
+                backend(), repeats(), loopCounts(), Optional.ofNullable(exportFolder).map(paths))
             .strategy();
     if (!chosen.equals(trees.name())) {
       refuseIf(solver != null, "--tree-solver");

@@ -1,8 +1,10 @@
-package org.farkas.cli;
+package org.farkas.cli.strategy;
 
+import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.search.Strategies;
@@ -22,7 +24,7 @@ import picocli.CommandLine.Option;
 
 /** The choice of a strategy, and the options of single strategies. */
 @NullMarked
-final class StrategyArguments {
+public final class StrategyArguments {
   @Option(
       names = "--strategy",
       paramLabel = "NAME",
@@ -33,7 +35,7 @@ final class StrategyArguments {
               + " invariants and intervals (proofs only). Tests without proofs: levelling, cdg,"
               + " levelling-cdg, trees, evolve, constraints (also for paths). Java: portfolio"
               + " (default), jtexpert or evolve.")
-  String name = Strategies.DEFAULT;
+  public String name = Strategies.DEFAULT;
 
   @Option(
       names = "--coarsening",
@@ -68,7 +70,7 @@ final class StrategyArguments {
   @Mixin TreeArguments trees = new TreeArguments();
   @Mixin EvolutionArguments evolution = new EvolutionArguments();
 
-  Minimisation minimisation(long budgetMillis) {
+  public Minimisation minimisation(long budgetMillis) {
     return switch (minimise) {
       case "auto" -> Minimisation.DEFAULT;
       case "exact" -> new Minimisation(Math.max(budgetMillis, Minimisation.DEFAULT.exactMillis()));
@@ -81,7 +83,7 @@ final class StrategyArguments {
     };
   }
 
-  JavaStrategy forJava() {
+  public JavaStrategy forJava() {
     if (!JavaStrategy.NAMES.contains(name)) {
       throw DiagnosticException.user(
           "bad-option", "Java has no strategy '" + name + "'", "use portfolio, jtexpert or evolve");
@@ -116,8 +118,12 @@ final class StrategyArguments {
     };
   }
 
-  /** The chosen strategy for C, with its options applied. */
-  Strategy parse() {
+  /**
+   * The chosen strategy for C, with its options applied.
+   *
+   * @param paths reads a file name that the user gave
+   */
+  public Strategy parse(Function<String, Path> paths) {
     if (!without.isEmpty()) {
       throw DiagnosticException.user(
           "bad-option", "--without is for Java's --strategy jtexpert", "remove the option");
@@ -126,7 +132,7 @@ final class StrategyArguments {
         Stream.of(
                 Strategies.plain(),
                 levelling.strategies(name),
-                trees.strategies(name),
+                trees.strategies(name, paths),
                 List.of(ConstraintSearch.STRATEGY, EvolveSearch.strategy(evolution.parse(name))))
             .flatMap(List::stream)
             .toList();

@@ -1,4 +1,4 @@
-package org.farkas.cli;
+package org.farkas.cli.strategy;
 
 import java.util.List;
 import java.util.Optional;
