@@ -49,7 +49,6 @@ import java.util.function.Consumer;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
-import org.farkas.frontend.clang.ast.CTypeReader;
 import org.farkas.frontend.clang.ast.Expressions;
 import org.farkas.frontend.clang.ast.ForHeader;
 import org.farkas.frontend.clang.ast.OriginalText;
@@ -83,7 +82,7 @@ public final class DecisionFinder {
   private final Set<Extent> statementsDone = new HashSet<>();
   private final RequestedMarks requested = new RequestedMarks(decisions, conditions, sites);
   private Consumer<AstNode> observer = _ -> {};
-  private final List<String> skipped = new ArrayList<>();
+  private final CppDecisions cppDecisions;
   private String function = "";
   private boolean cpp;
 
@@ -104,6 +103,13 @@ public final class DecisionFinder {
     this.original = original;
     this.preprocessed = preprocessed;
     this.switchReader = new SwitchReader(original);
+    this.cppDecisions =
+        new CppDecisions(
+            original,
+            preprocessed,
+            sites,
+            this::visit,
+            (place, condition, kind) -> decision(place, condition, kind, false));
   }
 
   /** A finder for a C++ text. Lambdas and local classes count as parts of their function. */
@@ -116,7 +122,7 @@ public final class DecisionFinder {
 
   /** A note for each decision that cannot be marked. */
   public List<String> skipped() {
-    return skipped;
+    return cppDecisions.skipped();
   }
 
   public List<Decision> decisions() {
@@ -186,7 +192,7 @@ public final class DecisionFinder {
           cpp && node.kind() == CXCursor_IfStmt ? CppSyntax.firstBranch(node, preprocessed) : 1;
       Statements.within(node, preprocessed, branch).forEach(this::statement);
     }
-    if (cpp && visitCpp(node)) {
+    if (cpp && cppDecisions.visit(node)) {
       return;
     }
     switch (node.kind()) {
@@ -234,72 +240,6 @@ public final class DecisionFinder {
           CXCursor_MSAsmStmt -> {}
       default -> visitFrom(node, 0);
     }
-  }
-
-  /** Returns false for a node that is visited as in C. */
-  private boolean visitCpp(AstNode node) {
-    int kind = node.kind();
-    if (kind == CXCursor_IfStmt) {
-      visitCppIf(node);
-      return true;
-    }
-    if (kind == CXCursor_ConditionalOperator
-        && node.child(1).truthValue().isPresent()
-        && node.child(2).truthValue().isPresent()) {
-      // Clang evaluates both constants whatever the condition is, so marks in them would lie.
-      decision(node, node.child(0), Decision.Kind.CONDITIONAL_OPERATOR, false);
-      return true;
-    }
-    if (kind == CXCursor_VarDecl
-        && CTypeReader.constant(node.type())
-        && node.truthValue().isPresent()) {
-      return true; // the compiler evaluates the initialiser
-    }
-    if (Expressions.elvis(node)) {
-      skipped.add(
-          original.where(node) + ": warning: GNU a ?: b is not supported, and has no targets");
-      return true;
-    }
-    boolean headed =
-        kind == CXCursor_WhileStmt || kind == CXCursor_ForStmt || kind == CXCursor_SwitchStmt;
-    if (headed && CppSyntax.declaresCondition(node)) {
-      skip(node, "a declaration as the condition of a loop or switch");
-      return true;
-    }
-    if (kind == CXCursor_SwitchStmt && !CppSyntax.concreteSwitch(node)) {
-      skip(node, "a switch that depends on a template parameter");
-      return true;
-    }
-    Optional<List<AstNode>> evaluated = CppSyntax.evaluated(node);
-    evaluated.ifPresent(children -> children.forEach(this::visit));
-    return evaluated.isPresent();
-  }
-
-  private void skip(AstNode statement, String what) {
-    skipped.add(
-        "%s: warning: %s is not supported, and has no targets"
-            .formatted(original.where(statement), what));
-    visitFrom(statement, 0);
-  }
-
-  private void visitCppIf(AstNode node) {
-    int branch = CppSyntax.firstBranch(node, preprocessed);
-    boolean declares = CppSyntax.declaresCondition(node);
-    if (declares && branch > 2) {
-      skip(node, "a declaration as the condition after an initialiser");
-      return;
-    }
-    if (!CppSyntax.compileTime(node, preprocessed)) {
-      int outermost = sites.size();
-      node.children().subList(0, branch - 1).forEach(this::visit);
-      int first = sites.size();
-      decision(node, node.child(branch - 1), Decision.Kind.IF, false);
-      if (declares && sites.size() > first && sites.get(first) instanceof Site.Condition it) {
-        sites.remove(first); // it encloses the sites of the initialiser, so it comes before them
-        sites.add(outermost, Instrumenter.afterDeclaration(it.id(), node.child(0)));
-      }
-    }
-    visitFrom(node, branch);
   }
 
   private void visitFrom(AstNode node, int first) {
