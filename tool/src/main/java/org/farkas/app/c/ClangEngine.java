@@ -6,28 +6,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.ScratchFolder;
 import org.farkas.app.SourceRequest;
-import org.farkas.app.StoredPaths;
 import org.farkas.app.UnitEngine;
 import org.farkas.app.delivery.CppDelivery;
-import org.farkas.app.delivery.FrameworkSuite;
-import org.farkas.app.delivery.InputsFile;
 import org.farkas.app.delivery.SuiteOrder;
-import org.farkas.app.delivery.SuiteOutput;
-import org.farkas.app.delivery.TestCompArchive;
-import org.farkas.app.delivery.TestCompSuite;
 import org.farkas.app.delivery.TestDelivery;
 import org.farkas.app.search.PreparedEntries;
 import org.farkas.app.search.PreparedUnits;
@@ -43,25 +32,13 @@ import org.farkas.base.DiagnosticException;
 import org.farkas.certificate.Certificate;
 import org.farkas.certificate.CertificateBasis;
 import org.farkas.cfg.CallGraph;
-import org.farkas.cfg.PointerNumbers;
-import org.farkas.criteria.Criterion;
 import org.farkas.criteria.Target;
-import org.farkas.emit.frameworks.PlainCpp;
-import org.farkas.emit.frameworks.SuiteFormat;
-import org.farkas.emit.frameworks.TestComp;
-import org.farkas.emit.frameworks.TestFramework;
-import org.farkas.emit.request.QuietWarnings;
-import org.farkas.emit.request.SuiteCompilers;
-import org.farkas.exec.machine.Machine;
-import org.farkas.exec.machine.MachineOptions;
 import org.farkas.expr.TermContext;
-import org.farkas.expr.simplify.Simplifications;
 import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.frontend.clang.Program;
 import org.farkas.frontend.clang.driver.CrossFlags;
 import org.farkas.ir.Instruction;
 import org.farkas.job.Delivered;
-import org.farkas.job.output.OutputFile;
 import org.farkas.model.Assumption;
 import org.farkas.proof.query.Outcome;
 import org.farkas.proof.query.Unit;
@@ -72,8 +49,6 @@ import org.farkas.replay.build.ReplaySource;
 import org.farkas.replay.run.NativeReplay;
 import org.farkas.replay.run.ReplayOptions;
 import org.farkas.replay.store.StoredSuite;
-import org.farkas.replay.trial.FrameworkLibrary;
-import org.farkas.report.Remark;
 import org.farkas.search.Precondition;
 import org.farkas.search.SolverFactory;
 import org.farkas.search.UnitCode;
@@ -100,8 +75,6 @@ import org.farkas.testcase.ShapeOptions;
 
 /** C files: read by clang, run natively, searched by one strategy, emitted as C. */
 public final class ClangEngine implements UnitEngine {
-  private static final long MAX_OBSERVED_INSTRUCTIONS = 20_000_000;
-
   private final SourceRequest request;
   private final SolverFactory solvers;
   private final ScratchFolder scratch;
@@ -110,10 +83,7 @@ public final class ClangEngine implements UnitEngine {
   private final CallGraph calls;
   private final RunUnits units;
   private final ReplaySource replaySource;
-  private final Map<TestFramework, FrameworkSuite> suites = new ConcurrentHashMap<>();
-  private final AtomicReference<SuiteCompilers> compilers =
-      new AtomicReference<>(SuiteCompilers.BOTH);
-  private final AtomicReference<QuietWarnings> warnings = new AtomicReference<>(QuietWarnings.NONE);
+  private final ClangSuites suites;
   private Optional<NativeProgram> builtForSearches;
   private NativeProgram built;
   private String othersHash;
@@ -128,7 +98,9 @@ public final class ClangEngine implements UnitEngine {
     this.calls = CallGraph.of(program.module());
     this.units = new RunUnits(program, calls);
     this.replaySource = ReplaySource.of(program);
-    program.clangRefusal().map(SuiteCompilers.BOTH::gccAlone).ifPresent(compilers::set);
+    this.suites =
+        new ClangSuites(
+            request, program, calls, replaySource, this::unit, this::built, scratch.path());
   }
 
   /** Prepared entries are chosen from the linked program, so one that needs any is built twice. */
@@ -395,106 +367,27 @@ public final class ClangEngine implements UnitEngine {
 
   /** Writes the files of a suite and tries them. */
   public TestDelivery.Result programs(SuiteOrder order, GenerateOptions options) {
-    Set<String> reached =
-        calls.reachableFrom(
-            Stream.concat(
-                    order.functions().stream(),
-                    order.functions().stream()
-                        .flatMap(each -> PreparedUnits.of(each, source()).stream())
-                        .map(each -> each.entry().name()))
-                .toList());
-    Set<String> stubs = new LinkedHashSet<>(built().stubs());
-    // Emitted files include the whole source, so they need what its other functions call, too.
-    stubs.removeIf(name -> source().function(name).isEmpty());
-    // A program without a C library may have a free() of its own, with other parameters.
-    boolean releasesMemory =
-        reached.contains("realloc")
-            || (reached.contains("free")
-                && source()
-                    .function("free")
-                    .filter(each -> each.parameters().size() > 1)
-                    .isEmpty());
-    return new TestDelivery(
-            program,
-            options.format().map(format -> output(format, options.criterion())),
-            replaySource.endingStubs(),
-            this::calls,
-            compilers,
-            warnings,
-            scratch.path())
-        .programs(
-            order, stubs, releasesMemory, PointerNumbers.areMadeBy(program.module(), reached));
+    return suites.programs(order, options);
   }
 
   @Override
   public Delivered deliver(Delivery delivery) {
-    List<OutputFile> files = new ArrayList<>();
-    try {
-      SuiteOrder order = SuiteOrder.of(delivery, program);
-      Delivered programs =
-          source().isCpp()
-              ? cppProgram(order, delivery.options()).delivered()
-              : programs(order, delivery.options()).delivered();
-      files.add(inputs(delivery, programs.remarks()));
-      files.addAll(programs.files());
-      if (delivery.options().format().filter(TestComp.class::isInstance).isPresent()) {
-        TestCompArchive.of(programs.files()).ifPresent(files::add);
-      }
-      return new Delivered(files, programs.remarks(), programs.problem());
-    } catch (DiagnosticException e) {
-      return Delivered.withoutPrograms(
-          delivery.plan(), List.of(inputs(delivery, Map.of())), e); // the inputs stay
-    }
+    return suites.deliver(delivery, this);
   }
 
   /** The same as {@link #programs} for C++. */
   public CppDelivery.Result cppProgram(SuiteOrder order, GenerateOptions options) {
-    boolean stateful =
-        order.functions().stream()
-            .anyMatch(each -> !unit(each, options.shapes()).variables().isEmpty());
-    return new CppDelivery(program, this::calls, scratch.path())
-        .deliver(order, stateful, options.format().filter(CppDelivery::supports));
+    return suites.cppProgram(order, options);
   }
 
   @Override
   public Optional<String> remark(GenerateOptions options) {
-    if (source().isCpp()) {
-      CppDelivery.requireSupported(options.format());
-      return Optional.empty();
-    }
-    return options.format().flatMap(each -> output(each, options.criterion()).remark());
-  }
-
-  private SuiteOutput output(SuiteFormat format, Criterion criterion) {
-    return switch (format) {
-      case TestFramework framework -> suite(framework);
-      case PlainCpp _ -> throw new IllegalArgumentException("not a format of C");
-      case TestComp testComp -> new TestCompSuite(testComp, criterion.name());
-    };
+    return suites.remark(options);
   }
 
   /** What functions without source are given in a run, which the machine follows once more. */
   public List<ObservedCall> calls(InputVector inputs) {
-    return new Machine(
-            program.module(),
-            program.source(),
-            Simplifications.newContext(),
-            MachineOptions.DEFAULT.withWrap(request.wrap()))
-        .calls(inputs, MAX_OBSERVED_INSTRUCTIONS);
-  }
-
-  private FrameworkSuite suite(TestFramework framework) {
-    return suites.computeIfAbsent(
-        framework,
-        _ ->
-            new FrameworkSuite(
-                framework,
-                FrameworkLibrary.find(
-                    framework, program.clangFlags(), Path.of(""), scratch.path())));
-  }
-
-  private OutputFile inputs(Delivery delivery, Map<String, Remark> remarks) {
-    return InputsFile.of(delivery, this, remarks, StoredPaths.asGiven(request));
+    return suites.calls(inputs);
   }
 
   @Override
