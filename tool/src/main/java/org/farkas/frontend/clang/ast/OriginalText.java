@@ -1,8 +1,6 @@
 package org.farkas.frontend.clang.ast;
 
 import static org.bytedeco.llvm.global.clang.*;
-import static org.bytedeco.llvm.global.clang.CXCursor_BinaryOperator;
-import static org.bytedeco.llvm.global.clang.CXCursor_ConditionalOperator;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,36 +1,6 @@
 package org.farkas.frontend.clang.ast;
 
 import static org.bytedeco.llvm.global.clang.*;
-import static org.bytedeco.llvm.global.clang.CXCursor_FloatingLiteral;
-import static org.bytedeco.llvm.global.clang.CXCursor_FunctionDecl;
-import static org.bytedeco.llvm.global.clang.CXCursor_MemberRefExpr;
-import static org.bytedeco.llvm.global.clang.CXCursor_StaticAssert;
-import static org.bytedeco.llvm.global.clang.CXCursor_TypeRef;
-import static org.bytedeco.llvm.global.clang.CXCursor_UnaryExpr;
-import static org.bytedeco.llvm.global.clang.CXCursor_UnexposedExpr;
-import static org.bytedeco.llvm.global.clang.CXType_Double;
-import static org.bytedeco.llvm.global.clang.CXType_Elaborated;
-import static org.bytedeco.llvm.global.clang.CXType_Float;
-import static org.bytedeco.llvm.global.clang.CXType_Invalid;
-import static org.bytedeco.llvm.global.clang.CXType_LongDouble;
-import static org.bytedeco.llvm.global.clang.CXType_Record;
-import static org.bytedeco.llvm.global.clang.CXType_Typedef;
-import static org.bytedeco.llvm.global.clang.clang_Cursor_getOffsetOfField;
-import static org.bytedeco.llvm.global.clang.clang_Cursor_isBitField;
-import static org.bytedeco.llvm.global.clang.clang_Location_isInSystemHeader;
-import static org.bytedeco.llvm.global.clang.clang_Type_getAlignOf;
-import static org.bytedeco.llvm.global.clang.clang_Type_getNamedType;
-import static org.bytedeco.llvm.global.clang.clang_Type_getSizeOf;
-import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
-import static org.bytedeco.llvm.global.clang.clang_getCursorLocation;
-import static org.bytedeco.llvm.global.clang.clang_getCursorSpelling;
-import static org.bytedeco.llvm.global.clang.clang_getCursorType;
-import static org.bytedeco.llvm.global.clang.clang_getElementType;
-import static org.bytedeco.llvm.global.clang.clang_getPointeeType;
-import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
-import static org.bytedeco.llvm.global.clang.clang_getTypeSpelling;
-import static org.bytedeco.llvm.global.clang.clang_getTypedefDeclUnderlyingType;
-import static org.bytedeco.llvm.global.clang.clang_getUnqualifiedType;
 
 import java.util.HashMap;
 import java.util.HashSet;

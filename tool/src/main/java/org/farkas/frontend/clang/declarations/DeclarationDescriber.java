@@ -1,7 +1,6 @@
 package org.farkas.frontend.clang.declarations;
 
 import static org.bytedeco.llvm.global.clang.*;
-import static org.bytedeco.llvm.global.clang.clang_Cursor_isFunctionInlined;
 
 import java.lang.foreign.Linker;
 import java.util.ArrayList;

@@ -1,38 +1,6 @@
 package org.farkas.frontend.clang.flow;
 
 import static org.bytedeco.llvm.global.clang.*;
-import static org.bytedeco.llvm.global.clang.CXCursor_BreakStmt;
-import static org.bytedeco.llvm.global.clang.CXCursor_CStyleCastExpr;
-import static org.bytedeco.llvm.global.clang.CXCursor_CallExpr;
-import static org.bytedeco.llvm.global.clang.CXCursor_CaseStmt;
-import static org.bytedeco.llvm.global.clang.CXCursor_CompoundLiteralExpr;
-import static org.bytedeco.llvm.global.clang.CXCursor_CompoundStmt;
-import static org.bytedeco.llvm.global.clang.CXCursor_ConditionalOperator;
-import static org.bytedeco.llvm.global.clang.CXCursor_ContinueStmt;
-import static org.bytedeco.llvm.global.clang.CXCursor_DeclStmt;
-import static org.bytedeco.llvm.global.clang.CXCursor_DefaultStmt;
-import static org.bytedeco.llvm.global.clang.CXCursor_DoStmt;
-import static org.bytedeco.llvm.global.clang.CXCursor_ForStmt;
-import static org.bytedeco.llvm.global.clang.CXCursor_FunctionDecl;
-import static org.bytedeco.llvm.global.clang.CXCursor_GCCAsmStmt;
-import static org.bytedeco.llvm.global.clang.CXCursor_GenericSelectionExpr;
-import static org.bytedeco.llvm.global.clang.CXCursor_GotoStmt;
-import static org.bytedeco.llvm.global.clang.CXCursor_IfStmt;
-import static org.bytedeco.llvm.global.clang.CXCursor_IndirectGotoStmt;
-import static org.bytedeco.llvm.global.clang.CXCursor_LabelStmt;
-import static org.bytedeco.llvm.global.clang.CXCursor_NullStmt;
-import static org.bytedeco.llvm.global.clang.CXCursor_ReturnStmt;
-import static org.bytedeco.llvm.global.clang.CXCursor_StmtExpr;
-import static org.bytedeco.llvm.global.clang.CXCursor_SwitchStmt;
-import static org.bytedeco.llvm.global.clang.CXCursor_UnaryExpr;
-import static org.bytedeco.llvm.global.clang.CXCursor_UnexposedExpr;
-import static org.bytedeco.llvm.global.clang.CXCursor_UnexposedStmt;
-import static org.bytedeco.llvm.global.clang.CXCursor_VarDecl;
-import static org.bytedeco.llvm.global.clang.CXCursor_WhileStmt;
-import static org.bytedeco.llvm.global.clang.clang_Cursor_getVarDeclInitializer;
-import static org.bytedeco.llvm.global.clang.clang_Cursor_hasVarDeclGlobalStorage;
-import static org.bytedeco.llvm.global.clang.clang_Cursor_isNull;
-import static org.bytedeco.llvm.global.clang.clang_getCursorLocation;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;

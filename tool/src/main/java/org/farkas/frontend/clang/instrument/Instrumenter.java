@@ -1,12 +1,6 @@
 package org.farkas.frontend.clang.instrument;
 
 import static org.bytedeco.llvm.global.clang.*;
-import static org.bytedeco.llvm.global.clang.CXLinkage_Internal;
-import static org.bytedeco.llvm.global.clang.CXType_Int;
-import static org.bytedeco.llvm.global.clang.clang_Cursor_isFunctionInlined;
-import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
-import static org.bytedeco.llvm.global.clang.clang_getCursorLinkage;
-import static org.bytedeco.llvm.global.clang.clang_getResultType;
 
 import java.util.ArrayList;
 import java.util.Comparator;
