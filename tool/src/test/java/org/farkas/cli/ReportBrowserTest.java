@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -29,7 +30,7 @@ import org.openqa.selenium.logging.LogType;
 /** The HTML report in headless Chromium. One test, because the browser takes seconds to start. */
 class ReportBrowserTest extends ReportFixture {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
-  private static final int NAVIGATION_ATTEMPTS = 3;
+  private static final int NAVIGATION_ATTEMPTS = 10;
 
   private ChromeDriver browser;
 
@@ -206,12 +207,13 @@ class ReportBrowserTest extends ReportFixture {
         .isEqualTo(1_001L);
   }
 
-  /** Opens a project page. ChromeDriver reports no error if the browser drops the navigation. */
+  /** Opens a project page. Since version 134, ChromeDriver sometimes returns without navigating. */
   private void open(Path page) throws IOException {
     assertThat(Files.readString(page)).contains("<ul class=\"tiles\">");
     String address = page.toUri().toString();
     Object shown = "";
     for (int i = 0; i < NAVIGATION_ATTEMPTS && !address.equals(shown); i++) {
+      LockSupport.parkNanos(Duration.ofMillis(200L * i).toNanos());
       browser.get(address);
       shown = browser.executeScript("return location.href");
     }
