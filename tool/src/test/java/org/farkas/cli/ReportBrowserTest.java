@@ -21,6 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
+import org.openqa.selenium.WebDriverException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
@@ -30,7 +31,6 @@ import org.openqa.selenium.logging.LogType;
 /** The HTML report in headless Chromium. One test, because the browser takes seconds to start. */
 class ReportBrowserTest extends ReportFixture {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
-  private static final int NAVIGATION_ATTEMPTS = 10;
 
   private ChromeDriver browser;
 
@@ -41,7 +41,6 @@ class ReportBrowserTest extends ReportFixture {
         "--headless",
         "--no-sandbox",
         "--disable-gpu",
-        "--disable-component-update",
         "--disable-dev-shm-usage",
         "--window-size=1400,900",
         "--host-resolver-rules=MAP * ~NOTFOUND");
@@ -51,7 +50,6 @@ class ReportBrowserTest extends ReportFixture {
                 .usingDriverExecutable(new File("/usr/bin/chromedriver"))
                 .build(),
             options);
-    // The driver may answer before a page is there; a search for elements then waits for it.
     browser.manage().timeouts().implicitlyWait(PATIENCE);
   }
 
@@ -68,7 +66,7 @@ class ReportBrowserTest extends ReportFixture {
 
     projectPageHasTotalsAndSorts();
     browser.findElement(By.linkText("gate.c")).click();
-    awaitScript("source");
+    awaitPage("/report/source/");
     sourceStaysText();
     aClickShowsTheDecision();
     theKeyboardReachesEveryGap();
@@ -199,7 +197,7 @@ class ReportBrowserTest extends ReportFixture {
     assertThat(one("#gaps ~ div tr:nth-child(51)").getCssValue("display")).isEqualTo("none");
     one("#gaps + input").sendKeys("why 700.");
     one("#gaps ~ div tbody tr:not([hidden]) a").click();
-    awaitScript("source");
+    awaitPage("/report/source/");
     assertThat(one(":target h2").getText()).isEqualTo("</noscript><b>700");
     assertThat(browser.findElements(By.cssSelector(".gap"))).hasSize(1);
     browser.executeScript("dispatchEvent(new Event('beforeprint'))");
@@ -207,23 +205,31 @@ class ReportBrowserTest extends ReportFixture {
         .isEqualTo(1_001L);
   }
 
-  /** Opens a project page. Since version 134, ChromeDriver sometimes returns without navigating. */
-  private void open(Path page) throws IOException {
-    assertThat(Files.readString(page)).contains("<ul class=\"tiles\">");
-    String address = page.toUri().toString();
-    Object shown = "";
-    for (int i = 0; i < NAVIGATION_ATTEMPTS && !address.equals(shown); i++) {
-      LockSupport.parkNanos(Duration.ofMillis(200L * i).toNanos());
-      browser.get(address);
-      shown = browser.executeScript("return location.href");
-    }
-    assertThat(shown).as(browser::getPageSource).isEqualTo(address);
-    awaitScript("project");
+  private void open(Path page) {
+    browser.get(page.toUri().toString());
+    awaitPage(page.toUri().getRawPath());
   }
 
-  /** Waits until the script has set up a page of this kind. */
-  private void awaitScript(String kind) {
-    one("body." + kind + " #print:not([hidden])");
+  /** On a busy machine, ChromeDriver may return from a navigation before the page is there. */
+  private void awaitPage(String partOfPath) {
+    long end = System.nanoTime() + PATIENCE.toNanos();
+    while (!isLoaded(partOfPath)) {
+      assertThat(end - System.nanoTime()).as("waiting for %s", partOfPath).isPositive();
+      LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
+    }
+    awaitFrame();
+  }
+
+  private boolean isLoaded(String partOfPath) {
+    try {
+      return Boolean.TRUE.equals(
+          browser.executeScript(
+              "return location.pathname.includes(arguments[0]) && document.readyState =="
+                  + " 'complete'",
+              partOfPath));
+    } catch (WebDriverException _) {
+      return false; // the new page has replaced the one that ran the script
+    }
   }
 
   private void click(String selector) {
