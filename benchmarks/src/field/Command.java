@@ -1,0 +1,71 @@
+package field;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * A finished process.
+ *
+ * @param status its exit code, or {@link #TIMED_OUT}
+ * @param output its standard output and standard error
+ */
+@NullMarked
+record Command(int status, String output, double seconds) {
+  static final int TIMED_OUT = -1;
+
+  static Command run(Path folder, Duration limit, List<String> words) throws IOException {
+    return run(folder, limit, Map.of(), words);
+  }
+
+  /** Runs a process without input. At the limit, it is killed with all of its children. */
+  static Command run(Path folder, Duration limit, Map<String, String> variables, List<String> words)
+      throws IOException {
+    Path log = Files.createTempFile("farkas-field", ".log");
+    try {
+      ProcessBuilder builder =
+          new ProcessBuilder(words)
+              .directory(folder.toFile())
+              .redirectInput(new File("/dev/null"))
+              .redirectErrorStream(true)
+              .redirectOutput(log.toFile());
+      builder.environment().putAll(variables);
+      long start = System.nanoTime();
+      Process process = builder.start();
+      boolean ended = process.waitFor(limit);
+      if (!ended) {
+        List<ProcessHandle> children = process.descendants().toList();
+        process.destroyForcibly().waitFor();
+        children.forEach(ProcessHandle::destroyForcibly);
+      }
+      return new Command(
+          ended ? process.exitValue() : TIMED_OUT,
+          new String(Files.readAllBytes(log), UTF_8),
+          (System.nanoTime() - start) / 1e9);
+    } catch (InterruptedException e) {
+      throw new InterruptedIOException(words.getFirst() + " was interrupted");
+    } finally {
+      Files.delete(log);
+    }
+  }
+
+  boolean passed() {
+    return status == 0;
+  }
+
+  /** Returns the output of a process that must succeed. */
+  String require(String what) throws IOException {
+    if (!passed()) {
+      throw new IOException(what + " failed:\n" + output.strip());
+    }
+    return output;
+  }
+}

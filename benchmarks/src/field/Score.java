@@ -1,0 +1,30 @@
+package field;
+
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The figures of one code base. What Farkas refused, skipped or lost is in each whole and in no
+ * part.
+ *
+ * @param decided targets in a passing suite or infeasible, of all targets
+ * @param branches branches that the suites take according to llvm-cov or JaCoCo, of all branches
+ * @param mutants killed mutants, of all seeded ones
+ * @param coveredMutants killed mutants, of those on lines that the suites execute
+ * @param sanitized files whose suite passes under ASan and UBSan, of all files; none for Java
+ * @param findings the number of top-ranked findings
+ * @param testLines non-blank lines of the suites, per non-blank line of the measured files
+ * @param seconds the wall time of {@code farkas generate}
+ * @param remarks what failed, and where the run differed from the default
+ */
+@NullMarked
+record Score(
+    Share decided,
+    Share branches,
+    Share mutants,
+    Share coveredMutants,
+    Share sanitized,
+    int findings,
+    Share testLines,
+    double seconds,
+    List<String> remarks) {}
