@@ -58,11 +58,17 @@ record CountedRuns(Path root, Path scratch, String budget, List<String> only) {
     for (JsonNode unit : JSON.readTree(root.resolve("benchmarks/public.json").toFile())) {
       Path copy = copies.resolve(unit.required("repository").asText());
       String function = unit.required("function").asText();
-      List<String> flags = new ArrayList<>();
-      unit.path("flags")
-          .forEach(flag -> flags.add(flag.asText().replace("{copy}", copy.toString())));
-      units.add(new Unit(function, copy.resolve(unit.required("path").asText()), function, flags));
+      Path file = copy.resolve(unit.required("path").asText());
+      units.add(new Unit(function, file, function, flagsOf(copy)));
     }
     return units.stream().filter(unit -> wanted(unit.name())).toList();
+  }
+
+  /** Reads the compiler flags that are kept beside a working copy, if it needs any. */
+  static List<String> flagsOf(Path copy) throws IOException {
+    Path file = Path.of(copy + ".flags");
+    return Files.exists(file)
+        ? Files.readString(file).replace("{copy}", copy.toString()).lines().toList()
+        : List.of();
   }
 }

@@ -28,23 +28,12 @@ public final class Projects {
   public static void main(String[] arguments) throws Exception {
     Path root = Path.of(arguments[0]).toAbsolutePath();
     List<String> given = List.of(arguments);
-    Optional<Path> copies = option(given, "--folder").map(Path::of);
-    Optional<Path> keep = option(given, "--keep").map(Path::of);
-    Path scratch =
-        keep.isPresent()
-            ? Files.createDirectories(keep.get()).toAbsolutePath()
-            : Files.createTempDirectory("farkas-projects");
-    PublicProjects projects = new PublicProjects(root, scratch);
-    String table =
-        copies.isPresent()
-            ? projects.tables(copies.get(), option(given, "--only"))
-            : new Projects(root, scratch).table(option(given, "--baseline"));
+    Path scratch = Files.createTempDirectory("farkas-projects");
+    String table = new Projects(root, scratch).table(option(given, "--baseline"));
     System.out.println(table);
     if (given.contains("--write")) {
-      Results.writeSectionOf(
-          root.resolve("docs/projects.md"), copies.isPresent() ? "public" : "figures", table);
+      Results.writeSectionOf(root.resolve("docs/projects.md"), "figures", table);
     }
-    System.exit(projects.failed() ? 1 : 0);
   }
 
   private static Optional<String> option(List<String> arguments, String name) {

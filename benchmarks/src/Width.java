@@ -135,8 +135,7 @@ public final class Width {
     command.addAll(List.of(file.toString(), "--function", function, "--config", "none"));
     command.addAll(List.of("--criterion", "mcdc", "--budget", budget, "--force"));
     command.addAll(List.of("--out", out.toString()));
-    List<String> flags = new ArrayList<>();
-    unit.path("flags").forEach(flag -> flags.add(flag.asText().replace("{copy}", copy.toString())));
+    List<String> flags = CountedRuns.flagsOf(copy);
     if (!flags.isEmpty()) {
       command.add("--");
       command.addAll(flags);

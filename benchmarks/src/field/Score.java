@@ -1,6 +1,7 @@
 package field;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -27,4 +28,24 @@ record Score(
     int findings,
     Share testLines,
     double seconds,
-    List<String> remarks) {}
+    List<String> remarks) {
+
+  /** Returns the figures of a run, to which those of its files are added. */
+  static Score ofRun(int findings, double seconds, List<String> remarks) {
+    Share none = Share.NONE;
+    return new Score(none, none, none, none, none, findings, none, seconds, remarks);
+  }
+
+  Score plus(Score other) {
+    return new Score(
+        decided.plus(other.decided),
+        branches.plus(other.branches),
+        mutants.plus(other.mutants),
+        coveredMutants.plus(other.coveredMutants),
+        sanitized.plus(other.sanitized),
+        findings + other.findings,
+        testLines.plus(other.testLines),
+        seconds + other.seconds,
+        Stream.concat(remarks.stream(), other.remarks.stream()).toList());
+  }
+}

@@ -59,8 +59,11 @@ record CheckedFunction(
         throw new IOException(file + " is not the version that benchmarks/public.json names");
       }
       List<String> arguments = new ArrayList<>(List.of("--config", "none", "--"));
-      unit.path("flags")
-          .forEach(flag -> arguments.add(flag.asText().replace("{copy}", copy.toString())));
+      Path flags = Path.of(copy + ".flags");
+      if (Files.exists(flags)) {
+        Files.readAllLines(flags)
+            .forEach(flag -> arguments.add(flag.replace("{copy}", copy.toString())));
+      }
       all.add(
           new CheckedFunction(function, repository + " " + function, file, function, arguments));
     }

@@ -1,0 +1,145 @@
+package field;
+
+import com.fasterxml.jackson.core.util.DefaultIndenter;
+import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Option;
+
+/** Measures Farkas on prepared code bases. Run through {@code benchmarks/field}. */
+@NullMarked
+@CommandLine.Command(
+    name = "benchmarks/field",
+    description = "Measures Farkas with default options; see benchmarks/FIELD.md.",
+    sortOptions = false,
+    showDefaultValues = true)
+public final class Field implements Callable<Integer> {
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final Path CHECKOUT = Path.of(System.getProperty("checkout", "."));
+
+  @Option(names = "--language", required = true, description = "c, cpp or java")
+  String language = "c";
+
+  @Option(names = "--set", description = "work, or blind, which prints only its totals")
+  String set = "work";
+
+  @Option(names = "--folder", description = "holds each working copy as OWNER/NAME")
+  Path folder = Path.of(System.getProperty("user.home"), "farkas-field");
+
+  @Option(names = "--manifest", description = "the list of code bases")
+  Path manifest = CHECKOUT.resolve("benchmarks/field.json");
+
+  @Option(names = "--launcher", description = "the version of Farkas to measure")
+  Path launcher = CHECKOUT.resolve("farkas");
+
+  @Option(names = "--only", description = "only the repositories whose names contain this")
+  String only = "";
+
+  @Option(names = "--keep", description = "a folder in which the suites and logs stay")
+  @Nullable Path keep;
+
+  @Option(names = "--choose", description = "write the files of entries that have none; no run")
+  boolean choose;
+
+  @Option(names = "--help", usageHelp = true)
+  boolean help;
+
+  public static void main(String[] arguments) {
+    System.exit(
+        new CommandLine(new Field())
+            .setExecutionExceptionHandler(
+                (failure, _, _) -> {
+                  if (!(failure instanceof IOException)) {
+                    throw failure;
+                  }
+                  System.err.println("benchmarks/field: " + failure.getMessage());
+                  return 2;
+                })
+            .execute(arguments));
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    List<CodeBase> all =
+        new ArrayList<>(List.of(JSON.readValue(manifest.toFile(), CodeBase[].class)));
+    List<CodeBase> selected = all.stream().filter(this::selects).toList();
+    if (selected.isEmpty()) {
+      throw new IOException(manifest + " has no such code base; check --language, --set and --only");
+    }
+    for (CodeBase base : selected) {
+      check(base);
+    }
+    Path absolute = launcher.toAbsolutePath();
+    Measure measure =
+        language.equals("java") ? new JavaMeasure(CHECKOUT, absolute) : new NativeMeasure(absolute);
+    Path scratch = Files.createTempDirectory("farkas-field").toRealPath();
+    try {
+      if (choose) {
+        for (CodeBase base : selected.stream().filter(each -> each.files().isEmpty()).toList()) {
+          List<String> files = measure.choose(base, project(base), folderFor(base, scratch));
+          all.set(all.indexOf(base), base.withFiles(files));
+          write(all);
+        }
+      } else {
+        Path results = keep == null ? scratch : keep.toAbsolutePath();
+        ScoreTable table = new ScoreTable(System.out, set.equals("blind"));
+        for (CodeBase base : selected) {
+          table.add(base, measure.measure(base, project(base), folderFor(base, results)));
+        }
+        table.finish();
+      }
+    } finally {
+      Command.run(folder, Duration.ofMinutes(1), List.of("rm", "-rf", scratch.toString()));
+    }
+    return 0;
+  }
+
+  private boolean selects(CodeBase base) {
+    return base.language().equals(language)
+        && base.set().equals(set)
+        && base.repository().contains(only);
+  }
+
+  /** A missing code base stops the run, because totals without it would not be comparable. */
+  private void check(CodeBase base) throws IOException {
+    Path project = folder.resolve(base.repository());
+    if (!Files.isDirectory(project)) {
+      throw new IOException(project + " is missing; prepare it as benchmarks/FIELD.md describes");
+    }
+    List<String> diff = List.of("git", "diff", "--quiet", "--diff-filter=AM", base.commit(), "--");
+    if (!Command.run(project, Duration.ofMinutes(1), diff).passed()) {
+      throw new IOException(project + " differs from commit " + base.commit() + "; check it out");
+    }
+    if (base.files().isEmpty() && !choose) {
+      throw new IOException(base.repository() + " has no files in the manifest; run with --choose");
+    }
+  }
+
+  private Path project(CodeBase base) throws IOException {
+    return folder.resolve(base.repository()).toRealPath();
+  }
+
+  /** Returns a new folder, because Farkas would reuse the results in an old one. */
+  private static Path folderFor(CodeBase base, Path parent) throws IOException {
+    Path own = parent.resolve(base.repository());
+    if (Files.exists(own)) {
+      throw new IOException(own + " exists; delete it, or give another folder to --keep");
+    }
+    return Files.createDirectories(own).toRealPath();
+  }
+
+  private void write(List<CodeBase> bases) throws IOException {
+    DefaultPrettyPrinter lines =
+        new DefaultPrettyPrinter().withArrayIndenter(DefaultIndenter.SYSTEM_LINEFEED_INSTANCE);
+    Files.writeString(manifest, JSON.writer(lines).writeValueAsString(bases) + "\n");
+  }
+}
