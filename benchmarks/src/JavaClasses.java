@@ -1,5 +1,8 @@
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import field.JavaSuite;
+import field.JavaTools;
+import field.MavenJars;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,7 +17,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.ToIntFunction;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -63,7 +65,7 @@ final class JavaClasses {
         new StringBuilder(
             "\n| library | covered | in the suites | JTExpert as printed |\n|---|---|---|---|\n");
     List<JavaRun> runs = generate(manifest.get("libraries"), List.of(), "coverage", "30s");
-    List<JavaRun.Checked> checks = check(runs);
+    List<JavaSuite.Outcome> checks = check(runs);
     for (int i = 0; i < runs.size(); i++) {
       JavaRun run = runs.get(i);
       System.out.printf(
@@ -74,7 +76,7 @@ final class JavaClasses {
           run.targets("notInSuite"),
           checks.get(i).branches(),
           run.result().get("tests").size() - run.result().get("findings").size(),
-          checks.get(i).passes() ? "yes" : "NO");
+          checks.get(i).failure().isEmpty() ? "yes" : "NO");
     }
     for (JsonNode library : manifest.get("libraries")) {
       List<JavaRun> own =
@@ -162,11 +164,11 @@ final class JavaClasses {
         runs.size(),
         byType.values().stream().mapToInt(List::size).sum(),
         percent(runs, run -> run.targets("covered")),
-        check(runs).stream().filter(JavaRun.Checked::passes).count());
+        check(runs).stream().filter(each -> each.failure().isEmpty()).count());
   }
 
   private void mutation() throws Exception {
-    List<Path> pit = jars("pit", manifest.at("/tools/pit"));
+    JavaTools tools = JavaTools.fetch(root);
     List<JavaRun> runs =
         generate(manifest.get("libraries"), texts(manifest.get("mutation")), "mutation", "10s");
     check(runs);
@@ -174,7 +176,8 @@ final class JavaClasses {
     inParallel(
             runs.stream()
                 .<Callable<String>>map(
-                    run -> () -> "| %s | %s |".formatted(run.simpleName(), run.mutationScore(pit)))
+                    run ->
+                        () -> "| %s | %s |".formatted(run.simpleName(), run.mutationScore(tools)))
                 .toList())
         .forEach(System.out::println);
   }
@@ -242,13 +245,10 @@ final class JavaClasses {
     return runs.stream().filter(each -> each.run().exit() <= 1).toList();
   }
 
-  private List<JavaRun.Checked> check(List<JavaRun> runs) throws Exception {
-    Path junit = jars("junit", manifest.at("/tools/junit")).getFirst();
-    Path agent = jars("agent", manifest.at("/tools/agent")).getFirst();
+  private List<JavaSuite.Outcome> check(List<JavaRun> runs) throws Exception {
+    JavaTools tools = JavaTools.fetch(root);
     return inParallel(
-        runs.stream()
-            .<Callable<JavaRun.Checked>>map(run -> () -> run.check(junit, agent))
-            .toList());
+        runs.stream().<Callable<JavaSuite.Outcome>>map(run -> () -> run.check(tools)).toList());
   }
 
   private <T> List<T> inParallel(List<Callable<T>> tasks) throws Exception {
@@ -267,41 +267,6 @@ final class JavaClasses {
   }
 
   private List<Path> jars(JsonNode library) throws Exception {
-    return jars(library.get("name").asText().replace(' ', '-'), library.get("artifacts"));
-  }
-
-  /**
-   * Has Maven fetch artifacts, each {@code group:name:version[:classifier]}, with their
-   * dependencies.
-   */
-  private List<Path> jars(String name, JsonNode artifacts) throws Exception {
-    Path place = Files.createDirectories(folder.resolve("jars").resolve(name));
-    if (!Files.isDirectory(place.resolve("target/dependency"))) {
-      String dependencies =
-          texts(artifacts).stream()
-              .map(
-                  each ->
-                      "<dependency><groupId>%s</groupId><artifactId>%s</artifactId><version>%s</version><classifier>%s</classifier></dependency>"
-                          .formatted((Object[]) (each + ":").split(":", -1)))
-              .collect(Collectors.joining());
-      Path pom =
-          Files.writeString(
-              place.resolve("pom.xml"),
-              "<project><modelVersion>4.0.0</modelVersion><groupId>x</groupId><artifactId>x</artifactId><version>1</version><dependencies>%s</dependencies></project>"
-                  .formatted(dependencies));
-      Measured.timed(
-              List.of(
-                  "mvn",
-                  "-B",
-                  "-q",
-                  "-f",
-                  pom.toString(),
-                  "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies"),
-              place)
-          .decided();
-    }
-    try (Stream<Path> files = Files.list(place.resolve("target/dependency"))) {
-      return files.filter(each -> each.toString().endsWith(".jar")).sorted().toList();
-    }
+    return MavenJars.fetch(folder.resolve("jars"), library.get("artifacts"));
   }
 }

@@ -1,19 +1,18 @@
 import com.fasterxml.jackson.databind.JsonNode;
-import java.io.File;
+import field.ClassFiles;
+import field.JavaSuite;
+import field.JavaTools;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.farkas.jvm.classes.ClassPath;
 import org.farkas.jvm.classes.ClassUnit;
 import org.farkas.report.json.ResultReader;
-import org.jacoco.core.analysis.Analyzer;
-import org.jacoco.core.analysis.CoverageBuilder;
-import org.jacoco.core.tools.ExecFileLoader;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -22,7 +21,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 record JavaRun(String name, List<Path> jars, Path out, Measured run) {
-  private static final Path BIN = Path.of(System.getProperty("java.home"), "bin");
+  private static final Duration LIMIT = Duration.ofHours(1);
 
   static JavaRun of(Path root, String name, List<Path> jars, Path out, List<String> options)
       throws Exception {
@@ -35,16 +34,12 @@ record JavaRun(String name, List<Path> jars, Path out, Measured run) {
                 "--class",
                 name,
                 "--class-path",
-                joined(jars),
+                JavaSuite.joined(jars),
                 "--force",
                 "--out",
                 out.toString()));
     command.addAll(options);
     return new JavaRun(name, jars, out.resolve(name), Measured.timed(command, out));
-  }
-
-  static String joined(List<Path> paths) {
-    return paths.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
   }
 
   String simpleName() {
@@ -59,111 +54,35 @@ record JavaRun(String name, List<Path> jars, Path out, Measured run) {
     return result().path("targets").path(member).asInt();
   }
 
-  /** Whether the tests compile and pass, and the branches that the agent saw. */
-  record Checked(boolean passes, int branches) {}
-
-  Checked check(Path junit, Path agent) throws Exception {
-    Path classes = out.resolve("classes");
-    Path data = out.resolve("jacoco.exec");
-    if (!Files.isDirectory(out.resolve("tests"))) {
-      return new Checked(true, 0);
-    }
-    List<String> compile =
-        new ArrayList<>(
-            List.of(
-                BIN.resolve("javac").toString(),
-                "-J-XX:TieredStopAtLevel=1",
-                "-proc:none",
-                "-d",
-                classes.toString(),
-                "-cp",
-                junit + File.pathSeparator + joined(jars)));
-    try (ClassPath classPath = new ClassPath(jars);
-        Stream<Path> files = Files.walk(out.resolve("tests"))) {
-      ClassUnit unit = new ClassUnit(classPath, name);
-      compile.addAll(List.of("--release", Integer.toString(unit.release())));
-      files.filter(Files::isRegularFile).forEach(each -> compile.add(each.toString()));
-      if (Measured.timed(compile, out).exit() != 0) {
-        return new Checked(false, 0);
-      }
-      Measured tested =
-          Measured.timed(
-              List.of(
-                  "env",
-                  "-C",
-                  out.toString(),
-                  BIN.resolve("java").toString(),
-                  "-ea",
-                  "-XX:TieredStopAtLevel=1",
-                  "-Djava.awt.headless=true",
-                  "-javaagent:%s=append=false,destfile=%s,includes=%s*"
-                      .formatted(agent, data, name),
-                  "-jar",
-                  junit.toString(),
-                  "execute",
-                  "--details=summary",
-                  "-cp",
-                  classes + File.pathSeparator + joined(jars),
-                  "--scan-classpath",
-                  classes.toString()),
-              out);
-      ExecFileLoader loader = new ExecFileLoader();
-      loader.load(data.toFile());
-      CoverageBuilder coverage = new CoverageBuilder();
-      for (String each : unit.classNames()) {
-        new Analyzer(loader.getExecutionDataStore(), coverage)
-            .analyzeClass(classPath.bytes(each).orElseThrow(), each);
-      }
-      return new Checked(
-          tested.exit() == 0, coverage.getBundle("").getBranchCounter().getCoveredCount());
+  /** Compiles and runs the suite and the findings tests. */
+  JavaSuite.Outcome check(JavaTools tools) throws Exception {
+    Path tests = Files.createDirectories(out.resolve("tests"));
+    try (Stream<Path> files = Files.walk(tests)) {
+      return suite(tools).test(files.filter(Files::isRegularFile).toList(), LIMIT);
     }
   }
 
   /** PIT's summary for the suite without the findings; {@link #check} has compiled it. */
-  String mutationScore(List<Path> pit) throws Exception {
-    Path subject = Files.createDirectories(out.resolve("subject"));
+  String mutationScore(JavaTools tools) throws Exception {
+    return suite(tools)
+        .mutate(Integer.MAX_VALUE, LIMIT)
+        .map(
+            mutants ->
+                "%d of %d | %.0f %%"
+                    .formatted(
+                        mutants.killed(),
+                        mutants.total(),
+                        100.0 * mutants.killed() / mutants.total()))
+        .orElse("PIT failed |");
+  }
+
+  private JavaSuite suite(JavaTools tools) throws Exception {
+    Map<String, byte[]> classes = new HashMap<>();
     try (ClassPath classPath = new ClassPath(jars)) {
       for (String each : new ClassUnit(classPath, name).classNames()) {
-        Path file = subject.resolve(each.replace('.', '/') + ".class");
-        Files.createDirectories(file.resolveSibling(""));
-        Files.write(file, classPath.bytes(each).orElseThrow());
+        classes.put(each, classPath.bytes(each).orElseThrow());
       }
     }
-    // PIT comes last, because it brings a commons-lang3 of its own.
-    List<Path> classPath =
-        Stream.of(List.of(out.resolve("classes"), subject), jars, pit)
-            .flatMap(List::stream)
-            .toList();
-    Measured mutated =
-        Measured.timed(
-            List.of(
-                BIN.resolve("java").toString(),
-                "-cp",
-                joined(pit),
-                "org.pitest.mutationtest.commandline.MutationCoverageReport",
-                "--includeLaunchClasspath=false",
-                "--classPath",
-                joined(classPath).replace(File.pathSeparatorChar, ','),
-                "--reportDir",
-                out.resolve("pit").toString(),
-                "--sourceDirs",
-                out.toString(),
-                "--outputFormats",
-                "CSV",
-                "--timeoutConst",
-                "500",
-                "--jvmArgs",
-                "-XX:TieredStopAtLevel=1",
-                "--targetClasses",
-                name + "," + name + "$*",
-                "--targetTests",
-                name + "Test"),
-            out);
-    Matcher summary =
-        Pattern.compile("Generated (\\d+) mutations Killed (\\d+) \\((\\d+)%\\)")
-            .matcher(mutated.output());
-    return summary.find()
-        ? "%s of %s | %s %%".formatted(summary.group(2), summary.group(1), summary.group(3))
-        : "PIT failed |";
+    return new JavaSuite(tools, new ClassFiles(classes), jars, out);
   }
 }

@@ -1,0 +1,132 @@
+package field;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
+
+/** Runs Farkas once on the chosen files of a Java project, and checks its suites. */
+@NullMarked
+final class JavaMeasure implements Measure {
+  private static final Duration GENERATE_LIMIT = Duration.ofSeconds(100);
+
+  /** The time for Farkas and the checks together, so that six code bases fit in 15 minutes. */
+  private static final Duration TOTAL_LIMIT = Duration.ofSeconds(140);
+
+  private final Path checkout;
+  private final Path launcher;
+
+  JavaMeasure(Path checkout, Path launcher) {
+    this.checkout = checkout;
+    this.launcher = launcher.toAbsolutePath();
+  }
+
+  @Override
+  public List<String> choose(CodeBase base, Path project, Path scratch) throws IOException {
+    return JavaFileChoice.choose(JavaProject.read(project), base.sources());
+  }
+
+  @Override
+  public Score measure(CodeBase base, Path project, Path scratch) throws IOException {
+    JavaProject prepared = JavaProject.read(project);
+    Map<Path, ClassFiles> chosen = chosen(base, prepared);
+    Path folder = scratch.toAbsolutePath();
+    JavaFileCheck check =
+        new JavaFileCheck(
+            JavaTools.fetch(checkout), prepared.testClassPath(), folder.resolve("out"));
+    Instant deadline = Instant.now().plus(TOTAL_LIMIT);
+    Command run = generate(prepared, chosen.values(), folder, check.out());
+    List<Score> files = scores(check, chosen, folder, deadline);
+
+    List<String> remarks = new ArrayList<>();
+    if (run.status() == Command.TIMED_OUT) {
+      remarks.add("Farkas was stopped after " + GENERATE_LIMIT.toSeconds() + " s");
+    } else if (run.status() > 1) {
+      remarks.add("Farkas ended with exit code " + run.status());
+    }
+    files.forEach(each -> remarks.addAll(each.remarks()));
+    return new Score(
+        sum(files, Score::decided),
+        sum(files, Score::branches),
+        sum(files, Score::mutants),
+        sum(files, Score::coveredMutants),
+        Share.NONE,
+        (int) check.topFindings(),
+        sum(files, Score::testLines),
+        run.seconds(),
+        remarks);
+  }
+
+  private static Map<Path, ClassFiles> chosen(CodeBase base, JavaProject project)
+      throws IOException {
+    if (base.files().isEmpty()) {
+      throw new IOException("the manifest names no file of " + base.repository());
+    }
+    Map<String, ClassFiles> compiled = project.compiledSources(base.sources());
+    Map<Path, ClassFiles> chosen = new LinkedHashMap<>();
+    for (String file : base.files()) {
+      ClassFiles classes = compiled.get(file);
+      if (classes == null) {
+        throw new IOException(
+            "%s has no class of %s; compile it with -g".formatted(base.repository(), file));
+      }
+      chosen.put(project.root().resolve(file), classes);
+    }
+    return chosen;
+  }
+
+  private Command generate(JavaProject project, Collection<ClassFiles> files, Path folder, Path out)
+      throws IOException {
+    Path classes = project.mergedClasses(folder.resolve("classes"));
+    List<String> words =
+        new ArrayList<>(
+            List.of(launcher.toString(), "generate", classes.toString(), "--out", out.toString()));
+    if (!project.libraries().isEmpty()) {
+      words.addAll(List.of("--class-path", JavaSuite.joined(project.libraries())));
+    }
+    for (ClassFiles file : files) {
+      file.topLevelNames().forEach(name -> words.addAll(List.of("--include", name)));
+    }
+    Command run = Command.run(folder, GENERATE_LIMIT, words);
+    Files.writeString(folder.resolve("generate.log"), run.output());
+    return run;
+  }
+
+  /** Checks the files in parallel, one on each processor. */
+  private static List<Score> scores(
+      JavaFileCheck check, Map<Path, ClassFiles> files, Path folder, Instant deadline)
+      throws IOException {
+    try (ExecutorService pool =
+        Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
+      List<Future<Score>> pending = new ArrayList<>();
+      files.forEach(
+          (source, classes) -> {
+            Path scratch = folder.resolve("check-" + pending.size());
+            pending.add(pool.submit(() -> check.score(source, classes, scratch, deadline)));
+          });
+      List<Score> scores = new ArrayList<>();
+      for (Future<Score> each : pending) {
+        scores.add(each.get());
+      }
+      return scores;
+    } catch (ExecutionException | InterruptedException e) {
+      throw new IOException("checking the suites failed: " + e.getMessage(), e);
+    }
+  }
+
+  private static Share sum(List<Score> scores, Function<Score, Share> figure) {
+    return scores.stream().map(figure).reduce(Share.NONE, Share::plus);
+  }
+}

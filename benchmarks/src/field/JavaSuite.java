@@ -1,0 +1,158 @@
+package field;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jacoco.core.tools.ExecFileLoader;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Checks the tests of one Java source file with javac, JUnit, JaCoCo's agent and PIT.
+ *
+ * @param libraries the class path, with the subject and without JUnit
+ * @param folder the working folder of all processes, which also gets their results and logs
+ */
+@NullMarked
+public record JavaSuite(JavaTools tools, ClassFiles subject, List<Path> libraries, Path folder) {
+  private static final Path BIN = Path.of(System.getProperty("java.home"), "bin");
+  private static final String QUICK_START = "-XX:TieredStopAtLevel=1";
+
+  /**
+   * The result of a test run.
+   *
+   * @param failure what went wrong; empty if the tests compile and pass
+   * @param branches the branches that JaCoCo's agent saw, also in a run that failed
+   */
+  public record Outcome(Optional<String> failure, long branches) {}
+
+  /** Counts of PIT's mutants. Those that time out or exhaust the memory count as killed. */
+  public record Mutants(long killed, long covered, long total) {}
+
+  public static String joined(List<Path> paths) {
+    return paths.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+  }
+
+  /** Compiles and runs some test sources. Each of the two steps has the time limit. */
+  public Outcome test(List<Path> sources, Duration limit) throws IOException {
+    if (sources.isEmpty()) {
+      return new Outcome(Optional.empty(), 0);
+    }
+    Path testClasses = testClasses();
+    String classPath =
+        joined(Stream.concat(Stream.of(tools.junit(), testClasses), libraries.stream()).toList());
+    Command compiled =
+        run(
+            "javac",
+            limit,
+            List.of(
+                "-J" + QUICK_START, "-proc:none", "--release", String.valueOf(subject.release())),
+            List.of("-d", testClasses.toString(), "-cp", classPath),
+            sources.stream().map(Path::toString).toList());
+    if (!compiled.passed()) {
+      return failed(compiled, "the suite does not compile", 0);
+    }
+    Path probes = folder.resolve("jacoco.exec");
+    String agent =
+        "-javaagent:%s=append=false,destfile=%s,includes=%s"
+            .formatted(tools.agent(), probes.getFileName(), String.join(":", subject.names()));
+    Command tested =
+        run(
+            "java",
+            limit,
+            testJvmOptions(),
+            List.of(agent, "-cp", classPath, "org.junit.platform.console.ConsoleLauncher"),
+            List.of("execute", "--details=summary", "--scan-classpath", testClasses.toString()));
+    ExecFileLoader loader = new ExecFileLoader();
+    if (Files.exists(probes)) {
+      loader.load(probes.toFile());
+    }
+    long branches = subject.branches(loader.getExecutionDataStore()).part();
+    return tested.passed()
+        ? new Outcome(Optional.empty(), branches)
+        : failed(tested, "the suite fails", branches);
+  }
+
+  /**
+   * Runs PIT's default mutators against the suites that {@link #test} has compiled, without the
+   * findings tests. Before that call, it only counts the mutants.
+   *
+   * @param perClass the most mutants of one class, which PIT spaces evenly
+   * @return empty if PIT fails or reaches the time limit
+   */
+  public Optional<Mutants> mutate(int perClass, Duration limit) throws IOException {
+    Path mutable = folder.resolve("subject");
+    subject.writeTo(mutable);
+    // PIT comes last, because it brings a commons-lang3 of its own.
+    Files.write(
+        folder.resolve("class-path.txt"),
+        Stream.of(List.of(tools.junit(), testClasses(), mutable), libraries, tools.pit())
+            .flatMap(List::stream)
+            .map(Path::toString)
+            .toList());
+    List<String> suites = subject.topLevelNames().stream().map(name -> name + "Test").toList();
+    Command mutated =
+        run(
+            "java",
+            limit,
+            List.of(QUICK_START, "-cp", joined(tools.pit())),
+            List.of("org.pitest.mutationtest.commandline.MutationCoverageReport"),
+            List.of(
+                "--includeLaunchClasspath=false",
+                "--classPathFile=class-path.txt",
+                "--mutableCodePaths=" + mutable,
+                "--sourceDirs=.",
+                "--reportDir=pit",
+                "--outputFormats=CSV",
+                "--failWhenNoMutations=false",
+                "--skipFailingTests=true",
+                "--features=+CLASSLIMIT(limit[%d])".formatted(perClass),
+                "--jvmArgs=" + String.join(",", testJvmOptions()),
+                "--targetClasses=" + String.join(",", subject.names()),
+                "--targetTests=" + String.join(",", suites)));
+    return mutated.passed()
+        ? Optional.of(count(folder.resolve("pit/mutations.csv")))
+        : Optional.empty();
+  }
+
+  /** Reads PIT's report, whose sixth column is the status. */
+  private static Mutants count(Path report) throws IOException {
+    List<String> rows = Files.exists(report) ? Files.readAllLines(report) : List.of();
+    List<String> states = rows.stream().map(row -> row.split(",", -1)[5]).toList();
+    return new Mutants(
+        states.stream().filter(List.of("KILLED", "TIMED_OUT", "MEMORY_ERROR")::contains).count(),
+        states.stream().filter(each -> !each.equals("NO_COVERAGE")).count(),
+        states.size());
+  }
+
+  private Path testClasses() throws IOException {
+    return Files.createDirectories(folder.resolve("classes"));
+  }
+
+  private List<String> testJvmOptions() {
+    return List.of("-ea", QUICK_START, "-Djava.awt.headless=true", "-Duser.home=" + folder);
+  }
+
+  private static Outcome failed(Command command, String what, long branches) {
+    boolean late = command.status() == Command.TIMED_OUT;
+    return new Outcome(Optional.of(late ? "the suite reached the time limit" : what), branches);
+  }
+
+  /** Runs a tool of the JDK, and keeps its output in the folder. */
+  private Command run(
+      String tool, Duration limit, List<String> first, List<String> second, List<String> third)
+      throws IOException {
+    List<String> words =
+        Stream.of(List.of(BIN.resolve(tool).toString()), first, second, third)
+            .flatMap(List::stream)
+            .toList();
+    Command command = Command.run(folder, limit, words);
+    Files.writeString(Files.createTempFile(folder, tool, ".log"), command.output());
+    return command;
+  }
+}
