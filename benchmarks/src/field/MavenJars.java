@@ -29,8 +29,7 @@ public final class MavenJars {
     Path place = folder.toAbsolutePath().resolve(Integer.toHexString(dependencies.hashCode()));
     Path jars = place.resolve("jars");
     if (!Files.isDirectory(jars)) {
-      Files.writeString(
-          Files.createDirectories(place).resolve("pom.xml"), pom(dependencies));
+      Files.writeString(Files.createDirectories(place).resolve("pom.xml"), pom(dependencies));
       String goal = "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies";
       Command.run(place, Duration.ofMinutes(10), List.of("mvn", "-B", "-q", goal))
           .require("Fetching " + artifacts);
@@ -43,20 +42,22 @@ public final class MavenJars {
 
   private static String pom(String dependencies) {
     return """
-        <project>
-          <modelVersion>4.0.0</modelVersion>
-          <groupId>x</groupId><artifactId>x</artifactId><version>1</version>
-          <dependencies>%s</dependencies>
-        </project>
-        """.formatted(dependencies);
+    <project>
+      <modelVersion>4.0.0</modelVersion>
+      <groupId>x</groupId><artifactId>x</artifactId><version>1</version>
+      <dependencies>%s</dependencies>
+    </project>
+    """
+        .formatted(dependencies);
   }
 
   private static String dependency(String artifact) {
     return """
-        <dependency>
-          <groupId>%s</groupId><artifactId>%s</artifactId>
-          <version>%s</version><classifier>%s</classifier>
-        </dependency>
-        """.formatted((Object[]) (artifact + ":").split(":", -1));
+    <dependency>
+      <groupId>%s</groupId><artifactId>%s</artifactId>
+      <version>%s</version><classifier>%s</classifier>
+    </dependency>
+    """
+        .formatted((Object[]) (artifact + ":").split(":", -1));
   }
 }
