@@ -8,6 +8,7 @@ import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
@@ -21,6 +22,10 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record Command(int status, String output, double seconds) {
   static final int TIMED_OUT = -1;
+
+  private static final String SANDBOX =
+      "bwrap --unshare-all --die-with-parent --new-session --cap-drop ALL"
+          + " --ro-bind / / --dev /dev --proc /proc --tmpfs /tmp";
 
   static Command run(Path folder, Duration limit, List<String> words) throws IOException {
     return run(folder, limit, Map.of(), words);
@@ -55,6 +60,23 @@ record Command(int status, String output, double seconds) {
     } finally {
       Files.delete(log);
     }
+  }
+
+  /**
+   * Returns a command line that runs without network access, and can write only to one folder and
+   * to a private /tmp. A mutant may do anything.
+   *
+   * @param readable what the program must be able to read even if it lies in /tmp
+   */
+  static List<String> contained(Path folder, List<Path> readable, List<String> words) {
+    List<String> all = new ArrayList<>(List.of(SANDBOX.split(" ", -1)));
+    readable.stream()
+        .map(path -> path.toAbsolutePath().toString())
+        .filter(path -> path.startsWith("/tmp/"))
+        .forEach(path -> all.addAll(List.of("--ro-bind", path, path)));
+    all.addAll(List.of("--bind", folder.toString(), folder.toString()));
+    all.addAll(words);
+    return all;
   }
 
   boolean passed() {

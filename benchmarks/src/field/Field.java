@@ -73,7 +73,8 @@ public final class Field implements Callable<Integer> {
         new ArrayList<>(List.of(JSON.readValue(manifest.toFile(), CodeBase[].class)));
     List<CodeBase> selected = all.stream().filter(this::selects).toList();
     if (selected.isEmpty()) {
-      throw new IOException(manifest + " has no such code base; check --language, --set and --only");
+      throw new IOException(
+          manifest + " has no such code base; check --language, --set and --only");
     }
     for (CodeBase base : selected) {
       check(base);

@@ -56,7 +56,7 @@ record JavaFileCheck(JavaTools tools, List<Path> classPath, Path out) {
         remarks.add("PIT failed or reached the time limit; no mutant counts as killed");
       }
       for (Path each : suites) {
-        testLines += JavaProject.nonBlankLines(each);
+        testLines += SourceText.read(each).nonBlankLines();
       }
     }
     JavaSuite.Mutants mutants =
@@ -69,7 +69,7 @@ record JavaFileCheck(JavaTools tools, List<Path> classPath, Path out) {
         new Share(mutants.killed(), mutants.covered()),
         Share.NONE,
         0,
-        new Share(testLines, JavaProject.nonBlankLines(source)),
+        testLines == 0 ? Share.NONE : new Share(testLines, SourceText.read(source).nonBlankLines()),
         0,
         remarks.stream().map(each -> source.getFileName() + ": " + each).toList());
   }

@@ -14,16 +14,17 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
 /** Runs Farkas once on the chosen files of a Java project, and checks its suites. */
 @NullMarked
 final class JavaMeasure implements Measure {
-  private static final Duration GENERATE_LIMIT = Duration.ofSeconds(100);
+  private static final int FILES = 3;
+  private static final int FEWEST_BRANCHES = 6;
+  private static final Duration GENERATE_LIMIT = Duration.ofSeconds(150);
 
-  /** The time for Farkas and the checks together, so that six code bases fit in 15 minutes. */
-  private static final Duration TOTAL_LIMIT = Duration.ofSeconds(140);
+  /** The time for Farkas and the checks together. */
+  private static final Duration TOTAL_LIMIT = Duration.ofMinutes(4);
 
   private final Path checkout;
   private final Path launcher;
@@ -35,7 +36,14 @@ final class JavaMeasure implements Measure {
 
   @Override
   public List<String> choose(CodeBase base, Path project, Path scratch) throws IOException {
-    return JavaFileChoice.choose(JavaProject.read(project), base.sources());
+    List<Path> candidates = new ArrayList<>();
+    for (Map.Entry<String, ClassFiles> source :
+        JavaProject.read(project).compiledSources(base.sources()).entrySet()) {
+      if (source.getValue().branchCount() >= FEWEST_BRANCHES) {
+        candidates.add(project.resolve(source.getKey()));
+      }
+    }
+    return TypicalFiles.inOrder(project, candidates).stream().limit(FILES).toList();
   }
 
   @Override
@@ -56,17 +64,8 @@ final class JavaMeasure implements Measure {
     } else if (run.status() > 1) {
       remarks.add("Farkas ended with exit code " + run.status());
     }
-    files.forEach(each -> remarks.addAll(each.remarks()));
-    return new Score(
-        sum(files, Score::decided),
-        sum(files, Score::branches),
-        sum(files, Score::mutants),
-        sum(files, Score::coveredMutants),
-        Share.NONE,
-        (int) check.topFindings(),
-        sum(files, Score::testLines),
-        run.seconds(),
-        remarks);
+    Score ofRun = Score.ofRun((int) check.topFindings(), run.seconds(), remarks);
+    return files.stream().reduce(ofRun, Score::plus);
   }
 
   private static Map<Path, ClassFiles> chosen(CodeBase base, JavaProject project)
@@ -124,9 +123,5 @@ final class JavaMeasure implements Measure {
     } catch (ExecutionException | InterruptedException e) {
       throw new IOException("checking the suites failed: " + e.getMessage(), e);
     }
-  }
-
-  private static Share sum(List<Score> scores, Function<Score, Share> figure) {
-    return scores.stream().map(figure).reduce(Share.NONE, Share::plus);
   }
 }

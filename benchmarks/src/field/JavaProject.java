@@ -1,7 +1,5 @@
 package field;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
@@ -135,9 +133,5 @@ record JavaProject(Path root, List<Path> classFolders, List<Path> libraries) {
     try (Stream<Path> files = Files.walk(folder)) {
       return files.filter(Files::isRegularFile).sorted().toList();
     }
-  }
-
-  static long nonBlankLines(Path file) throws IOException {
-    return Files.readAllLines(file, ISO_8859_1).stream().filter(line -> !line.isBlank()).count();
   }
 }

@@ -151,7 +151,15 @@ public record JavaSuite(JavaTools tools, ClassFiles subject, List<Path> librarie
         Stream.of(List.of(BIN.resolve(tool).toString()), first, second, third)
             .flatMap(List::stream)
             .toList();
-    Command command = Command.run(folder, limit, words);
+    List<Path> readable =
+        Stream.of(List.of(tools.junit(), tools.agent()), tools.pit(), libraries)
+            .flatMap(List::stream)
+            .toList();
+    Command command =
+        Command.run(
+            folder,
+            limit,
+            tool.equals("java") ? Command.contained(folder, readable, words) : words);
     Files.writeString(Files.createTempFile(folder, tool, ".log"), command.output());
     return command;
   }

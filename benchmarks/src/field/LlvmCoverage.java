@@ -69,8 +69,8 @@ final class LlvmCoverage {
   static LlvmCoverage of(Path binary) throws IOException {
     Path folder = binary.resolveSibling("");
     String export =
-        "llvm-profdata-19 merge -o all.profdata *.profraw"
-            + " && llvm-cov-19 export -skip-expansions -instr-profile all.profdata \"$0\" >all.json";
+        "llvm-profdata-19 merge -o all.profdata *.profraw && llvm-cov-19 export -skip-expansions"
+            + " -instr-profile all.profdata \"$0\" >all.json";
     Command run =
         Command.run(folder, Duration.ofMinutes(2), List.of("sh", "-c", export, binary.toString()));
     LlvmCoverage coverage = new LlvmCoverage();

@@ -70,7 +70,8 @@ record MeasuredFile(Path path, SourceText source, List<Body> bodies) {
       List<Target> own =
           targets.stream().filter(each -> firstLine <= each.line && each.line <= lastLine).toList();
       if (own.stream().noneMatch(Target::decided)) {
-        Stream<Body> inside = bodies.stream().filter(each -> function.contains(each.body().start()));
+        Stream<Body> inside =
+            bodies.stream().filter(each -> function.contains(each.body().start()));
         whole += Math.max(0, 1 + LlvmCoverage.branches(inside).whole() - own.size());
       }
       previousLine = lastLine;

@@ -54,8 +54,9 @@ record Mutant(int start, int end, String replacement) {
   /** A call or an assignment that ends on its line. */
   private static final Pattern STATEMENT =
       Pattern.compile(
-          "(?!(?:if|for|while|switch|return|throw)\\b)\\*?\\w++(?:(?:\\.|->|::)\\w++|\\[[^]\\n]*+])*+"
-              + " *+(?:\\(|[-+*/|&^]?=)[^;{}\"\\n]*+(?=;)");
+          "(?!(?:if|for|while|switch|return|throw)\\b)\\*?\\w++(?:(?:\\.|->|::)\\w++|\\[[^]\\n"
+              + "]*+])*+ *+(?:\\(|[-+*/|&^]?=)[^;{}\"\\n"
+              + "]*+(?=;)");
 
   /** Returns all mutants of a text, in source order. */
   static List<Mutant> all(SourceText source) {

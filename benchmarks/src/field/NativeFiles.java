@@ -24,7 +24,8 @@ final class NativeFiles {
 
   static List<String> choose(CodeBase base, Path project, Path scratch) throws IOException {
     List<CompileEntry> entries = CompileEntry.read(project);
-    List<Path> sources = base.sources().stream().map(project::resolve).map(Path::normalize).toList();
+    List<Path> sources =
+        base.sources().stream().map(project::resolve).map(Path::normalize).toList();
     List<Path> candidates = within(sources, entries.stream().map(CompileEntry::file));
     Optional<LlvmCoverage> headers = Optional.empty();
     if (candidates.isEmpty()) {

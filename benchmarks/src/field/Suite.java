@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** A delivered C or C++ suite, which is built by the delivered Makefile. */
@@ -80,16 +79,10 @@ record Suite(Path file) {
     return Optional.of(folder.resolve(name)).filter(_ -> last.passed());
   }
 
-  /** A mutant may do anything, so a program gets no network and writes only its own folder. */
   private static Command run(Path program, Duration limit, Map<String, String> variables)
       throws IOException {
     Path folder = program.resolveSibling("");
-    Stream<String> sandbox =
-        Stream.of(
-            ("bwrap --unshare-all --die-with-parent --new-session --cap-drop ALL --ro-bind / /"
-                    + " --dev /dev --proc /proc --tmpfs /tmp --bind")
-                .split(" ", -1));
-    Stream<String> rest = Stream.of(folder, folder, program).map(Path::toString);
-    return Command.run(folder, limit, variables, Stream.concat(sandbox, rest).toList());
+    List<String> words = Command.contained(folder, List.of(), List.of(program.toString()));
+    return Command.run(folder, limit, variables, words);
   }
 }
