@@ -66,10 +66,19 @@ abstract class JavaFixture extends CommandLineFixture {
 
   /** Runs a delivered suite with JUnit's own launcher; the numbers of passed and failed tests. */
   List<Long> underJunit(String className, String subject, int release) throws Exception {
+    return underJunit(className, withSuite(className, subject, release), Map.of());
+  }
+
+  /** Compiles a subject and its delivered suite into a new class folder. */
+  Path withSuite(String className, String subject, int release) throws IOException {
     String path = className.replace('.', '/');
-    Path classes =
-        compiled(
-            release, Map.of(path + ".java", subject, path + "Test.java", tests(className, "Test")));
+    return compiled(
+        release, Map.of(path + ".java", subject, path + "Test.java", tests(className, "Test")));
+  }
+
+  /** Loads the classes afresh, and runs the suite with these configuration parameters of JUnit. */
+  List<Long> underJunit(String className, Path classes, Map<String, String> configuration)
+      throws Exception {
     try (URLClassLoader loader =
         new URLClassLoader(new URL[] {classes.toUri().toURL()}, getClass().getClassLoader())) {
       SummaryGeneratingListener listener = new SummaryGeneratingListener();
@@ -77,6 +86,7 @@ abstract class JavaFixture extends CommandLineFixture {
           .execute(
               LauncherDiscoveryRequestBuilder.request()
                   .configurationParameter("junit.jupiter.extensions.autodetection.enabled", "false")
+                  .configurationParameters(configuration)
                   .selectors(DiscoverySelectors.selectClass(loader.loadClass(className + "Test")))
                   .build(),
               listener);

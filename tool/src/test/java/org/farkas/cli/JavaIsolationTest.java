@@ -101,8 +101,8 @@ class JavaIsolationTest extends JavaFixture {
     assertThat(suite)
         .contains(
             "assertEquals(-2, Tickets.take(",
-            "save(\"Tickets\", \"next\")",
-            "save(\"Tickets\", \"NAMES\")");
+            "field(\"Tickets\", \"next\")",
+            "field(\"Tickets\", \"NAMES\")");
     for (String method : List.of("year", "offset", "amount", "coin", "identity")) {
       assertThat(suite)
           .containsOnlyOnce("Tickets." + method + "()")

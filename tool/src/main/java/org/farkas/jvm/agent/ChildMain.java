@@ -89,10 +89,8 @@ public final class ChildMain {
       return runner;
     }
     Runner runner = new Runner(setup, INITIALISER_FUEL);
-    runner.attempt(
-        () ->
-            StaticState.watch(
-                loader, Class.forName(setup.topClass(), true, loader), setup.classes().keySet()));
+    StaticState.watch(loader);
+    runner.attempt(() -> Class.forName(setup.topClass(), true, loader));
     return runner;
   }
 }

@@ -18,9 +18,12 @@ import org.objectweb.asm.Opcodes;
 @NullMarked
 final class GuardInstrumenter extends MethodVisitor {
   private static final String GUARDS = "org/farkas/jvm/agent/Guards";
+  private static final String STATIC_STATE = "org/farkas/jvm/agent/StaticState";
   private static final String CLOCK = "Ljava/time/Clock;";
   private static final int EXTRA_STACK = 3;
 
+  private final String className;
+  private final boolean own;
   private final boolean initialiser;
   private final Set<Label> passed = new HashSet<>();
 
@@ -30,13 +33,19 @@ final class GuardInstrumenter extends MethodVisitor {
   /** The same before the last load, which may be the start of a probe of JaCoCo. */
   private boolean beforeProbe;
 
-  private GuardInstrumenter(MethodVisitor next, String name) {
+  private GuardInstrumenter(MethodVisitor next, String className, boolean own, String name) {
     super(Opcodes.ASM9, next);
+    this.className = className;
+    this.own = own;
     initialiser = name.equals("<clinit>");
   }
 
-  /** The class with guards; unchanged if a method would become too large. */
-  static byte[] instrument(byte[] bytes) {
+  /**
+   * The class with guards; unchanged if a method would become too large.
+   *
+   * @param own whether it belongs to the project, whose static state is watched more closely
+   */
+  static byte[] instrument(byte[] bytes, boolean own) {
     try {
       ClassReader reader = new ClassReader(bytes);
       ClassWriter writer = new ClassWriter(reader, 0);
@@ -47,7 +56,9 @@ final class GuardInstrumenter extends MethodVisitor {
                 int access, String name, String descriptor, String signature, String[] exceptions) {
               MethodVisitor next =
                   super.visitMethod(access, name, descriptor, signature, exceptions);
-              return name.startsWith("$jacoco") ? next : new GuardInstrumenter(next, name);
+              return name.startsWith("$jacoco")
+                  ? next
+                  : new GuardInstrumenter(next, reader.getClassName(), own, name);
             }
           },
           0);
@@ -81,6 +92,9 @@ final class GuardInstrumenter extends MethodVisitor {
   @Override
   public void visitCode() {
     super.visitCode();
+    if (initialiser && own) {
+      super.visitMethodInsn(Opcodes.INVOKESTATIC, STATIC_STATE, "beforeInitialiser", "()V", false);
+    }
     guard("tick", "()V");
   }
 
@@ -112,6 +126,8 @@ final class GuardInstrumenter extends MethodVisitor {
       guard("thrown", "(Ljava/lang/Throwable;)V");
     } else if (opcode == Opcodes.BASTORE) {
       afterLoad = beforeProbe;
+    } else if (opcode == Opcodes.RETURN && initialiser && own) {
+      tellStaticState("afterInitialiser", className);
     }
     super.visitInsn(opcode);
   }
@@ -137,16 +153,21 @@ final class GuardInstrumenter extends MethodVisitor {
 
   @Override
   public void visitFieldInsn(int opcode, String owner, String name, String descriptor) {
-    if (opcode == Opcodes.PUTSTATIC && !initialiser && !name.contains("$")) {
-      super.visitLdcInsn(owner.replace('/', '.') + "#" + name);
-      super.visitMethodInsn(
-          Opcodes.INVOKESTATIC,
-          "org/farkas/jvm/agent/StaticState",
-          "beforeWrite",
-          "(Ljava/lang/String;)V",
-          false);
+    boolean watched = !initialiser && !name.contains("$") && !owner.startsWith("java/");
+    if (watched && opcode == Opcodes.PUTSTATIC) {
+      tellStaticState("access", owner + "#" + name);
     }
     super.visitFieldInsn(opcode, owner, name, descriptor);
+    boolean mayBeMutable = descriptor.length() > 1 && !descriptor.equals("Ljava/lang/String;");
+    if (watched && opcode == Opcodes.GETSTATIC && own && mayBeMutable) {
+      tellStaticState("access", owner + "#" + name);
+    }
+  }
+
+  private void tellStaticState(String method, String internalName) {
+    super.visitLdcInsn(internalName.replace('/', '.'));
+    super.visitMethodInsn(
+        Opcodes.INVOKESTATIC, STATIC_STATE, method, "(Ljava/lang/String;)V", false);
   }
 
   @Override

@@ -45,7 +45,13 @@ final class Invoker {
             ? method.invoke(null, arguments)
             : method.invoke(arguments[0], Arrays.copyOfRange(arguments, 1, arguments.length));
       }
-      case GET_FIELD -> ((Field) member(call)).get(arguments.length == 0 ? null : arguments[0]);
+      case GET_FIELD -> {
+        Object value = ((Field) member(call)).get(arguments.length == 0 ? null : arguments[0]);
+        if (arguments.length == 0 && !call.owner().startsWith("java.")) {
+          StaticState.access(call.owner() + "#" + call.name());
+        }
+        yield value;
+      }
       case SET_FIELD -> {
         ((Field) member(call)).set(arguments[0], arguments[1]);
         yield null;

@@ -136,7 +136,8 @@ public final class Messages {
    * @param seen strings and numbers that the run compared or returned
    * @param results snapshots of each result right after its call
    * @param finalStates snapshots of each result before the first observer
-   * @param staticWrites the static fields that it changed, as {@code class#field}
+   * @param staticWrites the static state that it changed: the fields on the path to each change, as
+   *     {@code class#field}, and the names of the {@link ContainerKind}s on that path
    */
   public record Result(
       End end,

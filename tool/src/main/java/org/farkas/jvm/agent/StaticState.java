@@ -2,136 +2,176 @@ package org.farkas.jvm.agent;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.LinkedHashMap;
+import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.SequencedMap;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.IntStream;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Undoes what a candidate does to static fields: assignments, and changes to the collections and
- * counters of the class under test. Emitted suites do the same for the fields reported here.
+ * Undoes what a candidate does to static fields and to the objects that they reach. Emitted suites
+ * do the same for the changes reported here.
+ *
+ * <p>A run can reach such an object only through a static field, so only the fields that it uses
+ * are compared after it. What a static initialiser does is kept, because it runs only once.
  */
 @NullMarked
 public final class StaticState {
-  private static final SequencedMap<String, Runnable> UNDO = new LinkedHashMap<>();
-  private static final List<Contents> CONTENTS = new ArrayList<>();
+  /** By {@code class#field} as instructions name it, which may be a subclass of the declarer. */
+  private static final Map<String, Root> ROOTS = new ConcurrentHashMap<>();
+
+  /** {@code valueOf} and {@code EnumSet} return these without reading their fields. */
+  private static final List<Root> ENUM_CONSTANTS = new ArrayList<>();
+
+  private static final List<Root> USED = new ArrayList<>();
+
+  /** Restored from first to last. The later a state was saved, the more of the run it includes. */
+  private static final Deque<SavedState> UNDO = new ArrayDeque<>();
+
   private static @Nullable SubjectLoader loader;
-  private static Set<String> ownClasses = Set.of();
+  private static int runningInitialisers;
 
   private StaticState() {}
 
-  @SuppressWarnings("ArrayRecordComponent") // never compared
-  private record Contents(String field, Object holder, Object[] before, Runnable restore) {}
+  /** A static field. */
+  private static final class Root {
+    /** Null if it cannot be accessed. */
+    final @Nullable Field field;
 
-  /** Starts to watch; the class must be initialised. */
-  static void watch(SubjectLoader subject, Class<?> top, Set<String> classes)
-      throws IllegalAccessException {
-    loader = subject;
-    ownClasses = classes;
-    for (Field field : top.getDeclaredFields()) {
-      if (Modifier.isStatic(field.getModifiers())
-          && !field.isSynthetic()
-          && field.trySetAccessible()) {
-        Object value = field.get(null);
-        Runnable restore =
-            value == null || value.getClass().getClassLoader() != null ? null : restorer(value);
-        if (value != null && restore != null) {
-          CONTENTS.add(
-              new Contents(top.getName() + "#" + field.getName(), value, state(value), restore));
-        }
-      }
+    /** Whether it belongs to the project, not to a library. */
+    final boolean own;
+
+    volatile boolean used;
+
+    /** Its state between runs, once that is known. */
+    @Nullable SavedState initial;
+
+    Root(@Nullable Field field) {
+      this.field = field;
+      own = field != null && SubjectLoader.isOwn(field.getDeclaringClass());
+      used = field == null;
     }
   }
 
-  /** Called before an assignment to a static field, named {@code class#field}. */
-  public static synchronized void beforeWrite(String name) {
-    if (loader == null || UNDO.containsKey(name) || Guards.inStaticInitialiser()) {
+  /** Starts to watch. No class of the subject may have been initialised. */
+  static void watch(SubjectLoader subject) {
+    loader = subject;
+  }
+
+  /** Called after each read and before each write of a static field, named {@code class#field}. */
+  public static void access(String name) {
+    Root root = ROOTS.get(name);
+    if (loader != null && (root == null || !root.used)) {
+      use(root == null ? root(name) : root);
+    }
+  }
+
+  private static Root root(String name) {
+    String owner = name.substring(0, name.indexOf('#'));
+    Field field;
+    try {
+      field =
+          find(Objects.requireNonNull(loader).loadClass(owner), name.substring(owner.length() + 1))
+              .filter(Field::trySetAccessible)
+              .orElse(null);
+    } catch (ClassNotFoundException | LinkageError _) {
+      field = null; // the type of some field is not on the class path
+    }
+    Root root = new Root(field);
+    ROOTS.put(name, root);
+    return root;
+  }
+
+  private static Optional<Field> find(Class<?> type, String name) {
+    return Stream.of(type.getDeclaredFields())
+        .filter(each -> each.getName().equals(name))
+        .findFirst()
+        .or(
+            () ->
+                Stream.concat(
+                        Stream.of(type.getInterfaces()), Stream.ofNullable(type.getSuperclass()))
+                    .flatMap(each -> find(each, name).stream())
+                    .findFirst());
+  }
+
+  private static void use(Root root) {
+    if (root.field == null) {
       return;
     }
-    String owner = name.substring(0, name.indexOf('#'));
-    try {
-      Field field = loader.loadClass(owner).getDeclaredField(name.substring(owner.length() + 1));
-      field.setAccessible(true);
-      Object before = field.get(null);
-      // In other classes, a field that was null is taken for a lazily filled cache.
-      if (before != null || ownClasses.contains(owner)) {
-        UNDO.put(name, () -> set(field, before));
+    // This initialises the class, if a write is its first use.
+    Object value = SavedState.valueOf(root.field, null);
+    // In a library, a field that is null is taken for a lazily filled cache.
+    if (root.own || (value != null && !Guards.inStaticInitialiser())) {
+      remember(root);
+    }
+  }
+
+  private static synchronized void remember(Root root) {
+    if (!root.used && runningInitialisers == 0) {
+      root.used = true;
+      USED.add(root);
+      if (root.initial == null) {
+        UNDO.addFirst(save(root));
+      } else {
+        UNDO.addLast(root.initial);
       }
-    } catch (ReflectiveOperationException _) {
-      // An inherited field stays as written; the trial of the suite shows whether that matters.
     }
   }
 
-  private static void set(Field field, @Nullable Object value) {
-    try {
-      field.set(null, value);
-    } catch (IllegalAccessException e) {
-      throw new LinkageError(field.toString(), e);
+  private static SavedState save(Root root) {
+    return SavedState.of(Objects.requireNonNull(root.field));
+  }
+
+  /** Called when a static initialiser of the project starts. */
+  public static synchronized void beforeInitialiser() {
+    if (loader != null && runningInitialisers++ == 0) {
+      UNDO.forEach(SavedState::forgetUnchanged);
+      ROOTS.values().forEach(each -> each.initial = null);
     }
   }
 
-  /** Restores the state, and returns the fields that had changed. */
+  /** Called when a static initialiser of the project returns. */
+  public static synchronized void afterInitialiser(String className) throws ClassNotFoundException {
+    if (loader == null) {
+      return;
+    }
+    Class<?> type = loader.loadClass(className);
+    if (type.isEnum()) {
+      Stream.of(type.getFields())
+          .filter(Field::isEnumConstant)
+          .forEach(each -> ENUM_CONSTANTS.add(root(className + "#" + each.getName())));
+    }
+    if (runningInitialisers > 0 && --runningInitialisers == 0) {
+      List.copyOf(USED).forEach(each -> UNDO.addFirst(save(each)));
+      List.copyOf(ENUM_CONSTANTS).forEach(StaticState::remember);
+    }
+  }
+
+  /** Restores the state, and returns what had changed: see {@link SavedState#restore}. */
   static synchronized List<String> restore() {
-    List<String> changed = new ArrayList<>(UNDO.keySet());
-    UNDO.values().forEach(Runnable::run);
-    UNDO.clear();
-    for (Contents each : CONTENTS) {
-      if (!same(each.before(), state(each.holder()))) {
-        changed.add(each.field());
-        each.restore().run();
+    Set<String> changed = new LinkedHashSet<>();
+    List.copyOf(UNDO).forEach(each -> changed.addAll(each.restore()));
+    for (Root each : List.copyOf(USED)) {
+      // The initialisers of libraries are not seen, so their variables are saved in each run.
+      if (each.initial == null
+          && (each.own || Modifier.isFinal(Objects.requireNonNull(each.field).getModifiers()))) {
+        each.initial = save(each);
       }
     }
-    return changed;
-  }
-
-  @SuppressWarnings("ReferenceEquality") // equals() would run code of the subject
-  private static boolean same(Object[] before, Object[] now) {
-    return before.length == now.length
-        && IntStream.range(0, now.length)
-            .allMatch(
-                i -> before[i] == now[i] || (now[i] instanceof Long && now[i].equals(before[i])));
-  }
-
-  private static Object[] state(Object holder) {
-    return switch (holder) {
-      case Map<?, ?> map -> map.values().toArray();
-      case Collection<?> all -> all.toArray();
-      default -> new Object[] {((Number) holder).longValue()};
-    };
-  }
-
-  @SuppressWarnings("unchecked") // the elements that go back came from the same container
-  private static @Nullable Runnable restorer(Object holder) {
-    if (holder instanceof Map<?, ?> map) {
-      Map<Object, Object> copy = new LinkedHashMap<>(map);
-      return () -> {
-        map.clear();
-        ((Map<Object, Object>) map).putAll(copy);
-      };
-    }
-    if (holder instanceof Collection<?> all) {
-      List<Object> copy = new ArrayList<>(all);
-      return () -> {
-        all.clear();
-        ((Collection<Object>) all).addAll(copy);
-      };
-    }
-    if (holder instanceof AtomicInteger counter) {
-      int before = counter.get();
-      return () -> counter.set(before);
-    }
-    if (holder instanceof AtomicLong counter) {
-      long before = counter.get();
-      return () -> counter.set(before);
-    }
-    return null;
+    USED.forEach(each -> each.used = false);
+    USED.clear();
+    UNDO.clear();
+    runningInitialisers = 0; // one may have thrown
+    ENUM_CONSTANTS.removeIf(each -> each.initial != null && each.initial.isEmpty());
+    List.copyOf(ENUM_CONSTANTS).forEach(StaticState::remember);
+    return List.copyOf(changed);
   }
 }

@@ -10,8 +10,11 @@ import java.security.CodeSigner;
 import java.security.CodeSource;
 import java.security.ProtectionDomain;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Loads the subject with guards. Of Farkas's own class path it sees only the hooks and JUnit. */
 @NullMarked
@@ -23,6 +26,7 @@ final class SubjectLoader extends URLClassLoader {
   private final Messages.Setup setup;
   private final AtomicInteger loaded = new AtomicInteger();
   private final ProtectionDomain domain;
+  private final Set<String> ownClasses = ConcurrentHashMap.newKeySet();
 
   SubjectLoader(Messages.Setup setup) throws MalformedURLException {
     super(urls(setup.classPath()), ClassLoader.getPlatformClassLoader());
@@ -49,8 +53,40 @@ final class SubjectLoader extends URLClassLoader {
     if (SHARED.stream().anyMatch(name::startsWith)) {
       return SubjectLoader.class.getClassLoader().loadClass(name);
     }
-    byte[] own = setup.classes().getOrDefault(name, setup.tests().get(name));
-    return define(name, GuardInstrumenter.instrument(own != null ? own : read(name)));
+    byte[] given = setup.classes().getOrDefault(name, setup.tests().get(name));
+    if (given != null) {
+      return guarded(name, given, true);
+    }
+    URL file = fileOf(name);
+    if (file == null) {
+      throw new ClassNotFoundException(name);
+    }
+    String jar = jarOf(file);
+    URL top = fileOf(setup.topClass());
+    return guarded(
+        name, read(name, file), jar.isEmpty() || (top != null && jar.equals(jarOf(top))));
+  }
+
+  private Class<?> guarded(String name, byte[] bytes, boolean own) {
+    if (own) {
+      ownClasses.add(name);
+    }
+    return define(name, GuardInstrumenter.instrument(bytes, own));
+  }
+
+  /** Whether a class is the project's: from a class folder, or the jar of the class under test. */
+  static boolean isOwn(Class<?> type) {
+    return type.getClassLoader() instanceof SubjectLoader loader
+        && loader.ownClasses.contains(type.getName());
+  }
+
+  private @Nullable URL fileOf(String name) {
+    return findResource(name.replace('.', '/') + ".class");
+  }
+
+  /** Empty for a file in a folder. */
+  private static String jarOf(URL file) {
+    return file.getProtocol().equals("jar") ? file.getPath().split("!/", 2)[0] : "";
   }
 
   Class<?> define(String name, byte[] bytes) {
@@ -58,11 +94,7 @@ final class SubjectLoader extends URLClassLoader {
     return defineClass(name, bytes, 0, bytes.length, domain);
   }
 
-  private byte[] read(String name) throws ClassNotFoundException {
-    URL file = findResource(name.replace('.', '/') + ".class");
-    if (file == null) {
-      throw new ClassNotFoundException(name);
-    }
+  private static byte[] read(String name, URL file) throws ClassNotFoundException {
     try (InputStream in = file.openStream()) {
       return in.readAllBytes();
     } catch (IOException e) {

@@ -49,7 +49,7 @@ final class RegressionOracle {
     this.fuel = fuel;
   }
 
-  /** The static fields that the tests change, as {@code class#field}. */
+  /** The static state that the tests change: see {@link Messages.Result}. */
   SortedSet<String> staticWrites() {
     return staticWrites;
   }

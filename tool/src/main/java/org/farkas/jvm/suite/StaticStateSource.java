@@ -3,83 +3,196 @@ package org.farkas.jvm.suite;
 import java.util.Collection;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.farkas.jvm.agent.ContainerKind;
 import org.farkas.jvm.classes.JavaLiterals;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Writes the members of a test class that restore static fields after each test, as {@link
- * StaticState} does.
+ * Writes the members of a test class that restore static state after each test, as {@link
+ * org.farkas.jvm.agent.StaticState} does. They handle only what the tests change.
  */
 @NullMarked
 final class StaticStateSource {
   static final String FIELD = "undo";
 
+  private static final String MEMBERS =
+      """
+      private final <java.util.Deque><AutoCloseable> undo = new <java.util.ArrayDeque><>();
+
+      @<org.junit.jupiter.api.BeforeEach>
+      void saveStaticState() throws Exception {
+        save(
+      %s);
+      }
+
+      @<org.junit.jupiter.api.AfterEach>
+      void restoreStaticState() throws Exception {
+        for (AutoCloseable each : undo) {
+          try {
+            each.close();
+          } catch (UnsupportedOperationException e) {
+            // A read-only view is restored with the collection that it shows.
+          }
+        }
+      }
+
+      private static <java.lang.reflect.Field> field(String className, String name) throws Exception {
+        <java.lang.reflect.Field> field = Class.forName(className).getDeclaredField(name);
+        field.setAccessible(true);
+        return field;
+      }
+
+      /** Saves the static fields, and the other fields in every object that is reached from them. */
+      @SuppressWarnings("unchecked")
+      private void save(<java.lang.reflect.Field>... fields) throws Exception {
+        <java.util.List><Object> reached = new <java.util.ArrayList><>();
+        <java.util.Map><Object, Boolean> seen = new <java.util.IdentityHashMap><>();
+        reached.add(null); // the owner of the static fields
+        for (int next = 0; next < reached.size(); next++) {
+          Object owner = reached.get(next);
+          if (seen.put(owner, true) != null) {
+            continue;
+          }
+          for (<java.lang.reflect.Field> field : fields) {
+            boolean isStatic = <java.lang.reflect.Modifier>.isStatic(field.getModifiers());
+            if (isStatic ? owner == null : field.getDeclaringClass().isInstance(owner)) {
+              Object value = field.get(owner);
+              reached.add(value);
+              if (!<java.lang.reflect.Modifier>.isFinal(field.getModifiers())) {
+                undo.push(() -> field.set(owner, value));
+              }
+            }
+          }
+      %s  }
+      }
+      """;
+
   private StaticStateSource() {}
 
-  /** The members for these fields, each named {@code class#field}. */
-  static String of(Collection<String> fields, TypeNames types) {
-    String saves =
-        fields.stream()
+  /**
+   * Returns the members.
+   *
+   * @param changes fields as {@code class#field}, and names of {@link ContainerKind}s
+   */
+  static String of(Collection<String> changes, TypeNames types) {
+    String fields =
+        changes.stream()
+            .filter(each -> each.contains("#"))
             .map(
                 each ->
-                    "  save(%s, %s);\n"
+                    "      field(%s, %s)"
                         .formatted(
                             JavaLiterals.of(each.substring(0, each.indexOf('#'))),
                             JavaLiterals.of(each.substring(each.indexOf('#') + 1))))
+            .collect(Collectors.joining(",\n"));
+    String containers =
+        Stream.of(ContainerKind.values())
+            .filter(each -> changes.contains(each.name()))
+            .map(each -> saving(each).indent(4))
             .collect(Collectors.joining());
-    String text =
-        """
-        private final <java.util.List><AutoCloseable> undo = new <java.util.ArrayList><>();
+    return named(MEMBERS, types).formatted(fields, named(containers, types));
+  }
 
-        @<org.junit.jupiter.api.BeforeEach>
-        void saveStaticState() throws Exception {
-        %s}
+  private static String named(String text, TypeNames types) {
+    return Pattern.compile("<(\\w+\\.[\\w.]+)>")
+        .matcher(text)
+        .replaceAll(name -> types.of(name.group(1)));
+  }
 
-        @<org.junit.jupiter.api.AfterEach>
-        void restoreStaticState() throws Exception {
-          for (AutoCloseable each : undo) {
-            each.close();
+  /** The statement that saves {@code owner} if it is of this kind. */
+  private static String saving(ContainerKind kind) {
+    return switch (kind) {
+      case ARRAY ->
+          """
+          if (owner != null && owner.getClass().isArray()) {
+            for (int i = 0; i < <java.lang.reflect.Array>.getLength(owner); i++) {
+              int index = i;
+              Object value = <java.lang.reflect.Array>.get(owner, i);
+              reached.add(value);
+              undo.push(() -> <java.lang.reflect.Array>.set(owner, index, value));
+            }
           }
-        }
-
-        @SuppressWarnings("unchecked")
-        private void save(String className, String name) throws Exception {
-          <java.lang.reflect.Field> field = Class.forName(className).getDeclaredField(name);
-          field.setAccessible(true);
-          Object value = field.get(null);
-          if (!<java.lang.reflect.Modifier>.isFinal(field.getModifiers())) {
-            undo.add(() -> field.set(null, value));
-          }
-          if (value instanceof <java.util.Map>) {
-            <java.util.Map><Object, Object> map = (<java.util.Map><Object, Object>) value;
-            <java.util.Map><Object, Object> copy = new <java.util.LinkedHashMap><>(map);
-            undo.add(() -> {
-              if (!map.equals(copy)) {
-                map.clear();
-                map.putAll(copy);
-              }
-            });
-          } else if (value instanceof <java.util.Collection>) {
-            <java.util.Collection><Object> all = (<java.util.Collection><Object>) value;
+          """;
+      case COLLECTION ->
+          """
+          if (owner instanceof <java.util.ArrayList>
+              || (owner instanceof <java.util.Collection> && owner.getClass().getClassLoader() == null)) {
+            <java.util.Collection><Object> all = (<java.util.Collection><Object>) owner;
             <java.util.List><Object> copy = new <java.util.ArrayList><>(all);
-            undo.add(() -> {
-              if (!copy.equals(new <java.util.ArrayList><>(all))) {
+            reached.addAll(copy);
+            undo.push(() -> {
+              if (copy.equals(new <java.util.ArrayList><>(all))) {
+                return;
+              }
+              if (all instanceof <java.util.List> && all.size() == copy.size()) {
+                <java.util.Collections>.copy((<java.util.List><Object>) all, copy);
+              } else {
                 all.clear();
                 all.addAll(copy);
               }
             });
-          } else if (value instanceof <java.util.concurrent.atomic.AtomicInteger>) {
-            int count = ((<java.util.concurrent.atomic.AtomicInteger>) value).get();
-            undo.add(() -> ((<java.util.concurrent.atomic.AtomicInteger>) value).set(count));
-          } else if (value instanceof <java.util.concurrent.atomic.AtomicLong>) {
-            long count = ((<java.util.concurrent.atomic.AtomicLong>) value).get();
-            undo.add(() -> ((<java.util.concurrent.atomic.AtomicLong>) value).set(count));
           }
-        }
-        """;
-    return Pattern.compile("<(\\w+\\.[\\w.]+)>")
-        .matcher(text)
-        .replaceAll(name -> types.of(name.group(1)))
-        .formatted(saves);
+          """;
+      case MAP ->
+          """
+          if (owner instanceof <java.util.HashMap>
+              || (owner instanceof <java.util.Map> && owner.getClass().getClassLoader() == null)) {
+            <java.util.Map><Object, Object> map = (<java.util.Map><Object, Object>) owner;
+            <java.util.List><Object> keys = new <java.util.ArrayList><>(map.keySet());
+            <java.util.List><Object> values = new <java.util.ArrayList><>(map.values());
+            reached.addAll(keys);
+            reached.addAll(values);
+            undo.push(() -> {
+              if (!keys.equals(new <java.util.ArrayList><>(map.keySet()))
+                  || !values.equals(new <java.util.ArrayList><>(map.values()))) {
+                map.clear();
+                for (int i = 0; i < keys.size(); i++) {
+                  map.put(keys.get(i), values.get(i));
+                }
+              }
+            });
+          }
+          """;
+      case ATOMIC_BOOLEAN -> atomic("AtomicBoolean", "boolean");
+      case ATOMIC_INTEGER -> atomic("AtomicInteger", "int");
+      case ATOMIC_LONG -> atomic("AtomicLong", "long");
+      case ATOMIC_REFERENCE ->
+          """
+          if (owner instanceof <java.util.concurrent.atomic.AtomicReference>) {
+            Object value = ((<java.util.concurrent.atomic.AtomicReference><Object>) owner).get();
+            reached.add(value);
+            undo.push(() -> ((<java.util.concurrent.atomic.AtomicReference><Object>) owner).set(value));
+          }
+          """;
+      case BIT_SET ->
+          """
+          if (owner instanceof <java.util.BitSet>) {
+            <java.util.BitSet> bits = (<java.util.BitSet>) owner;
+            long[] words = bits.toLongArray();
+            undo.push(() -> {
+              bits.clear();
+              bits.or(<java.util.BitSet>.valueOf(words));
+            });
+          }
+          """;
+      case STRING_BUILDER ->
+          """
+          if (owner instanceof StringBuilder) {
+            String text = owner.toString();
+            undo.push(() -> ((StringBuilder) owner).replace(0, Integer.MAX_VALUE, text));
+          }
+          """;
+    };
+  }
+
+  private static String atomic(String type, String primitive) {
+    return """
+    if (owner instanceof %1$s) {
+      %2$s value = ((%1$s) owner).get();
+      undo.push(() -> ((%1$s) owner).set(value));
+    }
+    """
+        .formatted("<java.util.concurrent.atomic." + type + ">", primitive);
   }
 }

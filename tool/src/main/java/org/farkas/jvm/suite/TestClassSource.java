@@ -44,7 +44,7 @@ final class TestClassSource {
   /**
    * Writes the class.
    *
-   * @param staticWrites the fields to restore after each test
+   * @param staticWrites the static state to restore after each test
    */
   TestClassSource(
       Catalog catalog,
