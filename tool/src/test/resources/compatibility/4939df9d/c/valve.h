@@ -1,0 +1,6 @@
+struct valve {
+    int position;
+};
+
+int read_pressure(void);
+int valve_step(struct valve *valve);

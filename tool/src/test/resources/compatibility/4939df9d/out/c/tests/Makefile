@@ -1,0 +1,34 @@
+# Builds and runs the suites in this folder. Written by Farkas.
+#   make test                       runs all suites
+#   make test CFLAGS=--coverage     the same, for gcov
+#   make clean
+CLANG ?= clang
+PROGRAMS = test_share test_valve
+
+.PHONY: all test clean
+all: $(PROGRAMS)
+
+test: all
+	@test -n "$(PROGRAMS)" || { echo "there are no suites: see the errors of farkas generate"; exit 1; }
+	@failed=; for program in $(PROGRAMS); do \
+	    echo "== $$program"; ./$$program || failed="$$failed $$program"; \
+	done; \
+	if [ -n "$$failed" ]; then echo "FAILED:$$failed"; exit 1; fi; echo "all suites pass"
+
+clean:
+	rm -rf obj $(PROGRAMS)
+
+obj:
+	mkdir -p obj
+
+-include $(wildcard obj/*.d)
+
+obj/test_share.o: Makefile | obj
+	$(CC) $(CFLAGS) -O0 -ffp-contract=off -MMD -MP -c test_share.c -o $@
+test_share: obj/test_share.o
+	$(CC) $(CFLAGS) $(LDFLAGS) -o $@ $^ -lm
+
+obj/test_valve.o: Makefile | obj
+	$(CC) $(CFLAGS) -O0 -ffp-contract=off -MMD -MP -c test_valve.c -o $@
+test_valve: obj/test_valve.o
+	$(CC) $(CFLAGS) $(LDFLAGS) -o $@ $^ -lm
