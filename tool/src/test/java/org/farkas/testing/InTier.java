@@ -4,14 +4,20 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Names the first tier that runs a test method, a test class, or every test that uses a fixture.
- * {@link TierFilter} has the rules.
+ * {@link TierFilter} has the rules. The gate also runs a {@link Rotation rotating} share of the
+ * methods and classes that name {@link Tier#ALL}.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.METHOD})
+@ExtendWith(RotationCondition.class)
 public @interface InTier {
   /** The first tier that runs the tests. */
   Tier value();
+
+  /** False keeps a method of {@link Tier#ALL} out of the gate, if load can change its outcome. */
+  boolean rotates() default true;
 }

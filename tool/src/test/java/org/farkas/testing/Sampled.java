@@ -8,11 +8,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Marks a parameterized test whose cases take too long for the gate. {@link Tier#ALL} runs every
- * case. The other tiers run the first case and every n-th case after it, and skip the others.
+ * case. The other tiers run every n-th case, and the seed says which: see {@link Rotation}.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
-@ExtendWith(SampleCondition.class)
+@ExtendWith(RotationCondition.class)
 public @interface Sampled {
   /** The distance between two cases of the sample. */
   int every();

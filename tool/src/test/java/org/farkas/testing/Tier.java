@@ -4,7 +4,7 @@ package org.farkas.testing;
 public enum Tier {
   /** {@code ./test --fast}: tests that need no C compiler, and the examples. */
   FAST,
-  /** {@code ./test}: what CI runs, with a sample of each family of cases. */
+  /** {@code ./test}: what CI runs, with a rotating sample of the cases and of the last tier. */
   GATE,
   /** {@code ./test --all}: every case of every test. */
   ALL;

@@ -40,12 +40,17 @@ public final class TierFilter implements PostDiscoveryFilter {
 
   @Override
   public FilterResult apply(TestDescriptor test) {
-    if (Boolean.getBoolean("farkas.tier.anyTest")
-        || !(test.getSource().orElse(null) instanceof MethodSource source)) {
+    if (testsAreNamed() || !(test.getSource().orElse(null) instanceof MethodSource source)) {
       return FilterResult.included("not selected by tier");
     }
     Tier tier = tierOf(source.getJavaClass(), source.getJavaMethod());
-    return FilterResult.includedIf(Tier.selected().includes(tier));
+    // RotationCondition chooses the gate's share of the last tier.
+    return FilterResult.includedIf(Tier.selected().includes(tier == Tier.ALL ? Tier.GATE : tier));
+  }
+
+  /** Returns whether {@code -Dtest} names the tests of this run. */
+  static boolean testsAreNamed() {
+    return Boolean.getBoolean("farkas.tier.anyTest");
   }
 
   static Tier tierOf(Class<?> test, Method method) {

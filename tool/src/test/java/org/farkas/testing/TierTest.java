@@ -2,10 +2,9 @@ package org.farkas.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Which tier a test gets, and which cases of a family a tier runs. */
+/** Which tier a test gets. */
 @InTier(Tier.FAST)
 class TierTest {
   @Test
@@ -34,18 +33,6 @@ class TierTest {
         .isEqualTo(Tier.FAST);
     assertThat(TierFilter.tierOf(Declaring.class, Declaring.class.getDeclaredMethod("large")))
         .isEqualTo(Tier.ALL);
-  }
-
-  @Test
-  void theGateRunsTheFirstCaseAndEveryNthAfterIt() {
-    assertThat(List.of(1, 2, 3, 4, 5))
-        .filteredOn(number -> SampleCondition.runs(number, 3, Tier.GATE))
-        .containsExactly(1, 4);
-  }
-
-  @Test
-  void theLastTierRunsEveryCase() {
-    assertThat(List.of(1, 2, 3)).allMatch(number -> SampleCondition.runs(number, 3, Tier.ALL));
   }
 }
 

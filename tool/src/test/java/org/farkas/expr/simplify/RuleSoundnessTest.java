@@ -8,6 +8,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.farkas.expr.Application;
 import org.farkas.expr.Operator;
 import org.farkas.expr.RandomTerms;
@@ -26,6 +29,8 @@ import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -33,6 +38,9 @@ import org.junit.jupiter.params.provider.ValueSource;
  * under every assignment of a few bits, and to a solver.
  */
 class RuleSoundnessTest {
+  /** The long comparison is split, so that the gate can run a part of it. */
+  private static final int PARTS = 8;
+
   /** One use of a rule. */
   private record Use(Application before, Term after) {}
 
@@ -144,17 +152,22 @@ class RuleSoundnessTest {
 
   @Test
   void aSolverFindsNoDifference() {
-    compareBySolver(5, 600, 6);
+    compareBySolver(5, 600, 6, _ -> true);
+  }
+
+  static Stream<Arguments> seedsAndParts() {
+    return Stream.of(21L, 22L, 23L)
+        .flatMap(seed -> IntStream.range(0, PARTS).mapToObj(part -> Arguments.of(seed, part)));
   }
 
   @InTier(Tier.ALL)
   @ParameterizedTest
-  @ValueSource(longs = {21, 22, 23})
-  void aSolverFindsNoDifferenceInManyUses(long seed) {
-    compareBySolver(seed, 6_000, 100);
+  @MethodSource("seedsAndParts")
+  void aSolverFindsNoDifferenceInManyUses(long seed, int part) {
+    compareBySolver(seed, 6_000, 100, index -> index % PARTS == part);
   }
 
-  private void compareBySolver(long seed, int count, int usesPerRule) {
+  private void compareBySolver(long seed, int count, int usesPerRule, IntPredicate compared) {
     TermContext terms = new TermContext(recording());
     TermContext raw = new TermContext(Simplifier.NONE);
     generate(
@@ -162,8 +175,9 @@ class RuleSoundnessTest {
     try (BitwuzlaSolver solver = new BitwuzlaSolver()) {
       uses.forEach(
           (rule, all) -> {
-            for (Use use : some(all, usesPerRule)) {
-              List<Term> pair = withoutSimplification(raw, use);
+            List<Use> chosen = some(all, usesPerRule);
+            for (int index : IntStream.range(0, chosen.size()).filter(compared).toArray()) {
+              List<Term> pair = withoutSimplification(raw, chosen.get(index));
               if (pair.getFirst().widthBits() == Term.ARRAY) {
                 continue;
               }
