@@ -210,7 +210,8 @@ public final class SuiteSimplifier {
         bytes > MAX_INPUT_BYTES || !holds.test(inputs)
             ? inputs
             : new VectorShrinker(inputs, plain, holds, trialsPerTest).shrink();
-    return isDense(simpler) ? thinned(simpler, essence) : simpler;
+    boolean thin = isDense(simpler) || (bytes > MAX_INPUT_BYTES && !budget.exhausted());
+    return thin ? thinned(simpler, essence) : simpler;
   }
 
   private InputVector thinned(InputVector inputs, Essence essence) {

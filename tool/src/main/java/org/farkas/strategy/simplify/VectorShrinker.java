@@ -28,6 +28,7 @@ final class VectorShrinker {
   private static final int MAX_PASSES = 3;
   private static final int MAX_BISECTIONS = 64;
   private static final int LONGEST_TEXT = 1 << 10;
+  private static final int FEW_VALUES = 32;
 
   private final PlainValues plain;
   private final Predicate<InputVector> holds;
@@ -75,12 +76,19 @@ final class VectorShrinker {
     return best;
   }
 
-  /** Only the steps that remove much at once: for vectors of thousands of values. */
+  /**
+   * For vectors of thousands of values: the steps that remove much at once. If only a few values
+   * are left, they are simplified too.
+   */
   InputVector thin() {
     shorten();
     simplifyPointers();
     places = places();
     makePlain(complicated());
+    List<Place> left = complicated();
+    if (left.size() <= FEW_VALUES) {
+      left.forEach(this::simplify);
+    }
     return best;
   }
 
