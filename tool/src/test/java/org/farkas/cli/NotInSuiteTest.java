@@ -77,14 +77,32 @@ class NotInSuiteTest extends CommandLineFixture {
 
   @Test
   @InTier(Tier.ALL)
-  void aTestThatNeverEndsIsCountedApart() throws IOException {
-    assertThat(notInSuite(generated("int f(int x) { if (x == 7) for (;;) {} return 0; }")))
-        .containsExactly("x == 7 true");
+  void aTestThatNeverEndsAndCannotBeStoppedIsCountedApart() throws IOException {
+    String text = "unsigned long n; int f(int x) { if (x == 7) for (;;) n++; return 0; }";
+
+    assertThat(notInSuite(generated(text))).containsExactly("x == 7 true");
   }
 
   @Test
   @InTier(Tier.ALL)
-  void noTargetOfAFunctionThatNeverReturnsIsInTheSuite() throws IOException {
+  void aTestThatIdlesIsStoppedInTheSuite() throws IOException {
+    JsonNode result = generated("int f(int x) { if (x == 7) for (;;) {} return 0; }");
+
+    assertThat(notInSuite(result)).isEmpty();
+    assertThat(suite("f")).contains("x == 7 is true", "FARKAS_UNTIL_IDLE(20) {");
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void noTargetOfAFunctionThatCannotBeStoppedIsInTheSuite() throws IOException {
+    JsonNode result = generated("unsigned long n; void f(void) { for (;;) n++; }");
+
+    assertThat(notInSuite(result)).containsExactly("f entered");
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void aLoopThatCallsStubsIsStoppedInTheSuite() throws IOException {
     JsonNode result =
         generated(
             """
@@ -93,7 +111,8 @@ class NotInSuiteTest extends CommandLineFixture {
             void f(void) { for (;;) { int v; sample(&v); if (v > 3) alarm_on(); } }
             """);
 
-    assertThat(notInSuite(result)).containsExactly("f entered", "v > 3 true", "v > 3 false");
+    assertThat(notInSuite(result)).isEmpty();
+    assertThat(suite("f")).contains("v > 3 is true", "v > 3 is false", "FARKAS_UNTIL_STUB_CALL(");
   }
 
   @Test

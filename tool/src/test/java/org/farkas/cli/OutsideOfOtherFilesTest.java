@@ -125,7 +125,7 @@ class OutsideOfOtherFilesTest extends CommandLineFixture {
     String other = other("wait.c", "int outside(void); int other(void) { return outside(); }");
     assertThat(
             generate(
-                "int f(_Bool x) { while (x) {} return 0; }",
+                "unsigned long n; int f(_Bool x) { while (x) n++; return 0; }",
                 "--all",
                 "--budget",
                 "2s",
