@@ -3,7 +3,9 @@ package org.farkas.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.spi.ToolProvider;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Sampled;
 import org.farkas.testing.Tier;
@@ -41,6 +43,7 @@ class JavaStaticStateTest extends JavaFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void singletonsEnumsAndContainersOfTheProjectAreRestored() throws Exception {
     assertFullyCoveredInAnyOrder(
         "Shop",
@@ -99,6 +102,42 @@ class JavaStaticStateTest extends JavaFixture {
         }
         """);
     assertThat(tests("Codecs", "Test")).doesNotContain("saveStaticState");
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void objectsOfTheSameJarAreRestoredAndThoseOfLibrariesAreLeftAlone() throws Exception {
+    Path classes =
+        compiled(
+            8,
+            Map.of(
+                "lib/Log.java",
+                "package lib; public class Log { int lines; public void add() { lines++; } }",
+                "app/Tally.java",
+                "package app; class Tally { static final Tally ONE = new Tally(); int count; }",
+                "app/Door.java",
+                """
+                package app;
+                public class Door {
+                  private static final lib.Log LOG = new lib.Log();
+                  public static int pass() { LOG.add(); return Tally.ONE.count++ == 0 ? 1 : 2; }
+                }
+                """));
+    ToolProvider jar = ToolProvider.findFirst("jar").orElseThrow();
+    for (String name : List.of("app", "lib")) {
+      String file = folder.resolve(name + ".jar").toString();
+      assertThat(jar.run(System.out, System.err, "cf", file, "-C", classes.toString(), name))
+          .isZero();
+    }
+
+    String classPath = "--class-path=%1$s/app.jar:%1$s/lib.jar".formatted(folder);
+    assertThat(farkas("generate", "--class=app.Door", classPath, "--out=" + results()))
+        .as(said())
+        .isZero();
+
+    assertThat(tests("app.Door", "Test"))
+        .contains("field(\"app.Tally\", \"count\")")
+        .doesNotContain("LOG", "lines");
   }
 
   private void assertFullyCoveredInAnyOrder(String name, String source, String... options)
