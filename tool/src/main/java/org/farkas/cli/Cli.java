@@ -9,6 +9,7 @@ import org.farkas.base.DiagnosticException;
 import org.farkas.frontend.clang.driver.BuildFlags;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.Interruption;
+import org.farkas.job.output.OutputLock;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.ParseResult;
@@ -79,8 +80,12 @@ final class Cli {
       }
       Platform.current().requireSupported();
       return switch (chosen.getCommandSpec().userObject()) {
-        case GenerateCommand generate -> generate.reports.after(generate, session.console());
-        case ReportCommand report -> report.call();
+        case GenerateCommand generate ->
+            OutputLock.holding(
+                FileArguments.path(generate.out),
+                () -> generate.reports.after(generate, session.console()));
+        case ReportCommand report ->
+            OutputLock.holding(FileArguments.path(report.results.folder), report::call);
         case ExplainCommand explain -> explain.call();
         case ListCommand list -> list.call();
         case ReplayCommand replay -> replay.call();
