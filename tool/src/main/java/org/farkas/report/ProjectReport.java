@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -13,6 +14,8 @@ import org.jspecify.annotations.NullMarked;
  * The result of a project run.
  *
  * @param failures files without a result
+ * @param untested all code in scope that was not tested, including those files
+ * @param excused the user's reasons for leaving such code untested
  * @param justified by the key of a target, the user's reason for leaving it uncovered
  */
 @NullMarked
@@ -21,18 +24,50 @@ public record ProjectReport(
     String criterion,
     List<ModuleReport> modules,
     List<Failure> failures,
+    List<Untested> untested,
+    Map<Untested, String> excused,
     Map<String, String> justified,
     List<Requirement> requirements,
     boolean interrupted) {
 
   /** A file that could not be tested, with the error's code and message. */
-  public record Failure(String file, String code, String message) {}
+  public record Failure(String file, String code, String message) {
+    public Untested untested() {
+      return Untested.ofFile(file, "%s [%s]".formatted(message, code));
+    }
+  }
 
   /** A least share of a criterion's feasible targets that the suites must cover, in percent. */
   public record Requirement(String criterion, BigDecimal percent) {}
 
+  /** The targets of the modules, and those of the untested code as open ones. */
   public Totals totals() {
+    return Totals.sum(Stream.of(ofModules(), outsideModules()));
+  }
+
+  private Totals ofModules() {
     return Totals.sum(modules.stream().map(ModuleReport::totals));
+  }
+
+  /** The targets that untested code adds. */
+  public Totals outsideModules() {
+    long open = untested.stream().mapToLong(Untested::targets).sum();
+    return new Totals(open, 0, 0, open, 0);
+  }
+
+  /** Whether any module has a target. */
+  public boolean hasTargets() {
+    return ofModules().all() > 0;
+  }
+
+  public long justifiedTargets() {
+    return gaps().filter(this::isJustified).count()
+        + excused.keySet().stream().mapToLong(Untested::targets).sum();
+  }
+
+  /** The untested code without a justification. */
+  public List<Untested> missing() {
+    return untested.stream().filter(each -> !excused.containsKey(each)).toList();
   }
 
   public Stream<ModuleReport.Gap> gaps() {
@@ -65,15 +100,27 @@ public record ProjectReport(
     Totals totals =
         Totals.sum(
             modules.stream().flatMap(module -> Stream.ofNullable(module.byCriterion().get(name))));
-    long excused = gaps().filter(gap -> isJustified(gap) && gap.criteria().contains(name)).count();
-    long wanted = totals.all() - totals.infeasible() - excused;
-    return BigDecimal.valueOf(wanted == 0 ? 10_000 : 10_000 * totals.inSuite() / wanted, 2);
+    long waived = gaps().filter(gap -> isJustified(gap) && gap.criteria().contains(name)).count();
+    long missing = missing().stream().mapToLong(each -> each.targetsOf(name)).sum();
+    long wanted = totals.all() - totals.infeasible() - waived + missing;
+    if (wanted == 0) {
+      return BigDecimal.valueOf(hasTargets() ? 10_000 : 0, 2);
+    }
+    return BigDecimal.valueOf(10_000 * totals.inSuite() / wanted, 2);
   }
 
-  /** A project with a missing file meets no requirement. */
   public boolean meets(Requirement requirement) {
-    return failures.isEmpty()
-        && !interrupted
-        && reached(requirement).compareTo(requirement.percent()) >= 0;
+    return obstacle().isEmpty() && reached(requirement).compareTo(requirement.percent()) >= 0;
+  }
+
+  /** Why the run meets no requirement, whatever share it has reached. */
+  public Optional<String> obstacle() {
+    if (interrupted) {
+      return Optional.of("the run was interrupted");
+    }
+    if (!missing().isEmpty()) {
+      return Optional.of("some code is not tested");
+    }
+    return hasTargets() ? Optional.empty() : Optional.of("the run has no targets");
   }
 }

@@ -2,6 +2,7 @@ package org.farkas.app.config;
 
 import java.util.List;
 import java.util.Optional;
+import org.farkas.base.DiagnosticException;
 import org.farkas.job.project.Justification;
 import org.jspecify.annotations.NullMarked;
 
@@ -25,12 +26,15 @@ final class Justifications {
             "the valid keys are " + String.join(", ", KEYS));
       }
     }
+    if (text(entry, "function").isEmpty() && text(entry, "file").isEmpty()) {
+      throw lacks(entry, "function");
+    }
     return new Justification(
-        required(entry, "function"),
+        text(entry, "function"),
         text(entry, "file"),
         text(entry, "text"),
         text(entry, "outcome"),
-        required(entry, "reason").strip(),
+        text(entry, "reason").orElseThrow(() -> lacks(entry, "reason")).strip(),
         entry.where());
   }
 
@@ -38,13 +42,10 @@ final class Justifications {
     return Optional.ofNullable(entry.members().get(key)).map(YamlNode::asText);
   }
 
-  private static String required(YamlNode.Mapping entry, String key) {
-    return text(entry, key)
-        .orElseThrow(
-            () ->
-                ConfigurationFile.wrong(
-                    entry.where(),
-                    "this justification has no '%s'".formatted(key),
-                    "each needs a function and a reason"));
+  private static DiagnosticException lacks(YamlNode.Mapping entry, String key) {
+    return ConfigurationFile.wrong(
+        entry.where(),
+        "this justification has no '%s'".formatted(key),
+        "each needs a function or a file, and a reason");
   }
 }

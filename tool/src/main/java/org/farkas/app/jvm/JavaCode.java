@@ -3,8 +3,11 @@ package org.farkas.app.jvm;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -26,6 +29,8 @@ public final class JavaCode implements AutoCloseable {
   private final ScratchFolder scratch = ScratchFolder.create();
   private final List<ClassPath> classPaths = new ArrayList<>();
   private final List<Entry> classes = new ArrayList<>();
+  private final Map<Path, String> untested = new LinkedHashMap<>();
+  private final Map<String, Path> sourceOfClass = new HashMap<>();
 
   /**
    * A top-level class.
@@ -52,7 +57,7 @@ public final class JavaCode implements AutoCloseable {
                     DiagnosticException.user(
                         "no-sources",
                         input.path().orElseThrow() + " holds no class with code to test",
-                        ""));
+                        untested.values().stream().findFirst().orElse("")));
       }
     } catch (RuntimeException e) {
       close();
@@ -79,6 +84,11 @@ public final class JavaCode implements AutoCloseable {
 
   public List<Entry> classes() {
     return classes;
+  }
+
+  /** The source files that have no class among {@link #classes}, each with the reason. */
+  Map<Path, String> untested() {
+    return untested;
   }
 
   public JavaInput input() {
@@ -113,12 +123,9 @@ public final class JavaCode implements AutoCloseable {
       openFile(path);
     } else if (name.endsWith(MavenProject.POM) || Files.exists(path.resolve(MavenProject.POM))) {
       Path root = Files.isDirectory(path) ? path : path.resolve("..").normalize();
-      MavenProject.build(root, scratch.path())
-          .forEach(
-              module ->
-                  addAll(
-                      classPath(module.classPath()),
-                      JavaInput.files(module.folder().resolve("src/main"), ".java")));
+      MavenModules maven = MavenProject.build(root, scratch.path());
+      untested.putAll(maven.untested());
+      maven.modules().forEach(module -> addAll(classPath(module.classPath()), module.sources()));
     } else {
       List<Path> sources =
           JavaInput.files(path, ".java").stream()
@@ -145,7 +152,7 @@ public final class JavaCode implements AutoCloseable {
       }
       classPath =
           classPath(
-              MavenProject.build(module, scratch.path()).stream()
+              MavenProject.build(module, scratch.path()).modules().stream()
                   .findFirst()
                   .orElseThrow(() -> e)
                   .classPath());
@@ -214,8 +221,16 @@ public final class JavaCode implements AutoCloseable {
             .filter(each -> each.endsWith(source))
             .findFirst()
             .orElse(named.size() == 1 && sources.size() == 1 ? named.getFirst() : source);
-    if (methods > 0 || input.className().isPresent()) {
+    if (methods == 0 && input.className().isEmpty()) {
+      return;
+    }
+    // Results are stored by the name of the class.
+    Path first = sourceOfClass.putIfAbsent(name, file);
+    if (first == null) {
       classes.add(new Entry(name, classPath, file, (int) methods));
+    } else if (!first.equals(file)) {
+      untested.put(
+          file, "another module has a class %s too; test this module by itself".formatted(name));
     }
   }
 

@@ -17,6 +17,7 @@ import org.farkas.job.project.Project;
 import org.farkas.job.project.ProjectJob;
 import org.farkas.job.project.ProjectOptions;
 import org.farkas.job.project.SearchTime;
+import org.farkas.report.Untested;
 import org.jspecify.annotations.NullMarked;
 
 /** The classes of a Maven project, a folder or a jar, as a project run. */
@@ -73,20 +74,44 @@ public final class JavaProject implements Project {
 
   @Override
   public List<Source> modules() {
-    Path root = code.root().toAbsolutePath().normalize();
     List<Source> modules = new ArrayList<>();
     for (JavaCode.Entry each : code.classes()) {
-      Path source = each.source().toAbsolutePath().normalize();
-      Path file =
-          Files.exists(source) && source.startsWith(root) ? root.relativize(source) : each.source();
-      List<Path> names =
-          List.of(file, Path.of(each.name()), Path.of(each.name().replace('.', '/') + ".java"));
-      if (names.stream().anyMatch(filter::takes) && names.stream().noneMatch(filter::excludes)) {
+      Path file = fromRoot(each.source());
+      if (isChosen(file, each.name())) {
         modules.add(
             new Module(new JavaCode.Entry(each.name(), each.classPath(), file, each.methods())));
       }
     }
     return modules;
+  }
+
+  @Override
+  public List<Untested> untested() {
+    List<Untested> untested = new ArrayList<>();
+    code.untested()
+        .forEach(
+            (source, reason) -> {
+              Path file = fromRoot(source);
+              String name = file.toString().replaceAll("^(.*/)?src/(main/java/)?|\\.java$", "");
+              if (isChosen(file, name.replace('/', '.'))) {
+                untested.add(Untested.ofFile(file.toString(), reason));
+              }
+            });
+    return untested;
+  }
+
+  /** Only Maven finds sources outside the root. */
+  private Path fromRoot(Path given) {
+    Path root = code.root().toAbsolutePath().normalize();
+    Path source = given.toAbsolutePath().normalize();
+    boolean own = source.startsWith(root) || Files.exists(root.resolve(MavenProject.POM));
+    return own && Files.exists(source) ? root.relativize(source) : given;
+  }
+
+  private boolean isChosen(Path file, String className) {
+    List<Path> names =
+        List.of(file, Path.of(className), Path.of(className.replace('.', '/') + ".java"));
+    return names.stream().anyMatch(filter::takes) && names.stream().noneMatch(filter::excludes);
   }
 
   @Override

@@ -1,11 +1,6 @@
 package org.farkas.app.jvm;
 
-import java.io.File;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.farkas.base.DiagnosticException;
@@ -13,31 +8,29 @@ import org.farkas.base.Executables;
 import org.farkas.replay.build.ToolProcess;
 import org.jspecify.annotations.NullMarked;
 
-/** Has Maven compile a project and name its dependencies. */
+/** Has Maven compile a project and name its folders and dependencies. */
 @NullMarked
 final class MavenProject {
   static final String POM = "pom.xml";
 
-  private static final String CLASS_PATH_FILE = "target/farkas-class-path.txt";
   private static final long TIMEOUT_MILLIS = 30 * 60_000;
-
-  /** A module's folder, and its classes followed by its dependencies. */
-  record Module(Path folder, List<Path> classPath) {}
 
   private MavenProject() {}
 
   /**
-   * The modules that have classes.
+   * Builds the project.
    *
    * @throws DiagnosticException if the build fails
    */
-  static List<Module> build(Path root, Path scratch) {
+  static MavenModules build(Path root, Path scratch) {
     if (Executables.find("mvn").isEmpty()) {
       throw DiagnosticException.resources(
           "maven-missing",
           root + " is a Maven project, but mvn is not on the PATH",
           "install Maven, or give the class folder with --class-path for its dependencies");
     }
+    Path effective = scratch.toAbsolutePath().resolve("effective-pom.xml");
+    Path classPaths = scratch.toAbsolutePath().resolve("class-paths");
     List<String> command =
         List.of(
             "mvn",
@@ -47,8 +40,10 @@ final class MavenProject {
             root.resolve(POM).toString(),
             "compile",
             "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath",
+            "org.apache.maven.plugins:maven-help-plugin:3.5.1:effective-pom",
             "-DincludeScope=compile",
-            "-Dmdep.outputFile=" + CLASS_PATH_FILE);
+            "-Dmdep.outputFile=" + classPaths.resolve(MavenModules.CLASS_PATH_FILE),
+            "-Doutput=" + effective);
     Path log = scratch.resolve("maven.log");
     ToolProcess built = ToolProcess.run(command, log, TIMEOUT_MILLIS);
     if (!built.succeeded()
@@ -81,25 +76,13 @@ final class MavenProject {
           "Maven cannot compile %s: %s".formatted(root, error.replace("[ERROR] ", "")),
           "make 'mvn compile' pass there");
     }
-    return JavaInput.files(root, CLASS_PATH_FILE).stream()
-        .map(MavenProject::module)
-        .filter(each -> Files.isDirectory(each.classPath().getFirst()))
-        .toList();
-  }
-
-  private static Module module(Path file) {
-    try {
-      Path folder = file.resolve("../..").normalize();
-      List<Path> classPath = new ArrayList<>(List.of(folder.resolve("target/classes")));
-      Stream.of(Files.readString(file).strip().split(File.pathSeparator))
-          .filter(each -> !each.isEmpty())
-          .map(Path::of)
-          .filter(each -> Files.isDirectory(each) || each.toString().endsWith(".jar"))
-          .forEach(classPath::add);
-      Files.delete(file);
-      return new Module(folder, classPath);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+    List<Pom> modules = Pom.read(effective);
+    if (modules.isEmpty()) {
+      throw DiagnosticException.user(
+          "maven-failed",
+          "Maven does not name the modules of " + root,
+          "make 'mvn help:effective-pom -Doutput=FILE' write that file there");
     }
+    return new MavenModules(root, modules, classPaths);
   }
 }

@@ -1,6 +1,5 @@
 package org.farkas.app.project;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -11,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.SourceRequest;
@@ -22,19 +20,18 @@ import org.farkas.app.delivery.CppDelivery;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.module.ModuleRun;
 import org.farkas.app.project.module.OpenModule;
+import org.farkas.app.project.scope.ModuleScope;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.sources.ProjectSources;
 import org.farkas.app.project.store.ModuleState;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.app.project.store.SuiteBuild;
-import org.farkas.app.search.StaticHelpers;
 import org.farkas.base.ContentHash;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.json.RecordJson;
 import org.farkas.emit.frameworks.SuiteFormat;
 import org.farkas.frontend.clang.ClangFrontEnd;
-import org.farkas.frontend.clang.Program;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.project.Parcel;
@@ -43,7 +40,6 @@ import org.farkas.job.project.SearchTime;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.Outline;
 import org.farkas.report.json.ResultJson;
-import org.farkas.source.FunctionInfo;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -56,6 +52,7 @@ final class CModule implements Project.Source {
   private final ProjectLayout layout;
   private final Optional<ModuleState> stored;
   private volatile List<SuiteBuild> build;
+  private volatile ModuleScope scope = new ModuleScope(List.of(), Map.of(), List.of());
 
   CModule(CProject project, ModuleSource source) {
     this.project = project;
@@ -80,6 +77,11 @@ final class CModule implements Project.Source {
     return build;
   }
 
+  /** What it has seen and not tested so far. */
+  ModuleScope scope() {
+    return scope;
+  }
+
   @Override
   public Project.Opened open() {
     ModuleOptions options = project.optionsOf.apply(layout.root().resolve(source.file()));
@@ -92,9 +94,13 @@ final class CModule implements Project.Source {
     ModuleSource complete = new ModuleSource(source.name(), source.file(), flags);
     String settings = settings(complete, options);
     Optional<ModuleState> reusable = stored.filter(state -> isReusable(state, settings));
-    if (reusable.isEmpty()) {
+    Optional<ModuleScope> storedScope =
+        reusable.flatMap(
+            _ -> ModuleScope.read(layout.resolve(ProjectLayout.module(source.name()))));
+    if (reusable.isEmpty() || storedScope.isEmpty()) {
       return compile(complete, options, settings);
     }
+    scope = storedScope.get();
     project.headerFunctions.addAll(reusable.get().headerFunctions().keySet());
     reusable.get().outputs().stream()
         .filter(project.files::isEdited)
@@ -160,14 +166,24 @@ final class CModule implements Project.Source {
     Optional<ClangEngine> opened = engine(request);
     if (opened.isEmpty()) {
       build = List.of();
+      scope = new ModuleScope(List.of(file()), Map.of(), List.of());
       return _ -> new Project.Done(Optional.empty(), ExitStatus.DECIDED);
     }
     ClangEngine engine = opened.get();
     try {
-      ModuleState.hashes(inputFiles(engine), layout.root()).forEach(inputs::putIfAbsent);
-      Map<String, Boolean> headerFunctions = new HashMap<>();
-      List<String> functions =
-          functions(engine.program(), asked.calls().preconditions(), headerFunctions);
+      List<String> read = filesRead(engine);
+      ModuleState.hashes(withLinkable(read), layout.root()).forEach(inputs::putIfAbsent);
+      ModuleFunctions seen =
+          new ModuleFunctions(
+              project,
+              source,
+              engine.program(),
+              given.general().criterion(),
+              asked.calls().preconditions());
+      scope = seen.unfinishedScope(read);
+      ModuleScope finished = seen.scope(read);
+      List<String> functions = seen.names;
+      Map<String, Boolean> headerFunctions = seen.ofHeaders;
       ModuleOptions options = given.withSource(request);
       new ContractCheck(engine.source(), options.general(), options.sections()).check(functions);
       engine.notes().forEach(project.user::note);
@@ -180,7 +196,12 @@ final class CModule implements Project.Source {
       OpenModule module =
           new OpenModule(complete, others, engine, options, functions, layout, project.user);
       Function<ModuleRun.Result, Project.Done> write =
-          result -> write(result, functions, settings, inputs, headerFunctions);
+          result -> {
+            Project.Done done =
+                write(result, functions, settings, inputs, headerFunctions, finished);
+            scope = finished;
+            return done;
+          };
       return new Project.Portable() {
         @Override
         public Project.Done run(SearchTime time) {
@@ -237,65 +258,19 @@ final class CModule implements Project.Source {
     }
   }
 
-  private List<String> inputFiles(ClangEngine engine) {
-    Stream<Path> linkable =
+  private List<String> filesRead(ClangEngine engine) {
+    return engine.program().userFiles().stream()
+        .filter(file -> file.startsWith(layout.root()))
+        .map(file -> layout.relative(file).toString())
+        .toList();
+  }
+
+  private List<String> withLinkable(List<String> read) {
+    Stream<String> linkable =
         project.linked.stream()
             .flatMap(linked -> linked.candidates().stream())
-            .map(ModuleSource::file);
-    Stream<Path> read =
-        engine.program().userFiles().stream()
-            .filter(file -> file.startsWith(layout.root()))
-            .map(layout::relative);
-    return Stream.concat(read, linkable).map(Path::toString).toList();
-  }
-
-  /**
-   * The functions whose targets count here. One of a header belongs to the first module that sees
-   * it.
-   *
-   * @param headerFunctions is told each function of a header, and whether this module has claimed
-   *     it
-   */
-  private List<String> functions(
-      Program program, Set<String> preconditions, Map<String, Boolean> headerFunctions) {
-    List<String> functions = new ArrayList<>();
-    Predicate<FunctionInfo> tested = testedHere(program);
-    for (FunctionInfo each : program.source().functions()) {
-      if (!each.defined() || each.fromSystemHeader() || preconditions.contains(each.name())) {
-        continue;
-      }
-      Path file = layout.relative(Path.of(each.where().file()));
-      // A #line directive may name a file that does not exist.
-      if (file.equals(source.file()) || !Files.exists(layout.root().resolve(file))) {
-        functions.add(each.name());
-      } else if (project.isOwnHeader(file) && !isSystemHeader(file) && tested.test(each)) {
-        String key = file + ":" + program.source().shownName(each.name());
-        boolean claimed = project.headerFunctions.add(key);
-        headerFunctions.put(key, claimed);
-        if (claimed) {
-          functions.add(each.name());
-        }
-      }
-    }
-    return functions;
-  }
-
-  /** Which functions of headers this module could test: in C++, not all that it sees. */
-  private Predicate<FunctionInfo> testedHere(Program program) {
-    if (!isCpp()) {
-      return _ -> true;
-    }
-    StaticHelpers helpers = new StaticHelpers(program);
-    return function ->
-        function.helper()
-            ? helpers.isHelper(function.name())
-            : !project.belongsToOther(Path.of(function.where().file()), source.file());
-  }
-
-  /** Whether {@code -isystem} names its folder; a cross-compiler's headers are all read alike. */
-  private boolean isSystemHeader(Path file) {
-    return LinkedFiles.joined(source.flags(), "-isystem").stream()
-        .anyMatch(flag -> file.startsWith(flag.substring("-isystem".length())));
+            .map(each -> each.file().toString());
+    return Stream.concat(read.stream(), linkable).toList();
   }
 
   private Project.Done write(
@@ -303,7 +278,8 @@ final class CModule implements Project.Source {
       List<String> functions,
       String settings,
       Map<String, String> inputs,
-      Map<String, Boolean> headerFunctions) {
+      Map<String, Boolean> headerFunctions,
+      ModuleScope finished) {
     if (result.files().isEmpty()) {
       return done(result.report(), result.status());
     }
@@ -317,10 +293,13 @@ final class CModule implements Project.Source {
     build = result.build().stream().toList();
     String folder = ProjectLayout.module(source.name());
     Set<String> kept = new HashSet<>(functions);
-    kept.addAll(List.of(ModuleState.FILE_NAME, ResultJson.FILE_NAME, Outline.FILE_NAME));
+    kept.addAll(
+        List.of(
+            ModuleState.FILE_NAME, ModuleScope.FILE_NAME, ResultJson.FILE_NAME, Outline.FILE_NAME));
     layout.out().retain(folder, kept);
     layout.store(folder + "/" + ResultJson.FILE_NAME, result.result());
     layout.store(folder + "/" + Outline.FILE_NAME, result.outline());
+    layout.store(folder + "/" + ModuleScope.FILE_NAME, RecordJson.write(finished));
     boolean complete = result.complete() && written == ExitStatus.DECIDED;
     layout.store(
         folder + "/" + ModuleState.FILE_NAME,

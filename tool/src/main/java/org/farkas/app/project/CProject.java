@@ -2,6 +2,7 @@ package org.farkas.app.project;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +13,8 @@ import java.util.stream.Collectors;
 import org.farkas.app.project.build.CMakeLists;
 import org.farkas.app.project.build.Makefile;
 import org.farkas.app.project.module.ModuleOptions;
+import org.farkas.app.project.scope.ModuleScope;
+import org.farkas.app.project.scope.UnreachedHeaders;
 import org.farkas.app.project.sources.FileFilter;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.sources.ProjectSources;
@@ -33,6 +36,7 @@ import org.farkas.job.output.ResultFolders;
 import org.farkas.job.project.Project;
 import org.farkas.job.project.ProjectJob;
 import org.farkas.job.project.ProjectOptions;
+import org.farkas.report.Untested;
 import org.jspecify.annotations.NullMarked;
 
 /** A C or C++ code base with the user's options, as {@link ProjectJob} takes it. */
@@ -50,12 +54,15 @@ public final class CProject implements Project {
   /** Present if modules are linked with other files of the project. */
   final Optional<LinkedFiles> linked;
 
-  /** The functions of headers that a module has claimed, by file and name. */
+  /** The functions of headers that a module has claimed, by file, line and name. */
   final Set<String> headerFunctions = new HashSet<>();
 
   private final FileFilter filter;
   private final List<CModule> modules;
   private final Set<Path> sources;
+
+  /** Where headers are looked for; empty if the user names a single source file. */
+  private final Optional<Path> tree;
 
   /**
    * Which files make the project.
@@ -108,7 +115,20 @@ public final class CProject implements Project {
             selection.realCallees(),
             user);
     this.modules = chosen.stream().map(each -> new CModule(this, each)).toList();
+    this.tree = tree(selection.path());
     noteRenamed(chosen);
+  }
+
+  /** Sources outside the project's own folder move the root up, but bring no other headers in. */
+  private Optional<Path> tree(Path given) {
+    if (!Files.isDirectory(given) && !ProjectSources.isDatabase(given)) {
+      return Optional.empty();
+    }
+    Path home = ProjectSources.home(given);
+    boolean hasSources =
+        home.startsWith(layout.root())
+            && sources.stream().anyMatch(each -> layout.root().resolve(each).startsWith(home));
+    return Optional.of(hasSources ? home : layout.root());
   }
 
   private void noteRenamed(List<ModuleSource> chosen) {
@@ -137,6 +157,37 @@ public final class CProject implements Project {
   @Override
   public List<Source> modules() {
     return List.copyOf(modules);
+  }
+
+  @Override
+  public List<Untested> untested() {
+    List<Untested> untested = new ArrayList<>();
+    Set<String> accounted = new HashSet<>(headerFunctions);
+    Set<Path> read = new HashSet<>();
+    for (CModule module : modules) {
+      ModuleScope scope = module.scope();
+      untested.addAll(scope.untested());
+      scope
+          .unclaimed()
+          .forEach(
+              (key, function) -> {
+                if (accounted.add(key)) {
+                  untested.add(function);
+                }
+              });
+      // The headers that a failed file names are not reported beside it.
+      read.add(Path.of(module.file()));
+      scope.read().forEach(each -> read.add(Path.of(each)));
+    }
+    tree.stream()
+        .map(folder -> new UnreachedHeaders(layout.root(), layout.resolve(""), folder, sources))
+        .flatMap(headers -> headers.besides(read, filter::takes).stream())
+        .map(
+            each ->
+                Untested.ofFile(
+                    each.toString(), "it defines functions, but no tested file includes it"))
+        .forEach(untested::add);
+    return untested;
   }
 
   @Override

@@ -198,7 +198,8 @@ final class CoverageReader {
         runs,
         List.copyOf(warnings),
         List.copyOf(preconditions.values()),
-        ProjectChecks.of(project));
+        ProjectChecks.of(project),
+        ProjectChecks.untested(project));
   }
 
   private void addWarnings(FileCoverage file) {

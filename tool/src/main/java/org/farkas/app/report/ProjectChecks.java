@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.farkas.report.ProjectReport;
+import org.farkas.report.Untested;
 import org.farkas.report.coverage.Coverage;
 import org.jspecify.annotations.NullMarked;
 
@@ -31,6 +33,42 @@ final class ProjectChecks {
     return project.path("files").valueStream().anyMatch(file -> !file.path("changes").isEmpty());
   }
 
+  /** Older results name only the files that failed. */
+  static List<Coverage.Omission> untested(JsonNode project) {
+    if (!project.has("untested")) {
+      return project
+          .path("failures")
+          .valueStream()
+          .map(
+              each ->
+                  new ProjectReport.Failure(
+                      each.path("file").asText(),
+                      each.path("code").asText(),
+                      each.path("message").asText()))
+          .map(each -> new Coverage.Omission(each.untested(), ""))
+          .toList();
+    }
+    return project.path("untested").valueStream().map(ProjectChecks::omission).toList();
+  }
+
+  private static Coverage.Omission omission(JsonNode entry) {
+    Map<String, Long> byCriterion = new HashMap<>();
+    entry
+        .path("byCriterion")
+        .properties()
+        .forEach(each -> byCriterion.put(each.getKey(), each.getValue().asLong()));
+    return new Coverage.Omission(
+        new Untested(
+            entry.path("file").asText(),
+            entry.path("line").asInt(),
+            entry.path("function").asText(),
+            entry.path("reason").asText(),
+            entry.path("targets").asLong(),
+            byCriterion,
+            entry.path("estimated").asBoolean()),
+        entry.path("justification").asText());
+  }
+
   static List<Coverage.Check> of(JsonNode project) {
     List<Coverage.Check> checks = new ArrayList<>();
     for (JsonNode each : project.path("requirements")) {
@@ -38,20 +76,14 @@ final class ProjectChecks {
           new Coverage.Check(
               "requirement " + each.path("criterion").asText(),
               each.path("met").asBoolean(),
-              "%s; %s %% required, %s %% reached"
+              "%s; %s %% required, %s %% reached%s"
                   .formatted(
                       each.path("met").asBoolean() ? "met" : "not met",
                       each.path("required").asText(),
-                      each.path("reached").asText())));
+                      each.path("reached").asText(),
+                      each.has("reason") ? "; " + each.path("reason").asText() : "")));
     }
-    for (JsonNode each : project.path("failures")) {
-      checks.add(
-          new Coverage.Check(
-              each.path("file").asText(),
-              false,
-              "not tested: %s [%s]"
-                  .formatted(each.path("message").asText(), each.path("code").asText())));
-    }
+    untested(project).forEach(each -> checks.add(each.check()));
     for (JsonNode file : project.path("files")) {
       for (JsonNode each : file.path("changes")) {
         checks.add(

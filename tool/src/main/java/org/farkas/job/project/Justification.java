@@ -4,31 +4,47 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.farkas.base.SourceSpan;
 import org.farkas.report.ModuleReport;
+import org.farkas.report.Untested;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The user's reason for leaving targets of a function uncovered.
+ * The user's reason for leaving targets uncovered, or code untested.
  *
- * <p>File, text and outcome narrow the targets if they are present.
+ * <p>Each part that is present narrows what it applies to. A function or a file is always present.
  *
+ * @param file the end of a file's path, or a folder from the project's root
  * @param where it stands in the configuration
  */
 @NullMarked
 public record Justification(
-    String function,
+    Optional<String> function,
     Optional<String> file,
     Optional<String> text,
     Optional<String> outcome,
     String reason,
     SourceSpan where) {
-
   boolean matches(ModuleReport.Gap gap) {
     return gap.kind().needsJustification()
-        && gap.function().equals(function)
-        && file.stream()
-            .allMatch(each -> Path.of(gap.where().file()).endsWith(Path.of(each).normalize()))
+        && names(gap.where().file(), gap.function())
         && text.stream().allMatch(each -> compact(each).equals(compact(gap.text())))
         && outcome.stream().allMatch(gap.outcome()::equalsIgnoreCase);
+  }
+
+  /** The justification of single targets does not excuse a whole function or file. */
+  boolean matches(Untested code) {
+    return text.isEmpty() && outcome.isEmpty() && names(code.file(), code.function());
+  }
+
+  private boolean names(String path, String name) {
+    return function.stream().allMatch(name::equals)
+        && file.stream()
+            .map(each -> Path.of(each).normalize())
+            .allMatch(each -> Path.of(path).endsWith(each) || Path.of(path).startsWith(each));
+  }
+
+  /** The function, else the file. */
+  String subject() {
+    return function.or(() -> file).orElseThrow();
   }
 
   private static String compact(String code) {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.farkas.job.ExitStatus;
 import org.farkas.report.ModuleReport;
+import org.farkas.report.Untested;
 import org.jspecify.annotations.NullMarked;
 
 /** A code base as its language presents it to {@link ProjectJob}. */
@@ -11,6 +12,12 @@ import org.jspecify.annotations.NullMarked;
 public interface Project {
   /** The modules in a fixed order. */
   List<Source> modules();
+
+  /**
+   * The code in scope that no module has targets for. Call it after the modules have run. The job
+   * itself accounts for modules that fail or do not finish.
+   */
+  List<Untested> untested();
 
   /** Writes what belongs to all modules together, such as build files. */
   ExitStatus finish();

@@ -3,9 +3,7 @@ package org.farkas.job.project;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -27,6 +25,7 @@ import org.farkas.job.output.OutputFile;
 import org.farkas.job.output.OutputFolder;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.ProjectReport;
+import org.farkas.report.Untested;
 import org.farkas.report.json.ProjectJson;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -66,13 +65,23 @@ public final class ProjectJob {
     List<Project.Done> done = options.cluster().map(this::modulesOn).orElseGet(this::modules);
     List<ModuleReport> modules = done.stream().flatMap(each -> each.report().stream()).toList();
     failures.sort(Comparator.comparing(ProjectReport.Failure::file));
+    ProjectScope scope = new ProjectScope(modules, untested(done), options.justifications());
+    if (!whole.cancelled()) {
+      for (Justification each : scope.unused()) {
+        user.note(
+            "%s: warning: the justification for %s matches no open target of this run"
+                .formatted(each.where(), each.subject()));
+      }
+    }
     ProjectReport report =
         new ProjectReport(
             Version.text(),
             options.criterion(),
             modules,
             List.copyOf(failures),
-            justified(modules),
+            scope.untested(),
+            scope.excused(),
+            scope.justified(),
             options.requirements(),
             whole.cancelled());
     ExitStatus status =
@@ -173,15 +182,21 @@ public final class ProjectJob {
     if (Interruption.explains(failure, whole)) {
       return new Project.Done(Optional.empty(), ExitStatus.INTERRUPTED);
     }
-    failures.add(
+    ProjectReport.Failure entry =
         failure instanceof DiagnosticException known
             ? new ProjectReport.Failure(
                 source.file(),
                 known.diagnostic().code(),
                 project.portable(known.diagnostic().message()))
             : new ProjectReport.Failure(
-                source.file(), "internal", project.portable(failure.toString())));
-    return new Project.Done(Optional.empty(), told(source.file(), failure));
+                source.file(), "internal", project.portable(failure.toString()));
+    failures.add(entry);
+    ExitStatus status = told(source.file(), failure);
+    // A justification accepts what is wrong with a file, not what the machine lacks.
+    boolean excused =
+        status != ExitStatus.RESOURCES
+            && options.justifications().stream().anyMatch(each -> each.matches(entry.untested()));
+    return new Project.Done(Optional.empty(), excused ? ExitStatus.DECIDED : status);
   }
 
   /**
@@ -203,28 +218,29 @@ public final class ProjectJob {
     return user.failed(file, failure);
   }
 
-  private Map<String, String> justified(List<ModuleReport> modules) {
-    Map<String, String> reasons = new HashMap<>();
-    for (Justification each : options.justifications()) {
-      List<ModuleReport.Gap> gaps =
-          modules.stream().flatMap(module -> module.gaps().stream()).filter(each::matches).toList();
-      gaps.forEach(gap -> reasons.putIfAbsent(gap.key(), each.reason()));
-      if (gaps.isEmpty() && !whole.cancelled()) {
-        user.note(
-            "%s: warning: the justification for %s matches no open target of this run"
-                .formatted(each.where(), each.function()));
+  /** Adds the modules without a result to what the project knows to be untested. */
+  private List<Untested> untested(List<Project.Done> done) {
+    List<Untested> all = new ArrayList<>(project.untested());
+    failures.forEach(each -> all.add(each.untested()));
+    List<Project.Source> sources = project.modules();
+    for (int i = 0; i < sources.size(); i++) {
+      if (i >= done.size()
+          || (done.get(i).report().isEmpty() && done.get(i).status() == ExitStatus.INTERRUPTED)) {
+        all.add(Untested.ofFile(sources.get(i).file(), "the run was interrupted"));
       }
     }
-    return reasons;
+    return all;
   }
 
   /** Requirements take the place of the rule that no target may stay open. */
   private static ExitStatus verdict(ProjectReport report) {
     boolean enough =
         report.requirements().isEmpty()
-            ? report
-                .gaps()
-                .allMatch(gap -> gap.kind() != ModuleReport.GapKind.OPEN || report.isJustified(gap))
+            ? report.missing().isEmpty()
+                && report
+                    .gaps()
+                    .allMatch(
+                        gap -> gap.kind() != ModuleReport.GapKind.OPEN || report.isJustified(gap))
             : report.requirements().stream().allMatch(report::meets);
     return enough && report.changes().isEmpty() ? ExitStatus.DECIDED : ExitStatus.OPEN;
   }

@@ -5,11 +5,15 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.ProjectReport;
 import org.farkas.report.Totals;
+import org.farkas.report.Untested;
+import org.farkas.report.coverage.Printable;
 import org.jspecify.annotations.NullMarked;
 
 /** The summary of a project run: a line per file, the total, and what needs attention. */
@@ -18,8 +22,13 @@ public final class ProjectSummary {
   /** Longer lists are cut; {@code project.json} has all of them. */
   private static final int MAX_LISTED = 10;
 
+  /** The untested functions of a file that are named. */
+  private static final int MAX_NAMES = 5;
+
   /** The characters of a condition that are shown. */
   private static final int MAX_TEXT = 50;
+
+  private static final String NOT_TESTED = "not tested";
 
   private final ProjectReport report;
   private final boolean java;
@@ -55,7 +64,7 @@ public final class ProjectSummary {
                 report.modules().stream().map(ModuleReport::file),
                 report.failures().stream().map(ProjectReport.Failure::file))
             .mapToInt(String::length)
-            .reduce("total".length(), Math::max);
+            .reduce((report.untested().isEmpty() ? "total" : NOT_TESTED).length(), Math::max);
     String name = "%-" + width + "s";
     String row = name + " %9s %7s %8s %12s" + (java ? "" : " %10s") + " %7$5s %8$6s";
     line(
@@ -77,10 +86,18 @@ public final class ProjectSummary {
         .failures()
         .forEach(
             each -> line(name.formatted(each.file()) + " " + style.bad("failed: " + each.code())));
+    int outside =
+        (int)
+            report.untested().stream()
+                .filter(each -> !each.estimated() && each.targets() > 0)
+                .count();
+    if (report.outsideModules().all() > 0) {
+      row(row, NOT_TESTED, outside, report.outsideModules(), 0);
+    }
     row(
         row,
         "total",
-        (int) functions().count(),
+        (int) functions().count() + outside,
         report.totals(),
         report.modules().stream().mapToInt(ModuleReport::tests).sum());
   }
@@ -104,16 +121,7 @@ public final class ProjectSummary {
 
   private void total(long millis) {
     line("");
-    String figure =
-        report.modules().isEmpty()
-            ? "no file has a result"
-            : CoverageFigures.percentages(report.totals(), !java);
-    boolean partial =
-        !report.modules().isEmpty() && (!report.failures().isEmpty() || report.interrupted());
-    line(
-        Summary.criterion(report.criterion())
-            + (partial ? ", of the finished files only: " : ": ")
-            + figure);
+    line(Summary.criterion(report.criterion()) + ": " + figure());
     List<String> notes = new ArrayList<>(List.of(Style.duration(millis)));
     count(
         notes,
@@ -128,14 +136,28 @@ public final class ProjectSummary {
             .count(),
         "target",
         "infeasible from every caller");
-    count(notes, report.gaps().filter(report::isJustified).count(), "target", "justified");
-    count(notes, report.failures().size(), "file", style.bad("failed and not counted"));
+    count(notes, report.justifiedTargets(), "target", "justified");
+    count(notes, report.failures().size(), "file", style.bad("failed"));
     if (report.interrupted()) {
       notes.add(style.attention("interrupted: run the same command to continue"));
     }
     line(String.join("; ", notes));
     directCalls();
     dataModels();
+  }
+
+  private String figure() {
+    Totals totals = report.totals();
+    if (report.modules().isEmpty()) {
+      return "no file has a result";
+    }
+    if (totals.all() == 0) {
+      return "no targets";
+    }
+    return report.untested().stream().anyMatch(Untested::estimated)
+        ? "at most %s %% of all targets; untested code of unknown size counts as one target"
+            .formatted(totals.percentOfAll(totals.inSuite()))
+        : CoverageFigures.percentages(totals, !java);
   }
 
   /** With more time, the search of a caller may reach these targets or prove them infeasible. */
@@ -174,6 +196,14 @@ public final class ProjectSummary {
   }
 
   private void lists() {
+    list(
+        style.attention("Not tested") + " (exclude it, or justify it in farkas.yaml)",
+        untested(report.missing(), Untested::reason));
+    list(
+        "Not tested, but justified",
+        untested(
+            report.untested().stream().filter(report.excused()::containsKey).toList(),
+            each -> report.excused().getOrDefault(each, "")));
     gaps("Open", ModuleReport.GapKind.OPEN);
     gaps("Covered, but not in the suite", ModuleReport.GapKind.NOT_IN_SUITE);
     Map<Boolean, List<String>> findings =
@@ -191,6 +221,31 @@ public final class ProjectSummary {
             .toList());
   }
 
+  /** One line for each file and reason. */
+  private static List<String> untested(List<Untested> all, Function<Untested, String> reason) {
+    return all.stream()
+        .collect(
+            Collectors.groupingBy(
+                each -> List.of(each.file(), reason.apply(each)),
+                LinkedHashMap::new,
+                Collectors.toList()))
+        .values()
+        .stream()
+        .map(
+            group ->
+                group.getFirst().place() + names(group) + ": " + reason.apply(group.getFirst()))
+        .map(Printable::line)
+        .toList();
+  }
+
+  private static String names(List<Untested> group) {
+    List<String> names =
+        group.stream().map(Untested::function).filter(each -> !each.isEmpty()).distinct().toList();
+    int shown = Math.min(names.size(), MAX_NAMES);
+    return (names.isEmpty() ? "" : ": " + String.join(", ", names.subList(0, shown)))
+        + (names.size() > shown ? " and " + (names.size() - shown) + " more" : "");
+  }
+
   private static String finding(ModuleReport.RankedFinding finding) {
     String message =
         finding.message().startsWith(finding.kind())
@@ -204,12 +259,19 @@ public final class ProjectSummary {
             : " (needs " + finding.rank().needs() + ")");
   }
 
-  /** One line for each function and reason. */
+  /** One line for each function and reason. Refused functions have a list of their own. */
   private void gaps(String title, ModuleReport.GapKind kind) {
+    Set<List<String>> refused =
+        report.untested().stream()
+            .filter(each -> each.targets() == 0)
+            .map(each -> List.of(each.file(), each.function(), each.reason()))
+            .collect(Collectors.toSet());
     Collection<List<ModuleReport.Gap>> groups =
         report
             .gaps()
             .filter(gap -> gap.kind() == kind && !report.isJustified(gap))
+            .filter(
+                gap -> !refused.contains(List.of(gap.where().file(), gap.function(), gap.detail())))
             .collect(
                 Collectors.groupingBy(
                     gap -> List.of(gap.where().file(), gap.function(), gap.detail()),
@@ -253,7 +315,10 @@ public final class ProjectSummary {
                   each.criterion(),
                   each.percent().toPlainString(),
                   report.reached(each).toPlainString(),
-                  report.meets(each) ? style.good("met") : style.bad("not met")));
+                  report.meets(each)
+                      ? style.good("met")
+                      : style.bad("not met")
+                          + report.obstacle().map(why -> ", because " + why).orElse("")));
     }
   }
 

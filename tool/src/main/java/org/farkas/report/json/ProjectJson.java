@@ -2,11 +2,13 @@ package org.farkas.report.json;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.IOException;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.farkas.base.json.JsonText;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.ProjectReport;
 import org.farkas.report.Totals;
+import org.farkas.report.Untested;
 import org.jspecify.annotations.NullMarked;
 
 /** Writes {@code project.json}; see {@code docs/formats/project.md}. */
@@ -33,22 +35,27 @@ public final class ProjectJson {
     json.writeStringField("version", report.toolVersion());
     json.writeStringField("criterion", report.criterion());
     json.writeBooleanField("interrupted", report.interrupted());
-    targets(report.totals(), report.gaps());
+    targets(report.totals(), report.justifiedTargets());
     JsonText.objects(json, "requirements", report.requirements(), this::requirement);
     JsonText.objects(json, "files", report.modules(), this::module);
     JsonText.objects(json, "failures", report.failures(), this::failure);
+    JsonText.objects(json, "untested", report.untested(), this::untested);
     JsonText.objects(json, "findings", report.findings(), this::finding);
     json.writeEndObject();
   }
 
   private void targets(Totals totals, Stream<ModuleReport.Gap> gaps) throws IOException {
+    targets(totals, gaps.filter(report::isJustified).count());
+  }
+
+  private void targets(Totals totals, long justified) throws IOException {
     json.writeObjectFieldStart("targets");
     json.writeNumberField("total", totals.all());
     json.writeNumberField("covered", totals.covered());
     json.writeNumberField("infeasible", totals.infeasible());
     json.writeNumberField("open", totals.open());
     json.writeNumberField("notInSuite", totals.notInSuite());
-    json.writeNumberField("justified", gaps.filter(report::isJustified).count());
+    json.writeNumberField("justified", justified);
     json.writeEndObject();
   }
 
@@ -57,6 +64,9 @@ public final class ProjectJson {
     json.writeNumberField("required", requirement.percent());
     json.writeNumberField("reached", report.reached(requirement));
     json.writeBooleanField("met", report.meets(requirement));
+    if (report.obstacle().isPresent()) {
+      json.writeStringField("reason", report.obstacle().get());
+    }
   }
 
   private void module(ModuleReport module) throws IOException {
@@ -118,6 +128,25 @@ public final class ProjectJson {
     json.writeStringField("file", failure.file());
     json.writeStringField("code", failure.code());
     json.writeStringField("message", failure.message());
+  }
+
+  private void untested(Untested code) throws IOException {
+    json.writeStringField("file", code.file());
+    if (!code.function().isEmpty()) {
+      json.writeNumberField("line", code.line());
+      json.writeStringField("function", code.function());
+    }
+    json.writeStringField("reason", code.reason());
+    json.writeNumberField("targets", code.targets());
+    json.writeBooleanField("estimated", code.estimated());
+    json.writeObjectFieldStart("byCriterion");
+    for (String criterion : new TreeSet<>(code.byCriterion().keySet())) {
+      json.writeNumberField(criterion, code.targetsOf(criterion));
+    }
+    json.writeEndObject();
+    if (report.excused().containsKey(code)) {
+      json.writeStringField("justification", report.excused().get(code));
+    }
   }
 
   private void finding(ModuleReport.RankedFinding finding) throws IOException {

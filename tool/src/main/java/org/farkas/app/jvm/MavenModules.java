@@ -1,0 +1,162 @@
+package org.farkas.app.jvm;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.farkas.base.ProjectFiles;
+import org.jspecify.annotations.NullMarked;
+
+/** The modules of a project that Maven has built, in the folders that Maven names. */
+@NullMarked
+final class MavenModules {
+  /** The name of a module's class path file; Maven fills it in. */
+  static final String CLASS_PATH_FILE = "${project.groupId}+${project.artifactId}";
+
+  /** A module's classes followed by its dependencies, and its source files. */
+  record Module(List<Path> classPath, List<Path> sources) {
+    private Module with(Module other) {
+      return new Module(union(classPath, other.classPath), union(sources, other.sources));
+    }
+
+    private static List<Path> union(List<Path> first, List<Path> second) {
+      return Stream.concat(first.stream(), second.stream()).distinct().toList();
+    }
+  }
+
+  private final Path root;
+  private final Map<Path, Module> byClassFolder = new LinkedHashMap<>();
+  private final Map<Path, String> untested = new LinkedHashMap<>();
+  private final Set<String> built;
+  private final Set<Path> visited = new HashSet<>();
+
+  /**
+   * Reads what a build has left.
+   *
+   * @param effective the effective POM of each module of the build
+   * @param classPaths the folder of their class path files
+   */
+  MavenModules(Path root, List<Pom> effective, Path classPaths) {
+    this.root = root;
+    this.built = effective.stream().map(pom -> pom.text("artifactId")).collect(Collectors.toSet());
+    effective.forEach(pom -> add(pom, classPaths));
+    visit(root.resolve(MavenProject.POM), "");
+    modules().forEach(module -> module.sources().forEach(untested::remove));
+  }
+
+  /** The modules that have classes. Those that share their class folder are one. */
+  List<Module> modules() {
+    return List.copyOf(byClassFolder.values());
+  }
+
+  /** The source files of the other modules, each with the reason why it cannot be tested. */
+  Map<Path, String> untested() {
+    return untested;
+  }
+
+  private void add(Pom pom, Path classPaths) {
+    String name = pom.text("artifactId");
+    Path classes = fromRoot(Path.of(pom.text("build/outputDirectory")));
+    Path dependencies = classPaths.resolve(pom.text("groupId") + "+" + name);
+    List<Path> sources = sources(pom);
+    if (JavaInput.files(classes, ".class").isEmpty()) {
+      if (!pom.text("packaging").equals("pom")) {
+        omit(sources, "Maven wrote no class of module %s into %s".formatted(name, shown(classes)));
+      }
+    } else if (!Files.exists(dependencies)) {
+      omit(
+          sources,
+          "Maven wrote no class path for module %s; its pom.xml may configure maven-dependency-plugin for all goals"
+              .formatted(name));
+    } else {
+      List<Path> classPath = new ArrayList<>(List.of(classes));
+      Stream.of(text(dependencies).strip().split(File.pathSeparator))
+          .filter(each -> !each.isEmpty())
+          .map(Path::of)
+          .filter(each -> Files.isDirectory(each) || each.toString().endsWith(".jar"))
+          .forEach(classPath::add);
+      byClassFolder.merge(classes, new Module(classPath, sources), Module::with);
+    }
+  }
+
+  /** Only the compiler's list of its inputs shows the source folders that plug-ins add. */
+  private List<Path> sources(Pom pom) {
+    Path status =
+        Path.of(pom.text("build/directory"), "maven-status/maven-compiler-plugin/compile");
+    Stream<Path> compiled =
+        JavaInput.files(status, "inputFiles.lst").stream()
+            .flatMap(list -> text(list).lines())
+            .map(Path::of)
+            .filter(Files::isRegularFile);
+    Path folder = Path.of(pom.text("build/sourceDirectory"));
+    return Stream.concat(JavaInput.files(folder, ".java").stream(), compiled)
+        .map(this::fromRoot)
+        .distinct()
+        .toList();
+  }
+
+  /** Finds the modules that the POMs list and the build has left out. */
+  private void visit(Path file, String profile) {
+    if (!visited.add(ProjectFiles.real(file))) {
+      return;
+    }
+    for (Pom pom : Pom.read(file)) {
+      String name = pom.text("artifactId");
+      if (!profile.isEmpty() && !built.contains(name) && !pom.text("packaging").equals("pom")) {
+        String folder =
+            pom.text("build/sourceDirectory").replaceFirst("^\\$\\{(project\\.)?basedir}/", "");
+        Path sources =
+            file.resolveSibling(folder.isEmpty() || folder.contains("${") ? "src/main" : folder);
+        omit(
+            JavaInput.files(sources, ".java").stream().map(this::fromRoot).toList(),
+            "Maven builds module %s only in the profile %s; add -P%2$s to .mvn/maven.config"
+                .formatted(name, profile));
+      }
+      visitModules(file, pom, profile);
+      pom.all("profiles/profile").forEach(each -> visitModules(file, each, each.text("id")));
+    }
+  }
+
+  private void visitModules(Path file, Pom parent, String profile) {
+    parent
+        .all("modules/module")
+        .map(each -> file.resolveSibling(each.text()))
+        .forEach(
+            each ->
+                visit(Files.isDirectory(each) ? each.resolve(MavenProject.POM) : each, profile));
+  }
+
+  private void omit(List<Path> sources, String reason) {
+    sources.stream()
+        .filter(each -> !each.endsWith("package-info.java") && !each.endsWith("module-info.java"))
+        .forEach(each -> untested.put(each, reason));
+  }
+
+  /** Maven's paths are absolute; results name files from the root as the user gave it. */
+  private Path fromRoot(Path path) {
+    Path named = root.resolve(shown(path)).normalize();
+    return ProjectFiles.real(named).equals(ProjectFiles.real(path)) ? named : path;
+  }
+
+  private Path shown(Path path) {
+    return ProjectFiles.real(root).relativize(ProjectFiles.real(path));
+  }
+
+  private static String text(Path file) {
+    try {
+      return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

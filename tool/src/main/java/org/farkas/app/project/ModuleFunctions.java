@@ -1,0 +1,158 @@
+package org.farkas.app.project;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.farkas.app.project.scope.ModuleScope;
+import org.farkas.app.project.sources.ModuleSource;
+import org.farkas.app.search.StaticHelpers;
+import org.farkas.criteria.Criterion;
+import org.farkas.frontend.clang.Program;
+import org.farkas.report.Untested;
+import org.farkas.source.CppFunction;
+import org.farkas.source.FunctionInfo;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Divides the functions that a module sees into those whose targets count there and the rest. One
+ * of a header belongs to the first module that can test it.
+ */
+@NullMarked
+final class ModuleFunctions {
+  /** The module's own functions, in source order. */
+  final List<String> names = new ArrayList<>();
+
+  /** By its key, each function of a header that it could test, and whether it has claimed it. */
+  final Map<String, Boolean> ofHeaders = new HashMap<>();
+
+  private final CProject project;
+  private final ModuleSource source;
+  private final Program program;
+  private final Criterion criterion;
+  private final StaticHelpers helpers;
+  private final Map<String, Untested> unclaimed = new HashMap<>();
+  private final List<Untested> untested = new ArrayList<>();
+  private final List<FunctionInfo> claimed = new ArrayList<>();
+
+  /** Claims the functions of headers in the project. */
+  ModuleFunctions(
+      CProject project,
+      ModuleSource source,
+      Program program,
+      Criterion criterion,
+      Set<String> preconditions) {
+    this.project = project;
+    this.source = source;
+    this.program = program;
+    this.criterion = criterion;
+    this.helpers = new StaticHelpers(program);
+    for (FunctionInfo each : program.source().functions()) {
+      if (!each.defined() || each.fromSystemHeader() || preconditions.contains(each.name())) {
+        continue;
+      }
+      Path file = file(each);
+      // A #line directive may name a file that does not exist.
+      if (file.equals(source.file()) || !Files.exists(project.layout.root().resolve(file))) {
+        own(each);
+      } else if (isOwnHeader(file)) {
+        ofHeader(each);
+      }
+    }
+  }
+
+  private void own(FunctionInfo function) {
+    names.add(function.name());
+    // With targets, its open ones would show that it is not tested.
+    if (!function.callable()
+        && !helpers.isHelper(function.name())
+        && criterion.count(program.source(), Set.of(function.name())) == 0) {
+      untested.add(untested(function, obstacle(function)));
+    }
+  }
+
+  private void ofHeader(FunctionInfo function) {
+    // Overloads and specialisations can have one name, and a macro puts them on one line.
+    String key = file(function) + ":" + function.where().line() + ":" + function.signature();
+    if (!canTest(function)) {
+      unclaimed.put(key, untested(function, obstacle(function)));
+    } else if (ofHeaders.computeIfAbsent(key, project.headerFunctions::add)) {
+      own(function);
+      claimed.add(function);
+    }
+  }
+
+  /** In C++, a module cannot test all the functions of headers that it sees. */
+  private boolean canTest(FunctionInfo function) {
+    return !program.source().isCpp()
+        || (function.helper()
+            ? helpers.isHelper(function.name())
+            : !project.belongsToOther(Path.of(function.where().file()), source.file()));
+  }
+
+  private static String obstacle(FunctionInfo function) {
+    if (function.helper()) {
+      return "no tested function calls it, and tests do not call templates, friends, main, or"
+          + " methods that are not public";
+    }
+    return function
+        .cpp()
+        .map(CppFunction::obstacle)
+        .filter(each -> !each.isEmpty())
+        .orElse("it belongs to the source file with its header's name, which has not tested it");
+  }
+
+  /** A cross-compiler's headers are all read alike, so {@code -isystem} is looked at too. */
+  private boolean isOwnHeader(Path file) {
+    return project.isOwnHeader(file)
+        && LinkedFiles.joined(source.flags(), "-isystem").stream()
+            .noneMatch(flag -> file.startsWith(flag.substring("-isystem".length())));
+  }
+
+  private Path file(FunctionInfo function) {
+    return project.layout.relative(Path.of(function.where().file()));
+  }
+
+  private Untested untested(FunctionInfo function, String reason) {
+    Function<Criterion, Long> count =
+        each -> (long) each.count(program.source(), Set.of(function.name()));
+    return new Untested(
+        file(function).toString(),
+        function.where().line(),
+        program.source().shownName(function.name()),
+        reason,
+        count.apply(criterion),
+        criterion.parts().stream().collect(Collectors.toMap(Criterion::name, count)),
+        false);
+  }
+
+  /**
+   * What the module leaves untested if it finishes.
+   *
+   * @param read the files that it was compiled from
+   */
+  ModuleScope scope(List<String> read) {
+    return new ModuleScope(read, unclaimed, untested);
+  }
+
+  /** The same if it does not: no other module tests the functions that it has claimed. */
+  ModuleScope unfinishedScope(List<String> read) {
+    String reason = "it belongs to %s, which has no result".formatted(source.file());
+    Stream<Untested> lost =
+        claimed.stream()
+            .map(
+                each ->
+                    Untested.estimated(
+                        file(each).toString(),
+                        each.where().line(),
+                        program.source().shownName(each.name()),
+                        reason));
+    return new ModuleScope(read, unclaimed, lost.toList());
+  }
+}

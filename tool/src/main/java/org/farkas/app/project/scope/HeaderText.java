@@ -1,0 +1,59 @@
+package org.farkas.app.project.scope;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+
+/** What the text of a file shows without a compiler, whose flags for it are unknown. */
+@NullMarked
+record HeaderText(String text) {
+  private static final Pattern INCLUDE =
+      Pattern.compile(
+          "^[ \\t]*+#[ \\t]*+include[ \\t]*+[<\"](?:\\.\\.?/)*+([^>\"\\n]++)", Pattern.MULTILINE);
+
+  /** Comments, strings and characters. */
+  private static final Pattern PROSE =
+      Pattern.compile(
+          "//[^\\n]*+|/\\*(?s:.*?)\\*/|\"(?:[^\"\\\\\\n]++|\\\\.)*+\"|'(?:[^'\\\\\\n]|\\\\.)'");
+
+  private static final Pattern DIRECTIVE = Pattern.compile("(?m)^[ \\t]*+#.*");
+
+  /** Parentheses that are no parameter lists, though a brace may follow them. */
+  private static final Pattern ATTRIBUTE =
+      Pattern.compile(
+          "\\b(?:__attribute__|__declspec|alignas|_Alignas)\\s*+\\([^(){};]*+"
+              + "(?:\\((?:[^(){};]++|\\([^(){};]*+\\))*+\\)[^(){};]*+)*+\\)"
+              + "|\\b(?:struct|union|enum|class|namespace)\\s++[A-Z_0-9]++\\s*+\\([^(){};]*+\\)"
+              + "|=\\s*+\\([^(){};]*+\\)(?=\\s*+\\{)");
+
+  /** The end of a parameter list, any qualifiers or initialisers, and the start of a body. */
+  private static final Pattern BODY =
+      Pattern.compile(
+          "\\)\\s*+(?:(?:const|noexcept|override|final|mutable|requires|try|->|&|:)[^(){};]*+)?\\{");
+
+  /** A file that cannot be read is empty. */
+  static HeaderText of(Path file) {
+    try {
+      return new HeaderText(Files.readString(file, StandardCharsets.ISO_8859_1));
+    } catch (IOException _) {
+      return new HeaderText("");
+    }
+  }
+
+  /** The names in its {@code #include} lines, whatever conditions stand around them. */
+  List<String> includes() {
+    return INCLUDE.matcher(text).results().map(each -> each.group(1)).toList();
+  }
+
+  boolean hasFunctionBody() {
+    String code = text.replaceAll("\\\\\\r?\\n", "");
+    for (Pattern each : List.of(PROSE, DIRECTIVE, ATTRIBUTE)) {
+      code = each.matcher(code).replaceAll(" ");
+    }
+    return BODY.matcher(code).find();
+  }
+}

@@ -1,0 +1,2 @@
+/** Finds the code of a C or C++ project that no module tests. */
+package org.farkas.app.project.scope;

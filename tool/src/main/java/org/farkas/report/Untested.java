@@ -1,0 +1,48 @@
+package org.farkas.report;
+
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Code in the scope of a project run that no search has worked on.
+ *
+ * @param file from the project's root
+ * @param line 0 for a whole file
+ * @param function empty for a whole file
+ * @param targets how many open targets it adds to those of the modules
+ * @param byCriterion the same for each criterion
+ * @param estimated whether its targets are unknown; it then counts as one target of each criterion
+ */
+@NullMarked
+public record Untested(
+    String file,
+    int line,
+    String function,
+    String reason,
+    long targets,
+    Map<String, Long> byCriterion,
+    boolean estimated) {
+  /** A whole file, whose targets are unknown. */
+  public static Untested ofFile(String file, String reason) {
+    return estimated(file, 0, "", reason);
+  }
+
+  /** Code whose targets are unknown. */
+  public static Untested estimated(String file, int line, String function, String reason) {
+    return new Untested(file, line, function, reason, 1, Map.of(), true);
+  }
+
+  /** A function whose targets its module counts already. */
+  public static Untested inModule(String file, int line, String function, String reason) {
+    return new Untested(file, line, function, reason, 0, Map.of(), false);
+  }
+
+  public long targetsOf(String criterion) {
+    return estimated ? targets : byCriterion.getOrDefault(criterion, 0L);
+  }
+
+  /** Such as {@code ring.hpp:5}. */
+  public String place() {
+    return line == 0 ? file : file + ":" + line;
+  }
+}
