@@ -20,7 +20,7 @@ class MavenModulesTest extends ProjectFixture {
         """
         <project><modelVersion>4.0.0</modelVersion>
           <parent>%s<relativePath>%s</relativePath></parent>
-          <artifactId>%s</artifactId>%s
+          <artifactId>%s</artifactId><name>Caf&eacute;</name>%s
         </project>
         """
             .formatted(PARENT, folder.startsWith("top/") ? ".." : "../top", name, content));

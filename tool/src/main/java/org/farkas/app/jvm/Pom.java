@@ -1,59 +1,62 @@
 package org.farkas.app.jvm;
 
 import java.io.IOException;
+import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import javax.xml.XMLConstants;
-import javax.xml.parsers.DocumentBuilder;
-import javax.xml.parsers.DocumentBuilderFactory;
-import javax.xml.parsers.ParserConfigurationException;
+import javax.xml.stream.XMLInputFactory;
+import javax.xml.stream.XMLStreamConstants;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamReader;
 import org.jspecify.annotations.NullMarked;
-import org.w3c.dom.Element;
-import org.w3c.dom.Node;
-import org.w3c.dom.NodeList;
-import org.xml.sax.SAXException;
-import org.xml.sax.helpers.DefaultHandler;
 
 /** An element of a {@code pom.xml}, or of the effective POM that Maven writes. */
 @NullMarked
-record Pom(Element element) {
+record Pom(String name, String text, List<Pom> children) {
   /** The projects of a file; none if it cannot be read. */
   static List<Pom> read(Path file) {
+    XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
+    factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
+    // Maven accepts the entities of HTML, which are common in the names of developers.
+    factory.setProperty(XMLInputFactory.IS_REPLACING_ENTITY_REFERENCES, false);
     try {
-      DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultInstance();
-      factory.setFeature(XMLConstants.FEATURE_SECURE_PROCESSING, true);
-      DocumentBuilder builder = factory.newDocumentBuilder();
-      builder.setErrorHandler(new DefaultHandler()); // the default one prints
-      Pom top = new Pom(builder.parse(file.toFile()).getDocumentElement());
-      return top.element.getTagName().equals("projects")
-          ? top.all("project").toList()
-          : List.of(top);
-    } catch (IOException | SAXException | ParserConfigurationException _) {
+      String xml = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+      Pom document =
+          element(
+              "",
+              factory.createXMLStreamReader(
+                  new StringReader(xml.substring(Math.max(0, xml.indexOf('<'))))));
+      return Stream.concat(document.all("project"), document.all("projects/project")).toList();
+    } catch (IOException | XMLStreamException _) {
       return List.of();
     }
+  }
+
+  /** Reads up to the end of the current element. */
+  private static Pom element(String name, XMLStreamReader xml) throws XMLStreamException {
+    StringBuilder text = new StringBuilder();
+    List<Pom> children = new ArrayList<>();
+    while (xml.hasNext() && xml.next() != XMLStreamConstants.END_ELEMENT) {
+      if (xml.isStartElement()) {
+        children.add(element(xml.getLocalName(), xml));
+      } else if (xml.isCharacters()) {
+        text.append(xml.getText());
+      }
+    }
+    return new Pom(name, text.toString().strip(), children);
   }
 
   /** The elements at a path such as {@code modules/module}. */
   Stream<Pom> all(String path) {
     Stream<Pom> found = Stream.of(this);
-    for (String name : path.split("/", -1)) {
-      found = found.flatMap(each -> each.children(name));
+    for (String step : path.split("/", -1)) {
+      found = found.flatMap(each -> each.children.stream()).filter(each -> each.name.equals(step));
     }
     return found;
-  }
-
-  private Stream<Pom> children(String name) {
-    NodeList nodes = element.getChildNodes();
-    return IntStream.range(0, nodes.getLength())
-        .mapToObj(nodes::item)
-        .filter(each -> each.getNodeType() == Node.ELEMENT_NODE && each.getNodeName().equals(name))
-        .map(each -> new Pom((Element) each));
-  }
-
-  String text() {
-    return element.getTextContent().strip();
   }
 
   /** The text of the first element at a path; empty if there is none. */
