@@ -30,7 +30,9 @@ class UntestedCodeTest extends ProjectFixture {
         template <class T> T unused(T x) { return x; }
         """);
     file("queue.cpp", "#include \"queue.hpp\"\ntemplate struct Queue<int>;\n");
-    String[] options = {"--framework", "plain", "--require", "mcdc=10", "--format", "junit"};
+    String[] options = {
+      "--framework", "plain", "--require", "mcdc=10", "--format", "junit,lcov,cobertura,sarif"
+    };
 
     for (int i = 0; i < 2; i++) {
       assertThat(run(options)).as(said()).isEqualTo(1);
@@ -44,7 +46,12 @@ class UntestedCodeTest extends ProjectFixture {
     assertThat(searched()).isEmpty();
     assertThat(text("farkas-out/report/index.html"))
         .contains("<strong>20.0 %</strong>", "<td>Queue::put</td>");
-    assertThat(text("farkas-out/report/junit.xml")).contains("queue.hpp:3: Queue::put");
+    assertThat(text("farkas-out/report/junit.xml")).contains("not tested: no tested function");
+    assertThat(text("farkas-out/report/findings.sarif")).contains("Queue::put");
+    assertThat(text("farkas-out/report/coverage.info"))
+        .contains("FNDA:0,Queue::put", "BRF:4", "BRH:0");
+    assertThat(text("farkas-out/report/cobertura.xml"))
+        .contains("lines-valid=\"3\"", "lines-covered=\"1\"");
 
     // Older versions stored no list of what a module leaves out.
     Files.delete(output().resolve("modules/queue/scope.json"));

@@ -175,8 +175,6 @@ public final class CProject implements Project {
                   untested.add(function);
                 }
               });
-      // The headers that a failed file names are not reported beside it.
-      read.add(Path.of(module.file()));
       scope.read().forEach(each -> read.add(Path.of(each)));
     }
     tree.stream()

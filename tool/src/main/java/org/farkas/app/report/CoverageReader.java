@@ -21,6 +21,7 @@ import org.farkas.job.Version;
 import org.farkas.report.PreconditionText;
 import org.farkas.report.coverage.Coverage;
 import org.farkas.report.coverage.FileCoverage;
+import org.farkas.report.coverage.Omission;
 import org.jspecify.annotations.NullMarked;
 
 /** Merges the results of an output folder by source file. */
@@ -56,7 +57,20 @@ final class CoverageReader {
     CoverageReader reader =
         new CoverageReader(project, new SourceFiles(units, sourceRoot, folder.path()));
     units.forEach(reader::add);
-    return reader.coverage(proofs);
+    List<Omission> untested = ProjectChecks.untested(project);
+    reader.addUntested(untested, units);
+    return reader.coverage(untested, proofs);
+  }
+
+  private void addUntested(List<Omission> untested, List<StoredUnit> units) {
+    Map<String, Path> found = new HashMap<>();
+    for (Omission each : untested) {
+      if (each.code().targets() > 0) {
+        Path file =
+            found.computeIfAbsent(each.code().file(), name -> sources.findInProject(units, name));
+        files.computeIfAbsent(file, _ -> new FileMerge()).addUntested(each);
+      }
+    }
   }
 
   private void add(StoredUnit unit) {
@@ -172,7 +186,7 @@ final class CoverageReader {
         .collect(Collectors.joining(":"));
   }
 
-  private Coverage coverage(Proofs proofs) {
+  private Coverage coverage(List<Omission> untested, Proofs proofs) {
     Map<String, String> justified = ProjectChecks.justifications(project);
     boolean awaitsAccept = ProjectChecks.hasChanges(project);
     List<FileCoverage> all =
@@ -190,7 +204,12 @@ final class CoverageReader {
     if (project.path("interrupted").asBoolean()) {
       warnings.add("The run was interrupted, so files may be missing.");
     }
-    all.forEach(this::addWarnings);
+    Set<String> tested =
+        files.entrySet().stream()
+            .filter(each -> each.getValue().isTested())
+            .map(each -> sources.name(each.getKey()))
+            .collect(Collectors.toSet());
+    all.stream().filter(each -> tested.contains(each.name())).forEach(this::addWarnings);
     return new Coverage(
         Version.text(),
         sources.root(),
@@ -199,7 +218,7 @@ final class CoverageReader {
         List.copyOf(warnings),
         List.copyOf(preconditions.values()),
         ProjectChecks.of(project),
-        ProjectChecks.untested(project));
+        untested);
   }
 
   private void addWarnings(FileCoverage file) {

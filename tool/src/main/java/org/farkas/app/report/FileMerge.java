@@ -13,6 +13,7 @@ import org.farkas.report.Outline;
 import org.farkas.report.coverage.Fault;
 import org.farkas.report.coverage.FileCoverage;
 import org.farkas.report.coverage.FunctionCoverage;
+import org.farkas.report.coverage.Omission;
 import org.farkas.report.coverage.Site;
 import org.farkas.report.coverage.SourceText;
 import org.farkas.report.coverage.Status;
@@ -27,6 +28,7 @@ final class FileMerge {
   private final Map<Reference, Member> members = new HashMap<>();
   private final SequencedMap<String, Graph> graphs = new LinkedHashMap<>();
   private final SequencedMap<List<Object>, Fault> findings = new LinkedHashMap<>();
+  private final List<Omission> untested = new ArrayList<>();
 
   /** The id of a decision or of an item in one result. */
   private record Reference(StoredUnit unit, String id) {}
@@ -67,6 +69,15 @@ final class FileMerge {
     members.put(
         new Reference(unit, item.path("id").asText()),
         new Member(site, site.add(unit, item, List.of())));
+  }
+
+  void addUntested(Omission code) {
+    untested.add(code);
+  }
+
+  /** Whether a result is about this file. */
+  boolean isTested() {
+    return !sites.isEmpty() || !graphs.isEmpty() || !findings.isEmpty();
   }
 
   void addGraph(StoredUnit unit, Outline.Body body) {
@@ -111,18 +122,23 @@ final class FileMerge {
       String id = "L" + line + "-" + perLine.merge(line, 1, Integer::sum);
       merged.put(each, each.site(id, justified, proofs));
     }
+    List<Site> all = new ArrayList<>(merged.values());
+    for (Omission each : untested) {
+      all.add(each.site("L" + each.line() + "-" + perLine.merge(each.line(), 1, Integer::sum)));
+    }
+    all.sort(Comparator.comparingInt(Site::line));
     return new FileCoverage(
         name,
         source,
-        functions(merged),
-        List.copyOf(merged.values()),
+        functions(merged, all),
+        List.copyOf(all),
         findings.values().stream().sorted(Comparator.comparingInt(Fault::line)).toList());
   }
 
-  private List<FunctionCoverage> functions(SequencedMap<SiteMerge, Site> merged) {
+  private List<FunctionCoverage> functions(SequencedMap<SiteMerge, Site> merged, List<Site> all) {
     SequencedMap<String, List<Site>> byFunction = new LinkedHashMap<>();
     graphs.keySet().forEach(name -> byFunction.put(name, new ArrayList<>()));
-    for (Site site : merged.values()) {
+    for (Site site : all) {
       byFunction.computeIfAbsent(site.function(), _ -> new ArrayList<>()).add(site);
     }
     List<FunctionCoverage> functions = new ArrayList<>();

@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.farkas.report.ProjectReport;
 import org.farkas.report.Untested;
 import org.farkas.report.coverage.Coverage;
+import org.farkas.report.coverage.Omission;
 import org.jspecify.annotations.NullMarked;
 
 /** Reads what only {@code project.json} knows. A missing node gives nothing. */
@@ -33,31 +33,18 @@ final class ProjectChecks {
     return project.path("files").valueStream().anyMatch(file -> !file.path("changes").isEmpty());
   }
 
-  /** Older results name only the files that failed. */
-  static List<Coverage.Omission> untested(JsonNode project) {
-    if (!project.has("untested")) {
-      return project
-          .path("failures")
-          .valueStream()
-          .map(
-              each ->
-                  new ProjectReport.Failure(
-                      each.path("file").asText(),
-                      each.path("code").asText(),
-                      each.path("message").asText()))
-          .map(each -> new Coverage.Omission(each.untested(), ""))
-          .toList();
-    }
-    return project.path("untested").valueStream().map(ProjectChecks::omission).toList();
+  static List<Omission> untested(JsonNode project) {
+    List<String> criteria = List.of(project.path("criterion").asText().split(","));
+    return project.path("untested").valueStream().map(each -> omission(each, criteria)).toList();
   }
 
-  private static Coverage.Omission omission(JsonNode entry) {
+  private static Omission omission(JsonNode entry, List<String> criteria) {
     Map<String, Long> byCriterion = new HashMap<>();
     entry
         .path("byCriterion")
         .properties()
         .forEach(each -> byCriterion.put(each.getKey(), each.getValue().asLong()));
-    return new Coverage.Omission(
+    return new Omission(
         new Untested(
             entry.path("file").asText(),
             entry.path("line").asInt(),
@@ -66,6 +53,7 @@ final class ProjectChecks {
             entry.path("targets").asLong(),
             byCriterion,
             entry.path("estimated").asBoolean()),
+        criteria,
         entry.path("justification").asText());
   }
 
@@ -83,7 +71,17 @@ final class ProjectChecks {
                       each.path("reached").asText(),
                       each.has("reason") ? "; " + each.path("reason").asText() : "")));
     }
-    untested(project).forEach(each -> checks.add(each.check()));
+    // Older results have no list of untested code, which holds the failures too.
+    if (!project.has("untested")) {
+      for (JsonNode each : project.path("failures")) {
+        checks.add(
+            new Coverage.Check(
+                each.path("file").asText(),
+                false,
+                "not tested: %s [%s]"
+                    .formatted(each.path("message").asText(), each.path("code").asText())));
+      }
+    }
     for (JsonNode file : project.path("files")) {
       for (JsonNode each : file.path("changes")) {
         checks.add(

@@ -69,6 +69,16 @@ final class SourceFiles {
     return found.computeIfAbsent(new Use(unit, name), this::search);
   }
 
+  /** The same for a file of the project that no result needs to name. */
+  Path findInProject(List<StoredUnit> units, String name) {
+    return Stream.concat(
+            units.stream().map(unit -> search(new Use(unit, name))).filter(Path::isAbsolute),
+            Stream.of(root.resolve(name.replace('\0', '?')).normalize()))
+        .filter(Files::isRegularFile)
+        .findFirst()
+        .orElse(Path.of(name.replace('\0', '?')));
+  }
+
   private Path search(Use use) {
     Path name = Path.of(use.name().replace('\0', '?'));
     Stream<Path> moved =

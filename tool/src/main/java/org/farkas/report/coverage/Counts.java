@@ -27,13 +27,6 @@ public record Counts(List<Part> parts) {
             .toList());
   }
 
-  Counts plus(Status status, long count) {
-    return new Counts(
-        parts.stream()
-            .map(each -> each.status() == status ? new Part(status, each.count() + count) : each)
-            .toList());
-  }
-
   private long sum(Predicate<Status> which) {
     return parts.stream().filter(each -> which.test(each.status())).mapToLong(Part::count).sum();
   }

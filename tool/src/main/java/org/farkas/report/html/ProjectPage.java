@@ -3,8 +3,6 @@ package org.farkas.report.html;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.farkas.report.coverage.Counts;
 import org.farkas.report.coverage.Coverage;
 import org.farkas.report.coverage.Fault;
@@ -83,20 +81,15 @@ record ProjectPage(
         gaps);
   }
 
-  private static Row row(Coverage coverage, String criterion) {
-    return new Row(criterion, "", "", coverage.countsOf(criterion));
-  }
-
-  /** The checks except those of untested code, which has a table. */
-  List<Coverage.Check> checks() {
-    Set<Coverage.Check> listed =
-        coverage.untested().stream().map(Coverage.Omission::check).collect(Collectors.toSet());
-    return coverage.checks().stream().filter(each -> !listed.contains(each)).toList();
-  }
-
   /** Whether the percentage is only an upper bound. */
   boolean estimated() {
     return coverage.untested().stream()
         .anyMatch(each -> each.code().estimated() && each.status() == Status.OPEN);
+  }
+
+  private static Row row(Coverage coverage, String criterion) {
+    Counts counts =
+        Counts.of(coverage.targets().filter(each -> each.criteria().contains(criterion)));
+    return new Row(criterion, "", "", counts);
   }
 }
