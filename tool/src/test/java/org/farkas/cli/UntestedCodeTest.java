@@ -105,7 +105,9 @@ class UntestedCodeTest extends ProjectFixture {
         template <class T> struct Size { static int of() { return 1; } };
         template <class T> struct Size<T *> { static int of() { return 2; } };
         """);
-    file("a.cpp", "#include \"size.hpp\"\nint one() { return 1; }\nint main() { return 0; }\n");
+    file("one.h", "static inline int one(void) { return 1; }\n");
+    file("a.cpp", "#include \"size.hpp\"\n#include \"one.h\"\nint main() { return 0; }\n");
+    file("c.c", "#include \"one.h\"\n");
     file(
         "b.cpp",
         "#include \"size.hpp\"\nint both() { return Size<int>::of() + Size<int *>::of(); }\n");

@@ -77,6 +77,10 @@ final class CModule implements Project.Source {
     return build;
   }
 
+  Stream<String> systemFolders() {
+    return ModuleFunctions.systemFolders(source);
+  }
+
   /** What it has seen and not tested so far. */
   ModuleScope scope() {
     return scope;

@@ -54,7 +54,7 @@ public final class CProject implements Project {
   /** Present if modules are linked with other files of the project. */
   final Optional<LinkedFiles> linked;
 
-  /** The functions of headers that a module has claimed, by file, line and name. */
+  /** The functions of headers that a module has claimed, by place and name. */
   final Set<String> headerFunctions = new HashSet<>();
 
   private final FileFilter filter;
@@ -177,9 +177,12 @@ public final class CProject implements Project {
               });
       scope.read().forEach(each -> read.add(Path.of(each)));
     }
+    List<String> system = modules.stream().flatMap(CModule::systemFolders).distinct().toList();
+    Predicate<Path> chosen =
+        file -> filter.takes(file) && system.stream().noneMatch(file::startsWith);
     tree.stream()
         .map(folder -> new UnreachedHeaders(layout.root(), layout.resolve(""), folder, sources))
-        .flatMap(headers -> headers.besides(read, filter::takes).stream())
+        .flatMap(headers -> headers.besides(read, chosen).stream())
         .map(
             each ->
                 Untested.ofFile(

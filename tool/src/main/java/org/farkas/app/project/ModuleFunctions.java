@@ -78,8 +78,14 @@ final class ModuleFunctions {
   }
 
   private void ofHeader(FunctionInfo function) {
-    // Overloads and specialisations can have one name, and a macro puts them on one line.
-    String key = file(function) + ":" + function.where().line() + ":" + function.signature();
+    // Overloads and specialisations share a name. C and C++ modules must get the same key.
+    String key =
+        "%s:%d:%d:%s"
+            .formatted(
+                file(function),
+                function.where().line(),
+                function.where().column(),
+                function.qualifiedName());
     if (!canTest(function)) {
       unclaimed.put(key, untested(function, obstacle(function)));
     } else if (ofHeaders.computeIfAbsent(key, project.headerFunctions::add)) {
@@ -108,11 +114,14 @@ final class ModuleFunctions {
         .orElse("it belongs to the source file with its header's name, which has not tested it");
   }
 
-  /** A cross-compiler's headers are all read alike, so {@code -isystem} is looked at too. */
   private boolean isOwnHeader(Path file) {
-    return project.isOwnHeader(file)
-        && LinkedFiles.joined(source.flags(), "-isystem").stream()
-            .noneMatch(flag -> file.startsWith(flag.substring("-isystem".length())));
+    return project.isOwnHeader(file) && systemFolders(source).noneMatch(file::startsWith);
+  }
+
+  /** The folders that {@code -isystem} names; a cross-compiler's headers are all read alike. */
+  static Stream<String> systemFolders(ModuleSource source) {
+    return LinkedFiles.joined(source.flags(), "-isystem").stream()
+        .map(flag -> flag.substring("-isystem".length()));
   }
 
   private Path file(FunctionInfo function) {

@@ -17,8 +17,8 @@ import org.jspecify.annotations.NullMarked;
  * @param settings a hash of flags, options and the tool's version
  * @param inputs by path from the root, the hash of each source and header; empty if the run left
  *     work
- * @param headerFunctions by file, line and name, the functions of headers that it sees, and whether
- *     they are its own
+ * @param headerFunctions by place and name, the functions of headers that it sees, and whether they
+ *     are its own
  * @param outputs its files in the tests folder
  * @param build how its suite is built; empty or one
  */
