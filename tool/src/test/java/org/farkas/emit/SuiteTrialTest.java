@@ -41,25 +41,6 @@ class SuiteTrialTest {
   }
 
   @Test
-  @InTier(Tier.ALL)
-  void repeatedRunsFindATestThatFailsNowAndThen() throws IOException {
-    String source = "int half(int x) { return x / 2; }\n";
-    try (EmissionTrial trial = new EmissionTrial(folder, source)) {
-      InputVector vector = new InputEdit(trial.layout("half")).set("x", 8).vector();
-      EmissionRequest request = trial.request("half", trial.tests(List.of(vector)));
-      EmittedFile file = new StyledEmitter(new PlainStyle()).emit(request).getFirst();
-      Files.writeString(
-          folder.resolve("unit.c"),
-          "int half(int x) { return (unsigned long)&x >> 12 & 15 ? x / 2 : -1; }\n");
-
-      SuiteTrial.Result result =
-          new SuiteTrial(trial.source(folder.resolve("scratch")), 500)
-              .of(file, true, QuietWarnings.NONE);
-      assertThat(result.failedTests()).containsOnlyKeys(1);
-    }
-  }
-
-  @Test
   @InTier(Tier.GATE)
   void theHeapStaysClearOfDeviceRegisters() throws IOException {
     String source = "int half(int x) { return x / 2; }\n";

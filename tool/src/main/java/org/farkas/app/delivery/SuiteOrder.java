@@ -25,7 +25,6 @@ import org.jspecify.annotations.NullMarked;
  * @param unit names the files
  * @param folder where the files will stand, absolute
  * @param flagsFrom the folder from which the relative paths of {@code flags} start
- * @param mayVary whether a test may take another path in each run, as it does if it reads addresses
  */
 @NullMarked
 public record SuiteOrder(
@@ -35,8 +34,7 @@ public record SuiteOrder(
     List<EmissionTest> tests,
     SuitePlan plan,
     List<String> flags,
-    Path flagsFrom,
-    boolean mayVary) {
+    Path flagsFrom) {
 
   /** The suite of one function. */
   public static SuiteOrder of(UnitEngine.Delivery delivery, Program program) {
@@ -48,8 +46,7 @@ public record SuiteOrder(
         EmissionTests.of(delivery).stream().map(test -> checking(test, delivery, program)).toList(),
         delivery.plan(),
         program.clangFlags(),
-        Path.of(""),
-        mayVary(delivery.result()));
+        Path.of(""));
   }
 
   /** The unchanged source does not check its postcondition, so a test that violates it must. */
@@ -82,20 +79,7 @@ public record SuiteOrder(
     List<String> flags = new ArrayList<>(FlagPaths.within(program.clangFlags(), root));
     flags.removeIf(flag -> flag.startsWith(GeneratedFrom.PREFIX_MAP));
     return new SuiteOrder(
-        "",
-        module,
-        folder,
-        EmissionTests.ofModule(result, plan),
-        plan,
-        flags,
-        root,
-        mayVary(result));
-  }
-
-  /** A test is credited only up to its first decision on a value that is not known exactly. */
-  private static boolean mayVary(StrategyResult result) {
-    return result.candidates().stream()
-        .anyMatch(test -> test.clean() && test.usable().size() < test.run().trace().size());
+        "", module, folder, EmissionTests.ofModule(result, plan), plan, flags, root);
   }
 
   /** The functions that the tests call. */

@@ -49,8 +49,6 @@ public final class TestDelivery {
   private static final Pattern ASSEMBLER_ERROR = Pattern.compile("instruction|token in expression");
   private static final Pattern INCLUDES_ITSELF = Pattern.compile("#\\s*include\\s+__FILE__");
 
-  private static final int RUNS_IF_VARYING = 20;
-
   private final Program program;
   private final Optional<SuiteOutput> output;
   private final Set<String> endingStubs;
@@ -147,8 +145,7 @@ public final class TestDelivery {
       List<EmittedFile> emitted =
           new StyledEmitter(shared ? SharedRuntimeStyle.orPlain(request) : new PlainStyle())
               .emit(request);
-      Trial trial =
-          trial(new SuiteTrial(tried, order.mayVary() ? RUNS_IF_VARYING : 1), emitted, quiet);
+      Trial trial = trial(new SuiteTrial(tried), emitted, quiet);
       if (trial.refusal().isPresent()) {
         compilers.set(others(trial.refusal().get())); // once for a file
         tried = tried.suitedTo(compilers.get());

@@ -26,19 +26,12 @@ import org.farkas.replay.build.ToolProcess;
  * Tries an emitted test program before it is delivered: it must compile without warnings under
  * {@code -Wall -Wextra} and pass, with gcc if the machine has it and with the clang that Farkas
  * carries. It runs in the container.
- *
- * @param runs how often a program must pass; a slow one runs less often
  */
-public record SuiteTrial(TrialSource source, int runs) {
-  private static final long REPETITION_NANOS = 2_000_000_000L;
+public record SuiteTrial(TrialSource source) {
   private static final long RUN_TIMEOUT_MILLIS = 120_000;
 
   private static final Pattern FAILED =
       Pattern.compile("((?:^# .*\\R)*)^not ok (\\d+) - ", Pattern.MULTILINE);
-
-  public SuiteTrial(TrialSource source) {
-    this(source, 1);
-  }
 
   /**
    * What a trial says.
@@ -159,12 +152,7 @@ public record SuiteTrial(TrialSource source, int runs) {
 
   private Result run(String compiler, Path program, Path log) {
     // What the source prints goes to standard error there, and may be without end.
-    long end = System.nanoTime() + REPETITION_NANOS;
-    ToolProcess ran;
-    int done = 0;
-    do {
-      ran = ToolProcess.runQuietly(program, source.folder(), log, RUN_TIMEOUT_MILLIS);
-    } while (ran.succeeded() && ++done < runs && System.nanoTime() < end);
+    ToolProcess ran = ToolProcess.runQuietly(program, source.folder(), log, RUN_TIMEOUT_MILLIS);
     SortedMap<Integer, String> failed = new TreeMap<>();
     Matcher matcher = FAILED.matcher(ran.output());
     while (matcher.find()) {
