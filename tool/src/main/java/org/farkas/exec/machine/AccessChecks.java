@@ -65,6 +65,7 @@ final class AccessChecks {
         // No size that the path allows fits: it contradicts itself, which nobody has asked.
         throw x.undefined(UndefinedKind.UNREACHABLE);
       }
+      x.placements.access(offset);
     } else if (bits < 0 || bits > object.sizeBytes() - size) {
       outside(object, bits, UndefinedKind.OUT_OF_BOUNDS);
     }
@@ -340,6 +341,7 @@ final class AccessChecks {
       UndefinedKind kind = UndefinedKind.OUT_OF_BOUNDS;
       x.decisions.require(fits, kind, kind.label() + about(object), Optional.empty());
     }
+    x.placements.access(size);
   }
 
   private Term lastOffset(MemoryObject object, long size) {

@@ -358,7 +358,7 @@ final class AddressArithmetic {
     }
     Term zero = x.terms.constant(64, 0);
     Term offset = pointers.offset(end.bits(), end.reference());
-    boolean guessed = object.input().map(InputObject::guessedCount).orElse(false);
+    boolean guessed = !concrete && object.input().map(InputObject::guessedCount).orElse(false);
     Term ends =
         guessed
             ? x.terms.not(x.terms.eq(offset, zero))

@@ -179,7 +179,7 @@ final class Decisions {
   }
 
   /**
-   * Ends the path if an indeterminate value decides.
+   * Ends the path if an indeterminate value decides, and a run on given inputs if an address does.
    *
    * @return what is assumed if an approximate value decides
    */
@@ -210,10 +210,10 @@ final class Decisions {
           PathEnd.Unsupported.UNWRITTEN_OUTPUT + taint.unsetBy() + "() does not write");
     }
     taint.suggestValues(x.state);
-    boolean placed = run && taint.dependsOnPlaces(x.terms, condition, x.state);
+    x.placements.requireIndependent(condition);
     return Optional.of(
         new Assumption(
-            placed ? Assumption.Kind.ADDRESS : Assumption.Kind.APPROXIMATION,
+            taint.addresses() ? Assumption.Kind.ADDRESS : Assumption.Kind.APPROXIMATION,
             "",
             "a decision depends on " + taint.description(),
             false));

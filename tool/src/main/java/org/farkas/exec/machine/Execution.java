@@ -28,6 +28,7 @@ final class Execution {
   final PathRanges ranges;
   final Marks marks;
   final SharingWatch sharing;
+  final Placements placements = new Placements(this);
   final Taints taints = new Taints();
   final Definedness definedness;
 

@@ -85,6 +85,7 @@ final class LibraryFunctions {
 
   private Interruption exit(Op.Call op) {
     int operand = op.arguments()[0];
+    x.placements.requireIndependent(x.term(operand, Byte.SIZE));
     long code =
         x.reference(operand) == null
             ? x.bits(operand)

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import org.farkas.cfg.LoopEffects;
 import org.farkas.exec.memory.Addresses;
 import org.farkas.exec.memory.MemoryAccess;
@@ -264,10 +263,13 @@ public final class Machine {
     return new StepResult.Paused();
   }
 
-  /** Runs the program on given inputs; a run that is longer than allowed ends as cut. */
+  /**
+   * Runs the program on given inputs. A run that is longer than allowed ends as cut; one in which
+   * an address decides a branch or an access ends there as approximate.
+   */
   public ConcreteRun runConcretely(InputVector inputs, long maxInstructions) {
     Ended run = end(inputs, maxInstructions, Optional.empty());
-    return concreteRun(run.state(), run.end(), run.vouchedWords(), run.repeatableWords());
+    return concreteRun(run.state(), run.end(), run.vouchedWords());
   }
 
   /** How a run on given inputs goes, without what it leaves behind. */
@@ -292,7 +294,7 @@ public final class Machine {
    */
   public record Course(PathEnd end, Trace trace, int vouchedWords, boolean stubsWriteOutputs) {}
 
-  private record Ended(State state, PathEnd end, int vouchedWords, int repeatableWords) {}
+  private record Ended(State state, PathEnd end, int vouchedWords) {}
 
   Execution execution() {
     return execution;
@@ -316,16 +318,13 @@ public final class Machine {
     }
     enter(state, inputs.layout().function());
     int vouched = Integer.MAX_VALUE;
-    int repeatable = Integer.MAX_VALUE;
     long look = inputs.stop().timer() ? FIRST_LOOK / 64 : FIRST_LOOK;
     StepResult result = interpreter.run(state, Math.min(look, maxInstructions));
     // In parts, for calls count as many instructions, which an interpreter that runs does not see.
     while (!(result instanceof StepResult.Ended)) {
       if (result instanceof StepResult.Forked forked) {
         // Without inputs to decide about, forks only come from values that are no inputs.
-        vouched = Math.min(vouched, wordsBefore(forked, Assumption::isApproximation));
-        repeatable =
-            Math.min(repeatable, wordsBefore(forked, a -> a.kind() == Assumption.Kind.ADDRESS));
+        vouched = Math.min(vouched, wordsBeforeApproximation(forked));
       } else if (state.instructions() >= maxInstructions) {
         break;
       }
@@ -346,13 +345,13 @@ public final class Machine {
                   "more than " + maxInstructions + " instructions",
                   state.where());
         };
-    return new Ended(state, end, vouched, repeatable);
+    return new Ended(state, end, vouched);
   }
 
-  /** Words of the trace before a decision that takes such a thing for granted; all if none does. */
-  private static int wordsBefore(StepResult.Forked forked, Predicate<Assumption> such) {
+  /** Words of the trace before a decision on an approximate value; all if it is none. */
+  private static int wordsBeforeApproximation(StepResult.Forked forked) {
     return forked.alternatives().stream()
-        .filter(alternative -> alternative.assumption().filter(such).isPresent())
+        .filter(each -> each.assumption().filter(Assumption::isApproximation).isPresent())
         .mapToInt(Alternative::traceLength)
         .min()
         .orElse(Integer.MAX_VALUE);
@@ -365,14 +364,14 @@ public final class Machine {
    * @param end how the path has ended
    */
   public ConcreteRun observed(State state, PathEnd end) {
-    return concreteRun(state, end, Integer.MAX_VALUE, Integer.MAX_VALUE);
+    return concreteRun(state, end, Integer.MAX_VALUE);
   }
 
   private static Optional<InputVector> completed(State state) {
     return state.inputState().concrete().flatMap(state.inputState().unplanned()::complete);
   }
 
-  private ConcreteRun concreteRun(State state, PathEnd end, int vouched, int repeatable) {
+  private ConcreteRun concreteRun(State state, PathEnd end, int vouched) {
     Snapshots snapshots = new Snapshots(execution, state);
     List<Snapshot> after = new ArrayList<>();
     List<MemoryObject> objects = state.inputState().objects();
@@ -402,7 +401,6 @@ public final class Machine {
         variables,
         new TreeMap<>(state.inputState().callCounts()),
         Math.min(vouched, trace.size()),
-        Math.min(repeatable, trace.size()),
         state.instructions(),
         completed(state));
   }

@@ -85,6 +85,7 @@ final class NumberTexts {
 
   private String address(Op.Call op) {
     Term term = x.term(op.arguments()[0], x.program.pointerBits());
+    x.placements.requireIndependent(term); // it decides how many characters are written
     if (term.tainted()) {
       x.taints.of(term).suggestValues(x.state);
     }

@@ -57,7 +57,10 @@ public sealed interface PathEnd {
   record Bound(Assumption assumption, SourceSpan where) implements PathEnd {}
 
   /** The path depends on a value that Farkas does not compute exactly. */
-  record Approximate(String reason, SourceSpan where) implements PathEnd {}
+  record Approximate(String reason, SourceSpan where) implements PathEnd {
+    /** The reason of a run on given inputs in which an address decides a branch or an access. */
+    public static final String ADDRESS = "the run depends on the numeric address of an object";
+  }
 
   /** A limit of the machine's own was reached. */
   record Cut(Limit limit, String reason, SourceSpan where) implements PathEnd {

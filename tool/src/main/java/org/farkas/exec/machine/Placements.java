@@ -1,74 +1,142 @@
 package org.farkas.exec.machine;
 
-import java.math.BigInteger;
-import java.util.Collections;
-import java.util.IdentityHashMap;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
-import java.util.Set;
 import java.util.function.UnaryOperator;
+import org.farkas.base.Budget;
+import org.farkas.cfg.CallGraph;
+import org.farkas.cfg.PointerNumbers;
 import org.farkas.exec.memory.Addresses;
+import org.farkas.expr.Operator;
 import org.farkas.expr.Rewriting;
 import org.farkas.expr.Term;
-import org.farkas.expr.TermContext;
-import org.farkas.expr.eval.Assignment;
-import org.farkas.expr.eval.Evaluator;
+import org.farkas.solve.Answer;
+import org.farkas.solve.Query;
+import org.farkas.solve.Solver;
+import org.farkas.solve.sat.CadicalSolver;
 
 /**
- * Objects in other places of memory than a run has them: {@code (uintptr_t) p % 4 == 0} is the same
- * wherever an aligned object lies, {@code (uintptr_t) p % 4096 == 0} is not.
+ * Ends a run on given inputs where the address of an object decides how it goes on, because a test
+ * with these inputs could then behave differently each time. {@code (uintptr_t) p % 4 == 0} is the
+ * same wherever an aligned object lies, {@code (uintptr_t) p % 4096 == 0} is not. A run goes on
+ * only if the solver shows that all placements of the objects agree.
  */
 final class Placements {
-  private static final int TRIALS = 32;
-  private static final long LOWEST = 0x1_0000;
-  private static final long HIGHEST = 0x7fff_ffff_0000L;
-  private static final long SEED = 1;
+  /** Counted work, so that the answer does not depend on the load. */
+  private static final long QUERY_MILLIS = 100;
 
-  private Placements() {}
+  private static final long NO_DEADLINE_MILLIS = 3_600_000;
+  private static final int MAX_REMEMBERED = 10_000;
 
-  /**
-   * Whether a condition has the value that it has in a state's model in all of many other
-   * placements, too, everything else being as it is.
-   *
-   * @param addresses the variables that stand for objects' addresses in it
-   */
-  static boolean agree(TermContext terms, Term condition, State state, List<Term> addresses) {
-    Term left = ofAddressesAlone(terms, condition, state, addresses);
-    if (left.isConstant()) {
-      return true;
-    }
-    Random random = new Random(SEED);
-    boolean here = state.evaluator().holds(condition);
-    for (int trial = 0; trial < TRIALS; trial++) {
-      Map<Term, BigInteger> values = new IdentityHashMap<>();
-      for (Term variable : addresses) {
-        long address = random.nextLong(LOWEST, HIGHEST);
-        values.put(variable, BigInteger.valueOf(Addresses.placed(variable, address)));
-      }
-      Assignment placed = new Assignment(values, state.model().cells());
-      if (new Evaluator(placed).holds(left) != here) {
-        return false;
-      }
-    }
-    return true;
+  private final Execution x;
+  private final Map<List<Term>, Boolean> impossible = new HashMap<>();
+  private final Map<String, Boolean> alignedByUnit = new HashMap<>();
+
+  Placements(Execution x) {
+    this.x = x;
   }
 
-  /** The condition with all that is known replaced by its value: most of it, as a rule. */
-  private static Term ofAddressesAlone(
-      TermContext terms, Term condition, State state, List<Term> addresses) {
-    Set<Term> kept = Collections.newSetFromMap(new IdentityHashMap<>());
-    kept.addAll(addresses);
-    UnaryOperator<Term> value =
-        term -> terms.constant(term.widthBits(), state.evaluator().value(term));
+  /** Ends a run on given inputs if the value of a term depends on an address. */
+  void requireIndependent(Term term) {
+    if (!term.tainted() || x.state.inputState().concrete().isEmpty()) {
+      return;
+    }
+    Taint taint = x.taints.of(term);
+    if (taint.addresses()) {
+      taint.suggestValues(x.state);
+      if (!alwaysHolds(x.terms.eq(term, value(term)), taint.addressVariables())) {
+        throw Interruption.end(new PathEnd.Approximate(PathEnd.Approximate.ADDRESS, x.where()));
+      }
+    }
+  }
+
+  /**
+   * The same for the offset or the length of an access. A search gets a path of its own for the
+   * inputs with which no address is part of the term.
+   */
+  void access(Term term) {
+    if (term.tainted() && !x.manyPaths() && x.taints.of(term).addresses()) {
+      if (x.state.inputState().concrete().isPresent()) {
+        requireIndependent(term);
+      } else {
+        x.decisions.ask(x.exactness.of(term));
+      }
+    }
+  }
+
+  private boolean alwaysHolds(Term condition, List<Term> addresses) {
+    Term residue = withoutCoincidences(ofAddressesAlone(condition));
+    if (residue.isConstant()) {
+      return residue.isTrue();
+    }
+    boolean aligned = inputsAreAligned();
+    List<Term> constraints = new ArrayList<>();
+    addresses.forEach(each -> constraints.add(x.addresses.possible(each, aligned)));
+    constraints.add(x.terms.not(residue));
+    if (impossible.size() > MAX_REMEMBERED) {
+      impossible.clear();
+    }
+    return impossible.computeIfAbsent(constraints, Placements::unsatisfiable);
+  }
+
+  private static boolean unsatisfiable(List<Term> constraints) {
+    Budget counted = Budget.ofMillis(NO_DEADLINE_MILLIS).ofWork(NO_DEADLINE_MILLIS);
+    try (Solver solver = new CadicalSolver()) {
+      return solver.check(new Query(constraints, counted.work(QUERY_MILLIS)))
+          instanceof Answer.Unsat;
+    }
+  }
+
+  /** Suites of C align their objects for every type, if the unit converts pointers to integers. */
+  private boolean inputsAreAligned() {
+    return alignedByUnit.computeIfAbsent(
+        x.state.inputState().layout().function(),
+        unit ->
+            !x.program.source().isCpp()
+                && PointerNumbers.areMadeBy(
+                    x.program.module(),
+                    CallGraph.of(x.program.module()).reachableFrom(List.of(unit))));
+  }
+
+  /** The condition with all that is no address replaced by its value: most of it, as a rule. */
+  private Term ofAddressesAlone(Term condition) {
     return new Rewriting(
-            terms,
-            variable -> kept.contains(variable) ? variable : value.apply(variable),
+            x.terms,
+            variable -> Addresses.isAddress(variable) ? variable : value(variable),
             part ->
                 part.tainted() || part.isConstant() || part.widthBits() == Term.ARRAY
                     ? Optional.empty()
-                    : Optional.of(value.apply(part)))
+                    : Optional.of(value(part)))
         .of(condition);
+  }
+
+  /** No object lies at exactly the number that its pointer is compared with, such as a sentinel. */
+  private Term withoutCoincidences(Term condition) {
+    return new Rewriting(
+            x.terms,
+            UnaryOperator.identity(),
+            part ->
+                part.operator() == Operator.EQ && isWholeAddressWithConstant(part)
+                    ? Optional.of(x.terms.bool(false))
+                    : Optional.empty())
+        .of(condition);
+  }
+
+  /** Whether one of two operands is a constant, and the other has all bits of one address. */
+  private static boolean isWholeAddressWithConstant(Term term) {
+    Term other = term.operand(term.operand(0).isConstant() ? 1 : 0);
+    return term.operands().stream().anyMatch(Term::isConstant)
+        && switch (other.operator()) {
+          case VARIABLE -> Addresses.isAddress(other);
+          case ADD, SUB, XOR, CONCAT -> isWholeAddressWithConstant(other);
+          default -> false;
+        };
+  }
+
+  private Term value(Term term) {
+    return x.terms.constant(term.widthBits(), x.state.evaluator().value(term));
   }
 }

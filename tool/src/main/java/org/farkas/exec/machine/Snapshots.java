@@ -74,7 +74,7 @@ final class Snapshots {
       } else if (contents.get().isIndeterminate(i)) {
         unknown.set(i);
       } else if (x.access.pointerAt(state.memory(), object, i, slot)) {
-        pointers.put((long) i, target(slot.bits, slot.reference));
+        pointer(slot.bits, slot.reference, i, unknown, pointers);
         i += pointerBytes - 1;
       } else {
         x.access.load(state.memory(), object, i, 8, false, slot);
@@ -143,10 +143,36 @@ final class Snapshots {
             pointers);
       }
     } else if (type instanceof Type.Pointer || Addresses.isPointer(reference)) {
-      pointers.put((long) offset, target(bits, reference));
+      pointer(bits, reference, offset, unknown, pointers);
     } else {
       scalar(bits, reference, x.program.width(type), bytes, offset, unknown);
     }
+  }
+
+  private void pointer(
+      long bits,
+      Object reference,
+      int offset,
+      BitSet unknown,
+      TreeMap<Long, PointerTarget> pointers) {
+    pointers.put((long) offset, target(bits, reference));
+    if (dependsOnAddress(reference)) {
+      unknown.set(offset, offset + x.program.pointerBits() / Byte.SIZE);
+    }
+  }
+
+  /** Whether an address decides which object a pointer points to, or where in it. */
+  private boolean dependsOnAddress(Object reference) {
+    return switch (reference) {
+      case SymbolicPointer pointer -> x.taints.of(pointer.offset()).addresses();
+      case ChoicePointer choice ->
+          choice.options().stream()
+              .anyMatch(
+                  option ->
+                      x.taints.of(option.guard()).addresses()
+                          || dependsOnAddress(option.reference()));
+      case null, default -> false;
+    };
   }
 
   private PointerTarget target(long bits, Object reference) {

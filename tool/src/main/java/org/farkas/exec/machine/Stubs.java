@@ -10,6 +10,7 @@ import org.farkas.exec.library.LibraryResults;
 import org.farkas.exec.library.LibraryVariables;
 import org.farkas.exec.library.StreamFunctions;
 import org.farkas.exec.memory.MemoryObject;
+import org.farkas.expr.Footprints;
 import org.farkas.expr.Term;
 import org.farkas.expr.eval.Assignment;
 import org.farkas.ir.Type;
@@ -190,11 +191,33 @@ final class Stubs {
   /** Makes new objects, the first one with what its pointers lead to. */
   private void make(List<InputObject> fresh) {
     InputState inputs = x.state.inputState();
+    PathCondition known = x.state.path();
     inputs.addDynamic(
         fresh, fresh.stream().map(object -> inputMemory.allocate(x.state, object)).toList());
     for (InputObject object : fresh) {
       inputMemory.makeSymbolic(
           x.state, object, inputs.objects().get(object.id()), ShapeOptions.DEFAULT);
+    }
+    fitModel(known);
+  }
+
+  /**
+   * A model may have values for the variables of new objects: from another path, on which their
+   * numbers were those of other objects, or from a query without their constraints. Where these
+   * values violate a constraint, they are reset; nothing on this path looks at them yet.
+   *
+   * @param known the path before the objects were made
+   */
+  private void fitModel(PathCondition known) {
+    if (x.manyPaths()) {
+      return;
+    }
+    for (PathConstraint constraint : x.state.path().behind(known).orElseThrow()) {
+      if (!x.state.evaluator().holds(constraint.term())) {
+        Assignment zeros =
+            Assignment.EMPTY.restrictedTo(new Footprints().variables(List.of(constraint.term())));
+        x.state.adopt(x.state.model().overriddenBy(zeros));
+      }
     }
   }
 

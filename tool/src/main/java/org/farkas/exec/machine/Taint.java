@@ -7,7 +7,6 @@ import java.util.Map;
 import org.farkas.exec.library.LibraryNames;
 import org.farkas.exec.memory.Addresses;
 import org.farkas.expr.Term;
-import org.farkas.expr.TermContext;
 
 /** The variables in a term that are no inputs; {@link Taints} finds them. */
 record Taint(List<Term> variables) {
@@ -52,18 +51,13 @@ record Taint(List<Term> variables) {
     return LibraryNames.spelled(name.substring(UNSET.length(), name.indexOf('#')));
   }
 
-  /** Whether the condition that it was found in has another value where objects lie elsewhere. */
-  boolean dependsOnPlaces(TermContext terms, Term condition, State state) {
-    return addresses() && !Placements.agree(terms, condition, state, addressVariables());
-  }
-
   /** Whether it depends on where an object lies. */
   boolean addresses() {
     return !addressVariables().isEmpty();
   }
 
-  private List<Term> addressVariables() {
-    return variables.stream().filter(v -> Addresses.likelyValue(v).isPresent()).toList();
+  List<Term> addressVariables() {
+    return variables.stream().filter(Addresses::isAddress).toList();
   }
 
   /** For a reader. */

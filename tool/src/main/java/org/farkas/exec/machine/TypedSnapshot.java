@@ -21,6 +21,9 @@ final class TypedSnapshot {
   private final BitSet rawUnknown; // each call of the getter makes a copy
   private final TreeMap<Long, PointerTarget> pointers = new TreeMap<>();
 
+  /** The bytes of the pointers that memory holds, whatever the type has there. */
+  private final BitSet addresses = new BitSet();
+
   private TypedSnapshot(Snapshot raw, int pointerBytes) {
     this.pointerBytes = pointerBytes;
     this.raw = raw;
@@ -28,6 +31,14 @@ final class TypedSnapshot {
     this.bytes = new byte[memory.length];
     this.unknown = new BitSet(memory.length);
     this.rawUnknown = raw.unknownBytes();
+    raw.value()
+        .pointers()
+        .forEach(
+            (at, target) -> {
+              if (!(target instanceof PointerTarget.Null)) {
+                addresses.set(at.intValue(), at.intValue() + pointerBytes);
+              }
+            });
   }
 
   /** The contents as {@code count} elements of a type. */
@@ -70,7 +81,7 @@ final class TypedSnapshot {
   private void keep(long offset, long size, boolean union) {
     for (int i = (int) offset; i < offset + size; i++) {
       bytes[i] = memory[i];
-      if (rawUnknown.get(i)) {
+      if (rawUnknown.get(i) || !union && addresses.get(i)) {
         unknown.set(i);
       }
       PointerTarget target = raw.value().pointers().get((long) i);
@@ -86,7 +97,7 @@ final class TypedSnapshot {
   private void keepBits(long bitOffset, int width) {
     ObjectValue.putNumber(bytes, bitOffset, width, raw.value().number(bitOffset, width));
     for (long bit = bitOffset; bit < bitOffset + width; bit++) {
-      if (rawUnknown.get((int) (bit / 8))) {
+      if (rawUnknown.get((int) (bit / 8)) || addresses.get((int) (bit / 8))) {
         unknown.set((int) (bit / 8));
       }
     }
@@ -95,7 +106,9 @@ final class TypedSnapshot {
   private void pointer(long offset, int size) {
     PointerTarget target = raw.value().pointers().get(offset);
     int firstUnknown = rawUnknown.nextSetBit((int) offset);
-    if (firstUnknown >= 0 && firstUnknown < offset + size) {
+    boolean partOfAnother =
+        target == null && !addresses.get((int) offset, (int) offset + size).isEmpty();
+    if (partOfAnother || firstUnknown >= 0 && firstUnknown < offset + size) {
       unknown.set((int) offset, (int) offset + size);
       return;
     }

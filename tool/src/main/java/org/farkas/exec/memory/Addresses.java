@@ -21,6 +21,12 @@ public final class Addresses {
 
   private static final int MAX_ZERO_BITS = 12;
 
+  /** At either end of the address space, no object starts in so many bytes. */
+  private static final long UNUSED_BYTES = 0x1_0000;
+
+  /** How many bits the addresses of a 64-bit program use. */
+  private static final int MAX_ADDRESS_BITS = 48;
+
   private final TermContext terms;
   private final int pointerBits;
 
@@ -38,20 +44,35 @@ public final class Addresses {
 
   /** A variable's likely value, so that models look like real runs: distinct, far from zero. */
   public static Optional<Long> likelyValue(Term variable) {
-    if (!variable.name().startsWith(PREFIX)) {
+    if (!isAddress(variable)) {
       return Optional.empty();
     }
-    int serial = numbers(variable)[0];
-    return Optional.of(placed(variable, (serial + 1L) * 0x10_0000L));
+    int[] numbers = numbers(variable);
+    return Optional.of((numbers[0] + 1L) * 0x10_0000L >>> numbers[1]);
+  }
+
+  /** Whether a variable stands for the address of an object. */
+  public static boolean isAddress(Term variable) {
+    return variable.name().startsWith(PREFIX) && variable.name().indexOf('#') < 0;
   }
 
   /**
-   * The variable's value for an object that lies at about an address: all programs that call the
-   * unit align their objects alike, and so does the C library.
+   * What holds of an address variable in every program that calls the unit.
+   *
+   * @param aligned whether these programs align the objects of the inputs for every type
    */
-  public static long placed(Term variable, long address) {
+  public Term possible(Term variable, boolean aligned) {
     int[] numbers = numbers(variable);
-    return address >>> numbers[2] << numbers[2] >>> numbers[1];
+    int width = variable.widthBits();
+    long end = 1L << Math.min(pointerBits, MAX_ADDRESS_BITS);
+    Term lowest = terms.constant(width, UNUSED_BYTES >>> numbers[1]);
+    Term highest = terms.constant(width, (end - UNUSED_BYTES) >>> numbers[1]);
+    Term lowBits = terms.constant(width, aligned ? (1L << (numbers[2] - numbers[1])) - 1 : 0);
+    return terms.and(
+        terms.and(
+            terms.make(Operator.ULE, lowest, variable),
+            terms.make(Operator.ULE, variable, highest)),
+        terms.eq(terms.and(variable, lowBits), terms.constant(width, 0)));
   }
 
   /** Of a variable: its object's serial number, its own zero bits, those wherever it is placed. */
@@ -218,7 +239,7 @@ public final class Addresses {
   }
 
   private Optional<MemoryObject> object(Memory memory, Term variable) {
-    if (variable.operator() != Operator.VARIABLE || !variable.name().startsWith(PREFIX)) {
+    if (variable.operator() != Operator.VARIABLE || !isAddress(variable)) {
       return Optional.empty();
     }
     int dot = variable.name().indexOf('.');

@@ -46,6 +46,7 @@ public final class Faults {
   private final UnitTask task;
   private final Map<SourceSpan, Boolean> registerAccesses = new HashMap<>();
   private final PointerRelevance relevance;
+  private final AddressRuns addressRuns;
   private final SequencedMap<String, Finding> findings = new LinkedHashMap<>();
   private final SequencedMap<String, RequiredPrecondition> preconditions = new LinkedHashMap<>();
 
@@ -55,6 +56,12 @@ public final class Faults {
   Faults(UnitTask task) {
     this.task = task;
     this.relevance = new PointerRelevance(task);
+    this.addressRuns = new AddressRuns(task.ledger());
+  }
+
+  /** The runs that cannot be tests, because they depend on an address. */
+  public AddressRuns addressRuns() {
+    return addressRuns;
   }
 
   synchronized void record(PathEnd end, InputVector inputs, NativeRun run) {
@@ -89,7 +96,8 @@ public final class Faults {
           find(CRASH, cut.where(), EXHAUSTED_STACK.formatted(run.end().code()), inputs, run);
         }
       }
-      case PathEnd.Returned _, PathEnd.Exited _, PathEnd.Unsupported _, PathEnd.Approximate _ -> {}
+      case PathEnd.Approximate address -> addressRuns.record(address, run.trace());
+      case PathEnd.Returned _, PathEnd.Exited _, PathEnd.Unsupported _ -> {}
     }
   }
 

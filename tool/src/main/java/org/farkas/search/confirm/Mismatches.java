@@ -37,7 +37,6 @@ final class Mismatches {
   Trace agreed(InputVector inputs, NativeRun run, ConcreteRun concrete) {
     Trace predicted = concrete.trace();
     int common = predicted.commonPrefix(run.trace());
-    common = Math.min(common, concrete.repeatableWords());
     if (common >= concrete.vouchedWords() && concrete.vouchedWords() < predicted.size()) {
       return predicted.prefix(common); // which way it goes on is only a guess of the machine
     }

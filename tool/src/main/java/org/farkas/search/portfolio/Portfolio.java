@@ -93,6 +93,7 @@ public final class Portfolio {
       afterwards.accept(confirmer, statistics);
       confirmer.creditReserve();
       scheduler.searches().forEach(Search::explainOpenTargets);
+      confirmer.faults().addressRuns().explainOpenTargets();
       scheduler.explainLosses();
       OpenTexts.clarify(task.ledger(), !complete);
       return result(complete).withoutDoubtfulProofs(task.ledger());

@@ -87,6 +87,7 @@ final class Exploration {
 
   private final SideQuestions sideQuestions;
   private final FailingAssertions assertions;
+  private final AddressDetours detours;
 
   /** Sides that nobody follows, each with what it means if it is possible at all. */
   private final SequencedMap<Pending, Blocker> unsettled = new LinkedHashMap<>();
@@ -124,6 +125,7 @@ final class Exploration {
     this.exhaustive = task.countPaths();
     this.sideQuestions = new SideQuestions(solver, confirmer);
     this.assertions = new FailingAssertions(task.module());
+    this.detours = new AddressDetours(confirmer.faults().addressRuns());
     this.searcher = searcher(task);
   }
 
@@ -274,7 +276,7 @@ final class Exploration {
 
   private void take(Pending pending) {
     pending.take();
-    if (!exhaustive && !guide.useful(pending.stack())) {
+    if (!exhaustive && !guide.useful(pending.stack()) && !detours.take(pending)) {
       return;
     }
     guide.attempted(pending.stack());
@@ -364,6 +366,11 @@ final class Exploration {
 
   /** Runs a state along its model until it ends, and queues what it leaves aside. */
   private void follow(State state, int startNode) {
+    run(state, startNode);
+    detours.afterPath().forEach(this::queue);
+  }
+
+  private void run(State state, int startNode) {
     states++;
     int node = startNode;
     int forks = 0;
@@ -442,8 +449,13 @@ final class Exploration {
   private void enqueue(Pending pending) {
     record.place(pending.node(), pending.stack());
     if (!exhaustive && !guide.useful(pending.stack())) {
+      detours.skipped(pending);
       return; // stays unexplored in the tree; the certificate says why that is all right
     }
+    queue(pending);
+  }
+
+  private void queue(Pending pending) {
     pending.score(guide.score(pending.stack()));
     searcher.add(pending);
   }

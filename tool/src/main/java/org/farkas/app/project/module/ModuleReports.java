@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.base.SourceSpan;
 import org.farkas.criteria.Verdict;
+import org.farkas.exec.machine.PathEnd;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.Reasons;
 import org.farkas.report.Report;
@@ -139,6 +140,13 @@ final class ModuleReports {
     };
   }
 
+  private static String introduction(String fault) {
+    if (fault.startsWith(PathEnd.Approximate.ADDRESS)) {
+      return "its test is left out: ";
+    }
+    return fault.startsWith("an unsupported") ? "its test meets " : "its test faults: ";
+  }
+
   private static String whyNot(Report.Item item, Map<String, Report.TestEntry> tests) {
     return item.tests().stream()
         .flatMap(name -> Stream.ofNullable(tests.get(name)))
@@ -149,10 +157,7 @@ final class ModuleReports {
                     .fault()
                     .map(
                         fault ->
-                            (fault.startsWith("an unsupported")
-                                    ? "its test meets "
-                                    : "its test faults: ")
-                                + fault)
+                            introduction(fault) + fault)
                     .or(
                         () ->
                             test.remark().map(remark -> "its test is left out: " + remark.reason()))
