@@ -49,6 +49,7 @@ class NumberTextsTest extends CommandLineFixture {
                 "--budget", "500ms"))
         .containsExactly(
             "fixed: strcmp(b, \"  2.2|1.234568e+04|0.0001  |+1E-07\") != 0 true infeasible",
+            "place: b[0] == '(' false open",
             "report: length > 38 true open");
   }
 

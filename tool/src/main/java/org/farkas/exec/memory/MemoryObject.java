@@ -90,9 +90,15 @@ public final class MemoryObject {
     return kind == Kind.ABSOLUTE && name.equals(NUMBER);
   }
 
-  /** A function. */
+  /**
+   * A function. Compilers need not align one, except that the ABI of C++ gives member functions
+   * even addresses, to tell pointers to them from pointers to virtual functions.
+   */
   public static MemoryObject function(String name, int serial) {
-    return new Builder(Kind.FUNCTION, name).serial(serial).align(16).build();
+    return new Builder(Kind.FUNCTION, name)
+        .serial(serial)
+        .align(name.startsWith("_Z") ? 2 : 1)
+        .build();
   }
 
   /**

@@ -134,6 +134,10 @@ final class RunEnds {
     if (account.has(path) && options.aliases() != Aliases.EAGER) {
       return;
     }
+    if (dependsOnAddress(state)) {
+      account.incomplete(PathEnd.Approximate.ADDRESS);
+      return;
+    }
     Checked checked = check(state, end);
     if (!checked.agrees()) {
       Optional<Assumption> approximation = approximation(state);
@@ -155,6 +159,13 @@ final class RunEnds {
         account.found(path, counts(state, path), checked.agrees(), isNew, checked.verdict());
     keep(checked, state, end, found);
     sink.feasible(path, found, checked.inputs(), checked.run());
+  }
+
+  /** Whether the inputs of a path could take another path where objects lie elsewhere. */
+  private boolean dependsOnAddress(State state) {
+    return approximation(state).isPresent()
+        && machine.course(state.inputs(state.model()), 2 * state.instructions() + 1).end()
+            instanceof PathEnd.Approximate;
   }
 
   /** What the path takes for granted about values that are not known exactly. */

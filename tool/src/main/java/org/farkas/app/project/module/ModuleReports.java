@@ -155,9 +155,7 @@ final class ModuleReports {
             test ->
                 test
                     .fault()
-                    .map(
-                        fault ->
-                            introduction(fault) + fault)
+                    .map(fault -> introduction(fault) + fault)
                     .or(
                         () ->
                             test.remark().map(remark -> "its test is left out: " + remark.reason()))
