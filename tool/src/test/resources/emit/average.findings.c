@@ -10,9 +10,9 @@
  *     ./findings_average 3    runs only test 3, without fork(), for debugging
  *
  * Where fork() is available, tests are isolated and may exit, abort or hang.
- * Without fork(), or with -DFARKAS_ONE_PROCESS, all tests run in one process. Each test
- * then sets the file-scope variables that the function uses, static locals keep their
- * values, and tests that end the process are skipped.
+ * Without fork(), or with -DFARKAS_ONE_PROCESS, all tests run in one process. Tests
+ * that end it are then skipped, and so are tests that need the initial value of a
+ * variable that an earlier test uses. -DFARKAS_ONLY=3 runs only test 3.
  */
 
 /* The source under test. */

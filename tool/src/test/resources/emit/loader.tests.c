@@ -10,9 +10,9 @@
  *     ./test_load 3    runs only test 3, without fork(), for debugging
  *
  * Where fork() is available, tests are isolated and may exit, abort or hang.
- * Without fork(), or with -DFARKAS_ONE_PROCESS, all tests run in one process. Each test
- * then sets the file-scope variables that the function uses, static locals keep their
- * values, and tests that end the process are skipped.
+ * Without fork(), or with -DFARKAS_ONE_PROCESS, all tests run in one process. Tests
+ * that end it are then skipped, and so are tests that need the initial value of a
+ * variable that an earlier test uses. -DFARKAS_ONLY=3 runs only test 3.
  */
 
 /* The source under test. */
@@ -296,6 +296,9 @@ static void farkas_expect_chars(
 /* How a test's call is expected to end, with its exit status or its signal. */
 enum farkas_ending { FARKAS_RETURNS, FARKAS_EXITS, FARKAS_IS_KILLED };
 
+/* The code of a test that returns, but needs variables that no earlier test has changed. */
+enum { FARKAS_FRESH = 1 };
+
 struct farkas_test {
     const char *title;
     void (*run)(void);
@@ -405,6 +408,11 @@ static const struct farkas_test farkas_tests[] = {
 #define FARKAS_SECONDS 60
 #endif
 
+/* The number of the only test to run, for targets without a command line; 0 for all. */
+#ifndef FARKAS_ONLY
+#define FARKAS_ONLY 0
+#endif
+
 #if FARKAS_PROCESSES
 /* The progress of the child process, in shared memory. The exit status is not enough,
  * because the source under test may exit with any status. */
@@ -490,8 +498,9 @@ static int farkas_run_here(const struct farkas_test *test)
 int main(int argc, char **argv)
 {
     int count = (int)(sizeof farkas_tests / sizeof farkas_tests[0]);
-    int only = 0;
+    int only = FARKAS_ONLY;
     int failed = 0;
+    int skipped = 0;
     int i;
 
 #if FARKAS_PROCESSES
@@ -500,11 +509,14 @@ int main(int argc, char **argv)
     if (argc > 1) {
         const char *digit;
 
+        only = 0;
         for (digit = argv[1]; *digit >= '0' && *digit <= '9' && only <= count; digit++) {
             only = only * 10 + (*digit - '0');
         }
+    }
+    if (argc > 1 || only != 0) {
         if (only < 1 || only > count) {
-            farkas_print("usage: %s [number of a test, 1 to %d]\n", argv[0], count);
+            farkas_print("usage: %s [number of a test, 1 to %d]\n", argc > 0 ? argv[0] : "", count);
             return 2;
         }
     } else {
@@ -517,14 +529,18 @@ int main(int argc, char **argv)
 #if FARKAS_PROCESSES
         passed = only > 0 ? farkas_run_here(test) : farkas_run(test);
 #else
-        if (test->ending != FARKAS_RETURNS && only == 0) {
-            farkas_print("ok %d - %s # SKIP it ends its process\n", i + 1, test->title);
+        if (only == 0 && (test->ending != FARKAS_RETURNS || test->code == FARKAS_FRESH)) {
+            farkas_print("ok %d - %s # SKIP it needs its own process\n", i + 1, test->title);
+            skipped++;
             continue;
         }
         passed = farkas_run_here(test);
 #endif
         farkas_print("%s %d - %s\n", passed ? "ok" : "not ok", i + 1, test->title);
         failed += !passed;
+    }
+    if (skipped > 0) {
+        farkas_print("# skipped %d of %d tests; run each by its number\n", skipped, count);
     }
     return failed > 0;
 }

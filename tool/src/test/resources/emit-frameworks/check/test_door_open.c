@@ -11,8 +11,8 @@
  *     ./test_door_open    runs all tests; CK_VERBOSITY and CK_RUN_CASE work as usual
  *
  * Check runs each test in its own process. With CK_FORK=no or -DFARKAS_ONE_PROCESS,
- * all tests run in one process: static locals keep their values, and tests that
- * end the process are skipped.
+ * all tests run in one process. Tests that end it are then skipped, and so are tests
+ * that need the initial value of a variable that an earlier test uses.
  */
 
 /* The source under test. */
@@ -276,7 +276,17 @@ static __attribute__((unused)) TCase *farkas_case(Suite *suite, const char *titl
     return made;
 }
 
-/* The same for a test whose call ends the process. */
+/* Whether a test can have its own process. If not, says that it is skipped. */
+static __attribute__((unused)) int farkas_forks(SRunner *runner, const char *title)
+{
+    if (srunner_fork_status(runner) != CK_FORK) {
+        __builtin_printf("SKIP %s: it needs its own process\n", title);
+        return 0;
+    }
+    return 1;
+}
+
+/* The test case of a test whose call ends the process. */
 static __attribute__((unused)) TCase *farkas_ending_case(Suite *suite, const char *title)
 {
     TCase *made = tcase_create(title);
@@ -298,11 +308,16 @@ int main(void)
 #endif
     tcase_add_test(farkas_case(suite, "vector 1"), test_door_open_1);
     tcase_add_test(farkas_case(suite, "vector 2"), test_door_open_2);
-    if (srunner_fork_status(runner) == CK_FORK) {
+    if (farkas_forks(runner, "vector 3")) {
         tcase_add_exit_test(farkas_ending_case(suite, "vector 3"), test_door_open_3, 3);
+    }
+    if (farkas_forks(runner, "vector 4")) {
         tcase_add_test_raise_signal(farkas_ending_case(suite, "vector 4"), test_door_open_4, 6);
     }
     srunner_run_all(runner, CK_ENV);
+    if (srunner_fork_status(runner) != CK_FORK) {
+        __builtin_printf("Skipped: 2\n");
+    }
     failed = srunner_ntests_failed(runner);
     srunner_free(runner);
     return failed != 0;

@@ -1,6 +1,7 @@
 package org.farkas.emit;
 
 import java.util.List;
+import java.util.Set;
 import org.farkas.emit.syntax.CodeText;
 import org.farkas.emit.syntax.Helper;
 import org.farkas.emit.syntax.OwnNames;
@@ -35,8 +36,11 @@ public final class PlainStyle implements SuiteStyle {
   @Override
   public void listTests(SuiteTests suite, CodeText out) {
     out.open(OwnNames.markAll("static const struct farkas_test farkas_tests[] = {"));
+    Set<SuiteTests.Entry> stale = suite.stale();
     for (SuiteTests.Entry each : suite.entries()) {
-      out.line("{%s, %s, %s},".formatted(each.quotedTitle(), each.function(), each.ending()));
+      String ending =
+          stale.contains(each) ? OwnNames.markAll("FARKAS_RETURNS, FARKAS_FRESH") : each.ending();
+      out.line("{%s, %s, %s},".formatted(each.quotedTitle(), each.function(), ending));
     }
     out.close("};");
   }

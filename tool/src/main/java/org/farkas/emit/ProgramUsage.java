@@ -27,11 +27,9 @@ final class ProgramUsage {
     lines.add("    ./" + name + " 3    runs only test 3, without fork(), for debugging");
     lines.add("");
     lines.add("Where fork() is available, tests are isolated and may exit, abort or hang.");
-    lines.add(
-        "Without fork(), or with -DFARKAS_ONE_PROCESS, all tests run in one process. Each test");
-    lines.add(
-        "then sets the file-scope variables that the function uses, static locals keep their");
-    lines.add("values, and tests that end the process are skipped.");
+    lines.add("Without fork(), or with -DFARKAS_ONE_PROCESS, all tests run in one process. Tests");
+    lines.add("that end it are then skipped, and so are tests that need the initial value of a");
+    lines.add("variable that an earlier test uses. -DFARKAS_ONLY=3 runs only test 3.");
     return lines;
   }
 

@@ -1,16 +1,19 @@
 package org.farkas.emit;
 
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.farkas.emit.request.EmissionRequest;
+import org.farkas.emit.request.EmissionTest;
 import org.farkas.emit.syntax.CharacterText;
 import org.farkas.emit.syntax.CodeText;
 import org.farkas.emit.syntax.Helper;
 import org.farkas.emit.syntax.OwnNames;
 import org.farkas.model.RunEnd;
-import org.farkas.source.PreparedEntry;
-import org.farkas.testcase.InputObject;
-import org.farkas.testcase.LayoutBuilder;
 
 /**
  * The tests of a suite as a style sees them.
@@ -73,23 +76,27 @@ public record SuiteTests(
 
   /** Whether tests of a request can see what others have left: {@link #keepsState}. */
   static boolean keepsState(EmissionRequest request) {
-    if (!request.source().hiddenVariables().isEmpty()
-        && request.tests().stream()
-            .anyMatch(test -> PreparedEntry.isEntry(test.inputs().layout().function()))) {
-      return true; // a constructor may take its handles from a static pool
-    }
-    return request.source().variables().stream()
-        .filter(v -> v.writable() && v.defined() && !v.fromSystemHeader())
-        .anyMatch(
-            v ->
-                isLeft(request, v.irName())
-                    || v.type().sizeBytes() > LayoutBuilder.MAX_WATCHED_BYTES);
+    return KeptVariables.any(request);
   }
 
-  private static boolean isLeft(EmissionRequest request, String irName) {
-    return request.tests().stream()
-        .flatMap(test -> test.inputs().layout().objects().stream())
-        .anyMatch(o -> o.origin().equals(new InputObject.InitialVariable(irName)));
+  /**
+   * The tests that return, but are skipped if all run in one process: an earlier test may have
+   * changed a variable that they cannot set.
+   */
+  public Set<Entry> stale() {
+    Map<EmissionTest, Entry> returning = new IdentityHashMap<>();
+    List<EmissionTest> order = new ArrayList<>();
+    Map<String, EmissionTest> tests = new HashMap<>();
+    request.tests().forEach(test -> tests.put(test.id().replaceAll("\\W", "_"), test));
+    for (Entry entry : entries) {
+      if (entry.returns()) {
+        order.add(tests.get(entry.id()));
+        returning.put(order.getLast(), entry);
+      }
+    }
+    return KeptVariables.stale(request, order).stream()
+        .map(returning::get)
+        .collect(Collectors.toSet());
   }
 
   /** Those that need a process of their own. */

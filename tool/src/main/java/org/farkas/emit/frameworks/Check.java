@@ -2,6 +2,7 @@ package org.farkas.emit.frameworks;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.farkas.emit.SuiteTests;
 import org.farkas.emit.syntax.CodeText;
@@ -43,8 +44,8 @@ final class Check extends TestFramework {
         .running("runs all tests; CK_VERBOSITY and CK_RUN_CASE work as usual")
         .with(
             "Check runs each test in its own process. With CK_FORK=no or -DFARKAS_ONE_PROCESS,",
-            "all tests run in one process: static locals keep their values, and tests that",
-            "end the process are skipped.");
+            "all tests run in one process. Tests that end it are then skipped, and so are tests",
+            "that need the initial value of a variable that an earlier test uses.");
   }
 
   @Override
@@ -75,22 +76,24 @@ final class Check extends TestFramework {
     out.raw("#if !" + marked("FARKAS_PROCESSES") + "\n");
     out.line("srunner_set_fork_status(runner, CK_NOFORK);");
     out.raw("#endif\n");
-    boolean ending = false;
+    Set<SuiteTests.Entry> stale = suite.stale();
+    int skipped = 0;
     for (SuiteTests.Entry each : suite.entries()) {
-      if (each.returns() == ending) {
-        ending = !ending;
-        if (ending) {
-          out.open("if (srunner_fork_status(runner) == CK_FORK) {");
-        } else {
-          out.close("}");
-        }
+      if (each.returns() && !stale.contains(each)) {
+        add(each, out);
+      } else {
+        skipped++;
+        out.open("if (%s(runner, %s)) {".formatted(marked("farkas_forks"), each.quotedTitle()));
+        add(each, out);
+        out.close("}");
       }
-      add(each, out);
-    }
-    if (ending) {
-      out.close("}");
     }
     out.line("srunner_run_all(runner, CK_ENV);");
+    if (skipped > 0) {
+      out.open("if (srunner_fork_status(runner) != CK_FORK) {");
+      out.line("__builtin_printf(\"Skipped: %d\\n\");".formatted(skipped));
+      out.close("}");
+    }
     out.line("failed = srunner_ntests_failed(runner);");
     out.line("srunner_free(runner);");
     out.line("return failed != 0;");

@@ -1,3 +1,4 @@
+#if GTEST_HAS_DEATH_TEST && !defined(FARKAS_ONE_PROCESS)
 /* Runs a test in a process of its own, so that it finds the variables as the program starts. */
 inline void farkas_child(void (*test)()) {
   test();
@@ -12,3 +13,14 @@ inline void farkas_child(void (*test)()) {
 inline void farkas_alone(void (*test)()) {
   EXPECT_EXIT(farkas_child(test), ::testing::ExitedWithCode(0), "");
 }
+#else
+/* In one process, only the first test finds the variables as the program starts. */
+static void farkas_alone(void (*test)()) {
+  static bool used;
+  if (used) {
+    GTEST_SKIP() << "needs its own process; run it with --gtest_filter";
+  }
+  used = true;
+  test();
+}
+#endif

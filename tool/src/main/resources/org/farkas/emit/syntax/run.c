@@ -3,6 +3,11 @@
 #define FARKAS_SECONDS 60
 #endif
 
+/* The number of the only test to run, for targets without a command line; 0 for all. */
+#ifndef FARKAS_ONLY
+#define FARKAS_ONLY 0
+#endif
+
 #if FARKAS_PROCESSES
 ${progress}
 /* Runs one test in a child process. Returns whether it passed. */
@@ -59,8 +64,9 @@ static int farkas_run_here(const struct farkas_test *test)
 }
 
 ${main}
-    int only = 0;
+    int only = FARKAS_ONLY;
     int failed = 0;
+    int skipped = 0;
     int i;
 
 #if FARKAS_PROCESSES
@@ -69,11 +75,14 @@ ${main}
     if (argc > 1) {
         const char *digit;
 
+        only = 0;
         for (digit = argv[1]; *digit >= '0' && *digit <= '9' && only <= count; digit++) {
             only = only * 10 + (*digit - '0');
         }
+    }
+    if (argc > 1 || only != 0) {
         if (only < 1 || only > count) {
-            farkas_print("usage: %s [number of a test, 1 to %d]\n", argv[0], count);
+            farkas_print("usage: %s [number of a test, 1 to %d]\n", argc > 0 ? argv[0] : "", count);
             return 2;
         }
     } else {
@@ -86,14 +95,18 @@ ${main}
 #if FARKAS_PROCESSES
         passed = only > 0 ? farkas_run_here(test) : farkas_run(test);
 #else
-        if (test->ending != FARKAS_RETURNS && only == 0) {
-            farkas_print("ok %d - %s # SKIP it ends its process\n", i + 1, test->title);
+        if (only == 0 && (test->ending != FARKAS_RETURNS || test->code == FARKAS_FRESH)) {
+            farkas_print("ok %d - %s # SKIP it needs its own process\n", i + 1, test->title);
+            skipped++;
             continue;
         }
         passed = farkas_run_here(test);
 #endif
         farkas_print("%s %d - %s\n", passed ? "ok" : "not ok", i + 1, test->title);
         failed += !passed;
+    }
+    if (skipped > 0) {
+        farkas_print("# skipped %d of %d tests; run each by its number\n", skipped, count);
     }
     return failed > 0;
 }

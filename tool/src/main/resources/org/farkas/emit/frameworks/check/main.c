@@ -14,7 +14,17 @@ static __attribute__((unused)) TCase *farkas_case(Suite *suite, const char *titl
     return made;
 }
 
-/* The same for a test whose call ends the process. */
+/* Whether a test can have its own process. If not, says that it is skipped. */
+static __attribute__((unused)) int farkas_forks(SRunner *runner, const char *title)
+{
+    if (srunner_fork_status(runner) != CK_FORK) {
+        __builtin_printf("SKIP %s: it needs its own process\n", title);
+        return 0;
+    }
+    return 1;
+}
+
+/* The test case of a test whose call ends the process. */
 static __attribute__((unused)) TCase *farkas_ending_case(Suite *suite, const char *title)
 {
     TCase *made = tcase_create(title);
