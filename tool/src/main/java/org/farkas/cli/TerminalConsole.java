@@ -4,7 +4,9 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.farkas.base.Budget;
 import org.farkas.base.Diagnostic;
 import org.farkas.base.SourceSpan;
@@ -25,6 +27,7 @@ final class TerminalConsole implements UserInterface {
   private final List<String> arguments;
   private final ProgressDisplay display;
   private final Set<String> noted = new HashSet<>();
+  private final Set<Optional<StackTraceElement>> bugs = new HashSet<>();
   private boolean anySummary;
 
   TerminalConsole(PrintWriter out, PrintWriter err, Style style, List<String> arguments) {
@@ -73,16 +76,24 @@ final class TerminalConsole implements UserInterface {
   public ExitStatus failed(String unit, Throwable failure) {
     Diagnostic diagnostic = CrashReport.of(failure, arguments);
     display.finished(unit);
-    problem(unit.isEmpty() ? "" : unit + ": ", diagnostic);
+    problem(unit.isEmpty() ? "" : unit + ": ", "error", diagnostic);
     return ExitStatus.of(diagnostic.category());
   }
 
-  private synchronized void problem(String prefix, Diagnostic diagnostic) {
+  /** One bug gets one warning, however many searches and units meet it. */
+  @Override
+  public synchronized void stepFailed(String unit, String step, Throwable failure) {
+    if (bugs.add(Stream.of(failure.getStackTrace()).findFirst())) {
+      problem(unit + ": ", "warning", CrashReport.ofStep(step, failure, arguments));
+    }
+  }
+
+  private synchronized void problem(String prefix, String severity, Diagnostic diagnostic) {
     display.clear();
     String place = diagnostic.where().equals(SourceSpan.UNKNOWN) ? "" : diagnostic.where() + ": ";
     err.println(
-        "farkas: %s%serror: %s [%s]"
-            .formatted(prefix, place, diagnostic.message(), diagnostic.code()));
+        "farkas: %s%s%s: %s [%s]"
+            .formatted(prefix, place, severity, diagnostic.message(), diagnostic.code()));
     if (!diagnostic.advice().isEmpty()) {
       err.println("  " + diagnostic.advice());
     }

@@ -38,6 +38,15 @@ public final class CrashReport {
     };
   }
 
+  /** The warning for a failure that the unit has survived. */
+  public static Diagnostic ofStep(String step, Throwable failure, List<String> arguments) {
+    return Diagnostic.of(
+        Category.INTERNAL,
+        "step-failed",
+        "%s failed, and Farkas went on without it: %s".formatted(step, summary(failure)),
+        internal("", failure, arguments).advice());
+  }
+
   private static Diagnostic internal(String message, Throwable failure, List<String> arguments) {
     String advice =
         write(failure, arguments)
@@ -50,7 +59,9 @@ public final class CrashReport {
 
   private static String summary(Throwable failure) {
     String name = failure.getClass().getSimpleName();
-    return failure.getMessage() == null ? name : name + ": " + failure.getMessage();
+    String message =
+        failure instanceof DiagnosticException e ? e.diagnostic().message() : failure.getMessage();
+    return message == null ? name : name + ": " + message;
   }
 
   private static Optional<Path> write(Throwable failure, List<String> arguments) {

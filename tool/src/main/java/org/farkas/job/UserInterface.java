@@ -3,6 +3,7 @@ package org.farkas.job;
 import java.nio.file.Path;
 import java.util.List;
 import org.farkas.base.Budget;
+import org.farkas.base.Diagnostic;
 import org.farkas.report.Report;
 import org.farkas.schedule.Progress;
 
@@ -30,6 +31,17 @@ public interface UserInterface {
    * @return what that means for the command
    */
   ExitStatus failed(String unit, Throwable failure);
+
+  /** An optional step of a unit has failed because of a bug; the unit goes on without it. */
+  default void stepFailed(String unit, String step, Throwable failure) {
+    Diagnostic warning = CrashReport.ofStep(step, failure, List.of());
+    note("%s: %s [%s]; %s".formatted(unit, warning.message(), warning.code(), warning.advice()));
+  }
+
+  /** The progress of a unit, with its failed steps reported here. */
+  default Progress warningOfFailures(String unit, Progress progress) {
+    return progress.withFailuresTo((step, failure) -> stepFailed(unit, step, failure));
+  }
 
   /** Something to know that stops nothing. */
   void note(String text);

@@ -10,6 +10,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -24,18 +25,23 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Runs the searches of one unit in time slices, on one or several threads, over one ledger. {@link
- * Turns} chooses the next search. A search that runs out of memory or stack is abandoned, and the
- * others continue.
+ * Turns} chooses the next search. A search that fails, or runs out of memory or stack, is
+ * abandoned, and the others continue.
  *
  * @param <S> the searches of one language
  */
 @NullMarked
 public final class TimeSliceScheduler<S extends Schedulable> implements AutoCloseable {
+  /** Why a target is open that a failed search might have decided. */
+  public static final OpenReason FAILED =
+      new OpenReason.Unsupported("a search failed because of a bug in Farkas");
+
   private final Ledger ledger;
   private final int workers;
   private final HeapWatch heap;
   private final BooleanSupplier done;
-  private final Consumer<S> beforeAbandoning;
+  private final Progress progress;
+  private final BiConsumer<S, Boolean> beforeAbandoning;
 
   /** Stopped as soon as the work is done, so that all workers return. */
   private final Budget budget;
@@ -52,7 +58,9 @@ public final class TimeSliceScheduler<S extends Schedulable> implements AutoClos
    *
    * @param workers number of threads, at least 1
    * @param done whether nothing is left to find; asked between time slices
-   * @param beforeAbandoning saves the results of a search before it is closed early
+   * @param progress is told of searches that fail
+   * @param beforeAbandoning saves the results of a search before it is closed early; gets whether
+   *     it has failed, and not run out of memory or stack
    */
   public TimeSliceScheduler(
       Ledger ledger,
@@ -60,12 +68,14 @@ public final class TimeSliceScheduler<S extends Schedulable> implements AutoClos
       int workers,
       HeapWatch heap,
       BooleanSupplier done,
-      Consumer<S> beforeAbandoning) {
+      Progress progress,
+      BiConsumer<S, Boolean> beforeAbandoning) {
     this.ledger = ledger;
     this.budget = budget.branch();
     this.workers = workers;
     this.heap = heap;
     this.done = done;
+    this.progress = progress;
     this.beforeAbandoning = beforeAbandoning;
   }
 
@@ -89,23 +99,33 @@ public final class TimeSliceScheduler<S extends Schedulable> implements AutoClos
    *
    * @param fillers cheap searches, such as random inputs, that take their slices after the others;
    *     the caller owns them
-   * @return whether the search was complete, and not cut by the budget or by lack of memory
+   * @return whether the search was complete, and not cut by the budget or by the loss of a search
    */
   public boolean run(List<S> fillers) {
     if (!ledger.undecided().isEmpty()) {
-      searches.stream().filter(Schedulable::goesFirst).forEach(each -> each.advance(budget));
+      searches.stream().filter(Schedulable::goesFirst).forEach(each -> advance(each, budget));
     }
     return done.getAsBoolean() || share(fillers);
   }
 
-  /** Runs a last step of every search; one that runs out of memory or stack is abandoned. */
-  public void finish(Consumer<S> step) {
+  /**
+   * Runs a last step of every search, which must prove nothing. A search keeps its results if the
+   * step fails; one that runs out of memory or stack is abandoned.
+   *
+   * @param name of the step, for {@link OptionalStep}
+   */
+  public void finish(String name, Consumer<S> step) {
     for (S search : searches()) {
-      try {
-        step.accept(search);
-      } catch (OutOfMemoryError | StackOverflowError e) {
-        abandon(search, e);
-      }
+      OptionalStep.run(
+          name,
+          progress,
+          () -> {
+            try {
+              step.accept(search);
+            } catch (OutOfMemoryError | StackOverflowError e) {
+              abandon(search, e);
+            }
+          });
     }
   }
 
@@ -178,25 +198,36 @@ public final class TimeSliceScheduler<S extends Schedulable> implements AutoClos
             : next.get().millis();
     WorkClock work = budget.workClock();
     int undecided = ledger.undecided().size();
-    boolean left = advance(next.get().who(), millis);
+    boolean left = advance(next.get().who(), budget.slice(millis));
     // With several workers this includes what others decided meanwhile; an estimate is enough.
     int decided = undecided - ledger.undecided().size();
     turns.taken(next.get().who(), work.spentMillis(), undecided, decided, left);
     return true;
   }
 
-  private boolean advance(S search, long millis) {
+  private boolean advance(S search, Budget slice) {
     try {
       setAdvancing(search, true);
-      return search.advance(budget.slice(millis));
-    } catch (OutOfMemoryError | StackOverflowError e) {
-      abandon(search, e);
-      return false;
+      Optional<Boolean> left =
+          OptionalStep.get("a search", progress, () -> withinMemory(search, slice));
+      if (left.isEmpty()) {
+        abandon(search, true, FAILED);
+      }
+      return left.orElse(false);
     } finally {
       setAdvancing(search, false);
       if (heap.nearlyFull()) {
         releaseOne();
       }
+    }
+  }
+
+  private boolean withinMemory(S search, Budget slice) {
+    try {
+      return search.advance(slice);
+    } catch (OutOfMemoryError | StackOverflowError e) {
+      abandon(search, e);
+      return false;
     }
   }
 
@@ -225,12 +256,16 @@ public final class TimeSliceScheduler<S extends Schedulable> implements AutoClos
     }
   }
 
-  private synchronized void abandon(S search, VirtualMachineError cause) {
-    searches.remove(search);
-    beforeAbandoning.accept(search);
-    search.close();
+  private void abandon(S search, VirtualMachineError cause) {
     String resource = cause instanceof OutOfMemoryError ? "memory" : "stack";
-    losses.add(new OpenReason.OutOfBudget("a search ran out of " + resource));
+    abandon(search, false, new OpenReason.OutOfBudget("a search ran out of " + resource));
+  }
+
+  private synchronized void abandon(S search, boolean failed, OpenReason loss) {
+    searches.remove(search);
+    losses.add(loss);
+    beforeAbandoning.accept(search, failed);
+    OptionalStep.run("a search", progress, search::close);
   }
 
   private static void await(Future<?> helper) {

@@ -77,7 +77,7 @@ public record UnitTask(
         testTimeoutMillis,
         countPaths,
         wrap,
-        (_, _, _, _) -> {},
+        Progress.NONE.withFailuresTo(progress::failed),
         precondition,
         seeds,
         refused);

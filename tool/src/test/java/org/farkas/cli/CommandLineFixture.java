@@ -65,7 +65,9 @@ abstract class CommandLineFixture {
     TerminalConsole console =
         new TerminalConsole(new PrintWriter(out), new PrintWriter(errors), Style.PLAIN, arguments);
     Budget whole = CountedWork.guarded(Budget.ofMillis(mostMillis));
-    return Cli.run(arguments, console, ClangEngine::open, whole).code();
+    int code = Cli.run(arguments, console, ClangEngine::open, whole).code();
+    assertThat(errors.toString()).doesNotContain("[step-failed]");
+    return code;
   }
 
   int farkas(String... arguments) {

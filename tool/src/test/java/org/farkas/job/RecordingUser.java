@@ -42,6 +42,11 @@ public final class RecordingUser implements UserInterface {
   }
 
   @Override
+  public void stepFailed(String unit, String step, Throwable failure) {
+    throw new IllegalStateException(unit + ": " + step + " failed", failure);
+  }
+
+  @Override
   public synchronized void note(String text) {
     notes.add(text);
   }

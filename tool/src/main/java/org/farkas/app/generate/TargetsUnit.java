@@ -107,7 +107,7 @@ final class TargetsUnit implements UnitOutcome {
             options,
             budget,
             simplification,
-            user.progress(function, budget));
+            user.warningOfFailures(function, user.progress(function, budget)));
     UnitEngine.Outcome outcome = engine.search(task.with(seeds.inputs()));
     return new TargetsUnit(
         options, engine, unit, seeds, task, outcome, planned.stream().findFirst());

@@ -12,6 +12,7 @@ import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
 import org.farkas.criteria.cover.Minimisation;
 import org.farkas.job.Work;
+import org.farkas.schedule.Progress;
 import org.farkas.search.Candidate;
 import org.farkas.search.StrategyResult;
 import org.farkas.testcase.InputVector;
@@ -68,7 +69,7 @@ public final class ReplacementSearch {
             new Ledger(ledger.source(), wanted),
             first.options().withWork(reseeded),
             first.budget().slice(first.budget().remainingMillis() / 2),
-            (_, _, _, _) -> {});
+            Progress.NONE.withFailuresTo(first.progress()::failed));
     return appended(earlier, engine.search(task.refusing(refused)).result(), ledger);
   }
 

@@ -3,6 +3,7 @@ package org.farkas.app.search;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.SourceRequest;
 import org.farkas.app.UnitEngine;
@@ -13,6 +14,7 @@ import org.farkas.exec.library.MathRanges;
 import org.farkas.frontend.clang.Program;
 import org.farkas.model.OpenReason;
 import org.farkas.report.Report;
+import org.farkas.schedule.OptionalStep;
 import org.farkas.search.SolverFactory;
 import org.farkas.search.StrategyResult;
 import org.farkas.search.UnitTask;
@@ -81,13 +83,22 @@ public final class UnitSearches {
       StrategyResult found = search.run(task.seeds());
       explainMissingPairs(found);
       return new UnitEngine.Outcome(
-          search.simplified(found, after.kept().apply(found), after.budget()), Optional.empty());
+          simplified(found, kept -> search.simplified(found, kept, after.budget())),
+          Optional.empty());
     }
     StrategyResult found = searches.run(false, task.ledger(), task.budget(), task.seeds());
     explainMissingPairs(found);
     StrategyResult result =
-        searches.simplified(false, found, after.kept().apply(found), after.budget());
+        simplified(found, kept -> searches.simplified(false, found, kept, after.budget()));
     return new UnitEngine.Outcome(result, paths(result));
+  }
+
+  private StrategyResult simplified(
+      StrategyResult found, Function<Set<Integer>, StrategyResult> simplifier) {
+    Set<Integer> kept = task.simplification().kept().apply(found);
+    return OptionalStep.get(
+            "the simplification of the tests", task.progress(), () -> simplifier.apply(kept))
+        .orElse(found);
   }
 
   /** Adds the searches of the unit's prepared entries, if it has any. */
@@ -205,8 +216,8 @@ public final class UnitSearches {
             unit,
             options.work().workers(),
             (confirmer, statistics) -> {
-              compact(unit, confirmer, statistics);
-              observeBoundaries(unit, confirmer);
+              optional("the compaction of the suite", () -> compact(unit, confirmer, statistics));
+              optional("the search for boundary tests", () -> observeBoundaries(unit, confirmer));
             });
     return unit.source()
         .proofObstacle(unit.functions())
@@ -234,8 +245,14 @@ public final class UnitSearches {
 
   private void explainMissingPairs(StrategyResult found) {
     Budget budget = task.simplification().budget().slice(COUPLING_MILLIS);
-    CouplingAnalysis.run(
-        unitTask(1, false, task.ledger(), budget, List.of()), found.candidates(), budget);
+    UnitTask unit = unitTask(1, false, task.ledger(), budget, List.of());
+    optional(
+        "the analysis of unique-cause pairs",
+        () -> CouplingAnalysis.run(unit, found.candidates(), budget));
+  }
+
+  private void optional(String step, Runnable work) {
+    OptionalStep.run(step, task.progress(), work);
   }
 
   /** The task of deciding targets by tests with so many calls. */

@@ -15,6 +15,7 @@ import org.farkas.exec.machine.PathEnd;
 import org.farkas.exec.semantics.UndefinedKind;
 import org.farkas.model.Assumption;
 import org.farkas.model.RunEnd;
+import org.farkas.schedule.OptionalStep;
 import org.farkas.search.Finding;
 import org.farkas.search.RequiredPrecondition;
 import org.farkas.search.SuspectPointers;
@@ -65,6 +66,10 @@ public final class Faults {
   }
 
   synchronized void record(PathEnd end, InputVector inputs, NativeRun run) {
+    OptionalStep.run("the analysis of a fault", task.progress(), () -> classify(end, inputs, run));
+  }
+
+  private void classify(PathEnd end, InputVector inputs, NativeRun run) {
     switch (end) {
       case PathEnd.Undefined undefined -> {
         if (undefined.guessedSubject().isEmpty()

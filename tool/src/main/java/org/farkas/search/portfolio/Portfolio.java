@@ -1,10 +1,12 @@
 package org.farkas.search.portfolio;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.farkas.certificate.Certificate;
 import org.farkas.criteria.Ledger;
@@ -12,6 +14,7 @@ import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
 import org.farkas.model.OpenReason;
 import org.farkas.schedule.HeapWatch;
+import org.farkas.schedule.OptionalStep;
 import org.farkas.schedule.TimeSliceScheduler;
 import org.farkas.search.Effort;
 import org.farkas.search.StrategyResult;
@@ -37,6 +40,9 @@ public final class Portfolio {
 
   private final TimeSliceScheduler<Search> scheduler;
 
+  /** Whether a search has failed, so that the ledger may have proofs without a certificate. */
+  private volatile boolean failed;
+
   /**
    * @param workers threads that the searches may use, at least 1
    */
@@ -48,12 +54,7 @@ public final class Portfolio {
     this.task = task;
     this.scheduler =
         new TimeSliceScheduler<>(
-            task.ledger(),
-            task.budget(),
-            workers,
-            heap,
-            this::done,
-            search -> certificates.addAll(search.certificates()));
+            task.ledger(), task.budget(), workers, heap, this::done, task.progress(), this::save);
     this.factories = List.copyOf(factories);
     this.confirmer = Confirmer.of(task);
   }
@@ -74,6 +75,7 @@ public final class Portfolio {
 
   StrategyResult run(Strategy.RandomUse use, BiConsumer<Confirmer, SolverStatistics> afterwards) {
     try (scheduler) {
+      Set<Target> provedBefore = proved(_ -> true);
       task.seeds().forEach(confirmer::keep);
       if (task.precondition().isPresent()) {
         MeantInputs.confirmFirst(task, confirmer, statistics);
@@ -81,23 +83,68 @@ public final class Portfolio {
       UnitTask own = task.with(scheduler.budget());
       RandomInputs random = new RandomInputs(own, confirmer);
       if (use == Strategy.RandomUse.FIRST) {
-        random.begin();
+        optional("a search", random::begin);
       }
-      factories.forEach(each -> scheduler.add(each.open(own, confirmer, statistics)));
+      for (Search.Factory each : factories) {
+        optional("a search", () -> scheduler.add(each.open(own, confirmer, statistics)));
+      }
       boolean complete =
           scheduler.run(use == Strategy.RandomUse.NEVER ? List.of() : List.of(random));
-      scheduler.finish(Search::answerSideQuestions);
+      scheduler.finish("the search for faults and preconditions", Search::answerSideQuestions);
       if (complete) {
         continueWithoutSolvers();
       }
       afterwards.accept(confirmer, statistics);
       confirmer.creditReserve();
-      scheduler.searches().forEach(Search::explainOpenTargets);
+      explainOpenTargets();
       confirmer.faults().addressRuns().explainOpenTargets();
       scheduler.explainLosses();
       OpenTexts.clarify(task.ledger(), !complete);
+      scheduler.searches().forEach(search -> save(search, false));
+      if (failed) {
+        withdrawUncertified(provedBefore);
+      }
       return result(complete).withoutDoubtfulProofs(task.ledger());
     }
+  }
+
+  private void optional(String step, Runnable work) {
+    OptionalStep.run(step, task.progress(), work);
+  }
+
+  private void explainOpenTargets() {
+    for (Search search : scheduler.searches()) {
+      optional("the explanation of open targets", search::explainOpenTargets);
+    }
+  }
+
+  private void save(Search search, boolean hasFailed) {
+    Optional<List<Certificate>> saved =
+        OptionalStep.get(
+            "writing a certificate",
+            task.progress(),
+            hasFailed ? search::completedCertificates : search::certificates);
+    saved.ifPresent(certificates::addAll);
+    if (hasFailed || saved.isEmpty()) {
+      failed = true;
+    }
+  }
+
+  /** A proof that a failed search has left without its certificate is no proof. */
+  private void withdrawUncertified(Set<Target> provedBefore) {
+    Set<String> certified = certificates.stream().map(Certificate::id).collect(Collectors.toSet());
+    Set<Target> uncertified = proved(id -> !certified.contains(id));
+    uncertified.removeAll(provedBefore);
+    task.ledger().withdrawProofs(uncertified::contains, TimeSliceScheduler.FAILED);
+  }
+
+  private Set<Target> proved(Predicate<String> certificate) {
+    return task.ledger().targets().stream()
+        .filter(
+            target ->
+                task.ledger().verdict(target) instanceof Verdict.Infeasible proof
+                    && certificate.test(proof.certificate()))
+        .collect(Collectors.toCollection(HashSet::new));
   }
 
   /** A target that is open because no solver can follow its path may still be found by running. */
@@ -107,7 +154,7 @@ public final class Portfolio {
         || scheduler.searches().stream().noneMatch(Search::onlyAssists)) {
       return;
     }
-    scheduler.searches().forEach(Search::explainOpenTargets);
+    explainOpenTargets();
     Set<Target> left =
         ledger.undecided().stream()
             .filter(target -> !confirmer.holdsInReserve(target))
@@ -117,7 +164,7 @@ public final class Portfolio {
                         && (open.kind() == OpenReason.Kind.APPROXIMATION
                             || open.kind() == OpenReason.Kind.SOLVER_UNKNOWN))
             .collect(Collectors.toSet());
-    scheduler.finish(search -> search.continueWith(left::contains, scheduler.budget()));
+    scheduler.finish("a search", search -> search.continueWith(left::contains, scheduler.budget()));
   }
 
   private boolean done() {
@@ -126,8 +173,6 @@ public final class Portfolio {
 
   private StrategyResult result(boolean complete) {
     List<Search> searches = scheduler.searches();
-    searches.forEach(search -> certificates.addAll(search.certificates()));
-
     Optional<StrategyResult.PathCounts> paths =
         searches.stream().flatMap(search -> search.pathCounts().stream()).findFirst();
     return new StrategyResult(

@@ -71,6 +71,11 @@ public final class LateSearch implements Search {
   }
 
   @Override
+  public List<Certificate> completedCertificates() {
+    return inner.map(Search::completedCertificates).orElse(List.of());
+  }
+
+  @Override
   public List<Certificate> certificates() {
     return inner.map(Search::certificates).orElse(List.of());
   }

@@ -37,6 +37,14 @@ public interface Search extends Schedulable {
     return List.of();
   }
 
+  /**
+   * The certificates that can be trusted after {@link #advance} has failed: those that were
+   * complete before. A search that builds them from its current state has none.
+   */
+  default List<Certificate> completedCertificates() {
+    return List.of();
+  }
+
   /** Number of states that were followed. */
   default long states() {
     return 0;

@@ -331,6 +331,11 @@ public final class BoundedSearch implements Search {
   }
 
   @Override
+  public List<Certificate> completedCertificates() {
+    return certificates();
+  }
+
+  @Override
   public List<Certificate> certificates() {
     return List.copyOf(certificates);
   }

@@ -348,6 +348,11 @@ public final class ExploreSearch implements Search {
   }
 
   @Override
+  public List<Certificate> completedCertificates() {
+    return certificates();
+  }
+
+  @Override
   public List<Certificate> certificates() {
     return List.copyOf(certificates);
   }

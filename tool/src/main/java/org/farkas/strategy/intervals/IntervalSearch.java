@@ -112,6 +112,11 @@ public final class IntervalSearch implements Search {
   }
 
   @Override
+  public List<Certificate> completedCertificates() {
+    return certificates();
+  }
+
+  @Override
   public List<Certificate> certificates() {
     return certificate.stream().toList();
   }

@@ -258,7 +258,7 @@ class PortfolioTest {
   }
 
   @Test
-  void whatFailsInOneWorkerFailsTheUnit() {
+  void aFailureThatNobodyListensToFailsTheUnit() {
     meanwhile =
         (name, budget) -> {
           if (name.equals("second")) {

@@ -21,6 +21,7 @@ import org.farkas.job.Work;
 import org.farkas.job.project.SearchPasses;
 import org.farkas.job.project.SearchTime;
 import org.farkas.model.OpenReason;
+import org.farkas.schedule.Progress;
 import org.farkas.search.Candidate;
 import org.farkas.search.StrategyResult;
 import org.farkas.testcase.InputVector;
@@ -196,7 +197,7 @@ final class FunctionSearch implements SearchPasses.Unit {
                 options.work().deterministic()
                     ? time.whole().ofWork(simplifying)
                     : time.whole().slice(budget.remainingMillis() + simplifying)),
-            (_, _, _, _) -> {});
+            module.user.warningOfFailures(name, Progress.NONE));
     StrategyResult found =
         module.engine.search(task.refusing(refused)).result().withoutDoubtfulProofs(ledger);
     found.mismatches().stream()

@@ -37,6 +37,7 @@ import org.farkas.model.RunEnd;
 import org.farkas.replay.store.StoredSuite;
 import org.farkas.replay.store.SuiteStore;
 import org.farkas.report.ModuleReport;
+import org.farkas.schedule.Progress;
 import org.farkas.search.Candidate;
 import org.farkas.search.RequiredPrecondition;
 import org.farkas.search.StrategyResult;
@@ -177,7 +178,7 @@ final class FunctionStore {
             options.with(options.scope(), options.criterion(), SEEDS_ONLY),
             whole.ofWork(SEEDS_MILLIS),
             new UnitEngine.Simplification(_ -> Set.of(), whole.ofWork(0)),
-            (_, _, _, _) -> {});
+            module.user.warningOfFailures(function, Progress.NONE));
     return module.engine.search(task.with(seeds)).result();
   }
 
