@@ -58,15 +58,13 @@ final class KeptVariables {
             .anyMatch(variable -> tests.stream().anyMatch(test -> mayUse(test, variable)));
   }
 
+  /** A variable that a single call neither sets nor leaves nonzero is taken to be unused. */
   private static boolean mayUse(EmissionTest test, VariableInfo large) {
     String entry = test.inputs().layout().function();
     ObjectValue after = test.run().variables().get(large.irName());
     boolean zero = after != null && after.equals(ObjectValue.zero(after.sizeBytes()));
-    boolean settable =
-        large.enclosingFunction().isEmpty()
-            && !PreparedEntry.isEntry(entry)
-            && !CallSequence.isEntry(entry);
-    return !set(test).contains(large.irName()) && !(settable && zero);
+    boolean fromStart = PreparedEntry.isEntry(entry) || CallSequence.isEntry(entry);
+    return !set(test).contains(large.irName()) && (fromStart || !zero);
   }
 
   private static Stream<VariableInfo> mutable(EmissionRequest request) {
