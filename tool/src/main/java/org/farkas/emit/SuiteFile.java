@@ -2,7 +2,9 @@ package org.farkas.emit;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.farkas.base.Category;
@@ -12,6 +14,7 @@ import org.farkas.emit.body.TestBody;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.emit.request.EmittedFile;
+import org.farkas.emit.request.SuiteParts;
 import org.farkas.emit.stubs.InputCalls;
 import org.farkas.emit.stubs.ReplacedFunctions;
 import org.farkas.emit.stubs.Stub;
@@ -38,6 +41,7 @@ public final class SuiteFile {
   private final Stubs stubs;
   private final Watches watches;
   private final List<EmittedFile.LeftOut> leftOut = new ArrayList<>();
+  private final Map<String, String> parts = new HashMap<>();
 
   private SuiteFile(EmissionRequest request, SuiteStyle style, boolean findings) {
     this.request = request;
@@ -94,12 +98,16 @@ public final class SuiteFile {
 
   private EmittedFile file(String fileName, String text, boolean standsAlone) {
     EmittedFile.Kind kind = findings ? EmittedFile.Kind.FINDINGS : EmittedFile.Kind.TESTS;
-    return new EmittedFile(kind, fileName, resolved(text), leftOut, standsAlone);
+    parts.replaceAll((_, part) -> spelled(part));
+    return new EmittedFile(kind, fileName, resolved(text), leftOut, standsAlone, parts);
   }
 
   private String resolved(String text) {
-    String resolved =
-        OwnNames.resolve(LibraryDeclarations.apart(text, request), request.words().all());
+    return spelled(LibraryDeclarations.apart(text, request));
+  }
+
+  private String spelled(String text) {
+    String resolved = OwnNames.resolve(text, request.words().all());
     // gcc reads the suite, too, in the source's character set.
     boolean recoded =
         request.compilerFlags().stream().anyMatch(flag -> flag.startsWith("-finput-charset="));
@@ -131,6 +139,7 @@ public final class SuiteFile {
       leaveOut(test, e.diagnostic().message());
       return false;
     }
+    parts.put(SuiteParts.test(test), text.toString());
     body.raw(text.toString()).blank();
     return true;
   }
@@ -142,11 +151,11 @@ public final class SuiteFile {
   /** Externals, stubs, what is reset, the tests. */
   private String body(SuiteTests suite, String tests) {
     CodeText body = new CodeText();
-    String externals = ExternVariables.definitions(request.source());
+    String externals = ExternVariables.definitions(request, parts);
     if (!externals.isEmpty()) {
       body.raw(externals).blank();
     }
-    body.raw(StubDefinitions.of(stubs));
+    body.raw(StubDefinitions.of(stubs, parts)).raw(StubDefinitions.placeholders(request));
     if (tests.contains(OwnNames.mark("farkas_stub_calls("))) {
       body.raw(StubDefinitions.total(stubs)).blank();
     }
@@ -173,11 +182,7 @@ public final class SuiteFile {
     }
     out.raw(style.beforeExpectations(suite)).blank();
     if (request.replacesAllocations()) {
-      out.raw(Helper.read("allocations.c"));
-      replaced
-          .allocators()
-          .forEach(each -> out.blank().raw(Helper.read("allocation/" + each + ".c")));
-      out.blank();
+      out.raw(AllocationWrappers.of(request));
     }
     for (Helper helper : Helper.values()) {
       if (helper != Helper.LIMITS && helper.usedBy(body)) {
@@ -191,6 +196,7 @@ public final class SuiteFile {
     if (!types.isEmpty()) {
       out.raw(types).blank();
     }
+    out.raw(request.workarounds().undefinitions());
     out.raw(InputCalls.forwarders(stubs));
     out.raw(replaced.definitions());
     out.raw(body);

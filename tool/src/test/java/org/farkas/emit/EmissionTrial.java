@@ -22,6 +22,7 @@ import org.farkas.emit.request.EmissionTest;
 import org.farkas.emit.request.EmittedFile;
 import org.farkas.emit.request.QuietWarnings;
 import org.farkas.emit.request.SuiteCompilers;
+import org.farkas.emit.request.Workarounds;
 import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.MachineOptions;
 import org.farkas.expr.simplify.Simplifications;
@@ -169,7 +170,8 @@ public final class EmissionTrial implements AutoCloseable {
         releasesMemory,
         false,
         program.words(),
-        quiet);
+        quiet,
+        Workarounds.NONE);
   }
 
   /** Tests of a function whose snapshots come from native runs. */

@@ -151,8 +151,8 @@ final class ClangSuites {
     boolean stateful =
         order.functions().stream()
             .anyMatch(each -> !unit.apply(each, options.shapes()).variables().isEmpty());
-    return new CppDelivery(program, this::calls, scratch)
-        .deliver(order, stateful, options.format().filter(CppDelivery::supports));
+    Optional<SuiteFormat> format = options.format().filter(CppDelivery::supports);
+    return new CppDelivery(program, order, stateful, format, this::calls, scratch).deliver();
   }
 
   Optional<String> remark(GenerateOptions options) {

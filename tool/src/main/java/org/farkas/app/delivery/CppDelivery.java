@@ -2,57 +2,99 @@ package org.farkas.app.delivery;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.app.FlagPaths;
-import org.farkas.base.Category;
-import org.farkas.base.Diagnostic;
-import org.farkas.base.DiagnosticException;
-import org.farkas.criteria.SuitePlan;
 import org.farkas.emit.cpp.CppSuite;
 import org.farkas.emit.cpp.CppTestBody;
 import org.farkas.emit.frameworks.PlainCpp;
 import org.farkas.emit.frameworks.SuiteFormat;
 import org.farkas.emit.request.EmissionTest;
+import org.farkas.emit.request.EmittedFile;
+import org.farkas.emit.request.SuiteParts;
+import org.farkas.emit.request.Workarounds;
 import org.farkas.frontend.clang.Program;
 import org.farkas.frontend.clang.driver.BuildSettings;
 import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.job.Delivered;
 import org.farkas.job.output.OutputFile;
-import org.farkas.replay.build.NativeBuild;
 import org.farkas.replay.trial.CppTrial;
-import org.farkas.report.Remark;
 import org.farkas.source.CppDoubles;
 import org.farkas.source.FunctionInfo;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObservedCall;
 import org.jspecify.annotations.NullMarked;
 
-/**
- * Turns the planned suite of a C++ function or file into a test program that has been tried.
- *
- * @param observer tells what the stubs are given in a run
- */
+/** Turns the planned suite of a C++ function or file into a test program that has been tried. */
 @NullMarked
-public record CppDelivery(
-    Program program, Function<InputVector, List<ObservedCall>> observer, Path scratch) {
+public final class CppDelivery {
   private static final String GOOGLE_TEST = "googletest";
-  private static final Pattern WARNING = Pattern.compile("warning: .*\\[(-W[\\w+-]+)=?]$");
+
+  private final Program program;
+  private final SuiteOrder order;
+  private final boolean stateful;
+  private final Optional<SuiteFormat> format;
+  private final CppDoubles doubles;
+  private final Set<String> sourceMacros;
+  private final CppTrial trial;
+  private final TestStates tests;
+
+  // What the trials have shown so far.
+  private final SortedSet<String> quiet = new TreeSet<>();
+  private SortedSet<String> hidden = new TreeSet<>();
+  private Optional<String> gcc = CppTrial.gcc();
+  private Optional<String> gccRefusal = Optional.empty();
+  private boolean gccChecked;
 
   /**
    * A suite, and how it is built.
    *
    * @param flags for the compiler, as seen from the suite's folder
    * @param libraries for the linker
+   * @param needsClang whether g++ rejects the source
    */
-  public record Result(Delivered delivered, List<String> flags, List<String> libraries) {}
+  public record Result(
+      Delivered delivered, List<String> flags, List<String> libraries, boolean needsClang) {}
+
+  private record Passing(EmittedFile file, List<String> libraries) {}
+
+  /**
+   * Prepares the delivery of one suite.
+   *
+   * @param stateful whether the functions use variables that outlive a test
+   * @param format empty for GoogleTest if that works here, else plain C++
+   * @param observer tells what the stubs are given in a run
+   */
+  public CppDelivery(
+      Program program,
+      SuiteOrder order,
+      boolean stateful,
+      Optional<SuiteFormat> format,
+      Function<InputVector, List<ObservedCall>> observer,
+      Path scratch) {
+    this.program = program;
+    this.order = order;
+    this.stateful = stateful;
+    this.format = format;
+    this.doubles = usedDoubles(program);
+    this.sourceMacros = program.words().macros();
+    List<String> flags =
+        new ArrayList<>(FlagPaths.rebased(order.flags(), order.flagsFrom(), order.folder()));
+    flags.addAll(BuildSettings.SEMANTICS_FLAGS);
+    this.trial = new CppTrial(program.clangExecutable(), order.folder(), flags, scratch);
+    this.tests =
+        new TestStates(
+            order.tests().stream()
+                .map(test -> test.finding().isEmpty() ? TestStates.observed(test, observer) : test)
+                .toList());
+  }
 
   /** Whether there are C++ suites in a format. */
   public static boolean supports(SuiteFormat format) {
@@ -68,103 +110,141 @@ public record CppDelivery(
     }
   }
 
-  /**
-   * The program. Tests that do not pass are left out.
-   *
-   * @param stateful whether the functions use variables that outlive a test
-   * @param format empty for GoogleTest if that works here, else plain C++
-   */
-  public Result deliver(SuiteOrder order, boolean stateful, Optional<SuiteFormat> format) {
-    CppDoubles doubles = needed();
-    Map<String, Remark> noted = new HashMap<>();
-    List<CppTestBody> tests = new ArrayList<>();
-    for (EmissionTest each : order.tests()) {
-      boolean calls = each.finding().isEmpty() && !each.run().stubCalls().isEmpty();
-      CppTestBody body =
-          new CppTestBody(
-              calls ? each.observing(observer.apply(each.inputs())) : each,
-              program.source(),
-              doubles.stubs());
-      body.obstacle()
-          .ifPresentOrElse(
-              reason -> noted.put(each.id(), new Remark.LeftOut(reason)), () -> tests.add(body));
+  /** The program. Tests that do not build or pass are left out. */
+  public Result deliver() {
+    Map<String, Set<String>> needs = writableTests();
+    if (!needs.isEmpty()) {
+      EmittedFile draft = suite(needs.keySet(), Set.of(), false).plain();
+      hidden = trial.hiddenNames(draft, sourceMacros);
     }
-    List<String> flags =
-        new ArrayList<>(FlagPaths.rebased(order.flags(), order.flagsFrom(), order.folder()));
-    flags.addAll(BuildSettings.SEMANTICS_FLAGS);
-    CppTrial trial =
-        new CppTrial(program.clangExecutable(), order.folder(), flags, List.of(), scratch);
-    List<String> quiet = new ArrayList<>();
-    while (!tests.isEmpty()) {
-      CppSuite suite =
-          new CppSuite(
-              new CppSuite.Subject(order.unit(), title(order), stateful),
-              order
-                  .folder()
-                  .relativize(program.originalFile().toAbsolutePath().normalize())
-                  .toString(),
-              Stream.concat(flags.stream(), trial.linkFlags().stream()).toList(),
-              doubles,
-              List.copyOf(quiet),
-              List.copyOf(tests));
-      CppTrial.Result result = trial.withClang(suite.plain());
+    // No stub is optional: the constructors of static objects may call it before any test.
+    SuiteReduction.Result<Optional<Passing>> reduced =
+        new SuiteReduction<>(needs, Set.of(), this::attempt).run();
+    reduced.leftOut().forEach(tests::leaveOut);
+    Optional<Passing> passing = reduced.suite().flatMap(Function.identity());
+    List<OutputFile> files =
+        passing.stream()
+            .map(each -> OutputFile.text("tests/" + each.file().name(), each.file().content(), true))
+            .toList();
+    return new Result(
+        new Delivered(files, tests.remarks(order.plan()), reduced.problem()),
+        trial.flags(),
+        passing.map(Passing::libraries).orElse(List.of()),
+        gccRefusal.isPresent());
+  }
+
+  /** Leaves out the tests that cannot be written; returns the others with what they need. */
+  private Map<String, Set<String>> writableTests() {
+    Map<String, Set<String>> needs = new LinkedHashMap<>();
+    for (EmissionTest test : tests.matching(_ -> true)) {
+      String name = SuiteParts.test(test);
+      try {
+        CppTestBody body = body(test);
+        body.obstacle()
+            .ifPresentOrElse(
+                reason -> tests.leaveOut(name, reason), () -> needs.put(name, body.needs()));
+      } catch (RuntimeException e) {
+        tests.leaveOut(name, Attempt.unwritable(e));
+      }
+    }
+    return needs;
+  }
+
+  /** Each round silences a warning, gives up g++, or weakens a test, so the rounds end. */
+  private Attempt<Optional<Passing>> attempt(Set<String> chosen, Set<String> omitted) {
+    String clang = trial.clang().toString();
+    while (!tests.among(chosen).isEmpty()) {
+      CppSuite suite = suite(chosen, omitted, false);
+      EmittedFile tried = suite.plain();
+      CppTrial.Result result = trial.of(clang, tried, false);
+      if (result.passed() && format.filter(PlainCpp.class::isInstance).isEmpty()) {
+        EmittedFile framed = suite.googleTest();
+        CppTrial.Result framework = trial.of(gcc.orElse(clang), framed, true);
+        if (framework.passed()) {
+          return passed(suite(chosen, omitted, framework.incomplete()), true);
+        }
+        if (quiet.addAll(framework.warnings())) {
+          continue;
+        }
+        result = withGcc(tried, result); // it tells which tests fail
+        if (result.passed() && format.isPresent()) {
+          return Attempt.refused(framed, framework.problem().orElseThrow());
+        }
+      } else if (result.passed()) {
+        result = withGcc(tried, result);
+      }
       if (result.passed()) {
-        boolean plain = format.filter(PlainCpp.class::isInstance).isPresent();
-        Optional<String> refusal = plain ? Optional.empty() : trial.googleTest(suite.googleTest());
-        if (!plain && refusal.isEmpty()) {
-          return written(order.plan(), suite, trial, false, noted);
-        }
-        result = trial.withGcc(suite.plain()); // it tells which tests fail
-        if (result.passed() && refusal.isPresent() && format.isPresent()) {
-          throw notWritten(refusal.get());
-        }
+        return passed(suite(chosen, omitted, result.incomplete()), false);
       }
-      String problem = result.problem().orElse("");
-      Matcher warning = WARNING.matcher(problem);
-      if (trial.linkFlags().isEmpty() && !NativeBuild.undefined(problem).isEmpty()) {
-        trial =
-            new CppTrial(
-                trial.clang(), trial.folder(), flags, CppTrial.WITHOUT_OTHER_FILES, scratch);
-      } else if (warning.find() && !quiet.contains(warning.group(1))) {
-        quiet.add(warning.group(1));
-      } else if (!problem.isEmpty()) {
-        throw notWritten(problem);
-      } else if (result.failed().isEmpty()) {
-        return written(order.plan(), suite, trial, true, noted);
-      } else {
-        retry(tests, result.failed(), noted, doubles);
+      if (result.problem().isEmpty()) {
+        List<EmissionTest> numbered = tests.among(chosen);
+        result.failed().forEach((number, why) -> tests.weaken(numbered.get(number - 1), why));
+      } else if (!quiet.addAll(result.warnings()) && !givesUpGcc()) {
+        return Attempt.refused(tried, result.problem().get());
       }
     }
-    return new Result(delivered(order.plan(), List.of(), noted), flags, List.of());
+    return new Attempt.Passed<>(Optional.empty());
   }
 
-  /** A test that fails is tried once more without its comparisons, and then left out. */
-  private void retry(
-      List<CppTestBody> tests, Set<Integer> failed, Map<String, Remark> noted, CppDoubles doubles) {
-    String reason = "its results differ between compilers or runs";
-    for (int index = tests.size() - 1; index >= 0; index--) {
-      EmissionTest test = tests.get(index).test();
-      if (failed.contains(index + 1) && noted.containsKey(test.id())) {
-        noted.put(test.id(), new Remark.LeftOut(reason));
-        tests.remove(index);
-      } else if (failed.contains(index + 1)) {
-        noted.put(test.id(), new Remark.NotCompared(reason));
-        EmissionTest unchecked = TestDelivery.withoutComparison(test);
-        tests.set(index, new CppTestBody(unchecked, program.source(), doubles.stubs()));
-      }
+  private CppTrial.Result withGcc(EmittedFile plain, CppTrial.Result withClang) {
+    return gcc.map(compiler -> trial.of(compiler, plain, false)).orElse(withClang);
+  }
+
+  /** After the first failure: if g++ rejects the unchanged source, the suite is for clang. */
+  private boolean givesUpGcc() {
+    if (gccChecked) {
+      return false;
     }
+    gccChecked = true;
+    gccRefusal = gcc.flatMap(compiler -> trial.refusal(compiler, source()));
+    gcc = gcc.filter(_ -> gccRefusal.isEmpty());
+    return gccRefusal.isPresent();
   }
 
-  private String title(SuiteOrder order) {
-    return program
-        .source()
-        .function(order.function())
-        .map(FunctionInfo::signature)
-        .orElse(String.valueOf(program.originalFile().getFileName()));
+  private static Attempt<Optional<Passing>> passed(CppSuite suite, boolean googleTest) {
+    List<String> libraries =
+        Stream.concat(
+                googleTest ? CppTrial.GOOGLE_TEST.stream() : Stream.empty(),
+                suite.build().linkFlags().stream())
+            .toList();
+    return new Attempt.Passed<>(
+        Optional.of(new Passing(googleTest ? suite.googleTest() : suite.plain(), libraries)));
+  }
+
+  private CppSuite suite(Set<String> chosen, Set<String> omitted, boolean incomplete) {
+    String title =
+        program
+            .source()
+            .function(order.function())
+            .map(FunctionInfo::signature)
+            .orElse(String.valueOf(program.originalFile().getFileName()));
+    return new CppSuite(
+        new CppSuite.Subject(
+            order.unit(),
+            title,
+            stateful,
+            order.folder().relativize(source()).toString(),
+            sourceMacros),
+        new CppSuite.Build(
+            trial.flags(),
+            incomplete ? CppTrial.WITHOUT_OTHER_FILES : List.of(),
+            List.copyOf(quiet),
+            gccRefusal),
+        doubles,
+        new Workarounds(omitted, hidden),
+        tests.among(chosen).stream().map(this::body).toList());
+  }
+
+  private CppTestBody body(EmissionTest test) {
+    return new CppTestBody(test, program.source(), doubles.stubs());
+  }
+
+  private Path source() {
+    return program.originalFile().toAbsolutePath().normalize();
   }
 
   /** The doubles that the compiled file uses. */
-  private CppDoubles needed() {
+  private static CppDoubles usedDoubles(Program program) {
     CppDoubles all = program.doubles();
     return new CppDoubles(
         all.declarations(),
@@ -172,34 +252,5 @@ public record CppDelivery(
             .filter(each -> program.module().functions().containsKey(each.symbol()))
             .toList(),
         all.variables());
-  }
-
-  private static Result written(
-      SuitePlan plan, CppSuite suite, CppTrial trial, boolean plain, Map<String, Remark> noted) {
-    OutputFile file =
-        OutputFile.text("tests/" + suite.name(), plain ? suite.plain() : suite.googleTest(), true);
-    List<String> libraries = new ArrayList<>(plain ? List.of() : CppTrial.GOOGLE_TEST);
-    libraries.addAll(trial.linkFlags());
-    return new Result(delivered(plan, List.of(file), noted), trial.flags(), libraries);
-  }
-
-  private static DiagnosticException notWritten(String problem) {
-    return new DiagnosticException(
-        Diagnostic.of(
-            Category.UNSUPPORTED,
-            "source-not-compilable",
-            "no test program can be written: " + problem,
-            "the tests are stored as data; run them with 'farkas replay'"));
-  }
-
-  private static Delivered delivered(
-      SuitePlan plan, List<OutputFile> files, Map<String, Remark> noted) {
-    Map<String, Remark> remarks = new HashMap<>();
-    Stream.concat(plan.tests().stream().map(SuitePlan.PlannedTest::name), plan.findings().stream())
-        .forEach(
-            name ->
-                Optional.ofNullable(noted.get(EmissionTests.id(name)))
-                    .ifPresent(remark -> remarks.put(name, remark)));
-    return new Delivered(files, remarks, Optional.empty());
   }
 }

@@ -2,6 +2,8 @@ package org.farkas.app.delivery;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import org.farkas.base.Category;
 import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
@@ -11,6 +13,7 @@ import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.request.EmittedFile;
 import org.farkas.replay.trial.FrameworkLibrary;
 import org.farkas.replay.trial.FrameworkTrial;
+import org.farkas.replay.trial.TrialFailure;
 import org.farkas.replay.trial.TrialSource;
 
 /**
@@ -31,24 +34,28 @@ public record FrameworkSuite(TestFramework framework, Optional<FrameworkLibrary>
   }
 
   @Override
-  public Suite of(EmissionRequest request, TrialSource source) {
-    List<EmittedFile> files = new StyledEmitter(framework).emit(request);
-    List<EmittedFile> suite =
-        files.stream().filter(each -> each.kind() != EmittedFile.Kind.FINDINGS).toList();
-    long tests = request.tests().stream().filter(test -> test.finding().isEmpty()).count();
-    long written = tests - suite.stream().mapToInt(each -> each.leftOut().size()).sum();
-    Optional<String> problem =
-        library
-            .filter(_ -> written > 0)
-            .flatMap(
-                found ->
-                    new FrameworkTrial(found, source).problem(suite, Math.toIntExact(written)));
-    if (problem.isEmpty()) {
-      return new Suite(files, Optional.empty());
+  public Attempt<List<EmittedFile>> of(EmissionRequest all, TrialSource source) {
+    EmissionRequest request = all.only(test -> test.finding().isEmpty());
+    StyledEmitter emitter = new StyledEmitter(framework);
+    List<EmittedFile> draft = emitter.emit(request);
+    int written = request.tests().size() - draft.stream().mapToInt(it -> it.leftOut().size()).sum();
+    if (written == 0 || library.isEmpty()) {
+      return new Attempt.Passed<>(draft);
     }
-    List<EmittedFile> findings =
-        files.stream().filter(each -> each.kind() == EmittedFile.Kind.FINDINGS).toList();
-    return new Suite(findings, Optional.of(refused(suite.getFirst().name(), problem.get())));
+    SortedSet<String> macros = new TreeSet<>(request.workarounds().macros());
+    boolean more =
+        macros.addAll(
+            source.hiddenNames(draft.getFirst(), request.source(), library.get().compileFlags()));
+    List<EmittedFile> files = more ? emitter.emit(request.undefining(macros)) : draft;
+    Optional<TrialFailure> failure =
+        new FrameworkTrial(library.get(), source).problem(files, written);
+    return failure.isEmpty()
+        ? new Attempt.Passed<>(files)
+        : Attempt.failed(
+            files.getFirst(),
+            failure.get(),
+            " (only with %s)".formatted(framework.title()),
+            refused(files.getFirst().name(), failure.get().reason()));
   }
 
   private DiagnosticException refused(String name, String what) {

@@ -12,14 +12,11 @@ public sealed interface SuiteOutput permits FrameworkSuite, TestCompSuite {
   /** What is to be known before a run. */
   Optional<String> remark();
 
-  /** The files, tried as far as that is possible here. Findings are there in any case. */
-  Suite of(EmissionRequest request, TrialSource source);
-
   /**
-   * What became of a suite.
+   * The files of the tests, tried as far as that is possible here. The program that shows findings
+   * is not among them.
    *
-   * @param files for the user
-   * @param problem why its tests are not among them, if that is so
+   * @throws org.farkas.base.DiagnosticException if the form can hold none of the tests
    */
-  record Suite(List<EmittedFile> files, Optional<DiagnosticException> problem) {}
+  Attempt<List<EmittedFile>> of(EmissionRequest request, TrialSource source);
 }

@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.farkas.base.Category;
@@ -13,8 +12,6 @@ import org.farkas.base.ContentHash;
 import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.SourceSpan;
-import org.farkas.emit.PlainStyle;
-import org.farkas.emit.StyledEmitter;
 import org.farkas.emit.frameworks.TestComp;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.request.EmittedFile;
@@ -32,20 +29,13 @@ public record TestCompSuite(TestComp format, String criterion) implements SuiteO
   }
 
   @Override
-  public Suite of(EmissionRequest request, TrialSource source) {
-    List<EmittedFile> files = new ArrayList<>(format.files(request, purpose(request, source)));
-    List<EmittedFile> findings =
-        new StyledEmitter(new PlainStyle())
-            .emit(request).stream()
-                .filter(each -> each.kind() == EmittedFile.Kind.FINDINGS)
-                .toList();
+  public Attempt<List<EmittedFile>> of(EmissionRequest request, TrialSource source) {
+    List<EmittedFile> files = format.files(request, purpose(request, source));
     List<EmittedFile.LeftOut> leftOut = files.getFirst().leftOut();
     if (!leftOut.isEmpty() && leftOut.size() == request.tests().size()) {
-      return new Suite(
-          findings, Optional.of(impossible(request.function(), leftOut.getFirst().reason())));
+      throw impossible(request.function(), leftOut.getFirst().reason());
     }
-    files.addAll(findings);
-    return new Suite(files, Optional.empty());
+    return new Attempt.Passed<>(files);
   }
 
   private TestComp.Purpose purpose(EmissionRequest request, TrialSource source) {

@@ -4,12 +4,19 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.emit.request.EmittedFile;
+import org.farkas.emit.request.SuiteParts;
+import org.farkas.emit.request.Workarounds;
 import org.farkas.source.CppDoubles;
 import org.farkas.source.CppStub;
 import org.jspecify.annotations.NullMarked;
@@ -17,62 +24,88 @@ import org.jspecify.annotations.NullMarked;
 /**
  * The test program of a C++ function or file. It includes the unchanged source.
  *
- * @param include the source, as seen from the suite's folder
- * @param flags the compiler's flags, for the comment that says how to build it
  * @param doubles what it must define in place of the program's other files
- * @param quiet the warnings that the source causes in its lines, such as {@code
- *     -Wdeprecated-declarations}
  */
 @NullMarked
 public record CppSuite(
     Subject subject,
-    String include,
-    List<String> flags,
+    Build build,
     CppDoubles doubles,
-    List<String> quiet,
+    Workarounds workarounds,
     List<CppTestBody> tests) {
+  private static final Pattern OWN_MACRO =
+      Pattern.compile("TEST|(EXPECT|ASSERT)_(TRUE|FALSE|EQ|THROW|ANY_THROW)");
+
   /**
    * What is tested.
    *
    * @param unit an identifier, which names the file
    * @param title for readers
    * @param stateful whether it uses variables that outlive a test
+   * @param include the source, as seen from the suite's folder
+   * @param macros those that the user's files define
    */
-  public record Subject(String unit, String title, boolean stateful) {}
+  public record Subject(
+      String unit, String title, boolean stateful, String include, Set<String> macros) {}
 
-  /** The file's name. */
-  public String name() {
+  /**
+   * How the program is built.
+   *
+   * @param quiet the warnings that the source causes in its lines, such as {@code
+   *     -Wdeprecated-declarations}
+   * @param gccRefusal why g++ rejects the source, if it does
+   */
+  public record Build(
+      List<String> flags, List<String> linkFlags, List<String> quiet, Optional<String> gccRefusal) {}
+
+  private String name() {
     return "test_" + subject.unit() + ".cpp";
   }
 
   /** The program without a framework. */
-  public String plain() {
-    StringBuilder out = head("", "#include <sys/wait.h>\n", resource("plain.cpp"));
+  public EmittedFile plain() {
+    Map<String, String> parts = new HashMap<>();
+    StringBuilder out = head("", "#include <sys/wait.h>\n", resource("plain.cpp"), parts);
     StringBuilder runs = new StringBuilder();
     int number = 1;
     for (CppTestBody test : tests) {
-      write(out, test, "static void %s() {".formatted(name(test)), "}");
+      String text = text(test, "static void %s() {".formatted(name(test)), "}");
+      add(SuiteParts.test(test.test()), text, out, parts);
       runs.append("  failed += farkas_run(%d, \"%s\", %2$s);\n".formatted(number++, name(test)));
     }
     out.append(
         "\nint main() {\n  int failed = 0;\n  std::printf(\"1..%d\\n\");\n"
             .formatted(tests.size()));
-    return out.append(runs).append("  return failed == 0 ? 0 : 1;\n}\n").toString();
+    return file(out.append(runs).append("  return failed == 0 ? 0 : 1;\n}\n"), parts);
   }
 
   /** The program for GoogleTest. */
-  public String googleTest() {
+  public EmittedFile googleTest() {
     boolean alone = subject.stateful();
+    Map<String, String> parts = new HashMap<>();
     StringBuilder out =
         head(
             " -lgtest_main -lgtest -pthread",
             "#include <gtest/gtest.h>\n",
-            alone ? resource("googletest.cpp") : "");
+            alone ? resource("googletest.cpp") : "",
+            parts);
     for (CppTestBody test : tests) {
       String start = "TEST(%s, %s) {".formatted(test.function().name(), name(test));
-      write(out, test, alone ? start + " farkas_alone([] {" : start, alone ? "}); }" : "}");
+      String text = text(test, alone ? start + " farkas_alone([] {" : start, alone ? "}); }" : "}");
+      add(SuiteParts.test(test.test()), text, out, parts);
     }
-    return out.toString();
+    return file(out, parts);
+  }
+
+  private EmittedFile file(StringBuilder text, Map<String, String> parts) {
+    return new EmittedFile(EmittedFile.Kind.TESTS, name(), text.toString(), List.of(), false, parts);
+  }
+
+  private void add(String part, String text, StringBuilder out, Map<String, String> parts) {
+    if (!text.isEmpty() && !workarounds.omitted().contains(part)) {
+      parts.put(part, text);
+      out.append('\n').append(text);
+    }
   }
 
   private static String name(CppTestBody test) {
@@ -80,18 +113,12 @@ public record CppSuite(
   }
 
   /** The helpers precede the source, so that its macros cannot change them. */
-  private StringBuilder head(String libraries, String includes, String helpers) {
+  private StringBuilder head(
+      String libraries, String includes, String helpers, Map<String, String> parts) {
     Set<String> used = new HashSet<>(Set.of(""));
     tests.forEach(each -> used.addAll(each.doubles()));
     List<CppStub> stubs = doubles.stubs().stream().filter(it -> used.contains(it.owner())).toList();
-    StringBuilder out =
-        new StringBuilder(
-            comment(
-                "Tests of %s, generated by Farkas. Build them in this folder:"
-                    .formatted(subject.title())));
-    String quoted = flags.stream().map(CppSuite::quoted).collect(Collectors.joining(" "));
-    out.append(
-        comment("  g++ %s -o test_%s %s%s".formatted(quoted, subject.unit(), name(), libraries)));
+    StringBuilder out = new StringBuilder(usage(libraries));
     Stream.of("climits cmath cstdio cstdlib cstring limits string utility vector".split(" ", -1))
         .forEach(each -> out.append("#include <").append(each).append(">\n"));
     if (tests.stream().anyMatch(each -> !ConsoleText.setUp(each.test()).isEmpty())) {
@@ -101,31 +128,56 @@ public record CppSuite(
     Stream.of(helpers, stubs.isEmpty() ? "" : resource("stubs.cpp"))
         .filter(each -> !each.isEmpty())
         .forEach(each -> out.append('\n').append(each));
+    out.append('\n').append(source());
+    doubles.variables().forEach((name, text) -> add(SuiteParts.variable(name), text, out, parts));
+    doubles.declarations().entrySet().stream()
+        .filter(each -> used.contains(each.getKey()))
+        .forEach(each -> add(SuiteParts.fake(each.getKey()), each.getValue(), out, parts));
+    stubs.forEach(it -> add(SuiteParts.stub(it.symbol()), CppPlans.definition(it), out, parts));
+    return out;
+  }
+
+  private String usage(String libraries) {
+    String flags =
+        Stream.concat(build.flags().stream(), build.linkFlags().stream())
+            .map(CppSuite::quoted)
+            .collect(Collectors.joining(" "));
+    String compiler = build.gccRefusal().isPresent() ? "clang++" : "g++";
+    return comment("Tests of %s, generated by Farkas. Build them in this folder:".formatted(subject.title()))
+        + comment("  %s %s -o test_%s %s%s".formatted(compiler, flags, subject.unit(), name(), libraries))
+        + build.gccRefusal().map(why -> comment("For clang only, because g++ rejects the source: " + why)).orElse("");
+  }
+
+  /** Includes the source, and undoes what its macros would do to the tests. */
+  private String source() {
+    List<String> shared =
+        subject.macros().stream().filter(OWN_MACRO.asMatchPredicate()).sorted().toList();
+    StringBuilder out = new StringBuilder();
+    shared.forEach(name -> out.append("#pragma push_macro(\"%s\")\n#undef %1$s\n".formatted(name)));
     out.append(
-        "\n#define main farkas_user_main\n#include \"%s\"\n#undef main\n".formatted(include));
-    if (!quiet.isEmpty()) {
+        "#define main farkas_user_main\n#include \"%s\"\n#undef main\n".formatted(subject.include()));
+    if (!workarounds.macros().isEmpty()) {
+      out.append('\n').append(workarounds.undefinitions().stripTrailing()).append('\n');
+    }
+    shared.forEach(name -> out.append("#pragma pop_macro(\"%s\")\n".formatted(name)));
+    if (!build.quiet().isEmpty()) {
       out.append("\n#pragma GCC diagnostic ignored \"-Wpragmas\"\n");
       out.append("#pragma GCC diagnostic ignored \"-Wunknown-warning-option\"\n");
-      quiet.forEach(each -> out.append("#pragma GCC diagnostic ignored \"%s\"\n".formatted(each)));
+      build.quiet().forEach(it -> out.append("#pragma GCC diagnostic ignored \"%s\"\n".formatted(it)));
     }
-    doubles.variables().values().forEach(each -> out.append('\n').append(each));
-    doubles.declarations().entrySet().stream()
-        .filter(each -> used.contains(each.getKey()) && !each.getValue().isEmpty())
-        .forEach(each -> out.append('\n').append(each.getValue()));
-    stubs.forEach(each -> out.append('\n').append(CppPlans.definition(each)));
-    return out;
+    return out.toString();
   }
 
   private static String quoted(String flag) {
     return flag.matches("[\\w=+./:,-]+") ? flag : "'" + flag.replace("'", "'\\''") + "'";
   }
 
-  private static void write(StringBuilder out, CppTestBody test, String start, String end) {
-    out.append('\n');
+  private static String text(CppTestBody test, String start, String end) {
+    StringBuilder out = new StringBuilder();
     test.test().comments().forEach(each -> out.append(comment(each)));
     out.append(start).append('\n');
     test.lines().forEach(each -> out.append("  ").append(each).append('\n'));
-    out.append(end).append('\n');
+    return out.append(end).append('\n').toString();
   }
 
   /** No text may end the comment, or continue it on the next line. */

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.farkas.emit.request.EmissionTest;
+import org.farkas.emit.request.SuiteParts;
 import org.farkas.source.CType;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppCall;
@@ -17,6 +18,7 @@ import org.farkas.source.CppFunction;
 import org.farkas.source.CppStub;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
+import org.farkas.testcase.CppObstacles;
 import org.farkas.testcase.ObjectValue;
 import org.jspecify.annotations.NullMarked;
 
@@ -58,21 +60,22 @@ public final class CppTestBody {
     return doubles;
   }
 
+  /** The {@link SuiteParts definitions} that it needs. */
+  public Set<String> needs() {
+    Set<String> parts = new HashSet<>(SuiteParts.usedBy(test));
+    doubles.forEach(name -> parts.add(SuiteParts.fake(name)));
+    return parts;
+  }
+
   /** Why the test cannot be part of a suite, if that is so. */
   public Optional<String> obstacle() {
     if (test.finding().isPresent()) {
       return Optional.of(
           "it meets a fault or an unsupported construct; run it with 'farkas replay'");
     }
-    if (test.run().returned().isEmpty()) {
-      return Optional.of("the function does not return; run it with 'farkas replay'");
-    }
-    if (!test.inputs().failingAllocations().isEmpty()) {
-      return Optional.of("it needs an allocation to fail; run it with 'farkas replay'");
-    }
-    return objects.complete()
-        ? Optional.empty()
-        : Optional.of("it needs a pointer that a test cannot spell");
+    return CppObstacles.of(test.inputs(), test.run())
+        .map(reason -> reason + "; run it with 'farkas replay'")
+        .or(() -> objects.complete() ? Optional.empty() : Optional.of("it needs a pointer that a test cannot spell"));
   }
 
   List<String> lines() {

@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.function.Predicate;
 import org.farkas.base.DiagnosticException;
 import org.farkas.source.CallSequence;
@@ -45,7 +46,8 @@ public record EmissionRequest(
     boolean releasesMemory,
     boolean seesAddresses,
     SourceWords words,
-    QuietWarnings quiet) {
+    QuietWarnings quiet,
+    Workarounds workarounds) {
   public EmissionRequest {
     tests = List.copyOf(tests);
     others = List.copyOf(others);
@@ -56,15 +58,30 @@ public record EmissionRequest(
 
   /** The same request for some of its tests. */
   public EmissionRequest only(Predicate<EmissionTest> kept) {
-    return with(tests.stream().filter(kept).toList(), others);
+    return with(tests.stream().filter(kept).toList(), others, workarounds);
   }
 
   /** The same request for a file that links nothing else. */
   public EmissionRequest withoutOthers() {
-    return with(tests, List.of());
+    return with(tests, List.of(), workarounds);
   }
 
-  private EmissionRequest with(List<EmissionTest> someTests, List<OtherFile> someOthers) {
+  /** The same request with these macros undefined before the tests. */
+  public EmissionRequest undefining(SortedSet<String> macros) {
+    return with(tests, others, workarounds.undefining(macros));
+  }
+
+  /** The same request for other tests, without some definitions. */
+  public EmissionRequest of(List<EmissionTest> someTests, Set<String> omitted) {
+    return with(someTests, others, new Workarounds(omitted, workarounds.macros()));
+  }
+
+  /** The same request with what a trial has shown of the compilers. */
+  public EmissionRequest compiledBy(SuiteCompilers suited, QuietWarnings warnings) {
+    return new EmissionRequest(source, function, unit, tests, includePath, others, suited, compilerFlags, stubs, endingStubs, releasesMemory, seesAddresses, words, warnings, workarounds);
+  }
+
+  private EmissionRequest with(List<EmissionTest> someTests, List<OtherFile> someOthers, Workarounds someWorkarounds) {
     return new EmissionRequest(
         source,
         function,
@@ -79,7 +96,8 @@ public record EmissionRequest(
         releasesMemory,
         seesAddresses,
         words,
-        quiet);
+        quiet,
+        someWorkarounds);
   }
 
   /** Whether the emitted file must replace the allocation functions. */

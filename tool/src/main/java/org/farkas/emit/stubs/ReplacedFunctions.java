@@ -151,6 +151,11 @@ public final class ReplacedFunctions {
         .toList();
   }
 
+  /** The name under which the linker looks for a stub. */
+  String symbolOf(String stub) {
+    return spellings.containsKey(stub) ? nameOf(stub) : stub;
+  }
+
   /** Stubs have a prefix of their own: {@code farkas_write} is a helper, not the stub. */
   private String nameOf(String name) {
     return OwnNames.mark((allocators.contains(name) ? "farkas_" : "farkas_stub_") + name);

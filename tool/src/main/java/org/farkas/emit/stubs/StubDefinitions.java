@@ -2,11 +2,14 @@ package org.farkas.emit.stubs;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.farkas.base.Category;
 import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.SourceSpan;
+import org.farkas.emit.request.EmissionRequest;
+import org.farkas.emit.request.SuiteParts;
 import org.farkas.emit.syntax.CodeText;
 import org.farkas.emit.syntax.Declarators;
 import org.farkas.emit.syntax.OwnNames;
@@ -51,8 +54,12 @@ public final class StubDefinitions {
 
   private StubDefinitions() {}
 
-  /** The definitions of all stubs, each with what tests set and read; empty text if none. */
-  public static String of(Stubs stubs) {
+  /**
+   * The definitions of all stubs, each with what tests set and read; empty text if none.
+   *
+   * @param parts receives the text of each
+   */
+  public static String of(Stubs stubs, Map<String, String> parts) {
     CodeText out = new CodeText();
     boolean arrays = stubs.all().stream().anyMatch(Stub::takesArraysOfUnknownLength);
     if (arrays) {
@@ -65,18 +72,38 @@ public final class StubDefinitions {
     List<String> count =
         stubs.stopTests() ? List.of(OwnNames.mark("farkas_count_down();")) : List.of();
     for (Stub stub : stubs.all()) {
+      CodeText own = new CodeText();
       if (stub.planned()) {
-        planned(stub, count, out);
+        planned(stub, count, own);
       } else {
-        counted(stub, count, out);
+        counted(stub, count, own);
       }
-      out.blank();
+      if (!stub.fileLocal()) { // one for function pointers is written only for tests that use it
+        parts.put(SuiteParts.stub(stub.irName()), own.toString());
+      }
+      out.raw(own.toString()).blank();
     }
     if (flexible) {
       out.raw(LOUD_ABOUT_FLEXIBLE_ARRAYS);
     }
     if (arrays) {
       out.raw("#pragma GCC diagnostic pop\n\n");
+    }
+    return out.toString();
+  }
+
+  /** Lets the program link without the omitted stubs. These definitions name no type. */
+  public static String placeholders(EmissionRequest request) {
+    CodeText out = new CodeText();
+    ReplacedFunctions replaced = ReplacedFunctions.of(request);
+    int number = 0;
+    for (String name : request.stubs()) {
+      if (request.workarounds().omitted().contains(SuiteParts.stub(name))) {
+        String head = "void %s(void)".formatted(OwnNames.mark("farkas_unused_" + ++number));
+        out.line("/* No test calls this function. */");
+        out.line("%s __asm__(\"%s\");".formatted(head, replaced.symbolOf(name)));
+        out.line(head + " { __builtin_trap(); }").blank();
+      }
     }
     return out.toString();
   }

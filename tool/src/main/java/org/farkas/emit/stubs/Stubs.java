@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import org.farkas.base.SourceSpan;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.request.EmissionTest;
+import org.farkas.emit.request.SuiteParts;
 import org.farkas.emit.syntax.Names;
 import org.farkas.emit.syntax.RunTimeLengths;
 import org.farkas.exec.library.LibraryResults;
@@ -55,6 +56,9 @@ public final class Stubs {
     Stubs stubs =
         new Stubs(request.tests().stream().anyMatch(test -> test.inputs().stop().stubCall() > 0));
     for (String name : request.stubs()) {
+      if (request.workarounds().omitted().contains(SuiteParts.stub(name))) {
+        continue;
+      }
       FunctionInfo function = declared(request.source(), name);
       boolean sayable = IDENTIFIER.matcher(name).matches();
       // The source may have another use for a name that other files bring, or another type.

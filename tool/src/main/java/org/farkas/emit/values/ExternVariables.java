@@ -1,14 +1,16 @@
 package org.farkas.emit.values;
 
+import java.util.Map;
 import java.util.Optional;
 import org.farkas.base.Category;
 import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
+import org.farkas.emit.request.EmissionRequest;
+import org.farkas.emit.request.SuiteParts;
 import org.farkas.emit.syntax.CodeText;
 import org.farkas.emit.syntax.Declarators;
 import org.farkas.emit.syntax.OwnNames;
 import org.farkas.source.CType;
-import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
 
 /**
@@ -21,37 +23,64 @@ public final class ExternVariables {
 
   private ExternVariables() {}
 
-  /** The definitions; empty text if none is needed. */
-  public static String definitions(SourceModel source) {
+  /**
+   * The definitions; empty text if none is needed.
+   *
+   * @param parts receives the text of each
+   */
+  public static String definitions(EmissionRequest request, Map<String, String> parts) {
     CodeText out = new CodeText();
-    for (VariableInfo variable : source.variables()) {
-      boolean missing =
-          !variable.defined()
-              && !variable.fromSystemHeader()
-              && variable.enclosingFunction().isEmpty();
-      if (missing) {
-        out.line(definition(variable));
-      } else if (variable.completed()
-          && !variable.hidden()
-          && variable.type() instanceof CType.Array array) {
-        out.line(
-            "extern %s__typeof__(%s[0]) %s[%d];"
-                .formatted(
-                    variable.threadLocal() ? "__thread " : "",
-                    variable.name(),
-                    variable.name(),
-                    array.count()));
-      } else if (variable.hidden() && variable.defined()) {
-        String storage = variable.threadLocal() ? "extern __thread " : "extern ";
-        out.line(
-            storage
-                + (bytesOnly(variable)
-                    ? bytes(variable)
-                    : declared(variable, variable.type(), variable.constant())));
+    for (VariableInfo variable : request.source().variables()) {
+      String part = SuiteParts.variable(variable.irName());
+      if (!request.workarounds().omitted().contains(part)) {
+        line(variable)
+            .ifPresent(
+                line -> {
+                  parts.put(part, line + "\n");
+                  out.line(line);
+                });
+      } else if (missing(variable)) {
+        out.line(placeholder(variable));
       }
     }
     String text = out.toString();
     return text.isEmpty() ? "" : "/* Variables of other files. */\n" + text;
+  }
+
+  private static boolean missing(VariableInfo variable) {
+    return !variable.defined()
+        && !variable.fromSystemHeader()
+        && variable.enclosingFunction().isEmpty();
+  }
+
+  private static Optional<String> line(VariableInfo variable) {
+    if (missing(variable)) {
+      return Optional.of(definition(variable));
+    }
+    String storage = variable.threadLocal() ? "extern __thread " : "extern ";
+    if (variable.completed() && !variable.hidden() && variable.type() instanceof CType.Array array) {
+      return Optional.of(
+          "%1$s__typeof__(%2$s[0]) %2$s[%3$d];".formatted(storage, variable.name(), array.count()));
+    }
+    if (variable.hidden() && variable.defined()) {
+      return Optional.of(
+          storage
+              + (bytesOnly(variable)
+                  ? bytes(variable)
+                  : declared(variable, variable.type(), variable.constant())));
+    }
+    return Optional.empty();
+  }
+
+  /** Storage that names no type of the source. */
+  private static String placeholder(VariableInfo variable) {
+    return "%schar %s[%d] __asm__(\"%s\") __attribute__((aligned(%d)));"
+        .formatted(
+            variable.threadLocal() ? "__thread " : "",
+            bytesOf(variable),
+            Math.max(UNKNOWN_ARRAY_BYTES, variable.type().sizeBytes()),
+            variable.irName(),
+            Math.max(UNKNOWN_ARRAY_BYTES, variable.type().alignBytes()));
   }
 
   /**
@@ -116,12 +145,7 @@ public final class ExternVariables {
       return (variable.threadLocal() ? "__thread " : "") + bytes(variable);
     }
     if (variable.type() instanceof CType.Record record && !record.complete()) {
-      return "char %s[%d] __asm__(\"%s\") __attribute__((aligned(%d)));"
-          .formatted(
-              OwnNames.mark("farkas_object_" + name),
-              UNKNOWN_ARRAY_BYTES,
-              variable.irName(),
-              UNKNOWN_ARRAY_BYTES);
+      return placeholder(variable);
     }
     if (variable.foreignConstant()
         && !variable.threadLocal()

@@ -125,9 +125,9 @@ final class CppFrontEnd {
         }
         if (!source.dropRefused(driver.errors(instrumented, flags, "FARKAS_BITCODE"))) {
           throw ClangFlags.notForCpp(
-              "this C++ code cannot be instrumented: %s: %s"
+              "the file compiles, but this C++ code cannot be instrumented: %s: %s"
                   .formatted(e.diagnostic().where(), e.diagnostic().message()),
-              "move the functions to be tested to a file without this code");
+              "this is a fault of Farkas, not of the source; please report it");
         }
       }
     }

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.farkas.base.Category;
 import org.farkas.base.Diagnostic;
@@ -23,6 +24,9 @@ public record ToolProcess(int exitCode, String output) {
   static final String MAKE_ROOM = "free some disk space, or set TMPDIR to a folder on another disk";
 
   private static final int SIGNAL_BASE = 128;
+
+  /** SIGILL, SIGTRAP, SIGABRT, SIGBUS, SIGFPE and SIGSEGV: a program causes these itself. */
+  private static final Set<Integer> CRASHES = Set.of(4, 5, 6, 7, 8, 11);
 
   public boolean succeeded() {
     return exitCode == 0;
@@ -52,10 +56,11 @@ public record ToolProcess(int exitCode, String output) {
             .redirectErrorStream(true)
             .redirectInput(ProcessBuilder.Redirect.from(input.toFile())),
         log,
-        timeoutMillis);
+        timeoutMillis,
+        Set.of());
   }
 
-  /** Runs a program without an input in another folder; what it says as errors goes nowhere. */
+  /** Runs a program without an input in another folder; what it says as errors goes nowhere. A crash is its result, not an exception. */
   public static ToolProcess runQuietly(Path program, Path folder, Path log, long timeoutMillis) {
     return run(
         new ProcessBuilder(program.toString())
@@ -63,10 +68,11 @@ public record ToolProcess(int exitCode, String output) {
             .redirectError(ProcessBuilder.Redirect.DISCARD)
             .redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile())),
         log,
-        timeoutMillis);
+        timeoutMillis,
+        CRASHES);
   }
 
-  private static ToolProcess run(ProcessBuilder builder, Path log, long timeoutMillis) {
+  private static ToolProcess run(ProcessBuilder builder, Path log, long timeoutMillis, Set<Integer> ownSignals) {
     List<String> command = List.copyOf(builder.command());
     Process process;
     try {
@@ -91,7 +97,7 @@ public record ToolProcess(int exitCode, String output) {
         throw gone(command, "took more than " + timeoutMillis / 1000 + " s");
       }
       int exitCode = process.exitValue();
-      if (exitCode > SIGNAL_BASE) {
+      if (exitCode > SIGNAL_BASE && !ownSignals.contains(exitCode - SIGNAL_BASE)) {
         throw gone(command, "was killed by signal " + (exitCode - SIGNAL_BASE));
       }
       String output = new String(Files.readAllBytes(log), StandardCharsets.UTF_8);

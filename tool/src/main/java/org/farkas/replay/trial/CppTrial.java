@@ -7,9 +7,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import org.farkas.emit.request.CompilerMessage;
+import org.farkas.emit.request.EmittedFile;
 import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.replay.build.LinkCommand;
 import org.farkas.replay.build.NativeBuild;
@@ -25,8 +29,7 @@ import org.jspecify.annotations.NullMarked;
  * @param flags as seen from that folder
  */
 @NullMarked
-public record CppTrial(
-    Path clang, Path folder, List<String> flags, List<String> linkFlags, Path scratch) {
+public record CppTrial(Path clang, Path folder, List<String> flags, Path scratch) {
   /** Lets a program link although it names functions of other files, which no test calls. */
   public static final List<String> WITHOUT_OTHER_FILES =
       List.of("-no-pie", "-Wl,--unresolved-symbols=ignore-all");
@@ -34,84 +37,116 @@ public record CppTrial(
   /** What a program for GoogleTest is linked with. */
   public static final List<String> GOOGLE_TEST = List.of("-lgtest_main", "-lgtest", "-pthread");
 
-  private static final Pattern FAILED = Pattern.compile("(?m)^not ok (\\d+) - ");
-  private static final Pattern OWN_WARNING = Pattern.compile("(?m)^<stdin>:\\d+:\\d+: warning: .*");
+  private static final Pattern OWN_WARNING = Pattern.compile("(?m)^<stdin>:\\d+:\\d+: warning: ");
 
   /**
    * What a trial says.
    *
-   * @param failed the numbers of the tests that did not pass, from 1
+   * @param failed the tests that did not pass, by their numbers from 1, with what they said
    * @param problem what else is wrong
+   * @param warnings about the program's own lines, as options that a pragma can switch off
+   * @param incomplete whether it links only {@link #WITHOUT_OTHER_FILES}
    */
-  public record Result(Set<Integer> failed, Optional<String> problem) {
+  public record Result(
+      SortedMap<Integer, String> failed,
+      Optional<TrialFailure> problem,
+      SortedSet<String> warnings,
+      boolean incomplete) {
     public boolean passed() {
       return failed.isEmpty() && problem.isEmpty();
     }
   }
 
-  /** Tries a program without a framework with the clang that Farkas carries. */
-  public Result withClang(String text) {
-    return with(clang.toString(), text, ReplayRuntime.TRIAL_FILE, List.of());
+  /** The machine's g++, if it has one. */
+  public static Optional<String> gcc() {
+    return TrialSource.compiler(true);
   }
 
-  /** The same with the machine's g++, if it has one. */
-  public Result withGcc(String text) {
-    return TrialSource.compiler(true)
-        .map(compiler -> with(compiler, text, ReplayRuntime.TRIAL_FILE, List.of()))
-        .orElse(new Result(Set.of(), Optional.empty()));
+  /** Why a compiler rejects the unchanged source, if it does. */
+  public Optional<String> refusal(String compiler, Path source) {
+    List<String> command = command(compiler);
+    command.addAll(List.of("-w", "-fsyntax-only", source.toString()));
+    try {
+      Path log = Files.createTempFile(scratch, "output", ".txt");
+      ToolProcess checked =
+          ToolProcess.run(command, folder, Path.of("/dev/null"), log, NativeBuild.TIMEOUT_MILLIS);
+      return checked.succeeded()
+          ? Optional.empty()
+          : Optional.of(TrialSource.reason(checked.output()));
+    } catch (IOException e) {
+      throw NativeBuild.scratchFailure(scratch, e);
+    }
   }
 
-  /** Why a GoogleTest program does not build or pass, with g++ if possible; if that is so. */
-  public Optional<String> googleTest(String text) {
-    String compiler = TrialSource.compiler(true).orElse(clang.toString());
-    return with(compiler, text, ReplayRuntime.FRAMEWORK_TRIAL_FILE, GOOGLE_TEST).problem();
+  /**
+   * The names that macros hide from the tests of a file.
+   *
+   * @param ofSource the macros that the user's files define
+   */
+  public SortedSet<String> hiddenNames(EmittedFile file, Set<String> ofSource) {
+    return HiddenNames.in(file, command(clang.toString()), ofSource::contains, folder, scratch);
   }
 
-  private Result with(String compiler, String text, String container, List<String> libraries) {
+  private List<String> command(String compiler) {
+    List<String> command = new ArrayList<>(List.of(compiler, "-Wall", "-Wextra"));
+    command.addAll(flags);
+    if (compiler.equals(clang.toString())) {
+      command.add("-ferror-limit=0");
+    }
+    command.addAll(List.of("-x", "c++"));
+    return command;
+  }
+
+  /** Builds and runs a program, which is for GoogleTest or for no framework. */
+  public Result of(String compiler, EmittedFile file, boolean googleTest) {
     try {
       Files.createDirectories(folder);
       Path work = Files.createTempDirectory(scratch, "trial");
       Path log = work.resolve("output.txt");
       Path program = work.resolve("program");
       String object = work.resolve("program.o").toString();
-      List<String> command = new ArrayList<>(List.of(compiler, "-Wall", "-Wextra"));
-      command.addAll(flags);
-      command.addAll(List.of("-fno-pie", "-c", "-x", "c++", "-", "-o", object));
-      Path input = Files.writeString(work.resolve("program.cpp"), text);
+      List<String> command = command(compiler);
+      command.addAll(List.of("-fno-pie", "-c", "-", "-o", object));
+      Path input = Files.writeString(work.resolve("program.cpp"), file.content());
       ToolProcess built = ToolProcess.run(command, folder, input, log, NativeBuild.TIMEOUT_MILLIS);
-      Matcher warning = OWN_WARNING.matcher(built.output());
-      if (warning.find()) {
-        return problem(compiler, "says: " + warning.group());
+      if (!built.succeeded() || OWN_WARNING.matcher(built.output()).find()) {
+        return refused(compiler, built.output());
       }
-      if (built.succeeded()) {
-        List<String> width = ClangFrontEnd.widthFlags(flags);
-        List<String> objects =
-            new ArrayList<>(
-                List.of(object, ReplayRuntime.object(container, clang, width, scratch).toString()));
-        objects.addAll(libraries);
-        objects.add("-lstdc++");
-        objects.addAll(linkFlags);
-        built = new LinkCommand(clang, width).run(objects, program, log);
+      String container = googleTest ? ReplayRuntime.FRAMEWORK_TRIAL_FILE : ReplayRuntime.TRIAL_FILE;
+      List<String> width = ClangFrontEnd.widthFlags(flags);
+      List<String> objects =
+          new ArrayList<>(
+              List.of(object, ReplayRuntime.object(container, clang, width, scratch).toString()));
+      objects.addAll(googleTest ? GOOGLE_TEST : List.of());
+      objects.add("-lstdc++");
+      LinkCommand linker = new LinkCommand(clang, width);
+      built = linker.run(objects, program, log);
+      boolean incomplete = !built.succeeded() && !NativeBuild.undefined(built.output()).isEmpty();
+      if (incomplete) {
+        objects.addAll(WITHOUT_OTHER_FILES);
+        built = linker.run(objects, program, log);
       }
       if (!built.succeeded()) {
-        return problem(compiler, "says: " + NativeBuild.firstErrors(built.output()));
+        return refused(compiler, built.output());
       }
-      ToolProcess ran = ToolProcess.runQuietly(program, folder, log, NativeBuild.TIMEOUT_MILLIS);
-      Set<Integer> failed =
-          FAILED
-              .matcher(ran.output())
-              .results()
-              .map(each -> Integer.valueOf(each.group(1)))
-              .collect(Collectors.toSet());
-      return ran.succeeded() || !failed.isEmpty()
-          ? new Result(failed, Optional.empty())
-          : problem(compiler, "builds a program that exits with " + ran.exitCode());
+      SuiteTrial.Result ran =
+          SuiteTrial.of(
+              compiler, ToolProcess.runQuietly(program, folder, log, NativeBuild.TIMEOUT_MILLIS));
+      return new Result(ran.failedTests(), ran.problem(), new TreeSet<>(), incomplete);
     } catch (IOException e) {
       throw NativeBuild.scratchFailure(scratch, e);
     }
   }
 
-  private static Result problem(String compiler, String what) {
-    return new Result(Set.of(), Optional.of(Path.of(compiler).getFileName() + " " + what));
+  private static Result refused(String compiler, String output) {
+    SortedSet<String> warnings = new TreeSet<>();
+    CompilerMessage.of(output).stream()
+        .filter(message -> message.place().startsWith("<stdin>:"))
+        .flatMap(message -> message.option().stream())
+        .map(option -> option.replaceFirst("^-Werror[=,](-W)?", "-W").replaceFirst("=\\d*$", ""))
+        .filter(option -> option.matches("-W[\\w+-]+"))
+        .forEach(warnings::add);
+    return new Result(
+        new TreeMap<>(), Optional.of(TrialFailure.ofBuild(compiler, output)), warnings, false);
   }
 }

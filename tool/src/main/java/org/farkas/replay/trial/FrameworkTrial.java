@@ -28,7 +28,7 @@ public record FrameworkTrial(FrameworkLibrary library, TrialSource source) {
    * @param files its C file first
    * @param tests how many it has
    */
-  public Optional<String> problem(List<EmittedFile> files, int tests) {
+  public Optional<TrialFailure> problem(List<EmittedFile> files, int tests) {
     try {
       Files.createDirectories(source.folder());
       return new Attempt(Files.createTempDirectory(source.scratch(), "trial"))
@@ -50,17 +50,17 @@ public record FrameworkTrial(FrameworkLibrary library, TrialSource source) {
       this.log = work.resolve("output.txt");
     }
 
-    Optional<String> problem(List<EmittedFile> files, int tests) throws IOException {
+    Optional<TrialFailure> problem(List<EmittedFile> files, int tests) throws IOException {
       List<String> objects = new ArrayList<>();
       objects.add(source.container(ReplayRuntime.FRAMEWORK_TRIAL_FILE).toString());
       for (EmittedFile each : files.subList(1, files.size())) {
-        Optional<String> problem = compileBeside(written(each), "-O0", objects);
+        Optional<TrialFailure> problem = compileBeside(written(each), "-O0", objects);
         if (problem.isPresent()) {
           return problem;
         }
       }
       if (library.source().isPresent()) {
-        Optional<String> problem = compileBeside(library.source().get(), "-w", objects);
+        Optional<TrialFailure> problem = compileBeside(library.source().get(), "-w", objects);
         if (problem.isPresent()) {
           return problem;
         }
@@ -72,10 +72,10 @@ public record FrameworkTrial(FrameworkLibrary library, TrialSource source) {
         List<String> all = new ArrayList<>(objects);
         all.addAll(source.otherObjects(compiler, work, log));
         all.add(object.toString());
-        Optional<String> problem = complaint(built).or(() -> linkAndRun(all, tests));
+        Optional<TrialFailure> problem =
+            complaint(compiler, built).or(() -> linkAndRun(compiler, all, tests));
         if (problem.isPresent()) {
-          return problem.map(
-              what -> "with %s, %s".formatted(Path.of(compiler).getFileName(), what));
+          return problem;
         }
       }
       return Optional.empty();
@@ -86,7 +86,7 @@ public record FrameworkTrial(FrameworkLibrary library, TrialSource source) {
     }
 
     /** Compiles a file that does not include the source under test. */
-    private Optional<String> compileBeside(Path file, String flag, List<String> objects) {
+    private Optional<TrialFailure> compileBeside(Path file, String flag, List<String> objects) {
       Path object = work.resolve(file.getFileName() + ".o");
       List<String> command =
           new ArrayList<>(List.of(linker, "-Wall", "-Wextra", flag, TrialSource.SECONDS));
@@ -94,13 +94,13 @@ public record FrameworkTrial(FrameworkLibrary library, TrialSource source) {
       command.addAll(library.compileFlags());
       command.addAll(List.of("-fno-pie", "-c", file.toString(), "-o", object.toString()));
       objects.add(object.toString());
-      return complaint(run(command));
+      return complaint(linker, run(command));
     }
 
-    private Optional<String> complaint(ToolProcess built) {
+    private Optional<TrialFailure> complaint(String compiler, ToolProcess built) {
       return built.succeeded() && CompilerMessage.of(built.output()).stream().noneMatch(this::isOwn)
           ? Optional.empty()
-          : Optional.of("it does not compile: " + NativeBuild.firstErrors(built.output()));
+          : Optional.of(TrialFailure.ofBuild(compiler, built.output()));
     }
 
     /** Whether a message is about a file of the suite. */
@@ -111,6 +111,11 @@ public record FrameworkTrial(FrameworkLibrary library, TrialSource source) {
     private ToolProcess run(List<String> command) {
       return ToolProcess.run(
           command, source.folder(), Path.of("/dev/null"), log, NativeBuild.TIMEOUT_MILLIS);
+    }
+
+    private Optional<TrialFailure> linkAndRun(String compiler, List<String> objects, int tests) {
+      return linkAndRun(objects, tests)
+          .map(what -> TrialFailure.of("with %s, %s".formatted(Path.of(compiler).getFileName(), what)));
     }
 
     private Optional<String> linkAndRun(List<String> objects, int tests) {

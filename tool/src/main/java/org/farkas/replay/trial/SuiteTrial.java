@@ -31,7 +31,7 @@ public record SuiteTrial(TrialSource source) {
   private static final long RUN_TIMEOUT_MILLIS = 120_000;
 
   private static final Pattern FAILED =
-      Pattern.compile("((?:^# .*\\R)*)^not ok (\\d+) - ", Pattern.MULTILINE);
+      Pattern.compile("((?:^# .*\\R)*)\\R?^not ok (\\d+) - ", Pattern.MULTILINE);
 
   /**
    * What a trial says.
@@ -45,10 +45,10 @@ public record SuiteTrial(TrialSource source) {
    */
   public record Result(
       SortedMap<Integer, String> failedTests,
-      Optional<String> problem,
+      Optional<TrialFailure> problem,
       QuietWarnings warnings,
       Optional<Refusal> refusal) {
-    Result(SortedMap<Integer, String> failedTests, Optional<String> problem) {
+    Result(SortedMap<Integer, String> failedTests, Optional<TrialFailure> problem) {
       this(failedTests, problem, QuietWarnings.NONE, Optional.empty());
     }
 
@@ -141,8 +141,7 @@ public record SuiteTrial(TrialSource source) {
         }
       }
       if (!silent || !built.succeeded() || !built.output().isBlank()) {
-        String said = NativeBuild.firstErrors(built.output());
-        return new Result(new TreeMap<>(), Optional.of(compiler + " says: " + said));
+        return new Result(new TreeMap<>(), Optional.of(TrialFailure.ofBuild(compiler, built.output())));
       }
       return run ? run(compiler, program, log) : new Result(new TreeMap<>(), Optional.empty());
     } catch (IOException e) {
@@ -153,16 +152,22 @@ public record SuiteTrial(TrialSource source) {
   private Result run(String compiler, Path program, Path log) {
     // What the source prints goes to standard error there, and may be without end.
     ToolProcess ran = ToolProcess.runQuietly(program, source.folder(), log, RUN_TIMEOUT_MILLIS);
+    return of(compiler, ran);
+  }
+
+  /** Reads the TAP output of a program that a compiler has built. */
+  static Result of(String compiler, ToolProcess ran) {
     SortedMap<Integer, String> failed = new TreeMap<>();
     Matcher matcher = FAILED.matcher(ran.output());
     while (matcher.find()) {
       failed.putIfAbsent(Integer.valueOf(matcher.group(2)), reason(compiler, matcher.group(1)));
     }
-    return ran.succeeded() || !failed.isEmpty()
-        ? new Result(failed, Optional.empty())
-        : new Result(
-            failed,
-            Optional.of("when built with " + compiler + ", it exits with " + ran.exitCode()));
+    String end =
+        "when built with %s, the program exits with %d"
+            .formatted(Path.of(compiler).getFileName(), ran.exitCode());
+    return new Result(
+        failed,
+        ran.succeeded() || !failed.isEmpty() ? Optional.empty() : Optional.of(TrialFailure.of(end)));
   }
 
   /**

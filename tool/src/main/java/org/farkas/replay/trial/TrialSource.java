@@ -11,6 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.base.Executables;
+import org.farkas.emit.request.EmittedFile;
 import org.farkas.emit.request.OtherFile;
 import org.farkas.emit.request.SuiteCompilers;
 import org.farkas.exec.library.AtomicLibrary;
@@ -18,6 +19,7 @@ import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.replay.build.NativeBuild;
 import org.farkas.replay.build.ReplayRuntime;
 import org.farkas.replay.build.ToolProcess;
+import org.farkas.source.SourceModel;
 
 /**
  * The source under test as emitted files include it, and the compilers that they are tried with:
@@ -111,6 +113,24 @@ public record TrialSource(
   }
 
   /**
+   * The names of the source that macros hide from the tests of a file.
+   *
+   * @param more flags beside the source's
+   */
+  public SortedSet<String> hiddenNames(EmittedFile file, SourceModel model, List<String> more) {
+    List<String> command = new ArrayList<>(List.of(compilers().getFirst()));
+    command.addAll(flags);
+    command.addAll(more);
+    command.addAll(List.of("-x", "c"));
+    return HiddenNames.in(
+        file,
+        command,
+        name -> model.function(name).filter(each -> !each.fromSystemHeader()).isPresent(),
+        folder,
+        scratch);
+  }
+
+  /**
    * Compiles the program's other files, and lists their objects; whichever does not compile is
    * missed when the program is linked.
    */
@@ -193,7 +213,7 @@ public record TrialSource(
   }
 
   /** The first error, without its place: that names folders of this machine. */
-  private static String reason(String said) {
+  static String reason(String said) {
     return said.lines()
         .map(ERROR::matcher)
         .filter(Matcher::find)

@@ -23,6 +23,7 @@ import org.farkas.search.ReplayMismatch;
 import org.farkas.search.UnitTask;
 import org.farkas.search.UnknownBytes;
 import org.farkas.testcase.ContractWalk;
+import org.farkas.testcase.CppObstacles;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
 import org.farkas.trace.Trace;
@@ -254,11 +255,12 @@ public final class Confirmer {
     if (task.refused().contains(inputs)) {
       return false;
     }
-    if (!keep
-        && concrete.end() instanceof PathEnd.Cut cut
-        && cut.limit() == PathEnd.Limit.STOPPED) {
-      // The function may yet return, and a test that sees it return checks more.
-      reserve.hold(new Candidate(-1, inputs, run, unknown, usable, Optional.empty()), cut, false);
+    // A stopped function may yet return, and a test that sees it return checks more.
+    boolean stopped =
+        concrete.end() instanceof PathEnd.Cut cut && cut.limit() == PathEnd.Limit.STOPPED;
+    boolean unwritable = task.source().isCpp() && CppObstacles.of(inputs, run).isPresent();
+    if (!keep && (stopped || unwritable)) {
+      reserve.hold(new Candidate(-1, inputs, run, unknown, usable, Optional.empty()), concrete.end(), false);
       return false;
     }
     credit(new Candidate(candidates.size(), inputs, run, unknown, usable, Optional.empty()));

@@ -19,6 +19,7 @@ import org.farkas.emit.StyledEmitter;
 import org.farkas.emit.request.EmittedFile;
 import org.farkas.replay.trial.FrameworkLibrary;
 import org.farkas.replay.trial.FrameworkTrial;
+import org.farkas.replay.trial.TrialFailure;
 import org.farkas.testcase.InputVector;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Sampled;
@@ -94,7 +95,7 @@ class FrameworkSuiteTest {
     Optional<FrameworkLibrary> library =
         FrameworkLibrary.find(named(framework), UNITY, Path.of("").toAbsolutePath(), scratch);
     assumeTrue(library.isPresent(), framework + " is not installed here");
-    return new FrameworkTrial(library.get(), trial.source(scratch)).problem(files, tests);
+    return new FrameworkTrial(library.get(), trial.source(scratch)).problem(files, tests).map(TrialFailure::reason);
   }
 
   @ParameterizedTest

@@ -105,12 +105,12 @@ public final class ModuleRun {
   }
 
   /**
-   * Functions that were searched in this run get one chance to replace tests that were left out.
+   * Tests that were left out are replaced once: by other confirmed tests, and by new ones of the functions that were searched in this run.
    */
   private ModuleSuite suite() {
     ModuleSuite first = ModuleSuite.of(module, verdicts, Set.of(), time.whole());
-    Set<InputVector> leftOut = first.leftOut();
-    boolean replaced = false;
+    Set<InputVector> leftOut = first.leftOut(module);
+    boolean replaced = !leftOut.isEmpty() && first.hasSpareTests(module, leftOut);
     for (FunctionSearch search : searches.values()) {
       if (search.searched()
           && search.result().tests().stream().map(Candidate::inputs).anyMatch(leftOut::contains)) {

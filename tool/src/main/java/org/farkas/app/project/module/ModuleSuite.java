@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.delivery.CppDelivery;
 import org.farkas.app.delivery.SuiteOrder;
@@ -18,12 +19,12 @@ import org.farkas.base.DiagnosticException;
 import org.farkas.base.FullDisk;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.SuitePlan;
+import org.farkas.criteria.Verdict;
 import org.farkas.criteria.VerdictExplanation;
 import org.farkas.emit.frameworks.TestFramework;
 import org.farkas.job.Delivered;
 import org.farkas.job.Version;
 import org.farkas.job.output.OutputFile;
-import org.farkas.model.RunEnd;
 import org.farkas.report.Remark;
 import org.farkas.report.Report;
 import org.farkas.report.ReportBuilder;
@@ -58,10 +59,7 @@ record ModuleSuite(
     Ledger ledger = verdicts.ledger(tests);
     Set<Integer> lastResort =
         tests.stream()
-            .filter(
-                test ->
-                    leftOut.contains(test.inputs())
-                        || test.run().end().kind() == RunEnd.Kind.TIMEOUT)
+            .filter(test -> leftOut.contains(test.inputs()))
             .map(Candidate::number)
             .collect(Collectors.toSet());
     GenerateOptions options = module.options.general();
@@ -120,7 +118,7 @@ record ModuleSuite(
     return new Written(
         result.delivered(),
         files(result.delivered())
-            .map(files -> SuiteBuild.ofCpp(files.getFirst(), result.flags(), result.libraries())));
+            .map(files -> SuiteBuild.ofCpp(files.getFirst(), result.flags(), result.libraries(), result.needsClang())));
   }
 
   /** The names of the suite's files; empty if it has none. */
@@ -153,19 +151,30 @@ record ModuleSuite(
         module.engine.source().shownNames(module.functions));
   }
 
-  /** The inputs of the tests that were left out although their runs end. */
-  Set<InputVector> leftOut() {
+  /** Whether a test that was not chosen covers a target that the suite lacks. */
+  boolean hasSpareTests(OpenModule module, Set<InputVector> leftOut) {
+    return report.items().stream()
+        .filter(Report.Item::notInSuite)
+        .flatMap(item -> item.verdict() instanceof Verdict.Covered covered ? covered.tests().stream() : Stream.empty())
+        .map(found.candidates()::get)
+        .anyMatch(test -> isWritable(module, test) && !leftOut.contains(test.inputs()));
+  }
+
+  private static boolean isWritable(OpenModule module, Candidate test) {
+    return test.clean()
+        && !SuiteSelection.cannotBeWritten(module, test)
+        && !ReadSearch.needsValues(test.inputs());
+  }
+
+  /** The inputs of the tests that the trial left out, and that others might replace. */
+  Set<InputVector> leftOut(OpenModule module) {
     return plan.tests().stream()
         .filter(
             test ->
                 delivered.problem().isEmpty()
                     && delivered.remarks().get(test.name()) instanceof Remark.LeftOut)
         .map(test -> found.candidates().get(test.test()))
-        .filter(
-            test ->
-                test.clean()
-                    && test.run().end().kind() != RunEnd.Kind.TIMEOUT
-                    && !ReadSearch.needsValues(test.inputs()))
+        .filter(test -> isWritable(module, test))
         .map(Candidate::inputs)
         .collect(Collectors.toSet());
   }

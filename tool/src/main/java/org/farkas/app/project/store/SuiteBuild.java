@@ -61,10 +61,10 @@ public record SuiteBuild(
   }
 
   /** The build of the suite of a C++ file. */
-  public static SuiteBuild ofCpp(String file, List<String> flags, List<String> libraries) {
+  public static SuiteBuild ofCpp(String file, List<String> flags, List<String> libraries, boolean needsClang) {
     return new SuiteBuild(
         file.replaceFirst("\\.cpp$", ""),
-        false,
+        needsClang,
         ClangFrontEnd.widthFlags(flags),
         List.of(new Part(file, flags)),
         libraries,

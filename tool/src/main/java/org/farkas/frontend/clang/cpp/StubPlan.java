@@ -1,5 +1,10 @@
 package org.farkas.frontend.clang.cpp;
 
+import static org.bytedeco.llvm.global.clang.clang_Cursor_isInlineNamespace;
+import static org.bytedeco.llvm.global.clang.clang_isDeclaration;
+import static org.bytedeco.llvm.global.clang.CXCursor_Namespace;
+import static org.bytedeco.llvm.global.clang.CXCursor_FunctionDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_FriendDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_Constructor;
 import static org.bytedeco.llvm.global.clang.CXCursor_ConversionFunction;
 import static org.bytedeco.llvm.global.clang.CXCursor_Destructor;
@@ -201,7 +206,7 @@ final class StubPlan {
             name,
             shape.declaration().map(each -> CppNames.signature(each.cursor())).orElse("callback"),
             owner,
-            "inline " + head(shape) + initialisers(shape),
+            friendDeclaration(shape) + "inline " + head(shape) + initialisers(shape),
             declared.size(),
             passed,
             outcome.spelling(),
@@ -321,6 +326,31 @@ final class StubPlan {
                     kind == CXCursor_ExceptionSpecificationKind_BasicNoexcept
                         || kind == CXCursor_ExceptionSpecificationKind_DynamicNone)
             .isPresent();
+  }
+
+  /**
+   * Only its class may have declared a friend. Its namespace must declare it too before it can be
+   * defined by its qualified name.
+   */
+  private static String friendDeclaration(Shape shape) {
+    Optional<AstNode> friend =
+        shape.declaration().filter(it -> it.parent() != null && it.parent().kind() == CXCursor_FriendDecl);
+    if (friend.isEmpty() || !shape.is(CXCursor_FunctionDecl) || !shape.name().contains("::")) {
+      return "";
+    }
+    String text = "inline %s;".formatted(head(new Shape(friend.get().spelling(), shape.type(), friend)));
+    CXCursor scope = clang_getCursorSemanticParent(friend.get().cursor());
+    for (; clang_isDeclaration(scope.kind()) != 0; scope = clang_getCursorSemanticParent(scope)) {
+      if (scope.kind() == CXCursor_Namespace) {
+        text =
+            "%snamespace %s { %s }"
+                .formatted(
+                    clang_Cursor_isInlineNamespace(scope) != 0 ? "inline " : "",
+                    clang_getCursorSpelling(scope).getString(),
+                    text);
+      }
+    }
+    return text + "\n";
   }
 
   private static String head(Shape shape) {

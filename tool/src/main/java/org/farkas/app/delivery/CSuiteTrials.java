@@ -1,0 +1,204 @@
+package org.farkas.app.delivery;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.farkas.base.Category;
+import org.farkas.base.Diagnostic;
+import org.farkas.base.DiagnosticException;
+import org.farkas.emit.PlainStyle;
+import org.farkas.emit.SharedRuntimeStyle;
+import org.farkas.emit.StyledEmitter;
+import org.farkas.emit.request.EmissionRequest;
+import org.farkas.emit.request.EmissionTest;
+import org.farkas.emit.request.EmittedFile;
+import org.farkas.emit.request.QuietWarnings;
+import org.farkas.emit.request.SuiteCompilers;
+import org.farkas.emit.request.SuiteParts;
+import org.farkas.job.Delivered;
+import org.farkas.replay.trial.SuiteTrial;
+import org.farkas.replay.trial.TrialSource;
+import org.jspecify.annotations.NullMarked;
+
+/** Writes and tries the C files of one suite until they pass. */
+@NullMarked
+final class CSuiteTrials {
+  private static final Pattern ASSEMBLER_ERROR = Pattern.compile("instruction|token in expression");
+
+  private final TestStates tests;
+  private final TrialSource source;
+  private final Optional<SuiteOutput> output;
+  private final Set<String> definitions = new HashSet<>();
+  private EmissionRequest whole;
+
+  /**
+   * Prepares the trials.
+   *
+   * @param output in which form the tests are written, if not as a plain program
+   */
+  CSuiteTrials(
+      EmissionRequest whole, TestStates tests, TrialSource source, Optional<SuiteOutput> output) {
+    this.whole = whole;
+    this.tests = tests;
+    this.source = source;
+    this.output = output;
+    whole.stubs().forEach(name -> definitions.add(SuiteParts.stub(name)));
+    whole.source().variables().forEach(each -> definitions.add(SuiteParts.variable(each.irName())));
+  }
+
+  /** The request with what the trials have shown of compilers and warnings. */
+  EmissionRequest request() {
+    return whole;
+  }
+
+  /** The files of the tests that have expectations. */
+  SuiteReduction.Result<List<EmittedFile>> ofTests() {
+    return reduced(tests.matching(test -> test.finding().isEmpty()), this::inTheirForm);
+  }
+
+  /** The program that shows the findings. */
+  SuiteReduction.Result<List<EmittedFile>> ofFindings() {
+    return reduced(tests.matching(test -> test.finding().isPresent()), this::plain);
+  }
+
+  private SuiteReduction.Result<List<EmittedFile>> reduced(
+      List<EmissionTest> some,
+      BiFunction<Set<String>, Set<String>, Attempt<List<EmittedFile>>> trial) {
+    Map<String, Set<String>> needs = new LinkedHashMap<>();
+    some.forEach(test -> needs.put(SuiteParts.test(test), SuiteParts.usedBy(test)));
+    DiagnosticException problem;
+    try {
+      SuiteReduction.Result<List<EmittedFile>> result =
+          new SuiteReduction<>(needs, definitions, trial).run();
+      if (result.problem().isEmpty()) {
+        return result;
+      }
+      problem = result.problem().get();
+    } catch (DiagnosticException e) {
+      if (e.diagnostic().category() != Category.UNSUPPORTED) {
+        throw e;
+      }
+      problem = e;
+    }
+    Map<String, String> leftOut = new HashMap<>();
+    for (String test : needs.keySet()) {
+      leftOut.put(test, Delivered.notWritten(problem).reason());
+    }
+    return new SuiteReduction.Result<>(Optional.empty(), leftOut, Optional.of(problem));
+  }
+
+  private Attempt<List<EmittedFile>> inTheirForm(Set<String> chosen, Set<String> omitted) {
+    Attempt<List<EmittedFile>> plain = plain(chosen, omitted);
+    if (output.isEmpty() || plain instanceof Attempt.Failed) {
+      return plain;
+    }
+    List<EmissionTest> withFindings =
+        tests.matching(it -> it.finding().isPresent() || chosen.contains(SuiteParts.test(it)));
+    return output.get().of(whole.of(withFindings, omitted), source.suitedTo(whole.compilers()));
+  }
+
+  /**
+   * Tries tests of one kind as a plain program. Each round undefines a macro, gives up a compiler,
+   * silences a warning or weakens a test, so the rounds end.
+   */
+  private Attempt<List<EmittedFile>> plain(Set<String> chosen, Set<String> omitted) {
+    boolean macrosKnown = false;
+    while (!tests.among(chosen).isEmpty()) {
+      EmissionRequest request = whole.of(tests.among(chosen), omitted);
+      EmittedFile file;
+      try {
+        file = emit(request);
+      } catch (RuntimeException e) {
+        return unwritable(request, e);
+      }
+      TrialSource tried = source.suitedTo(whole.compilers());
+      if (!macrosKnown) {
+        macrosKnown = true;
+        SortedSet<String> macros = new TreeSet<>(whole.workarounds().macros());
+        if (macros.addAll(tried.hiddenNames(file, whole.source(), List.of()))) {
+          whole = whole.undefining(macros);
+          continue;
+        }
+      }
+      SuiteTrial.Result result =
+          new SuiteTrial(tried).of(file, file.kind() == EmittedFile.Kind.TESTS, whole.quiet());
+      if (result.refusal().isPresent()) {
+        // Many of the warnings were about what gcc does not know.
+        whole = whole.compiledBy(others(result.refusal().get()), QuietWarnings.NONE);
+        macrosKnown = false;
+      } else if (!result.warnings().equals(QuietWarnings.NONE)) {
+        whole = whole.compiledBy(whole.compilers(), whole.quiet().with(result.warnings()));
+      } else if (result.problem().isPresent()) {
+        return Attempt.refused(file, result.problem().get());
+      } else if (result.failedTests().isEmpty()) {
+        return new Attempt.Passed<>(List.of(file));
+      } else {
+        Set<String> unwritten =
+            file.leftOut().stream().map(EmittedFile.LeftOut::id).collect(Collectors.toSet());
+        List<EmissionTest> numbered = new ArrayList<>(request.tests());
+        numbered.removeIf(test -> unwritten.contains(test.id()));
+        result.failedTests().forEach((number, why) -> tests.weaken(numbered.get(number - 1), why));
+      }
+    }
+    return new Attempt.Passed<>(List.of());
+  }
+
+  private EmittedFile emit(EmissionRequest request) {
+    boolean shared = request.ofModule() && output.isEmpty();
+    return new StyledEmitter(shared ? SharedRuntimeStyle.orPlain(request) : new PlainStyle())
+        .emit(request)
+        .getFirst();
+  }
+
+  /** Writes each test alone, with only the definitions that it needs, to find those that fail. */
+  private Attempt<List<EmittedFile>> unwritable(EmissionRequest request, RuntimeException failure) {
+    Map<String, String> culprits = new HashMap<>();
+    for (EmissionTest test : request.tests()) {
+      Set<String> unused = new HashSet<>(definitions);
+      unused.removeAll(SuiteParts.usedBy(test));
+      try {
+        emit(request.of(List.of(test), unused));
+      } catch (RuntimeException e) {
+        culprits.put(SuiteParts.test(test), Attempt.unwritable(e));
+      }
+    }
+    String reason = Attempt.unwritable(failure);
+    return new Attempt.Failed<>(
+        reason,
+        culprits,
+        failure instanceof DiagnosticException known
+            ? known
+            : new DiagnosticException(
+                Diagnostic.of(Category.INTERNAL, "internal-error", reason, ""), failure));
+  }
+
+  /** What is left when a compiler does not take the source: another one, or another library. */
+  private SuiteCompilers others(SuiteTrial.Refusal refusal) {
+    if (refusal.withoutAtomicLibrary()) {
+      return whole.compilers().withAtomicLibrary();
+    }
+    if (refusal.byGcc()) {
+      return whole.compilers().clangAlone(refusal.why());
+    }
+    throw new DiagnosticException(
+        Diagnostic.of(
+            Category.UNSUPPORTED,
+            "source-not-compilable",
+            "Farkas cannot build a test program for this file with gcc or clang: " + refusal.why(),
+            "the tests are stored as data; run them with 'farkas replay'"
+                + (ASSEMBLER_ERROR.matcher(refusal.why()).find()
+                    ? ". If the file has assembly for a microcontroller, name it: --"
+                        + " -mcpu=cortex-m4"
+                    : "")));
+  }
+}

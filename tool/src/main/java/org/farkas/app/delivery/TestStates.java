@@ -1,0 +1,100 @@
+package org.farkas.app.delivery;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.farkas.criteria.SuitePlan;
+import org.farkas.emit.request.EmissionTest;
+import org.farkas.emit.request.SuiteParts;
+import org.farkas.report.Remark;
+import org.farkas.testcase.InputVector;
+import org.farkas.testcase.ObservedCall;
+import org.jspecify.annotations.NullMarked;
+
+/** The tests of a suite during its trials, which weaken some and leave others out. */
+@NullMarked
+final class TestStates {
+  /** Both by the names of {@link SuiteParts}. */
+  private final Map<String, EmissionTest> tests = new LinkedHashMap<>();
+
+  private final Map<String, Remark> remarks = new HashMap<>();
+
+  TestStates(List<EmissionTest> all) {
+    all.forEach(test -> tests.put(SuiteParts.test(test), test));
+  }
+
+  /** The test with the arguments that its stubs get; without them if the observer fails. */
+  static EmissionTest observed(
+      EmissionTest test, Function<InputVector, List<ObservedCall>> observer) {
+    if (test.run().stubCalls().values().stream().allMatch(count -> count == 0)) {
+      return test;
+    }
+    try {
+      return test.observing(observer.apply(test.inputs()));
+    } catch (RuntimeException _) {
+      return test;
+    }
+  }
+
+  /** The tests of these names that are not left out, in their order. */
+  List<EmissionTest> among(Set<String> names) {
+    return matching(test -> names.contains(SuiteParts.test(test)));
+  }
+
+  /** The tests that are not left out, in their order. */
+  List<EmissionTest> matching(Predicate<EmissionTest> wanted) {
+    return tests.values().stream().filter(wanted).toList();
+  }
+
+  /** A test that fails loses the checks of its stubs' arguments, then all checks, then its place. */
+  void weaken(EmissionTest test, String reason) {
+    String name = SuiteParts.test(test);
+    if (!test.calls().isEmpty()) {
+      tests.put(name, test.observing(List.of()));
+    } else if (remarks.putIfAbsent(name, new Remark.NotCompared(reason)) == null) {
+      tests.put(name, withoutComparison(test));
+    } else {
+      leaveOut(name, reason);
+    }
+  }
+
+  /** Leaves a test out, unless it is left out already. It stays among the stored inputs. */
+  void leaveOut(String name, String reason) {
+    if (tests.remove(name) != null) {
+      remarks.put(name, new Remark.LeftOut(reason));
+    }
+  }
+
+  /** What is to be said of the planned tests, by their names in the plan. */
+  Map<String, Remark> remarks(SuitePlan plan) {
+    Map<String, Remark> named = new HashMap<>();
+    Stream.concat(plan.tests().stream().map(SuitePlan.PlannedTest::name), plan.findings().stream())
+        .forEach(
+            name ->
+                Optional.ofNullable(remarks.get(SuiteParts.test(EmissionTests.id(name))))
+                    .ifPresent(remark -> named.put(name, remark)));
+    return named;
+  }
+
+  private static EmissionTest withoutComparison(EmissionTest test) {
+    List<String> comments = new ArrayList<>(test.comments());
+    comments.add("results differ between compilers or runs, and are not compared");
+    return new EmissionTest(
+        test.id(),
+        test.title(),
+        test.inputs(),
+        test.run(),
+        Masks.everything(test.inputs(), test.run()),
+        comments,
+        Optional.empty(),
+        test.finding(),
+        List.of());
+  }
+}

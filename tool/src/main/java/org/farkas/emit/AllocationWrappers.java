@@ -1,0 +1,46 @@
+package org.farkas.emit;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.farkas.emit.request.EmissionRequest;
+import org.farkas.emit.stubs.ReplacedFunctions;
+import org.farkas.emit.syntax.CodeText;
+import org.farkas.emit.syntax.Helper;
+import org.farkas.emit.syntax.OwnNames;
+import org.jspecify.annotations.NullMarked;
+
+/** The functions that a suite calls in place of {@code malloc} and its relatives. */
+@NullMarked
+final class AllocationWrappers {
+  private AllocationWrappers() {}
+
+  static String of(EmissionRequest request) {
+    CodeText out = new CodeText().raw(Helper.read("allocations.c"));
+    ReplacedFunctions replaced = ReplacedFunctions.of(request);
+    replaced
+        .allocators()
+        .forEach(name -> out.blank().raw(Helper.read("allocation/" + name + ".c")));
+    String text = out.blank().toString();
+    for (String name : replaced.allocators()) {
+      if (request.source().function(name).filter(each -> !each.fromSystemHeader()).isPresent()) {
+        text = labelled(text, name);
+      }
+    }
+    return text;
+  }
+
+  /**
+   * The source's own prototype declares the wrapper, perhaps with other types. So the definition
+   * has another name, and only the linker joins the two.
+   */
+  private static String labelled(String text, String name) {
+    String symbol = OwnNames.mark("farkas_" + name);
+    String own = OwnNames.mark("farkas_wrapped_" + name);
+    return Pattern.compile("(?m)^\\w.*" + own + "\\(.*\\)$")
+        .matcher(text.replace(symbol + "(", own + "("))
+        .replaceFirst(
+            head ->
+                Matcher.quoteReplacement(
+                    "%1$s __asm__(\"%2$s\");\n%1$s".formatted(head.group(), symbol)));
+  }
+}

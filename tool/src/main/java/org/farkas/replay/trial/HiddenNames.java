@@ -1,0 +1,103 @@
+package org.farkas.replay.trial;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.farkas.emit.request.EmittedFile;
+import org.farkas.emit.syntax.WordsOfText;
+import org.farkas.replay.build.NativeBuild;
+import org.farkas.replay.build.ToolProcess;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Finds the names that a suite takes from the source, and that are macros where its tests stand.
+ * The source may define such a macro after the declaration, or any header that follows may.
+ */
+@NullMarked
+final class HiddenNames {
+  private static final Pattern DIRECTIVE = Pattern.compile("#(define|undef) ([\\w$]+)(.*)");
+  private static final Pattern LINE_MARKER = Pattern.compile("# \\d+ \"(.*)\".*");
+
+  /** Suites need these macros themselves. */
+  private static final Pattern NEEDED =
+      Pattern.compile("bool|errno|(INT|LL?ONG)_(MIN|MAX)|__\\w+__|__builtin_\\w+");
+
+  private HiddenNames() {}
+
+  /**
+   * Preprocesses a suite. A macro hides a name if that name is left in an included file.
+   *
+   * @param compiler with its flags and its language
+   * @param called whether a macro with parameters of this name must go, too
+   */
+  static SortedSet<String> in(
+      EmittedFile suite,
+      List<String> compiler,
+      Predicate<String> called,
+      Path folder,
+      Path scratch) {
+    Map<String, String> macros = new HashMap<>();
+    StringBuilder included = new StringBuilder();
+    boolean own = true;
+    for (String line : preprocessed(suite, compiler, folder, scratch).lines().toList()) {
+      if (!line.startsWith("#")) {
+        included.append(own ? "" : line).append('\n');
+        continue;
+      }
+      Matcher marker = LINE_MARKER.matcher(line);
+      Matcher directive = DIRECTIVE.matcher(line);
+      if (marker.matches()) {
+        own = marker.group(1).equals("<stdin>");
+      } else if (directive.matches() && directive.group(1).equals("define")) {
+        macros.put(directive.group(2), directive.group(3));
+      } else if (directive.matches()) {
+        macros.remove(directive.group(2));
+      }
+    }
+    Set<String> spelled = new HashSet<>();
+    suite.parts().values().forEach(text -> spelled.addAll(WordsOfText.of(text)));
+    macros
+        .entrySet()
+        .removeIf(
+            macro ->
+                !spelled.contains(macro.getKey())
+                    || NEEDED.matcher(macro.getKey()).matches()
+                    || macro.getValue().strip().equals(macro.getKey())
+                    || macro.getValue().contains("farkas_")
+                    || (macro.getValue().startsWith("(") && !called.test(macro.getKey())));
+    SortedSet<String> hidden = new TreeSet<>(macros.keySet());
+    if (!hidden.isEmpty()) {
+      hidden.retainAll(WordsOfText.of(included.toString()));
+    }
+    return hidden;
+  }
+
+  /** Whatever the preprocessor refuses, the trial reports. */
+  private static String preprocessed(
+      EmittedFile suite, List<String> compiler, Path folder, Path scratch) {
+    try {
+      Files.createDirectories(folder);
+      Path input = Files.writeString(Files.createTempFile(scratch, "suite", ""), suite.content());
+      Path output = Files.createTempFile(scratch, "preprocessed", "");
+      List<String> command = new ArrayList<>(compiler);
+      command.addAll(List.of("-w", "-E", "-dD", "-"));
+      ToolProcess run = ToolProcess.run(command, folder, input, output, NativeBuild.TIMEOUT_MILLIS);
+      Files.delete(input);
+      Files.delete(output);
+      return run.succeeded() ? run.output() : "";
+    } catch (IOException e) {
+      throw NativeBuild.scratchFailure(scratch, e);
+    }
+  }
+}

@@ -1,0 +1,20 @@
+package org.farkas.testcase;
+
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/** The runs that a C++ suite cannot repeat, although nothing in them is wrong. */
+@NullMarked
+public final class CppObstacles {
+  private CppObstacles() {}
+
+  /** Why no C++ test can be written for a run, if that is so. */
+  public static Optional<String> of(InputVector inputs, NativeRun run) {
+    if (run.returned().isEmpty()) {
+      return Optional.of("the function does not return");
+    }
+    return inputs.failingAllocations().isEmpty()
+        ? Optional.empty()
+        : Optional.of("it needs an allocation to fail");
+  }
+}
