@@ -93,6 +93,14 @@ public record CallCounts(
         general, own, preconditions, further, volatileReads, postcondition, units, others);
   }
 
+  /** The same where tests call one function only once. */
+  public CallCounts callingOnce(String function) {
+    Map<String, Integer> all = new HashMap<>(own);
+    all.put(function, 1);
+    return new CallCounts(
+        general, all, preconditions, further, volatileReads, postcondition, units, preparations);
+  }
+
   /** The same where functions without a number of calls are repeated if they need it. */
   public CallCounts automatic() {
     Map<String, Integer> all = new HashMap<>(own);

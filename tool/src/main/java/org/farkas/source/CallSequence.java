@@ -27,6 +27,9 @@ public record CallSequence(String function, int calls, boolean repeated) {
       #pragma clang diagnostic ignored "-Wpedantic"
       """;
 
+  /** A line marker before each entry lets the compiler's errors name the function that it calls. */
+  private static final String OWNER = "farkas-calls/";
+
   /** What names in the added text begin with; no program has such. */
   private static final String OWN = "__farkas_";
 
@@ -308,6 +311,16 @@ public record CallSequence(String function, int calls, boolean repeated) {
     return start < 0 ? text : text.substring(0, start);
   }
 
+  /** A text without the line markers of its entries. */
+  public static String unmarked(String text) {
+    return text.replaceAll("\n# 1 \"" + OWNER + ".*\"\n", "");
+  }
+
+  /** The function whose entry a compiler's message is about, if it is about one. */
+  public static Optional<String> ownerOfEntryIn(String message) {
+    return Pattern.compile(OWNER + "([^:]+):\\d").matcher(message).results().map(found -> found.group(1)).findFirst();
+  }
+
   static boolean nameable(CType type) {
     return !(type instanceof CType.Opaque) && AbiTypes.spell(type).isPresent();
   }
@@ -385,7 +398,8 @@ public record CallSequence(String function, int calls, boolean repeated) {
 
     void add(Optional<String> definition, FunctionInfo info) {
       if (definition.isPresent()) {
-        text.append(functions.isEmpty() ? HEAD : "").append(definition.get());
+        text.append(functions.isEmpty() ? HEAD : "");
+        text.append("\n# 1 \"%s%s\"\n".formatted(OWNER, unitOf(info.name()))).append(definition.get());
         functions.add(info);
       }
     }

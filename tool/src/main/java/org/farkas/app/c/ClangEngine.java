@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.ScratchFolder;
 import org.farkas.app.SourceRequest;
@@ -18,7 +19,6 @@ import org.farkas.app.UnitEngine;
 import org.farkas.app.delivery.CppDelivery;
 import org.farkas.app.delivery.SuiteOrder;
 import org.farkas.app.delivery.TestDelivery;
-import org.farkas.app.search.PreparedEntries;
 import org.farkas.app.search.PreparedUnits;
 import org.farkas.app.search.RunUnits;
 import org.farkas.app.search.ScopeCallees;
@@ -63,8 +63,6 @@ import org.farkas.source.CallCounts;
 import org.farkas.source.CallSequence;
 import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
-import org.farkas.source.Preparations;
-import org.farkas.source.PreparedEntry;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VolatileReads;
 import org.farkas.strategy.refine.InvariantHints;
@@ -78,6 +76,7 @@ public final class ClangEngine implements UnitEngine {
   private final SourceRequest request;
   private final SolverFactory solvers;
   private final ScratchFolder scratch;
+  private final LoadedProgram loaded;
   private final Program program;
   private final String sourceHash;
   private final CallGraph calls;
@@ -93,7 +92,8 @@ public final class ClangEngine implements UnitEngine {
     this.request = request;
     this.solvers = solvers;
     this.scratch = scratch;
-    this.program = load(request, scratch.path());
+    this.loaded = LoadedProgram.of(request.calls(), each -> load(request, each, scratch.path()));
+    this.program = loaded.program();
     this.sourceHash = StoredSuite.hashOf(request.file());
     this.calls = CallGraph.of(program.module());
     this.units = new RunUnits(program, calls);
@@ -101,15 +101,6 @@ public final class ClangEngine implements UnitEngine {
     this.suites =
         new ClangSuites(
             request, program, calls, replaySource, this::unit, this::built, scratch.path());
-  }
-
-  /** Prepared entries are chosen from the linked program, so one that needs any is built twice. */
-  private static Program load(SourceRequest request, Path scratch) {
-    Program program = load(request, request.calls(), scratch);
-    List<PreparedEntry> entries = PreparedEntries.choose(program, request.calls());
-    return entries.isEmpty()
-        ? program
-        : load(request, request.calls().with(Preparations.of(entries)), scratch);
   }
 
   private static Program load(SourceRequest request, CallCounts calls, Path scratch) {
@@ -166,7 +157,11 @@ public final class ClangEngine implements UnitEngine {
 
   @Override
   public List<String> notes() {
-    return program.notes();
+    Stream<String> refused =
+        loaded.refused().keySet().stream()
+            .sorted()
+            .map(name -> "no test calls '%s' more than once or after other calls, because Farkas generated code for that which does not compile".formatted(name));
+    return Stream.concat(program.notes().stream(), refused).toList();
   }
 
   @Override
@@ -242,7 +237,7 @@ public final class ClangEngine implements UnitEngine {
 
   @Override
   public String textHash() {
-    StringBuilder hash = new StringBuilder(StoredSuite.hashOf(program.instrumentedFile()));
+    StringBuilder hash = new StringBuilder(ContentHash.ofBytes(CallSequence.unmarked(text(program.instrumentedFile())).getBytes(StandardCharsets.ISO_8859_1)));
     program.companions().forEach(each -> hash.append(StoredSuite.hashOf(each.instrumentedFile())));
     return hash.append(program.clangFlags()).toString();
   }
@@ -257,9 +252,12 @@ public final class ClangEngine implements UnitEngine {
 
   /** A preprocessed text without the lines that say where lines come from. */
   private static String withoutOrigin(Path file) {
+    return CallSequence.removed(text(file)).lines().filter(line -> !line.startsWith("# ")).collect(Collectors.joining("\n"));
+  }
+
+  private static String text(Path file) {
     try {
-      String text = CallSequence.removed(Files.readString(file, StandardCharsets.ISO_8859_1));
-      return text.lines().filter(line -> !line.startsWith("# ")).collect(Collectors.joining("\n"));
+      return Files.readString(file, StandardCharsets.ISO_8859_1);
     } catch (IOException e) {
       throw DiagnosticException.user("file-unreadable", "can't read " + file, "");
     }
@@ -317,6 +315,7 @@ public final class ClangEngine implements UnitEngine {
   @Override
   public Outcome search(Task task) {
     FunctionInfo function = source().function(task.function()).orElseThrow();
+    loaded.requireEntries(task.function(), request.calls());
     String obstacle = built().unsupported().get(task.function());
     if (obstacle != null) {
       throw new DiagnosticException(

@@ -134,14 +134,17 @@ public record SuiteTrial(TrialSource source) {
           return Result.refused(new Refusal(false, "", true));
         }
       }
-      if (!built.succeeded()) {
+      TrialFailure failure = TrialFailure.ofBuild(compiler, built.output());
+      // A poisoned name in a test or a stub costs only the tests that need it.
+      boolean avoidable = TrialSource.usesPoisonedName(built.output()) && !file.partsAt(failure.lines()).isEmpty();
+      if (!built.succeeded() && !avoidable) {
         Optional<String> why = source.refusal(compiler, built.output(), log);
         if (why.isPresent()) {
           return Result.refused(new Refusal(!source.isOurs(compiler), why.get(), false));
         }
       }
       if (!silent || !built.succeeded() || !built.output().isBlank()) {
-        return new Result(new TreeMap<>(), Optional.of(TrialFailure.ofBuild(compiler, built.output())));
+        return new Result(new TreeMap<>(), Optional.of(failure));
       }
       return run ? run(compiler, program, log) : new Result(new TreeMap<>(), Optional.empty());
     } catch (IOException e) {

@@ -192,6 +192,10 @@ public record TrialSource(
                 .formatted(String.join(", ", inline)));
   }
 
+  static boolean usesPoisonedName(String said) {
+    return POISONED.matcher(said).find();
+  }
+
   /** Whether a linker misses functions of libatomic. */
   static boolean missesAtomic(String said) {
     return NativeBuild.undefined(said).stream().anyMatch(AtomicLibrary::contains);

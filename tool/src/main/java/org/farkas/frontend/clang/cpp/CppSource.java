@@ -159,12 +159,18 @@ public final class CppSource {
             || !CppNames.isPublic(cursor)
             || qualified.equals("main");
     EntryPlan plan = new EntryPlan(file, cursor);
-    Optional<CppEntry> entry = helper ? Optional.empty() : plan.plan(exceptions);
+    Optional<CppEntry> entry = Optional.empty();
     String obstacle =
-        helper
-            ? "templates, private and protected methods, friends that are defined in a class, and"
-                + " main are not units; test a caller"
-            : plan.obstacle();
+        "templates, private and protected methods, friends that are defined in a class, and"
+            + " main are not units; test a caller";
+    if (!helper) {
+      try {
+        entry = plan.plan(exceptions);
+        obstacle = plan.obstacle();
+      } catch (RuntimeException | StackOverflowError e) {
+        obstacle = "Farkas failed to plan its calls (a fault of Farkas, not of the source): " + e;
+      }
+    }
     return new FunctionInfo(
         name,
         name,
@@ -352,7 +358,7 @@ public final class CppSource {
         boolean whole = call.isEmpty();
         CppFunction rest =
             whole
-                ? cpp.refused(error)
+                ? cpp.refused("the call that Farkas generates does not compile: " + error)
                 : cpp.with(cpp.entry().get().without(Integer.parseInt(call)));
         functions.set(
             i,

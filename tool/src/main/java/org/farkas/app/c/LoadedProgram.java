@@ -1,0 +1,61 @@
+package org.farkas.app.c;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.farkas.app.search.PreparedEntries;
+import org.farkas.base.Category;
+import org.farkas.base.DiagnosticException;
+import org.farkas.frontend.clang.Program;
+import org.farkas.source.CallCounts;
+import org.farkas.source.CallSequence;
+import org.farkas.source.Preparations;
+import org.farkas.source.PreparedEntry;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * A program with those of its generated entries that compile.
+ *
+ * @param refused the functions whose entries do not compile, each with the error
+ */
+@NullMarked
+record LoadedProgram(Program program, Map<String, DiagnosticException> refused) {
+
+  /** Prepared entries are chosen from the linked program, so one that needs any is built twice. */
+  static LoadedProgram of(CallCounts asked, Function<CallCounts, Program> frontEnd) {
+    Map<String, DiagnosticException> refused = new HashMap<>();
+    CallCounts calls = asked;
+    while (true) {
+      try {
+        Program program = frontEnd.apply(calls);
+        List<PreparedEntry> entries =
+            PreparedEntries.choose(program, calls).stream()
+                .filter(entry -> !refused.containsKey(entry.unit()))
+                .toList();
+        return new LoadedProgram(
+            entries.isEmpty() ? program : frontEnd.apply(calls.with(Preparations.of(entries))),
+            refused);
+      } catch (DiagnosticException e) {
+        Optional<String> function =
+            CallSequence.ownerOfEntryIn(e.diagnostic().message())
+                .filter(_ -> e.diagnostic().category() == Category.INTERNAL);
+        if (function.isEmpty() || refused.putIfAbsent(function.get(), e) != null) {
+          throw e;
+        }
+        calls = calls.callingOnce(function.get());
+      }
+    }
+  }
+
+  /** Fails if the user asked for calls of a function that its refused entries would make. */
+  void requireEntries(String function, CallCounts asked) {
+    DiagnosticException error = refused.get(function);
+    if (error != null
+        && (asked.asked(function) > 1
+            || asked.preparations().optionsOf(function).filter(it -> !it.setup().isEmpty()).isPresent())) {
+      throw error;
+    }
+  }
+}

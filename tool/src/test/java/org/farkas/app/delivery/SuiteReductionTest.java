@@ -1,0 +1,97 @@
+package org.farkas.app.delivery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
+import org.farkas.base.DiagnosticException;
+import org.junit.jupiter.api.Test;
+
+/** The reduction of suites, with trials that fail by a rule. */
+class SuiteReductionTest {
+  private static final String STUB = "the stub for read";
+  private static final DiagnosticException PROBLEM = DiagnosticException.internal("code", "lost");
+
+  private int attempts;
+
+  /** Of the tests {@code t0}, {@code t1} and so on, every tenth needs the stub. */
+  private SuiteReduction.Result<Set<String>> reduce(
+      int count, Map<String, String> culprits, BiPredicate<Set<String>, Set<String>> fails) {
+    Map<String, Set<String>> tests = new LinkedHashMap<>();
+    IntStream.range(0, count).forEach(i -> tests.put("t" + i, i % 10 == 0 ? Set.of(STUB) : Set.of()));
+    return new SuiteReduction<Set<String>>(
+            tests,
+            Set.of(STUB, "unused"),
+            (chosen, omitted) -> {
+              attempts++;
+              return fails.test(chosen, omitted)
+                  ? new Attempt.Failed<>("it does not link", culprits, PROBLEM)
+                  : new Attempt.Passed<>(chosen);
+            })
+        .run();
+  }
+
+  @Test
+  void aSuiteThatPassesIsBuiltOnceWithAllItsDefinitions() {
+    assertThat(reduce(50, Map.of(), (_, omitted) -> !omitted.isEmpty()).suite().orElseThrow()).hasSize(50);
+    assertThat(attempts).isOne();
+  }
+
+  @Test
+  void aStubThatTheCompilerNamesCostsItsUsersAndNotTheTestsOfLaterErrors() {
+    SuiteReduction.Result<Set<String>> result =
+        reduce(30, Map.of(STUB, "bad type", "t1", "follows"), (_, omitted) -> !omitted.contains(STUB));
+
+    assertThat(result.leftOut()).containsOnlyKeys("t0", "t10", "t20");
+    assertThat(result.leftOut().get("t10")).contains(STUB, "bad type");
+    assertThat(result.suite().orElseThrow()).hasSize(27);
+    assertThat(attempts).isEqualTo(2);
+  }
+
+  @Test
+  void aBadDefinitionThatNoTestNeedsCostsNoTest() {
+    assertThat(reduce(30, Map.of(), (_, omitted) -> !omitted.contains("unused")).suite().orElseThrow()).hasSize(30);
+  }
+
+  @Test
+  void bisectionFindsOneBadTestAmongAThousand() {
+    SuiteReduction.Result<Set<String>> result =
+        reduce(1000, Map.of(), (chosen, _) -> chosen.contains("t613"));
+
+    assertThat(result.leftOut()).isEqualTo(Map.of("t613", "it does not link"));
+    assertThat(result.suite().orElseThrow()).hasSize(999);
+  }
+
+  @Test
+  void ofTwoTestsThatFailOnlyTogetherOneStays() {
+    SuiteReduction.Result<Set<String>> result =
+        reduce(8, Map.of(), (chosen, _) -> chosen.containsAll(Set.of("t1", "t6")));
+
+    assertThat(result.leftOut()).containsOnlyKeys("t6");
+  }
+
+  @Test
+  void atTheLimitEachTestHasPassedOrHasAReason() {
+    SuiteReduction.Result<Set<String>> result =
+        reduce(400, Map.of(), (chosen, _) -> chosen.stream().anyMatch(it -> it.matches("t[23].7")));
+
+    assertThat(attempts).isEqualTo(SuiteReduction.MAX_ATTEMPTS);
+    Set<String> suite = result.suite().orElseThrow();
+    assertThat(suite).hasSizeGreaterThanOrEqualTo(200).doesNotContainAnyElementsOf(result.leftOut().keySet());
+    assertThat(suite.size() + result.leftOut().size()).isEqualTo(400);
+    assertThat(result.leftOut().get("t397")).contains("fail together", "it does not link");
+  }
+
+  @Test
+  void aFaultThatAllTestsShareEndsEarlyAsAProblem() {
+    SuiteReduction.Result<Set<String>> result = reduce(400, Map.of(), (_, _) -> true);
+
+    assertThat(attempts).isEqualTo(SuiteReduction.MAX_FRUITLESS_ATTEMPTS);
+    assertThat(result.suite()).isEmpty();
+    assertThat(result.problem()).contains(PROBLEM);
+    assertThat(result.leftOut()).hasSize(400);
+  }
+}
