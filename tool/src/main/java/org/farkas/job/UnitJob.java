@@ -112,8 +112,9 @@ final class UnitJob {
 
   /** A suite that was planned and tried. */
   private record Attempt(UnitOutcome outcome, SuitePlan plan, Delivered delivered, Report report) {
-    /** The tests that were left out, except those that never end: their like would not either. */
-    Set<Integer> replaceable() {
+    /** The tests that were left out, except those that never end or that no suite can hold: the search has looked for better ones already. */
+    Set<Integer> replaceable(DecisionModel model) {
+      Set<Integer> unwritable = outcome.found().unwritable(model);
       Set<String> names =
           report.tests().stream()
               .filter(test -> test.clean() && test.outcome() != RunEnd.Kind.TIMEOUT)
@@ -121,7 +122,7 @@ final class UnitJob {
               .map(Report.TestEntry::id)
               .collect(Collectors.toSet());
       return plan.tests().stream()
-          .filter(test -> names.contains(test.name()))
+          .filter(test -> names.contains(test.name()) && !unwritable.contains(test.test()))
           .map(SuitePlan.PlannedTest::test)
           .collect(Collectors.toSet());
     }
@@ -150,7 +151,7 @@ final class UnitJob {
           last.delivered().problem().isEmpty()
               && last.report().totals().notInSuite() > 0
               && !unit.whole().cancelled()
-              && leftOut.addAll(last.replaceable());
+              && leftOut.addAll(last.replaceable(subject.model()));
       Optional<UnitOutcome> next =
           worthTrying ? last.outcome().replacing(leftOut) : Optional.empty();
       if (next.isEmpty()) {

@@ -29,6 +29,11 @@ public interface DecisionModel {
   /** All switches, indexed by {@link SwitchInfo#id}. */
   List<SwitchInfo> switches();
 
+  /** Whether its suites can hold tests whose call does not return, or whose allocations fail. */
+  default boolean testsAbnormalRuns() {
+    return true;
+  }
+
   /** The control-flow graphs. Without them, every branch counts as unconstrained. */
   default EdgeModel edges() {
     return EdgeModel.NONE;

@@ -1,5 +1,6 @@
 package org.farkas.report;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -14,6 +15,7 @@ import org.farkas.base.SourceSpan;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.SuitePlan;
 import org.farkas.model.Decision;
+import org.farkas.model.DecisionModel;
 import org.farkas.model.RunEnd;
 import org.jspecify.annotations.NullMarked;
 
@@ -63,8 +65,14 @@ public record SearchResult(
    * @param fault what fails after the credited part of the run; empty for a clean test
    * @param cost how much a reader must take in; of equivalent tests the cheapest is chosen
    * @param stored whether it comes from an earlier suite, and so stays in the new one
+   * @param abnormal whether its call does not return, or an allocation fails in it
    */
-  public record Test(int number, Run run, Optional<String> fault, long cost, boolean stored) {}
+  public record Test(int number, Run run, Optional<String> fault, long cost, boolean stored, boolean abnormal) {
+    /** A test that returns. */
+    public Test(int number, Run run, Optional<String> fault, long cost, boolean stored) {
+      this(number, run, fault, cost, stored, false);
+    }
+  }
 
   /** A fault that valid inputs reach, with the run that shows it. */
   public record Fault(String kind, SourceSpan where, String message, Run run) {}
@@ -77,11 +85,18 @@ public record SearchResult(
    */
   public SuitePlan plan(
       Ledger ledger, List<Decision> decisions, Set<Integer> leftOut, Optional<Budget> exact) {
-    SuitePlan plan = choose(ledger, decisions, leftOut, exact);
+    Set<Integer> lastResort = new HashSet<>(leftOut);
+    lastResort.addAll(unwritable(ledger.source()));
+    SuitePlan plan = choose(ledger, decisions, lastResort, exact);
     return plan.withTests(
         plan.tests().stream()
-            .map(each -> leftOut.contains(each.test()) ? leftOut(each) : each)
+            .map(each -> lastResort.contains(each.test()) ? leftOut(each) : each)
             .toList());
+  }
+
+  /** The clean tests of which it is known without a trial that no suite can hold them. */
+  public Set<Integer> unwritable(DecisionModel model) {
+    return numbers(test -> test.abnormal() && test.fault().isEmpty() && !model.testsAbnormalRuns());
   }
 
   private static SuitePlan.PlannedTest leftOut(SuitePlan.PlannedTest test) {

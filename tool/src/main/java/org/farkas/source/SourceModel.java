@@ -106,6 +106,11 @@ public record SourceModel(
     return !functions.isEmpty() && functions.getFirst().cpp().isPresent();
   }
 
+  @Override
+  public boolean testsAbnormalRuns() {
+    return !isCpp();
+  }
+
   /** The language, as results name it. */
   public String language() {
     return isCpp() ? "c++" : "c";

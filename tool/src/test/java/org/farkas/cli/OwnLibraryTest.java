@@ -83,6 +83,6 @@ class OwnLibraryTest extends CommandLineFixture {
     assertThat(suite("f"))
         .contains("extern void (exit)(int status) __asm__(\"exit\");")
         .contains("extern int (dup)(int file) __asm__(\"dup\");")
-        .contains("extern int (fork)(void);");
+        .contains("extern int (fork)(void) __asm__(\"fork\");");
   }
 }

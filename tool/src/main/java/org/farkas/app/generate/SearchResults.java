@@ -12,6 +12,7 @@ import org.farkas.search.Candidate;
 import org.farkas.search.Effort;
 import org.farkas.search.Finding;
 import org.farkas.search.StrategyResult;
+import org.farkas.testcase.CppObstacles;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.Repetitions;
@@ -59,7 +60,8 @@ public final class SearchResults {
         run(test.inputs(), test.run()),
         test.fault(),
         SuiteCost.of(test.inputs()),
-        stored.contains(test.number()));
+        stored.contains(test.number()),
+        CppObstacles.of(test.inputs(), test.run()).isPresent());
   }
 
   private static SearchResult.Fault fault(Finding finding) {

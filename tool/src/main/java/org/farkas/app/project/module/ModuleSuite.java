@@ -25,12 +25,14 @@ import org.farkas.emit.frameworks.TestFramework;
 import org.farkas.job.Delivered;
 import org.farkas.job.Version;
 import org.farkas.job.output.OutputFile;
+import org.farkas.model.RunEnd;
 import org.farkas.report.Remark;
 import org.farkas.report.Report;
 import org.farkas.report.ReportBuilder;
 import org.farkas.report.SearchResult;
 import org.farkas.search.Candidate;
 import org.farkas.search.StrategyResult;
+import org.farkas.testcase.CppObstacles;
 import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
 
@@ -59,7 +61,7 @@ record ModuleSuite(
     Ledger ledger = verdicts.ledger(tests);
     Set<Integer> lastResort =
         tests.stream()
-            .filter(test -> leftOut.contains(test.inputs()))
+            .filter(test -> leftOut.contains(test.inputs()) || test.run().end().kind() == RunEnd.Kind.TIMEOUT)
             .map(Candidate::number)
             .collect(Collectors.toSet());
     GenerateOptions options = module.options.general();
@@ -162,7 +164,8 @@ record ModuleSuite(
 
   private static boolean isWritable(OpenModule module, Candidate test) {
     return test.clean()
-        && !SuiteSelection.cannotBeWritten(module, test)
+        && test.run().end().kind() != RunEnd.Kind.TIMEOUT
+ && (!module.engine.source().isCpp() || CppObstacles.of(test.inputs(), test.run()).isEmpty())
         && !ReadSearch.needsValues(test.inputs());
   }
 

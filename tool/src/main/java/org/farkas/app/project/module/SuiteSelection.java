@@ -15,7 +15,6 @@ import org.farkas.criteria.Target;
 import org.farkas.criteria.TestNames;
 import org.farkas.job.Work;
 import org.farkas.model.Decision;
-import org.farkas.model.RunEnd;
 import org.farkas.report.ReportBuilder;
 import org.farkas.search.Candidate;
 import org.farkas.search.Effort;
@@ -23,7 +22,6 @@ import org.farkas.search.Finding;
 import org.farkas.search.StrategyResult;
 import org.farkas.search.confirm.BoundaryMutants;
 import org.farkas.source.CallSequence;
-import org.farkas.testcase.CppObstacles;
 import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
 
@@ -58,16 +56,8 @@ final class SuiteSelection {
             Optional.empty(),
             false,
             new Effort(0, 0, 0, 0, 0));
-    Set<Integer> lastResort = new HashSet<>(leftOut);
-    tests.stream().filter(test -> cannotBeWritten(module, test)).forEach(test -> lastResort.add(test.number()));
     return SearchResults.of(result, Set.of(), Optional.empty())
-        .plan(ledger, decisions(ledger), lastResort, work.coverBudget(whole));
-  }
-
-  /** Whether it is known without a trial that no suite can hold a test. */
-  static boolean cannotBeWritten(OpenModule module, Candidate test) {
-    return test.run().end().kind() == RunEnd.Kind.TIMEOUT
-        || (module.engine.source().isCpp() && CppObstacles.of(test.inputs(), test.run()).isPresent());
+        .plan(ledger, decisions(ledger), leftOut, work.coverBudget(whole));
   }
 
   /** The decisions of the functions that a ledger is about. */
