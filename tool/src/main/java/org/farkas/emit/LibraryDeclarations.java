@@ -17,9 +17,7 @@ import org.farkas.source.FunctionInfo;
  */
 final class LibraryDeclarations {
   private static final Pattern DECLARATION =
-      Pattern.compile(
-          "^extern [^;()]*\\((?<name>\\w+)\\)\\([^;]*\\);$",
-          Pattern.MULTILINE);
+      Pattern.compile("^extern [^;()]*\\((?<name>\\w+)\\)\\([^;]*\\);$", Pattern.MULTILINE);
 
   private LibraryDeclarations() {}
 
@@ -33,11 +31,7 @@ final class LibraryDeclarations {
             found -> {
               String name = found.group("name");
               boolean declared =
-                  request
-                      .source()
-                      .function(name)
-                      .filter(each -> only(each, request))
-                      .isPresent();
+                  request.source().function(name).filter(each -> only(each, request)).isPresent();
               return Matcher.quoteReplacement(
                   declared && renamed.add(name) ? renamed(found.group(), name) : found.group());
             });

@@ -112,7 +112,10 @@ final class UnitJob {
 
   /** A suite that was planned and tried. */
   private record Attempt(UnitOutcome outcome, SuitePlan plan, Delivered delivered, Report report) {
-    /** The tests that were left out, except those that never end or that no suite can hold: the search has looked for better ones already. */
+    /**
+     * The tests that were left out, except those that never end or that no suite can hold: the
+     * search has looked for better ones already.
+     */
     Set<Integer> replaceable(DecisionModel model) {
       Set<Integer> unwritable = outcome.found().unwritable(model);
       Set<String> names =

@@ -67,7 +67,8 @@ public record SearchResult(
    * @param stored whether it comes from an earlier suite, and so stays in the new one
    * @param abnormal whether its call does not return, or an allocation fails in it
    */
-  public record Test(int number, Run run, Optional<String> fault, long cost, boolean stored, boolean abnormal) {
+  public record Test(
+      int number, Run run, Optional<String> fault, long cost, boolean stored, boolean abnormal) {
     /** A test that returns. */
     public Test(int number, Run run, Optional<String> fault, long cost, boolean stored) {
       this(number, run, fault, cost, stored, false);

@@ -318,7 +318,11 @@ public record CallSequence(String function, int calls, boolean repeated) {
 
   /** The function whose entry a compiler's message is about, if it is about one. */
   public static Optional<String> ownerOfEntryIn(String message) {
-    return Pattern.compile(OWNER + "([^:]+):\\d").matcher(message).results().map(found -> found.group(1)).findFirst();
+    return Pattern.compile(OWNER + "([^:]+):\\d")
+        .matcher(message)
+        .results()
+        .map(found -> found.group(1))
+        .findFirst();
   }
 
   static boolean nameable(CType type) {
@@ -399,7 +403,8 @@ public record CallSequence(String function, int calls, boolean repeated) {
     void add(Optional<String> definition, FunctionInfo info) {
       if (definition.isPresent()) {
         text.append(functions.isEmpty() ? HEAD : "");
-        text.append("\n# 1 \"%s%s\"\n".formatted(OWNER, unitOf(info.name()))).append(definition.get());
+        text.append("\n# 1 \"%s%s\"\n".formatted(OWNER, unitOf(info.name())))
+            .append(definition.get());
         functions.add(info);
       }
     }

@@ -44,6 +44,20 @@ class CppDeliveryTest extends CppFixture {
     assertThat(notInSuite(result("apply"))).containsExactly("limit != 100 true");
   }
 
+  @Test
+  @InTier(Tier.ALL)
+  void theSourceMayUseNamesOfSystemHeadersThatItDoesNotInclude() throws IOException {
+    String text =
+        """
+        int y1;
+        struct pipe { int fd; };
+        void pause(bool deep);
+        int f(pipe p) { if (p.fd > y1) { pause(true); return 1; } return 0; }
+        """;
+    assertThat(notCoveredBy("f", text)).isEmpty();
+    assertThat(notInSuite(result("f"))).isEmpty();
+  }
+
   /** Only g++ sees the pragma, so the search is not affected. */
   @Test
   @InTier(Tier.ALL)
@@ -56,7 +70,7 @@ class CppDeliveryTest extends CppFixture {
         #pragma GCC poison transmit
         #endif
         """;
-    assertThat(notCoveredBy("f", text)).isEmpty();
+    assertThat(generate(text, "--function", "f", "--budget", "1s")).as(said()).isZero();
 
     assertThat(notInSuite(result("f"))).containsExactly("x > 3 true");
     assertThat(words()).contains("it needs the stub for transmit", "a fault of Farkas");

@@ -36,7 +36,9 @@ class ReducedSuitesTest extends ProjectFixture {
   @ParameterizedTest
   @ValueSource(strings = {"plain", "cmocka"})
   void aBadStubCostsTheTestsThatCallIt(String framework) throws IOException {
-    assertThat(generate(BAD_STUB, "--function", "f", "--budget", "1s", "--framework", framework)).as(said()).isZero();
+    assertThat(generate(BAD_STUB, "--function", "f", "--budget", "1s", "--framework", framework))
+        .as(said())
+        .isZero();
 
     assertThat(notInSuite(result("f"))).containsExactly("x > 3 true");
     assertThat(words()).contains("it needs the stub for send", "poisoned", "a fault of Farkas");
@@ -60,7 +62,9 @@ class ReducedSuitesTest extends ProjectFixture {
 
     assertThat(run()).as(said()).isZero();
 
-    assertThat(words()).contains("`bad` entered", "lost", "a fault of Farkas").doesNotContain("in good");
+    assertThat(words())
+        .contains("`bad` entered", "lost", "a fault of Farkas")
+        .doesNotContain("in good");
     assertThat(text("farkas-out/tests/test_unit.c")).contains("good(").doesNotContain("bad(");
     assertThat(shell("make -C farkas-out/tests test")).isZero();
   }
@@ -81,7 +85,9 @@ class ReducedSuitesTest extends ProjectFixture {
     assertThat(generate(text, "--function", "f", "--budget", "1s")).as(said()).isZero();
 
     assertThat(suite("f")).contains("x == 5 is false");
-    assertThat(Files.readString(results().resolve("f/tests/findings_f.c"))).contains("unit.c:4").doesNotContain("unit.c:3");
+    assertThat(Files.readString(results().resolve("f/tests/findings_f.c")))
+        .contains("unit.c:4")
+        .doesNotContain("unit.c:3");
     assertThat(words()).contains("it needs the stub for probe");
   }
 
@@ -127,7 +133,8 @@ class ReducedSuitesTest extends ProjectFixture {
         #include <sys/stat.h>
         """;
     assertThat(notCoveredIn(text)).isEmpty();
-    assertThat(suite("f")).contains("#undef EBUSY\n#undef _Spare\n#undef __tight\n#undef st_mtime\n");
+    assertThat(suite("f"))
+        .contains("#undef EBUSY\n#undef _Spare\n#undef __tight\n#undef st_mtime\n");
   }
 
   @Test

@@ -160,7 +160,10 @@ public final class ClangEngine implements UnitEngine {
     Stream<String> refused =
         loaded.refused().keySet().stream()
             .sorted()
-            .map(name -> "no test calls '%s' more than once or after other calls, because Farkas generated code for that which does not compile".formatted(name));
+            .map(
+                name ->
+                    "no test calls '%s' more than once or after other calls, because Farkas generated code for that which does not compile"
+                        .formatted(name));
     return Stream.concat(program.notes().stream(), refused).toList();
   }
 
@@ -237,7 +240,11 @@ public final class ClangEngine implements UnitEngine {
 
   @Override
   public String textHash() {
-    StringBuilder hash = new StringBuilder(ContentHash.ofBytes(CallSequence.unmarked(text(program.instrumentedFile())).getBytes(StandardCharsets.ISO_8859_1)));
+    StringBuilder hash =
+        new StringBuilder(
+            ContentHash.ofBytes(
+                CallSequence.unmarked(text(program.instrumentedFile()))
+                    .getBytes(StandardCharsets.ISO_8859_1)));
     program.companions().forEach(each -> hash.append(StoredSuite.hashOf(each.instrumentedFile())));
     return hash.append(program.clangFlags()).toString();
   }
@@ -252,7 +259,10 @@ public final class ClangEngine implements UnitEngine {
 
   /** A preprocessed text without the lines that say where lines come from. */
   private static String withoutOrigin(Path file) {
-    return CallSequence.removed(text(file)).lines().filter(line -> !line.startsWith("# ")).collect(Collectors.joining("\n"));
+    return CallSequence.removed(text(file))
+        .lines()
+        .filter(line -> !line.startsWith("# "))
+        .collect(Collectors.joining("\n"));
   }
 
   private static String text(Path file) {

@@ -54,7 +54,11 @@ record LoadedProgram(Program program, Map<String, DiagnosticException> refused) 
     DiagnosticException error = refused.get(function);
     if (error != null
         && (asked.asked(function) > 1
-            || asked.preparations().optionsOf(function).filter(it -> !it.setup().isEmpty()).isPresent())) {
+            || asked
+                .preparations()
+                .optionsOf(function)
+                .filter(it -> !it.setup().isEmpty())
+                .isPresent())) {
       throw error;
     }
   }

@@ -51,7 +51,8 @@ public final class CppDelivery {
   private SortedSet<String> hidden = new TreeSet<>();
   private Optional<String> gcc = CppTrial.gcc();
   private Optional<String> gccRefusal = Optional.empty();
-  private boolean gccChecked;
+  private List<String> renamed = List.of();
+  private boolean sourceChecked;
 
   /**
    * A suite, and how it is built.
@@ -124,7 +125,8 @@ public final class CppDelivery {
     Optional<Passing> passing = reduced.suite().flatMap(Function.identity());
     List<OutputFile> files =
         passing.stream()
-            .map(each -> OutputFile.text("tests/" + each.file().name(), each.file().content(), true))
+            .map(
+                each -> OutputFile.text("tests/" + each.file().name(), each.file().content(), true))
             .toList();
     return new Result(
         new Delivered(files, tests.remarks(order.plan()), reduced.problem()),
@@ -150,7 +152,7 @@ public final class CppDelivery {
     return needs;
   }
 
-  /** Each round silences a warning, gives up g++, or weakens a test, so the rounds end. */
+  /** Each round silences a warning, adapts to the source, or weakens a test, so the rounds end. */
   private Attempt<Optional<Passing>> attempt(Set<String> chosen, Set<String> omitted) {
     String clang = trial.clang().toString();
     while (!tests.among(chosen).isEmpty()) {
@@ -168,6 +170,9 @@ public final class CppDelivery {
         }
         result = withGcc(tried, result); // it tells which tests fail
         if (result.passed() && format.isPresent()) {
+          if (adaptsToSource(suite)) {
+            continue;
+          }
           return Attempt.refused(framed, framework.problem().orElseThrow());
         }
       } else if (result.passed()) {
@@ -179,7 +184,7 @@ public final class CppDelivery {
       if (result.problem().isEmpty()) {
         List<EmissionTest> numbered = tests.among(chosen);
         result.failed().forEach((number, why) -> tests.weaken(numbered.get(number - 1), why));
-      } else if (!quiet.addAll(result.warnings()) && !givesUpGcc()) {
+      } else if (!quiet.addAll(result.warnings()) && !adaptsToSource(suite)) {
         return Attempt.refused(tried, result.problem().get());
       }
     }
@@ -190,15 +195,22 @@ public final class CppDelivery {
     return gcc.map(compiler -> trial.of(compiler, plain, false)).orElse(withClang);
   }
 
-  /** After the first failure: if g++ rejects the unchanged source, the suite is for clang. */
-  private boolean givesUpGcc() {
-    if (gccChecked) {
+  /**
+   * Looks at the unchanged source after the first failure; returns whether the suite changes. If
+   * g++ rejects the source, the suite is for clang. Names of the source may clash with system
+   * headers.
+   */
+  private boolean adaptsToSource(CppSuite suite) {
+    if (sourceChecked) {
       return false;
     }
-    gccChecked = true;
+    sourceChecked = true;
     gccRefusal = gcc.flatMap(compiler -> trial.refusal(compiler, source()));
     gcc = gcc.filter(_ -> gccRefusal.isEmpty());
-    return gccRefusal.isPresent();
+    boolean framework = format.filter(each -> !(each instanceof PlainCpp)).isPresent();
+    renamed =
+        List.copyOf(trial.libraryNames(source(), framework ? suite.googleTest() : suite.plain()));
+    return gccRefusal.isPresent() || !renamed.isEmpty();
   }
 
   private static Attempt<Optional<Passing>> passed(CppSuite suite, boolean googleTest) {
@@ -229,6 +241,7 @@ public final class CppDelivery {
             trial.flags(),
             incomplete ? CppTrial.WITHOUT_OTHER_FILES : List.of(),
             List.copyOf(quiet),
+            renamed,
             gccRefusal),
         doubles,
         new Workarounds(omitted, hidden),

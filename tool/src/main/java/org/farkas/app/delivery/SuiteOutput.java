@@ -2,7 +2,6 @@ package org.farkas.app.delivery;
 
 import java.util.List;
 import java.util.Optional;
-import org.farkas.base.DiagnosticException;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.request.EmittedFile;
 import org.farkas.replay.trial.TrialSource;

@@ -137,7 +137,8 @@ final class SuiteReduction<S> {
             tests.forEach(
                 (test, needed) -> {
                   if (needed.contains(part)) {
-                    leftOut.putIfAbsent(test, "it needs %s, which does not compile: %s".formatted(part, reason));
+                    leftOut.putIfAbsent(
+                        test, "it needs %s, which does not compile: %s".formatted(part, reason));
                   }
                 }));
     return true;

@@ -53,7 +53,9 @@ final class TestStates {
     return tests.values().stream().filter(wanted).toList();
   }
 
-  /** A test that fails loses the checks of its stubs' arguments, then all checks, then its place. */
+  /**
+   * A test that fails loses the checks of its stubs' arguments, then all checks, then its place.
+   */
   void weaken(EmissionTest test, String reason) {
     String name = SuiteParts.test(test);
     if (!test.calls().isEmpty()) {

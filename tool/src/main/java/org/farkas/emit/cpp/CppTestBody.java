@@ -75,7 +75,11 @@ public final class CppTestBody {
     }
     return CppObstacles.of(test.inputs(), test.run())
         .map(reason -> reason + "; run it with 'farkas replay'")
-        .or(() -> objects.complete() ? Optional.empty() : Optional.of("it needs a pointer that a test cannot spell"));
+        .or(
+            () ->
+                objects.complete()
+                    ? Optional.empty()
+                    : Optional.of("it needs a pointer that a test cannot spell"));
   }
 
   List<String> lines() {

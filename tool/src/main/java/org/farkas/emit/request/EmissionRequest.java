@@ -78,10 +78,26 @@ public record EmissionRequest(
 
   /** The same request with what a trial has shown of the compilers. */
   public EmissionRequest compiledBy(SuiteCompilers suited, QuietWarnings warnings) {
-    return new EmissionRequest(source, function, unit, tests, includePath, others, suited, compilerFlags, stubs, endingStubs, releasesMemory, seesAddresses, words, warnings, workarounds);
+    return new EmissionRequest(
+        source,
+        function,
+        unit,
+        tests,
+        includePath,
+        others,
+        suited,
+        compilerFlags,
+        stubs,
+        endingStubs,
+        releasesMemory,
+        seesAddresses,
+        words,
+        warnings,
+        workarounds);
   }
 
-  private EmissionRequest with(List<EmissionTest> someTests, List<OtherFile> someOthers, Workarounds someWorkarounds) {
+  private EmissionRequest with(
+      List<EmissionTest> someTests, List<OtherFile> someOthers, Workarounds someWorkarounds) {
     return new EmissionRequest(
         source,
         function,

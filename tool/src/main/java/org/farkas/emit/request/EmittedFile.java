@@ -16,7 +16,12 @@ import java.util.SortedMap;
  * @param parts the text of each of its {@link SuiteParts}, by name
  */
 public record EmittedFile(
-    Kind kind, String name, String content, List<LeftOut> leftOut, boolean standsAlone, Map<String, String> parts) {
+    Kind kind,
+    String name,
+    String content,
+    List<LeftOut> leftOut,
+    boolean standsAlone,
+    Map<String, String> parts) {
   /** What a file is for. */
   public enum Kind {
     /** The C file of a suite: it holds the tests. */

@@ -58,7 +58,9 @@ public final class ExternVariables {
       return Optional.of(definition(variable));
     }
     String storage = variable.threadLocal() ? "extern __thread " : "extern ";
-    if (variable.completed() && !variable.hidden() && variable.type() instanceof CType.Array array) {
+    if (variable.completed()
+        && !variable.hidden()
+        && variable.type() instanceof CType.Array array) {
       return Optional.of(
           "%1$s__typeof__(%2$s[0]) %2$s[%3$d];".formatted(storage, variable.name(), array.count()));
     }

@@ -108,7 +108,8 @@ final class HarnessWriter {
   private void writeCall(FunctionInfo function) {
     String item = Harness.CALL_ITEM + function.name();
     if (omitted.containsKey(item)) {
-      unsupported.put(function.name(), "the call that Farkas generates does not compile: " + omitted.get(item));
+      unsupported.put(
+          function.name(), "the call that Farkas generates does not compile: " + omitted.get(item));
       return;
     }
     Optional<CppFunction> cpp = function.cpp();

@@ -299,7 +299,8 @@ public final class NativeBuild {
   }
 
   private static DiagnosticException failure(String what, String output) {
-    return DiagnosticException.internal("native-build-failed", "the file compiles, but " + what + ": " + firstErrors(output));
+    return DiagnosticException.internal(
+        "native-build-failed", "the file compiles, but " + what + ": " + firstErrors(output));
   }
 
   /** The names that a linker misses. */

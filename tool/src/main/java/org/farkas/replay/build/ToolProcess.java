@@ -60,7 +60,10 @@ public record ToolProcess(int exitCode, String output) {
         Set.of());
   }
 
-  /** Runs a program without an input in another folder; what it says as errors goes nowhere. A crash is its result, not an exception. */
+  /**
+   * Runs a program without an input in another folder; what it says as errors goes nowhere. A crash
+   * is its result, not an exception.
+   */
   public static ToolProcess runQuietly(Path program, Path folder, Path log, long timeoutMillis) {
     return run(
         new ProcessBuilder(program.toString())
@@ -72,7 +75,8 @@ public record ToolProcess(int exitCode, String output) {
         CRASHES);
   }
 
-  private static ToolProcess run(ProcessBuilder builder, Path log, long timeoutMillis, Set<Integer> ownSignals) {
+  private static ToolProcess run(
+      ProcessBuilder builder, Path log, long timeoutMillis, Set<Integer> ownSignals) {
     List<String> command = List.copyOf(builder.command());
     Process process;
     try {

@@ -12,6 +12,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.farkas.emit.request.CompilerMessage;
 import org.farkas.emit.request.EmittedFile;
 import org.farkas.frontend.clang.ClangFrontEnd;
@@ -87,6 +88,11 @@ public record CppTrial(Path clang, Path folder, List<String> flags, Path scratch
     return HiddenNames.in(file, command(clang.toString()), ofSource::contains, folder, scratch);
   }
 
+  /** The names of the C library that a source uses without including their headers. */
+  public SortedSet<String> libraryNames(Path source, EmittedFile suite) {
+    return HiddenNames.ofLibrary(source, suite, command(clang.toString()), folder, scratch);
+  }
+
   private List<String> command(String compiler) {
     List<String> command = new ArrayList<>(List.of(compiler, "-Wall", "-Wextra"));
     command.addAll(flags);
@@ -139,13 +145,13 @@ public record CppTrial(Path clang, Path folder, List<String> flags, Path scratch
   }
 
   private static Result refused(String compiler, String output) {
-    SortedSet<String> warnings = new TreeSet<>();
+    SortedSet<String> warnings =
     CompilerMessage.of(output).stream()
         .filter(message -> message.place().startsWith("<stdin>:"))
         .flatMap(message -> message.option().stream())
-        .map(option -> option.replaceFirst("^-Werror[=,](-W)?", "-W").replaceFirst("=\\d*$", ""))
+        .map(option -> option.replaceFirst("=\\d*$", ""))
         .filter(option -> option.matches("-W[\\w+-]+"))
-        .forEach(warnings::add);
+        .collect(Collectors.toCollection(TreeSet::new));
     return new Result(
         new TreeMap<>(), Optional.of(TrialFailure.ofBuild(compiler, output)), warnings, false);
   }

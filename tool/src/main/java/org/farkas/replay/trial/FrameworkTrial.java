@@ -115,7 +115,9 @@ public record FrameworkTrial(FrameworkLibrary library, TrialSource source) {
 
     private Optional<TrialFailure> linkAndRun(String compiler, List<String> objects, int tests) {
       return linkAndRun(objects, tests)
-          .map(what -> TrialFailure.of("with %s, %s".formatted(Path.of(compiler).getFileName(), what)));
+          .map(
+              what ->
+                  TrialFailure.of("with %s, %s".formatted(Path.of(compiler).getFileName(), what)));
     }
 
     private Optional<String> linkAndRun(List<String> objects, int tests) {

@@ -136,7 +136,8 @@ public record SuiteTrial(TrialSource source) {
       }
       TrialFailure failure = TrialFailure.ofBuild(compiler, built.output());
       // A poisoned name in a test or a stub costs only the tests that need it.
-      boolean avoidable = TrialSource.usesPoisonedName(built.output()) && !file.partsAt(failure.lines()).isEmpty();
+      boolean avoidable =
+          TrialSource.usesPoisonedName(built.output()) && !file.partsAt(failure.lines()).isEmpty();
       if (!built.succeeded() && !avoidable) {
         Optional<String> why = source.refusal(compiler, built.output(), log);
         if (why.isPresent()) {
@@ -170,7 +171,9 @@ public record SuiteTrial(TrialSource source) {
             .formatted(Path.of(compiler).getFileName(), ran.exitCode());
     return new Result(
         failed,
-        ran.succeeded() || !failed.isEmpty() ? Optional.empty() : Optional.of(TrialFailure.of(end)));
+        ran.succeeded() || !failed.isEmpty()
+            ? Optional.empty()
+            : Optional.of(TrialFailure.of(end)));
   }
 
   /**

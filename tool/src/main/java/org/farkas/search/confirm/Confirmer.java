@@ -260,7 +260,8 @@ public final class Confirmer {
         concrete.end() instanceof PathEnd.Cut cut && cut.limit() == PathEnd.Limit.STOPPED;
     boolean unwritable = task.source().isCpp() && CppObstacles.of(inputs, run).isPresent();
     if (!keep && (stopped || unwritable)) {
-      reserve.hold(new Candidate(-1, inputs, run, unknown, usable, Optional.empty()), concrete.end(), false);
+      reserve.hold(
+          new Candidate(-1, inputs, run, unknown, usable, Optional.empty()), concrete.end(), false);
       return false;
     }
     credit(new Candidate(candidates.size(), inputs, run, unknown, usable, Optional.empty()));

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** The reduction of suites, with trials that fail by a rule. */
 class SuiteReductionTest {
   private static final String STUB = "the stub for read";
-  private static final DiagnosticException PROBLEM = DiagnosticException.internal("code", "lost");
+  private final DiagnosticException problem = DiagnosticException.internal("code", "lost");
 
   private int attempts;
 
@@ -21,14 +21,15 @@ class SuiteReductionTest {
   private SuiteReduction.Result<Set<String>> reduce(
       int count, Map<String, String> culprits, BiPredicate<Set<String>, Set<String>> fails) {
     Map<String, Set<String>> tests = new LinkedHashMap<>();
-    IntStream.range(0, count).forEach(i -> tests.put("t" + i, i % 10 == 0 ? Set.of(STUB) : Set.of()));
+    IntStream.range(0, count)
+        .forEach(i -> tests.put("t" + i, i % 10 == 0 ? Set.of(STUB) : Set.of()));
     return new SuiteReduction<Set<String>>(
             tests,
             Set.of(STUB, "unused"),
             (chosen, omitted) -> {
               attempts++;
               return fails.test(chosen, omitted)
-                  ? new Attempt.Failed<>("it does not link", culprits, PROBLEM)
+                  ? new Attempt.Failed<>("it does not link", culprits, problem)
                   : new Attempt.Passed<>(chosen);
             })
         .run();
@@ -36,14 +37,16 @@ class SuiteReductionTest {
 
   @Test
   void aSuiteThatPassesIsBuiltOnceWithAllItsDefinitions() {
-    assertThat(reduce(50, Map.of(), (_, omitted) -> !omitted.isEmpty()).suite().orElseThrow()).hasSize(50);
+    assertThat(reduce(50, Map.of(), (_, omitted) -> !omitted.isEmpty()).suite().orElseThrow())
+        .hasSize(50);
     assertThat(attempts).isOne();
   }
 
   @Test
   void aStubThatTheCompilerNamesCostsItsUsersAndNotTheTestsOfLaterErrors() {
     SuiteReduction.Result<Set<String>> result =
-        reduce(30, Map.of(STUB, "bad type", "t1", "follows"), (_, omitted) -> !omitted.contains(STUB));
+        reduce(
+            30, Map.of(STUB, "bad type", "t1", "follows"), (_, omitted) -> !omitted.contains(STUB));
 
     assertThat(result.leftOut()).containsOnlyKeys("t0", "t10", "t20");
     assertThat(result.leftOut().get("t10")).contains(STUB, "bad type");
@@ -53,7 +56,9 @@ class SuiteReductionTest {
 
   @Test
   void aBadDefinitionThatNoTestNeedsCostsNoTest() {
-    assertThat(reduce(30, Map.of(), (_, omitted) -> !omitted.contains("unused")).suite().orElseThrow()).hasSize(30);
+    assertThat(
+            reduce(30, Map.of(), (_, omitted) -> !omitted.contains("unused")).suite().orElseThrow())
+        .hasSize(30);
   }
 
   @Test
@@ -80,7 +85,9 @@ class SuiteReductionTest {
 
     assertThat(attempts).isEqualTo(SuiteReduction.MAX_ATTEMPTS);
     Set<String> suite = result.suite().orElseThrow();
-    assertThat(suite).hasSizeGreaterThanOrEqualTo(200).doesNotContainAnyElementsOf(result.leftOut().keySet());
+    assertThat(suite)
+        .hasSizeGreaterThanOrEqualTo(200)
+        .doesNotContainAnyElementsOf(result.leftOut().keySet());
     assertThat(suite.size() + result.leftOut().size()).isEqualTo(400);
     assertThat(result.leftOut().get("t397")).contains("fail together", "it does not link");
   }
@@ -91,7 +98,7 @@ class SuiteReductionTest {
 
     assertThat(attempts).isEqualTo(SuiteReduction.MAX_FRUITLESS_ATTEMPTS);
     assertThat(result.suite()).isEmpty();
-    assertThat(result.problem()).contains(PROBLEM);
+    assertThat(result.problem()).contains(problem);
     assertThat(result.leftOut()).hasSize(400);
   }
 }

@@ -95,7 +95,9 @@ class FrameworkSuiteTest {
     Optional<FrameworkLibrary> library =
         FrameworkLibrary.find(named(framework), UNITY, Path.of("").toAbsolutePath(), scratch);
     assumeTrue(library.isPresent(), framework + " is not installed here");
-    return new FrameworkTrial(library.get(), trial.source(scratch)).problem(files, tests).map(TrialFailure::reason);
+    return new FrameworkTrial(library.get(), trial.source(scratch))
+        .problem(files, tests)
+        .map(TrialFailure::reason);
   }
 
   @ParameterizedTest

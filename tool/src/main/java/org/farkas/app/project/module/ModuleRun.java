@@ -105,7 +105,8 @@ public final class ModuleRun {
   }
 
   /**
-   * Tests that were left out are replaced once: by other confirmed tests, and by new ones of the functions that were searched in this run.
+   * Tests that were left out are replaced once: by other confirmed tests, and by new ones of the
+   * functions that were searched in this run.
    */
   private ModuleSuite suite() {
     ModuleSuite first = ModuleSuite.of(module, verdicts, Set.of(), time.whole());

@@ -61,7 +61,10 @@ record ModuleSuite(
     Ledger ledger = verdicts.ledger(tests);
     Set<Integer> lastResort =
         tests.stream()
-            .filter(test -> leftOut.contains(test.inputs()) || test.run().end().kind() == RunEnd.Kind.TIMEOUT)
+            .filter(
+                test ->
+                    leftOut.contains(test.inputs())
+                        || test.run().end().kind() == RunEnd.Kind.TIMEOUT)
             .map(Candidate::number)
             .collect(Collectors.toSet());
     GenerateOptions options = module.options.general();
@@ -120,7 +123,13 @@ record ModuleSuite(
     return new Written(
         result.delivered(),
         files(result.delivered())
-            .map(files -> SuiteBuild.ofCpp(files.getFirst(), result.flags(), result.libraries(), result.needsClang())));
+            .map(
+                files ->
+                    SuiteBuild.ofCpp(
+                        files.getFirst(),
+                        result.flags(),
+                        result.libraries(),
+                        result.needsClang())));
   }
 
   /** The names of the suite's files; empty if it has none. */
@@ -157,7 +166,11 @@ record ModuleSuite(
   boolean hasSpareTests(OpenModule module, Set<InputVector> leftOut) {
     return report.items().stream()
         .filter(Report.Item::notInSuite)
-        .flatMap(item -> item.verdict() instanceof Verdict.Covered covered ? covered.tests().stream() : Stream.empty())
+        .flatMap(
+            item ->
+                item.verdict() instanceof Verdict.Covered covered
+                    ? covered.tests().stream()
+                    : Stream.empty())
         .map(found.candidates()::get)
         .anyMatch(test -> isWritable(module, test) && !leftOut.contains(test.inputs()));
   }
@@ -165,7 +178,7 @@ record ModuleSuite(
   private static boolean isWritable(OpenModule module, Candidate test) {
     return test.clean()
         && test.run().end().kind() != RunEnd.Kind.TIMEOUT
- && (!module.engine.source().isCpp() || CppObstacles.of(test.inputs(), test.run()).isEmpty())
+        && (!module.engine.source().isCpp() || CppObstacles.of(test.inputs(), test.run()).isEmpty())
         && !ReadSearch.needsValues(test.inputs());
   }
 

@@ -61,7 +61,8 @@ public record SuiteBuild(
   }
 
   /** The build of the suite of a C++ file. */
-  public static SuiteBuild ofCpp(String file, List<String> flags, List<String> libraries, boolean needsClang) {
+  public static SuiteBuild ofCpp(
+      String file, List<String> flags, List<String> libraries, boolean needsClang) {
     return new SuiteBuild(
         file.replaceFirst("\\.cpp$", ""),
         needsClang,

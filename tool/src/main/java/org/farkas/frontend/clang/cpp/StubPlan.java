@@ -1,21 +1,20 @@
 package org.farkas.frontend.clang.cpp;
 
-import static org.bytedeco.llvm.global.clang.clang_Cursor_isInlineNamespace;
-import static org.bytedeco.llvm.global.clang.clang_isDeclaration;
-import static org.bytedeco.llvm.global.clang.CXCursor_Namespace;
-import static org.bytedeco.llvm.global.clang.CXCursor_FunctionDecl;
-import static org.bytedeco.llvm.global.clang.CXCursor_FriendDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_Constructor;
 import static org.bytedeco.llvm.global.clang.CXCursor_ConversionFunction;
 import static org.bytedeco.llvm.global.clang.CXCursor_Destructor;
 import static org.bytedeco.llvm.global.clang.CXCursor_ExceptionSpecificationKind_BasicNoexcept;
 import static org.bytedeco.llvm.global.clang.CXCursor_ExceptionSpecificationKind_DynamicNone;
 import static org.bytedeco.llvm.global.clang.CXCursor_FieldDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_FriendDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_FunctionDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_Namespace;
 import static org.bytedeco.llvm.global.clang.CXType_Record;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isConst;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isStatic;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isVirtual;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_getArgument;
+import static org.bytedeco.llvm.global.clang.clang_Cursor_isInlineNamespace;
 import static org.bytedeco.llvm.global.clang.clang_getCursorExceptionSpecificationType;
 import static org.bytedeco.llvm.global.clang.clang_getCursorSemanticParent;
 import static org.bytedeco.llvm.global.clang.clang_getCursorSpelling;
@@ -23,6 +22,7 @@ import static org.bytedeco.llvm.global.clang.clang_getCursorType;
 import static org.bytedeco.llvm.global.clang.clang_getResultType;
 import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
 import static org.bytedeco.llvm.global.clang.clang_isAttribute;
+import static org.bytedeco.llvm.global.clang.clang_isDeclaration;
 import static org.bytedeco.llvm.global.clang.clang_isFunctionTypeVariadic;
 
 import java.lang.foreign.Linker;
@@ -334,11 +334,14 @@ final class StubPlan {
    */
   private static String friendDeclaration(Shape shape) {
     Optional<AstNode> friend =
-        shape.declaration().filter(it -> it.parent() != null && it.parent().kind() == CXCursor_FriendDecl);
+        shape
+            .declaration()
+            .filter(it -> it.parent() != null && it.parent().kind() == CXCursor_FriendDecl);
     if (friend.isEmpty() || !shape.is(CXCursor_FunctionDecl) || !shape.name().contains("::")) {
       return "";
     }
-    String text = "inline %s;".formatted(head(new Shape(friend.get().spelling(), shape.type(), friend)));
+    String text =
+        "inline %s;".formatted(head(new Shape(friend.get().spelling(), shape.type(), friend)));
     CXCursor scope = clang_getCursorSemanticParent(friend.get().cursor());
     for (; clang_isDeclaration(scope.kind()) != 0; scope = clang_getCursorSemanticParent(scope)) {
       if (scope.kind() == CXCursor_Namespace) {
