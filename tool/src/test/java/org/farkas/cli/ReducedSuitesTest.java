@@ -7,8 +7,6 @@ import java.nio.file.Files;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Generated C code that does not build costs only the tests that need it. Only trials define {@code
@@ -33,11 +31,28 @@ class ReducedSuitesTest extends ProjectFixture {
     return said().replaceAll("\\s+", " ");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"plain", "cmocka"})
-  void aBadStubCostsTheTestsThatCallIt(String framework) throws IOException {
-    assertThat(generate(BAD_STUB, "--function", "f", "--budget", "1s", "--framework", framework))
-        .as(said())
+  @Test
+  void aTestThatFailsOnlyWithItsFrameworkIsLeftOut() throws IOException {
+    String text =
+        """
+        #ifdef FARKAS_SECONDS
+        extern void runner(void) __asm__("_cmocka_run_group_tests") __attribute__((weak));
+        #define PROBE if (runner) __builtin_trap()
+        #else
+        #define PROBE
+        #endif
+        int f(int x) { if (x == 3) { PROBE; return 1; } return 0; }
+        """;
+    assertThat(generate(text, "--function", "f", "--budget", "1s", "--framework", "cmocka")).as(said()).isZero();
+
+    assertThat(notInSuite(result("f"))).containsExactly("x == 3 true");
+    assertThat(words()).contains("(only with cmocka)");
+    assertThat(suite("f")).contains("cmocka.h", "x == 3 is false");
+  }
+
+  @Test
+  void aBadStubCostsTheTestsThatCallIt() throws IOException {
+    assertThat(generate(BAD_STUB, "--function", "f", "--budget", "1s")).as(said())
         .isZero();
 
     assertThat(notInSuite(result("f"))).containsExactly("x > 3 true");
