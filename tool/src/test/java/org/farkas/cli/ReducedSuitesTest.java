@@ -43,7 +43,9 @@ class ReducedSuitesTest extends ProjectFixture {
         #endif
         int f(int x) { if (x == 3) { PROBE; return 1; } return 0; }
         """;
-    assertThat(generate(text, "--function", "f", "--budget", "1s", "--framework", "cmocka")).as(said()).isZero();
+    assertThat(generate(text, "--function", "f", "--budget", "1s", "--framework", "cmocka"))
+        .as(said())
+        .isZero();
 
     assertThat(notInSuite(result("f"))).containsExactly("x == 3 true");
     assertThat(words()).contains("(only with cmocka)");
@@ -52,8 +54,7 @@ class ReducedSuitesTest extends ProjectFixture {
 
   @Test
   void aBadStubCostsTheTestsThatCallIt() throws IOException {
-    assertThat(generate(BAD_STUB, "--function", "f", "--budget", "1s")).as(said())
-        .isZero();
+    assertThat(generate(BAD_STUB, "--function", "f", "--budget", "1s")).as(said()).isZero();
 
     assertThat(notInSuite(result("f"))).containsExactly("x > 3 true");
     assertThat(words()).contains("it needs the stub for send", "poisoned", "a fault of Farkas");

@@ -146,12 +146,12 @@ public record CppTrial(Path clang, Path folder, List<String> flags, Path scratch
 
   private static Result refused(String compiler, String output) {
     SortedSet<String> warnings =
-    CompilerMessage.of(output).stream()
-        .filter(message -> message.place().startsWith("<stdin>:"))
-        .flatMap(message -> message.option().stream())
-        .map(option -> option.replaceFirst("=\\d*$", ""))
-        .filter(option -> option.matches("-W[\\w+-]+"))
-        .collect(Collectors.toCollection(TreeSet::new));
+        CompilerMessage.of(output).stream()
+            .filter(message -> message.place().startsWith("<stdin>:"))
+            .flatMap(message -> message.option().stream())
+            .map(option -> option.replaceFirst("=\\d*$", ""))
+            .filter(option -> option.matches("-W[\\w+-]+"))
+            .collect(Collectors.toCollection(TreeSet::new));
     return new Result(
         new TreeMap<>(), Optional.of(TrialFailure.ofBuild(compiler, output)), warnings, false);
   }
