@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.ScratchFolder;
 import org.farkas.app.SourceRequest;
@@ -157,14 +156,7 @@ public final class ClangEngine implements UnitEngine {
 
   @Override
   public List<String> notes() {
-    Stream<String> refused =
-        loaded.refused().keySet().stream()
-            .sorted()
-            .map(
-                name ->
-                    "no test calls '%s' more than once or after other calls, because Farkas generated code for that which does not compile"
-                        .formatted(name));
-    return Stream.concat(program.notes().stream(), refused).toList();
+    return loaded.notes();
   }
 
   @Override

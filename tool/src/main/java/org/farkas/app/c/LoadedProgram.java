@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.farkas.app.search.PreparedEntries;
 import org.farkas.base.Category;
 import org.farkas.base.DiagnosticException;
@@ -47,6 +48,18 @@ record LoadedProgram(Program program, Map<String, DiagnosticException> refused) 
         calls = calls.callingOnce(function.get());
       }
     }
+  }
+
+  /** The notes of the front end, and one for each refused function. */
+  List<String> notes() {
+    Stream<String> own =
+        refused.keySet().stream()
+            .sorted()
+            .map(
+                name ->
+                    "no test calls '%s' more than once or after other calls, because Farkas generated code for that which does not compile"
+                        .formatted(name));
+    return Stream.concat(program.notes().stream(), own).toList();
   }
 
   /** Fails if the user asked for calls of a function that its refused entries would make. */
