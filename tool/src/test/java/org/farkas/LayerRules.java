@@ -104,6 +104,7 @@ final class LayerRules {
           Map.entry("org.objectweb.asm", Set.of("jvm", "app.jvm")),
           Map.entry("org.jacoco", Set.of("jvm.classes")),
           Map.entry("com.samskivert.mustache", Set.of("report.html")),
+          Map.entry("org.yaml.snakeyaml", Set.of("app.config")),
           Map.entry("picocli", Set.of("cli")),
           Map.entry(
               "com.fasterxml.jackson",

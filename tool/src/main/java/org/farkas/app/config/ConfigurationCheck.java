@@ -81,6 +81,7 @@ final class ConfigurationCheck {
     for (String key : section.members().keySet()) {
       boolean known =
           OPTIONS.containsKey(key)
+              || (level == Level.TOP && key.matches("(x-|\\.).+")) // holds anchors
               || (level != Level.FUNCTION && (FILE_OPTIONS.containsKey(key) || key.equals(FLAGS)))
               || (level == Level.TOP && topKeys().contains(key))
               || (level == Level.FILE && key.equals(FUNCTIONS));

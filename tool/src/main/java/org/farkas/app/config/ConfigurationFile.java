@@ -96,14 +96,14 @@ public final class ConfigurationFile {
    * @throws DiagnosticException if it is none, or says what is not understood
    */
   public static ConfigurationFile read(Path file) {
-    ConfigurationFile result = new ConfigurationFile(file, YamlNode.read(file));
+    ConfigurationFile result = new ConfigurationFile(file, YamlReader.read(file));
     new ConfigurationCheck(result).check(result.top);
     return result;
   }
 
   /** Reads the copy of a file that was checked; the sources that it names may be missing. */
   public static ConfigurationFile readCopy(Path file) {
-    return new ConfigurationFile(file, YamlNode.read(file));
+    return new ConfigurationFile(file, YamlReader.read(file));
   }
 
   public Path file() {

@@ -62,6 +62,32 @@ class YamlTextTest {
   }
 
   @Test
+  void aliasesAndMergeKeysAreExpanded() throws IOException {
+    Path source = Files.createFile(folder.resolve("a.c"));
+    String text =
+        """
+        x-flags: &flags [-DA, &b -DB]
+        x-quick: &quick {budget: 2s, seed: 1}
+        .slow: &slow {budget: 9s, wrap: true}
+        files:
+          a.c:
+            <<: [*quick, *slow]
+            seed: 7
+            flags: [*flags, -DC, *b]
+        """;
+    assertThat(arguments(text)).containsExactlyInAnyOrder("--budget=2s", "--seed=7", "--wrap");
+    assertThat(read(text).flags(source)).containsExactly("-DA", "-DB", "-DC", "-DB");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"flags: *none, undefined alias none", "flags: &a [*a], contains itself"})
+  void aWrongAliasIsNamedWithItsLine(String line, String message) {
+    assertThatThrownBy(() -> read("seed: 1\n" + line + "\n"))
+        .hasMessageContaining("farkas.yaml:2:")
+        .hasMessageContaining(message);
+  }
+
+  @Test
   void aResponseFileAndItsPathsAreRelativeToTheConfiguration() throws IOException {
     Files.writeString(folder.resolve("build.rsp"), "-Iinclude -lm");
     assertThat(read("flags: ['@build.rsp']").flags(folder.resolve("a.c")))
