@@ -12,7 +12,17 @@ import java.util.function.BinaryOperator;
 public final class FlagPaths {
   /** Flags whose value, joined or in the next argument, is a path. */
   private static final List<String> NAMING_PATHS =
-      List.of("-isystem", "-iquote", "-idirafter", "-include", "-imacros", "-I", "-L");
+      List.of(
+          "--sysroot=",
+          "--sysroot",
+          "-isysroot",
+          "-isystem",
+          "-iquote",
+          "-idirafter",
+          "-include",
+          "-imacros",
+          "-I",
+          "-L");
 
   /** Files that are looked for in the folder of the run first, and then where headers are. */
   private static final Set<String> ALSO_AMONG_HEADERS = Set.of("-include", "-imacros");

@@ -26,6 +26,7 @@ import org.farkas.certificate.json.CertificateDigest;
 import org.farkas.certificate.json.CertificateReader;
 import org.farkas.criteria.Criterion;
 import org.farkas.criteria.ProbeCriterion;
+import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.frontend.clang.driver.HarmlessFlags;
 import org.farkas.job.UserInterface;
 import org.farkas.job.output.ResultFolders;
@@ -174,7 +175,10 @@ public final class CertifyJob {
         return Optional.empty();
       }
       Optional<String> flag =
-          options.trustFlags() ? Optional.empty() : HarmlessFlags.firstOther(basis.get().flags());
+          options.trustFlags()
+              ? Optional.empty()
+              : HarmlessFlags.firstOther(
+                  basis.get().flags(), ClangFrontEnd.isCpp(Path.of(basis.get().file())));
       if (flag.isPresent()) {
         refuse(
             folder,

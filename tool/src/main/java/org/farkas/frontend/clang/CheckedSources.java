@@ -92,7 +92,9 @@ final class CheckedSources {
   /** The model of the files as this machine compiles them. */
   DataModel dataModel(int pointerBytes) {
     return DataModel.of(pointerBytes, flags.original())
-        .standingFor(flags.target().map(CrossTarget::name).orElse(""), dialect.proofObstacle());
+        .standingFor(
+            flags.target().map(CrossTarget::name).orElse(""),
+            dialect.proofObstacle().or(flags::proofObstacle));
   }
 
   /** What a suite compiles in place of the user's files. */

@@ -1,18 +1,23 @@
 package org.farkas.app.project.sources;
 
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.NullNode;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.farkas.base.Category;
 import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
@@ -21,12 +26,24 @@ import org.farkas.base.SourceSpan;
 import org.farkas.frontend.clang.driver.CommandWords;
 import org.jspecify.annotations.NullMarked;
 
-/** Reads a {@code compile_commands.json}. */
+/** Reads a {@code compile_commands.json}, one entry at a time. */
 @NullMarked
 final class CompilationDatabase {
   static final String FILE_NAME = "compile_commands.json";
 
-  private CompilationDatabase() {}
+  private final Path database;
+  private final Map<Path, SourceFile> files = new LinkedHashMap<>();
+  private final Set<Path> others = new HashSet<>();
+  private final PrecompiledHeaders headers = new PrecompiledHeaders();
+
+  /** One copy of each word: the commands of a build repeat most of them. */
+  private final Map<String, String> words = new HashMap<>();
+
+  private final Map<Path, Path> realFolders = new HashMap<>();
+
+  private CompilationDatabase(Path database) {
+    this.database = database;
+  }
 
   /**
    * The C and C++ files; of a file that is compiled twice, the first entry.
@@ -34,36 +51,29 @@ final class CompilationDatabase {
    * @param notes is told of files in other languages
    */
   static List<SourceFile> read(Path database, Consumer<String> notes) {
-    JsonNode entries = parse(database);
-    Map<Path, SourceFile> files = new LinkedHashMap<>();
-    Set<Path> others = new HashSet<>();
-    for (int i = 0; i < entries.size(); i++) {
-      SourceFile entry = entry(entries.get(i), database, i + 1);
-      if (ProjectSources.isSource(entry.file())) {
-        files.putIfAbsent(entry.file(), entry);
-      } else {
-        others.add(entry.file());
-      }
-    }
-    if (!others.isEmpty()) {
+    CompilationDatabase read = new CompilationDatabase(database);
+    read.parse();
+    if (!read.others.isEmpty()) {
       notes.accept(
           "skipping %d files that are not C or C++"
-              .formatted(others.size())
+              .formatted(read.others.size())
               .replace(" 1 files that are", " 1 file that is"));
     }
-    return List.copyOf(files.values());
+    return List.copyOf(read.files.values());
   }
 
-  private static JsonNode parse(Path database) {
-    try {
-      JsonNode entries =
-          new ObjectMapper()
-              .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-              .readTree(database.toFile());
-      if (!entries.isArray()) {
+  private void parse() {
+    try (JsonParser parser = new ObjectMapper().createParser(database.toFile())) {
+      if (parser.nextToken() != JsonToken.START_ARRAY) {
         throw broken(database, 0, "it is not a JSON array");
       }
-      return entries;
+      for (int number = 1; parser.nextToken() != JsonToken.END_ARRAY; number++) {
+        JsonNode entry = parser.readValueAsTree();
+        add(entry == null ? NullNode.getInstance() : entry, number);
+      }
+      if (parser.nextToken() != null) {
+        throw broken(database, parser.currentLocation().getLineNr(), "it is not valid JSON");
+      }
     } catch (JsonProcessingException e) {
       throw broken(
           database,
@@ -74,29 +84,61 @@ final class CompilationDatabase {
     }
   }
 
-  private static SourceFile entry(JsonNode entry, Path database, int number) {
-    JsonNode arguments = entry.path("arguments");
+  private void add(JsonNode entry, int number) {
     if (!entry.path("file").isTextual()) {
       throw broken(database, 0, "entry %d has no \"file\"".formatted(number));
     }
+    try {
+      Path directory =
+          realFolder(database.toAbsolutePath().resolveSibling(entry.path("directory").asText(".")));
+      CompileCommand command = new CompileCommand(words(entry, number), directory);
+      Path file = directory.resolve(entry.path("file").asText()).normalize();
+      if (headers.add(file, command)) {
+        return;
+      }
+      List<String> flags = new LazyFlags(() -> flags(command, number));
+      for (Path source : GeneratedSources.sourcesOf(file, directory)) {
+        Path real =
+            realFolder(source.normalize().resolveSibling(".")).resolve(source.getFileName());
+        if (ProjectSources.isSource(real)) {
+          files.putIfAbsent(real, new SourceFile(real, directory, flags));
+        } else {
+          others.add(real);
+        }
+      }
+    } catch (InvalidPathException _) {
+      throw invalidPath(number);
+    }
+  }
+
+  private List<String> flags(CompileCommand command, int number) {
+    try {
+      return command.flags(headers);
+    } catch (InvalidPathException _) {
+      throw invalidPath(number);
+    }
+  }
+
+  private List<String> words(JsonNode entry, int number) {
+    JsonNode arguments = entry.path("arguments");
     if (!arguments.isArray() && !entry.path("command").isTextual()) {
       throw broken(
           database, 0, "entry %d has neither \"command\" nor \"arguments\"".formatted(number));
     }
-    List<String> command =
+    // CMake escapes a dollar sign for the shell, and then again for make.
+    Stream<String> all =
         arguments.isArray()
-            ? arguments.valueStream().map(JsonNode::asText).toList()
-            : CommandWords.ofShell(entry.path("command").asText());
-    try {
-      Path directory =
-          ProjectFiles.real(
-              database.toAbsolutePath().resolveSibling(entry.path("directory").asText(".")));
-      Path file = directory.resolve(entry.path("file").asText()).normalize();
-      Path real = ProjectFiles.real(file.resolveSibling(".")).resolve(file.getFileName());
-      return new SourceFile(real, directory, CompileCommand.flags(command, directory));
-    } catch (InvalidPathException _) {
-      throw broken(database, 0, "entry %d has an invalid path".formatted(number));
-    }
+            ? arguments.valueStream().map(JsonNode::asText)
+            : CommandWords.ofShell(entry.path("command").asText().replace("\\$$", "\\$")).stream();
+    return all.map(word -> words.computeIfAbsent(word, Function.identity())).toList();
+  }
+
+  private Path realFolder(Path folder) {
+    return realFolders.computeIfAbsent(folder, ProjectFiles::real);
+  }
+
+  private DiagnosticException invalidPath(int number) {
+    return broken(database, 0, "entry %d has an invalid path".formatted(number));
   }
 
   private static DiagnosticException broken(Path database, int line, String why) {

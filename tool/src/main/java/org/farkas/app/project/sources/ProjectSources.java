@@ -25,7 +25,7 @@ import org.jspecify.annotations.NullMarked;
 /**
  * The C and C++ files of a project.
  *
- * @param root absolute, without links; all sources lie in it
+ * @param root absolute, without links; all chosen sources lie in it
  * @param files in the order of their paths
  */
 @NullMarked
@@ -33,27 +33,48 @@ public record ProjectSources(Path root, List<ModuleSource> files) {
   /**
    * Reads a compilation database, a folder or a single file.
    *
+   * @param filter the user's choice; files that it leaves out do not move the root
    * @param out takes the headers that a build system generates
    */
-  public static ProjectSources of(Path given, OutputFolder out, Consumer<String> notes) {
+  public static ProjectSources of(
+      Path given, FileFilter filter, OutputFolder out, Consumer<String> notes) {
     if (!Files.exists(given)) {
       throw DiagnosticException.user("file-missing", "there is no file " + given, "");
     }
     Path home = home(given);
     List<SourceFile> files = read(given, out, notes);
-    Path root = home;
     List<Path> existing = files.stream().map(SourceFile::file).filter(Files::exists).toList();
-    if (isDatabase(given)
-        && !existing.isEmpty()
-        && existing.stream().noneMatch(file -> file.startsWith(home))) {
-      root = parent(existing.getFirst()); // a build folder outside the project
+    List<Path> chosen =
+        existing.stream().filter(file -> filter.takes(home.relativize(file))).toList();
+    long own = chosen.stream().filter(file -> file.startsWith(home)).count();
+    Path root =
+        own > 0 && own == chosen.size() ? home : enclosing(existing, home, isDatabase(given));
+    if (own > 0 && !root.equals(home)) {
+      notes.accept(
+          ("the build also compiles files outside %s, so paths start at %s; --exclude .. leaves"
+                  + " those files out")
+              .formatted(home, root));
     }
-    for (Path file : existing) {
+    return new ProjectSources(root, named(files, root));
+  }
+
+  /** The nearest folder that holds all files. */
+  private static Path enclosing(List<Path> files, Path home, boolean database) {
+    Path root = home;
+    if (database && !files.isEmpty() && files.stream().noneMatch(file -> file.startsWith(home))) {
+      root = parent(files.getFirst()); // a build folder outside the project
+    }
+    for (Path file : files) {
       while (!file.startsWith(root)) {
         root = parent(root);
       }
     }
-    return new ProjectSources(root, named(files, root));
+    return root;
+  }
+
+  /** The same with all files chosen. */
+  public static ProjectSources of(Path given, OutputFolder out, Consumer<String> notes) {
+    return of(given, new FileFilter(List.of(), List.of()), out, notes);
   }
 
   /** The folder in which the project's {@code farkas.yaml} is looked for. */
@@ -79,11 +100,11 @@ public record ProjectSources(Path root, List<ModuleSource> files) {
 
   /** Whether a file is compiled by itself, as C or as C++. */
   static boolean isSource(Path file) {
-    return file.toString().matches("(?s).*\\.(c|C|cc|cpp|cxx|c\\+\\+)");
+    return file.toString().matches("(?s).*\\.(?i:c|cc|cpp|cxx|c\\+\\+)");
   }
 
   public static boolean isDatabase(Path given) {
-    return !Files.isDirectory(given) && given.toString().endsWith(".json");
+    return !Files.isDirectory(given) && given.toString().matches("(?is).*\\.json");
   }
 
   private static Path parent(Path path) {
@@ -142,7 +163,9 @@ public record ProjectSources(Path root, List<ModuleSource> files) {
       for (int number = 2; !taken.add(name); number++) {
         name = wanted + "_" + number;
       }
-      modules.add(new ModuleSource(name, file, portable(each.flags(), each.directory(), root)));
+      modules.add(
+          new ModuleSource(
+              name, file, new LazyFlags(() -> portable(each.flags(), each.directory(), root))));
     }
     return modules;
   }

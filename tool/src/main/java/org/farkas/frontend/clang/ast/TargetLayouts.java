@@ -139,9 +139,9 @@ public final class TargetLayouts {
     for (CXCursor field : unit.fields(record)) {
       CXType type = clang_getCursorType(field);
       boolean bitField = clang_Cursor_isBitField(field) != 0;
-      // On Arm, an unnamed bit-field also aligns its structure.
+      // On Arm and AArch64, an unnamed bit-field also aligns its structure.
       if (bitField
-          && target.orElseThrow().family() == CrossTarget.Family.ARM
+          && target.orElseThrow().family() != CrossTarget.Family.RISC_V
           && clang_getCursorSpelling(field).getString().isEmpty()
           && clang_Type_getAlignOf(type) > clang_Type_getAlignOf(record)) {
         return true;

@@ -143,7 +143,7 @@ public final class Dialect {
 
   /** Whether the target has another C library than this machine. */
   public boolean hasOwnLibrary() {
-    return target.filter(CrossTarget::bareMetal).isPresent();
+    return target.filter(CrossTarget::hasOwnLibrary).isPresent();
   }
 
   /**
@@ -164,7 +164,7 @@ public final class Dialect {
     }
     TokenEdits tokens = new TokenEdits(text);
     TargetAssembly.replace(tokens);
-    target.ifPresent(each -> VendorSyntax.hideHost(tokens, each.bareMetal()));
+    target.ifPresent(each -> VendorSyntax.hideHost(tokens, each));
     if (firmware) {
       VendorSyntax.removeAttributes(tokens, macros.keySet());
     }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.farkas.frontend.clang.driver.CrossTarget;
 import org.jspecify.annotations.NullMarked;
 
 /** Rewrites the vendor syntax that no macro can remove. */
@@ -44,12 +45,12 @@ final class VendorSyntax {
   }
 
   /** Makes tests for this machine's macros fail. Its system headers still need the macros. */
-  static void hideHost(TokenEdits tokens, boolean bareMetal) {
+  static void hideHost(TokenEdits tokens, CrossTarget target) {
     for (int i = 0; i < tokens.size(); i++) {
       String word = tokens.at(i);
       if (tokens.directive(i).matches("(el)?if(n?def)?")
-          && (HOST_PROCESSOR.matcher(word).matches()
-              || (bareMetal && HOST_SYSTEM.matcher(word).matches()))) {
+          && ((!target.isX86() && HOST_PROCESSOR.matcher(word).matches())
+              || (target.bareMetal() && HOST_SYSTEM.matcher(word).matches()))) {
         tokens.replace(i, i, "NO" + word.substring(2));
       }
     }

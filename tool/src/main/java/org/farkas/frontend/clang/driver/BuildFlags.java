@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -39,32 +40,51 @@ public final class BuildFlags {
   /** After {@code -Wp,} even {@code -MD} takes a file name. */
   private static final Pattern DEPENDENCY_WITH_VALUE = Pattern.compile("-MM?D|-M[FTQ]");
 
+  /** Kernels turn these registers off, but suites need them. Only the effect on macros is kept. */
+  private static final Map<String, List<String>> WITHOUT_FLOAT_REGISTERS =
+      Map.of(
+          "-mno-sse", List.of("-U__SSE__", "-U__SSE2__"),
+          "-mno-sse2", List.of("-U__SSE2__"),
+          "-mno-80387", List.of());
+
   private BuildFlags() {}
 
   /**
-   * Expands response files, turns optimisation off, and drops linker and dependency flags.
+   * {@linkplain #reduce Reduces} flags that come without a compiler, and adds the model of a target
+   * that they name.
+   */
+  public static List<String> normalize(List<String> flags, Path folder) {
+    return BuildCompiler.withModelOfNamedTarget(reduce(flags, folder));
+  }
+
+  /**
+   * Expands response files and long forms, turns optimisation off, and drops linker, dependency and
+   * tuning flags.
    *
    * @param folder the base of relative names of response files
    * @throws DiagnosticException if a response file cannot be read
    */
-  public static List<String> normalize(List<String> flags, Path folder) {
+  public static List<String> reduce(List<String> flags, Path folder) {
     List<String> result = new ArrayList<>();
-    Iterator<String> rest = ResponseFiles.expand(flags, folder).iterator();
+    Iterator<String> rest = FlagSpellings.shortened(ResponseFiles.expand(flags, folder)).iterator();
     while (rest.hasNext()) {
       String flag = rest.next();
       if (LINKER_WITH_VALUE.contains(flag) && rest.hasNext()) {
         rest.next();
       } else if (ClangFlags.takesValue(flag) && rest.hasNext()) {
         String value = rest.next();
-        if (!FORTIFY.matcher(flag + value).matches()) {
+        if (!FORTIFY.matcher(flag + value).matches() && !TuningFlags.includes(flag, value)) {
           result.addAll(List.of(flag, value));
         }
       } else if (flag.startsWith("-Wp,")) {
         withoutDependencies(flag).ifPresent(result::add);
+      } else if (WITHOUT_FLOAT_REGISTERS.containsKey(flag)) {
+        result.addAll(WITHOUT_FLOAT_REGISTERS.get(flag));
       } else if (OPTIMISATION.matcher(flag).matches()) {
         result.add("-O0"); // not dropped, because it cancels an earlier -Ofast
-      } else if (Stream.of(FORTIFY, LINKER, SIDE_OUTPUT)
-          .noneMatch(dropped -> dropped.matcher(flag).matches())) {
+      } else if (!TuningFlags.includes(flag)
+          && Stream.of(FORTIFY, LINKER, SIDE_OUTPUT)
+              .noneMatch(dropped -> dropped.matcher(flag).matches())) {
         result.add(flag);
       }
     }

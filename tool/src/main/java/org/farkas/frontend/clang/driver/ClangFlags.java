@@ -20,12 +20,14 @@ import org.farkas.base.DiagnosticException;
  * @param inputCharset the value of {@code -finput-charset}, unless it is UTF-8; clang does not take
  *     that flag, so neither list has it
  * @param target what the user compiles for, if not this machine; the lists are for this machine
+ * @param proofObstacle why proofs would not hold, if the build has an unknown compiler or flag
  */
 public record ClangFlags(
     List<String> original,
     List<String> preprocessed,
     Optional<String> inputCharset,
-    Optional<CrossTarget> target) {
+    Optional<CrossTarget> target,
+    Optional<String> proofObstacle) {
   private static final String INPUT_CHARSET = "-finput-charset=";
 
   private static final Set<String> INCLUDES = Set.of("-include", "-imacros", "-include-pch");
@@ -113,7 +115,7 @@ public record ClangFlags(
         if (!include) {
           preprocessed.addAll(List.of(flag, value));
         }
-      } else if (!DROPPED.matcher(flag).matches()) {
+      } else if (!isDropped(flag)) {
         requireFlag(flag);
         original.add(flag);
         if (!ABOUT_WARNINGS.matcher(flag).matches()) {
@@ -127,7 +129,15 @@ public record ClangFlags(
       original.addAll(SSE_FLOATS);
       preprocessed.addAll(SSE_FLOATS);
     }
-    return new ClangFlags(original, preprocessed, charset, CrossTarget.of(given));
+    return new ClangFlags(
+        original, preprocessed, charset, CrossTarget.of(given), NotModelled.proofObstacle(given));
+  }
+
+  /** Whether clang never gets a flag. */
+  static boolean isDropped(String flag) {
+    return DROPPED.matcher(flag).matches()
+        || flag.startsWith(TargetModel.FLAG)
+        || NotModelled.isMark(flag);
   }
 
   /** Sorts the flags of a C++ file. Compilers differ in their default standard, so one is named. */
@@ -153,7 +163,8 @@ public record ClangFlags(
         Stream.concat(original.stream(), more.stream()).toList(),
         Stream.concat(preprocessed.stream(), more.stream()).toList(),
         inputCharset,
-        target);
+        target,
+        proofObstacle);
   }
 
   /** Adds flags before the user's in both lists, and others after them for the original file. */
@@ -162,7 +173,8 @@ public record ClangFlags(
         Stream.of(before, original, after).flatMap(List::stream).toList(),
         Stream.concat(before.stream(), preprocessed.stream()).toList(),
         inputCharset,
-        target);
+        target,
+        proofObstacle);
   }
 
   /** The flags with which a suite includes the original file. */

@@ -29,7 +29,11 @@ public final class CrossFlags {
   private static final Pattern OF_TOOLCHAIN =
       Pattern.compile(
           "-[fmB].*|--?target=.*|--(sysroot|gcc-toolchain|param|config|rtlib|picolibc-\\w+)=.*"
-              + "|-nostd(lib)?inc|-Ofast|-no-canonical-prefixes");
+              + "|-nostd(lib)?inc|-Ofast|-no-canonical-prefixes|-E[BL]|-G\\d+");
+
+  /** Instruction sets, which this machine's compilers need for intrinsics and macros. */
+  private static final Pattern OF_X86 =
+      Pattern.compile("-march=.*|-m(no-)?(sss?e|avx|fma|bmi|aes|pclmul|popcnt|lzcnt|f16c)[\\w.]*");
 
   private static final Set<String> OF_TOOLCHAIN_WITH_VALUE =
       Set.of("-target", "--sysroot", "-isysroot", "--param", "-mllvm", "-Xassembler");
@@ -88,7 +92,7 @@ public final class CrossFlags {
     if (!target.wide()) {
       flags.add("-m32");
     }
-    if (!target.shortInt()) {
+    if (target.unsignedChar()) {
       flags.add("-funsigned-char");
     }
     if (target.shortEnums()) {
@@ -104,7 +108,9 @@ public final class CrossFlags {
     if (flag.startsWith("-fpack-struct") && target.shortInt()) {
       return false; // their usual flag; it would break the structures of this machine's C library
     }
-    return MEANINGFUL.matcher(flag).matches() || !OF_TOOLCHAIN.matcher(flag).matches();
+    return MEANINGFUL.matcher(flag).matches()
+        || (target.isX86() && OF_X86.matcher(flag).matches())
+        || !OF_TOOLCHAIN.matcher(flag).matches();
   }
 
   private static boolean holdsStandardHeaders(String folder) {
@@ -117,7 +123,7 @@ public final class CrossFlags {
   }
 
   /** A character constant becomes its number, as in gcc, so that commands need no quotes. */
-  private static String definition(String name, String value) {
+  static String definition(String name, String value) {
     String plain = value.matches("'.'") ? Integer.toString(value.charAt(1)) : value;
     return "-D" + name + (plain.equals("1") ? "" : "=" + plain);
   }
@@ -128,6 +134,9 @@ public final class CrossFlags {
    * @throws org.farkas.base.DiagnosticException if clang does not know the processor
    */
   public static List<String> macros(CrossTarget target, ClangDriver driver) {
+    if (target.family() == CrossTarget.Family.OTHER) {
+      return List.of(); // BuildCompiler has put them among the flags
+    }
     return MACROS.computeIfAbsent(
         target.clangFlags(),
         flags ->

@@ -4,22 +4,28 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The embedded processor that a command line compiles for. Its programs run on this machine, with
- * the flags of {@link CrossFlags}.
+ * The other processor or system that a command line compiles for. Its programs run on this machine,
+ * with the flags of {@link CrossFlags}.
  *
  * @param triple as the flags name it; empty if only processor flags reveal the target
  * @param options the flags that take no separate value
+ * @param model its types, if a compiler has named them; they override those of the family
  */
 @NullMarked
-public record CrossTarget(Family family, String triple, List<String> options) {
-  private static final Pattern COMPILER =
-      Pattern.compile("(?:.*[/\\\\])?([\\w.-]+)-(?:gcc|cc|g\\+\\+|clang)(?:-[\\d.]+)?(?:\\.exe)?");
-  private static final Pattern CLANG = Pattern.compile(".*clang(-[\\d.]+)?(\\.exe)?");
+public record CrossTarget(
+    Family family, String triple, List<String> options, Optional<TargetModel> model) {
+  /**
+   * The other targets whose structures, enums and bit-fields are laid out as {@code TargetLayouts}
+   * expects: these processors, with Linux or without a system.
+   */
+  private static final Pattern KNOWN_LAYOUT =
+      Pattern.compile(
+          "(?!.*x32)(aarch64|xtensa(?=-esp|-lx106)|mips\\w*|powerpc64le|ppc64le|loongarch64"
+              + "|x86_64|i[3-6]86)(-.+)?-(linux(-.*)?|elf|none)");
 
   /** Flags that choose predefined macros, and that clang knows. */
   private static final Pattern PROCESSOR =
@@ -31,7 +37,8 @@ public record CrossTarget(Family family, String triple, List<String> options) {
   private static final Pattern NOT_MODELLED =
       Pattern.compile(
           "-mbig-endian|-mabi=(apcs-gnu|atpcs|ilp32e|lp64e)|-mstructure-size-boundary=(?!8$).*"
-              + "|-funsigned-bitfields|-fsso-struct=.*");
+              + "|-funsigned-bitfields|-fsso-struct=.*|-fshort-double|-fopenmp|-fcx-limited-range|-fplan9-extensions"
+              + "|-f(wide-)?exec-charset=(?!(?i:utf-?(8|32))).*|-m(long(32|64)|no-bit-align|align-power)");
 
   /** Processor families, with the triples and the flags that name them. */
   public enum Family {
@@ -42,7 +49,9 @@ public record CrossTarget(Family family, String triple, List<String> options) {
             + "|-mcpu=(cortex-([mr].*|a([5789]|1[257]))|arm\\d.*)"),
     RISC_V("RISC-V", "riscv.*", "-march=rv(32|64).*"),
     MSP430("MSP430", "msp430.*", "-m(mcu|cpu)=(msp|cc)430.*"),
-    AVR("AVR", "avr(-.*)?", "-mmcu=.*");
+    AVR("AVR", "avr(-.*)?", "-mmcu=.*"),
+    /** Any other target. No name or flag reveals it, only a {@link TargetModel}. */
+    OTHER("", "(?!)", "(?!)");
 
     private final String label;
     private final Pattern triples;
@@ -61,45 +70,51 @@ public record CrossTarget(Family family, String triple, List<String> options) {
 
   /** The target that flags choose; empty for this machine and for unknown processors. */
   public static Optional<CrossTarget> of(List<String> flags) {
+    CrossTarget read = read(flags);
+    Optional<Family> family =
+        read.triple.isEmpty()
+            ? Arrays.stream(Family.values())
+                .filter(each -> read.options.stream().anyMatch(each.flags.asMatchPredicate()))
+                .findFirst()
+            : Family.ofTriple(read.triple);
+    return family
+        .map(each -> new CrossTarget(each, read.triple, read.options, read.model))
+        .or(() -> read.model.map(_ -> read));
+  }
+
+  /** The last triple that flags name. */
+  static Optional<String> tripleOf(List<String> flags) {
+    return Optional.of(read(flags).triple).filter(triple -> !triple.isEmpty());
+  }
+
+  /** A model belongs to the triple before it. */
+  private static CrossTarget read(List<String> flags) {
     String triple = "";
+    Optional<TargetModel> model = Optional.empty();
     List<String> options = new ArrayList<>();
     for (int i = 0; i < flags.size(); i++) {
       String flag = flags.get(i);
       if (ClangFlags.takesValue(flag) && i + 1 < flags.size()) {
-        i++;
-        triple = flag.equals("-target") ? flags.get(i) : triple;
-      } else if (flag.matches("--?target=.*")) {
+        flag += "=" + flags.get(++i);
+        if (!flag.startsWith("-target=")) {
+          continue;
+        }
+      }
+      if (flag.matches("--?target=.*")) {
         triple = flag.substring(flag.indexOf('=') + 1);
+        model = Optional.empty();
+      } else if (flag.startsWith(TargetModel.FLAG)) {
+        model = Optional.of(TargetModel.ofFlag(flag));
       } else {
         options.add(flag);
       }
     }
-    String named = triple;
-    Optional<Family> family =
-        named.isEmpty()
-            ? Arrays.stream(Family.values())
-                .filter(each -> options.stream().anyMatch(each.flags.asMatchPredicate()))
-                .findFirst()
-            : Family.ofTriple(named);
-    return family.map(each -> new CrossTarget(each, named, List.copyOf(options)));
-  }
-
-  /** A command's flags, after those that the name of its compiler implies. */
-  public static List<String> withImpliedFlags(String compiler, List<String> flags) {
-    List<String> all = new ArrayList<>(flags);
-    Matcher prefixed = COMPILER.matcher(compiler);
-    if (prefixed.matches() && Family.ofTriple(prefixed.group(1)).isPresent()) {
-      all.addFirst("--target=" + prefixed.group(1));
-    }
-    if (CLANG.matcher(compiler).matches() && of(all).filter(CrossTarget::shortEnums).isPresent()) {
-      all.addFirst("-fno-short-enums"); // only gcc has short enums by default
-    }
-    return List.copyOf(all);
+    return new CrossTarget(Family.OTHER, triple, List.copyOf(options), model);
   }
 
   /** The family and the processor, for messages: {@code Arm cortex-m4}. */
   public String name() {
-    return family.label
+    return (family == Family.OTHER ? triple : family.label)
         + value("-mcpu=")
             .or(() -> value("-mmcu="))
             .or(() -> value("-march="))
@@ -109,6 +124,9 @@ public record CrossTarget(Family family, String triple, List<String> options) {
 
   /** Whether pointers and {@code long} have 64 bits. */
   public boolean wide() {
+    if (model.isPresent()) {
+      return model.get().pointerBits() == 64;
+    }
     return family == Family.RISC_V
         && value("-march=")
             .map(arch -> arch.startsWith("rv64"))
@@ -121,18 +139,41 @@ public record CrossTarget(Family family, String triple, List<String> options) {
     return !triple.contains("linux");
   }
 
+  /** Whether the constants of its C library may differ from this machine's. */
+  public boolean hasOwnLibrary() {
+    return bareMetal() || family == Family.OTHER;
+  }
+
+  /** Whether only its system differs from this machine. */
+  public boolean isX86() {
+    return triple.matches("(x86_64|amd64|i[3-6]86)(-.*)?");
+  }
+
   boolean shortInt() {
     return family == Family.AVR || family == Family.MSP430;
   }
 
+  boolean unsignedChar() {
+    return model.map(TargetModel::unsignedChar).orElse(!shortInt());
+  }
+
   boolean shortEnums() {
-    return family == Family.ARM && bareMetal() && !options.contains("-mabi=aapcs-linux");
+    return model
+        .map(TargetModel::shortEnums)
+        .orElse(family == Family.ARM && bareMetal() && !options.contains("-mabi=aapcs-linux"));
   }
 
   /** Why no proof about this machine's program holds for the target, if that is so. */
   public Optional<String> proofObstacle() {
     if (shortInt()) {
       return Optional.of("int has 16 bits on the target");
+    }
+    Optional<String> difference = model.flatMap(TargetModel::difference);
+    if (difference.isPresent()) {
+      return difference;
+    }
+    if (family == Family.OTHER && !KNOWN_LAYOUT.matcher(triple).matches()) {
+      return Optional.of("the target's ABI is not modelled");
     }
     if (triple.matches("(arm|thumb)[^-]*eb(v.*|-.*)?|riscv\\d*be.*")) {
       return Optional.of("the target is big-endian");
@@ -156,6 +197,7 @@ public record CrossTarget(Family family, String triple, List<String> options) {
           case RISC_V -> wide() ? "riscv64-unknown-elf" : "riscv32-unknown-elf";
           case MSP430 -> "msp430";
           case AVR -> "avr";
+          case OTHER -> triple;
         };
     boolean detailed = triple.matches("(arm|thumb)v[\\w.]+-[\\w.-]+");
     List<String> flags = new ArrayList<>(List.of("--target=" + (detailed ? triple : forClang)));

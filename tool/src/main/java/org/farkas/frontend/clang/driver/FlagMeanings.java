@@ -139,7 +139,7 @@ public final class FlagMeanings {
       }
     }
     target
-        .filter(name -> !RUNNING.matcher(name).matches())
+        .filter(name -> !runsHere(name))
         .ifPresent(
             name -> {
               throw DiagnosticException.user(
@@ -148,6 +148,11 @@ public final class FlagMeanings {
                   "remove the flag: Farkas confirms every test by running it on this machine, with"
                       + " its native type sizes or with -m32");
             });
+  }
+
+  /** Whether this machine runs the programs of a triple. */
+  static boolean runsHere(String triple) {
+    return RUNNING.matcher(triple).matches();
   }
 
   /** Whether they choose 32-bit x86. */

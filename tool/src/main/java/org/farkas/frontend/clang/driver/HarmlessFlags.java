@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Flags that only say how to read C. Others can make clang load code ({@code -fplugin=}, {@code
- * -Xclang -load}) or write files, so they are not taken from a stranger's file unasked.
+ * Flags that only say how to read C or C++. Others can make clang load code ({@code -fplugin=},
+ * {@code -Xclang -load}) or write files, so they are not taken from a stranger's file unasked.
  */
 public final class HarmlessFlags {
   private static final Pattern WITH_VALUE =
@@ -15,8 +15,9 @@ public final class HarmlessFlags {
           "-[IDULl]|-include|-imacros|-i(system|quote|dirafter|sysroot)|--sysroot|-target|--std");
   private static final Pattern ALONE =
       Pattern.compile(
-          "(?s)-[IDULl].+|-i(system|quote|dirafter)[./].*|--?(std|target|sysroot)=.+|-[Og][\\w-]*|-W[\\w=+-]*"
-              + "|-(w|ansi|pedantic|pthread|pipe|static|undef|trigraphs|nostdinc|nostdlib)"
+          "(?s)-[IDULl].+|-i(system|quote|dirafter)[^@-].*|--?(std|stdlib|target|sysroot)=.+|-[Og][\\w-]*|-W[\\w=+-]*"
+              + "|-(w|ansi|pedantic|pthread|pipe|static|undef|trigraphs|nostdinc(\\+\\+)?|nostdlib)"
+              + "|-Wp(,-[DU][^,]+)+|-f(macro|file|debug)-prefix-map=.*"
               + "|-m(?!llvm|odule|ain-file|mlir|igrate)[\\w.=+-]+"
               + "|-f(?!.*(plugin|module|crash|record|report|trace|usage))[\\w-]+(=[\\w-]+)?");
 
@@ -27,8 +28,9 @@ public final class HarmlessFlags {
    *
    * @throws DiagnosticException if they are no flags at all
    */
-  public static Optional<String> firstOther(List<String> flags) {
-    Iterator<String> all = ClangFlags.of(flags).original().iterator();
+  public static Optional<String> firstOther(List<String> flags, boolean cpp) {
+    Iterator<String> all =
+        (cpp ? ClangFlags.ofCpp(flags) : ClangFlags.of(flags)).original().iterator();
     while (all.hasNext()) {
       String flag = all.next();
       // Clang reads further flags from a file whose name follows an @, wherever that stands.

@@ -26,6 +26,8 @@ class BuildFlagsTest {
       textBlock =
           """
           -O2 -DA                                                      | -O0 -DA
+          -mno-sse -mno-80387 -fipa-pta --param a=1 -fwrapv            | -U__SSE__ -U__SSE2__ -fwrapv
+          --include=a.h --define-macro A -imacrosb.h -D --include      | -include a.h -D A -imacros b.h -D --include
           -Ofast -Os                                                   | -Ofast -O0
           -D_FORTIFY_SOURCE=2 -D _FORTIFY_SOURCE=3 -DA                 | -DA
           -Wp,-U_FORTIFY_SOURCE,-D_FORTIFY_SOURCE=3,-DA                | -Wp,-DA

@@ -6,15 +6,21 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@InTier(Tier.GATE)
 class CrossFlagsTest {
   private static List<String> flags(String command) {
     List<String> words = List.of(command.split(" ", -1));
-    return CrossTarget.withImpliedFlags(words.getFirst(), words.subList(1, words.size()));
+    return new BuildCompiler(
+            Path.of(words.getFirst()).getFileName().toString(), Optional.empty(), Path.of(""))
+        .complete(BuildFlags.reduce(words.subList(1, words.size()), Path.of("")));
   }
 
   private static String host(String command) {

@@ -1,0 +1,49 @@
+package org.farkas.app.project.sources;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+
+/** The files that CMake and Meson write only to include the user's files. */
+@NullMarked
+final class GeneratedSources {
+  private static final Pattern UNITY =
+      Pattern.compile("(?s).*/(Unity/unity_[^/]+|[^/]+\\.p/[^/]+-unity\\d*)\\.(c|cc|cpp|cxx)");
+  private static final Pattern PRECOMPILED = Pattern.compile("(?s)(.*/)?cmake_pch[^/]*");
+  private static final Pattern INCLUDE = Pattern.compile("(?m)^#include *[<\"]([^\\x00\\n]+)[>\"]");
+
+  private GeneratedSources() {}
+
+  /** The sources that a file stands for: those of a unity build, or else itself. */
+  static List<Path> sourcesOf(Path file, Path directory) {
+    List<String> names = UNITY.matcher(file.toString()).matches() ? includes(file) : List.of();
+    return names.isEmpty()
+        ? List.of(file)
+        : names.stream()
+            .map(
+                name ->
+                    Files.exists(file.resolveSibling(name))
+                        ? file.resolveSibling(name)
+                        : directory.resolve(name))
+            .toList();
+  }
+
+  /** Whether it is CMake's list of precompiled headers, or the source that compiles that list. */
+  static boolean isPrecompiled(Path file) {
+    return PRECOMPILED.matcher(file.toString()).matches();
+  }
+
+  /** The names in a file's {@code #include} lines; none if it cannot be read. */
+  static List<String> includes(Path file) {
+    try {
+      String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+      return INCLUDE.matcher(text).results().map(each -> each.group(1)).toList();
+    } catch (IOException _) {
+      return List.of(); // it is reported when it is compiled
+    }
+  }
+}

@@ -1,0 +1,103 @@
+package org.farkas.frontend.clang.driver;
+
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import org.farkas.base.DiagnosticException;
+import org.farkas.base.OwnSession;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Asks a compiler with gcc's command line about itself. Each query runs once in a process.
+ *
+ * @param folder where it runs; a wrapper script may need that of its build
+ */
+@NullMarked
+record CompilerQuery(Path program, Path folder) {
+  private static final long TIMEOUT_SECONDS = 30;
+  private static final int MAX_BYTES = 1 << 20;
+  private static final Pattern DEFINITION = Pattern.compile("(?m)^#define (\\w+) (.*)$");
+  private static final Map<List<String>, Optional<String>> ANSWERS = new ConcurrentHashMap<>();
+
+  static CompilerQuery ofBuiltInClang() {
+    return new CompilerQuery(ClangTools.unpacked().clang(), Path.of(""));
+  }
+
+  /** The predefined macros without parameters, by name; none if the compiler fails. */
+  Map<String, String> macros(List<String> flags) {
+    Map<String, String> macros = new TreeMap<>();
+    DEFINITION
+        .matcher(answer(flags, "-dM", "-E", "-x", "c", "/dev/null").orElse(""))
+        .results()
+        .forEach(each -> macros.put(each.group(1), each.group(2).strip()));
+    return macros;
+  }
+
+  /** The triple of its default target. */
+  Optional<String> triple() {
+    return answer(List.of(), "-dumpmachine").map(String::strip).filter(t -> t.matches("[\\w.-]+"));
+  }
+
+  /** Whether its driver takes these flags. Nothing is compiled. */
+  boolean accepts(List<String> flags) {
+    return answer(flags, "-###", "-c", "-x", "c", "/dev/null").isPresent();
+  }
+
+  private Optional<String> answer(List<String> flags, String... query) {
+    List<String> command = new ArrayList<>(List.of(program.toString()));
+    command.addAll(flags);
+    command.addAll(List.of(query));
+    return ANSWERS.computeIfAbsent(command, this::output);
+  }
+
+  private Optional<String> output(List<String> command) {
+    try {
+      Path output = Files.createTempFile("farkas-compiler", ".txt");
+      try {
+        return run(command, output);
+      } finally {
+        Files.deleteIfExists(output);
+      }
+    } catch (IOException e) {
+      throw DiagnosticException.resources(
+          "compiler-not-started",
+          "can't run %s: %s".formatted(program, e.getMessage()),
+          "check free memory, and free disk space for temporary files");
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      throw DiagnosticException.resources("interrupted", "interrupted while a compiler ran", "");
+    }
+  }
+
+  private Optional<String> run(List<String> command, Path output)
+      throws IOException, InterruptedException {
+    Process process =
+        new ProcessBuilder(OwnSession.of(command))
+            .directory(Files.isDirectory(folder) ? folder.toAbsolutePath().toFile() : null)
+            .redirectInput(Path.of("/dev/null").toFile())
+            .redirectOutput(output.toFile())
+            .redirectError(Redirect.DISCARD)
+            .start();
+    try {
+      if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0) {
+        return Optional.empty();
+      }
+    } finally {
+      process.descendants().forEach(ProcessHandle::destroyForcibly);
+      process.destroyForcibly();
+    }
+    try (var in = Files.newInputStream(output)) {
+      return Optional.of(new String(in.readNBytes(MAX_BYTES), StandardCharsets.ISO_8859_1));
+    }
+  }
+}
