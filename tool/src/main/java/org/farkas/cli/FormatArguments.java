@@ -23,8 +23,8 @@ final class FormatArguments {
       names = "--format",
       paramLabel = "NAME[,NAME...]",
       description =
-          "Reports to write into OUT/report: html, lcov, cobertura, sarif, junit. Each includes"
-              + " html. Project runs write html unless this is none.")
+          "Reports to write into OUT/report: html, lcov, lcov-mcdc, cobertura, sarif, junit. Each"
+              + " includes html. Project runs write html unless this is none.")
   List<String> names = new ArrayList<>();
 
   private List<String> all() {
@@ -52,7 +52,7 @@ final class FormatArguments {
                     name.equals(NONE)
                         ? "--format none cannot be combined with other formats"
                         : "there is no format '" + name + "'",
-                    "the formats are html, lcov, cobertura, sarif and junit"));
+                    "the formats are html, lcov, lcov-mcdc, cobertura, sarif and junit"));
   }
 
   /**

@@ -2,7 +2,6 @@ package org.farkas.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -11,7 +10,7 @@ import org.junit.jupiter.api.Test;
 /** The report of a Java project. */
 class JavaReportTest extends JavaFixture {
   @Test
-  void aProjectRunWritesPagesWithMarksGraphsAndTestSources() throws IOException {
+  void aProjectRunWritesPagesWithMarksGraphsAndTestSources() throws Exception {
     java(
         "shop.Price",
         """
@@ -44,5 +43,26 @@ class JavaReportTest extends JavaFixture {
         .contains("SF:" + folder.toRealPath().resolve("src/shop/Price.java"), "BRF:4\nBRH:4");
     assertThat(farkas("explain", results().toString(), "Price.java:5")).as(said()).isZero();
     assertThat(out.toString()).contains("`count >= 10` true", "`member` false", "Price.of(");
+  }
+
+  @Test
+  void lcovCountsNestedFunctionsThatNoTestRuns() throws Exception {
+    java(
+        "Outer",
+        """
+        public class Outer {
+          public static int sign(int a) {
+            java.util.function.IntUnaryOperator unused =
+                x -> x > 0 ? 1 : 2;
+            return a > 0 ? 1 : 0;
+          }
+        }
+        """);
+    assertThat(generateFor(folder.resolve("src"), "--budget", "300ms", "--format", "lcov"))
+        .as(said())
+        .isLessThan(2);
+    Path file = results().resolve("report/coverage.info");
+    assertThat(file).content().contains("FNF:2\nFNH:1\n", "BRF:4\nBRH:2\n");
+    LcovCheck.assertConsistent(file);
   }
 }

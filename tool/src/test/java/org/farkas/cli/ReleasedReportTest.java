@@ -25,6 +25,7 @@ class ReleasedReportTest extends CompatibilityFixture {
                   "junit,lcov,sarif,cobertura"))
           .as(said())
           .isZero();
+      LcovCheck.assertRules(out.resolve("report/coverage.info"));
       long cases = 0;
       for (Path unit : ResultFolders.holding(out, "result.json")) {
         JsonNode result = JSON.readTree(unit.resolve("result.json").toFile());
@@ -41,8 +42,8 @@ class ReleasedReportTest extends CompatibilityFixture {
 
   @Test
   void eachKindOfCertificateIsPutInWords() throws IOException {
-    assertThat(farkas("report", copied("out"), "--no-certify", "--format", "sarif")).isZero();
-    assertThat(folder.resolve("out/report/findings.sarif"))
+    assertThat(farkas("report", copied("out"), "--no-certify", "--format", "junit")).isZero();
+    assertThat(folder.resolve("out/report/junit.xml"))
         .content()
         .contains(
             "followed every path",

@@ -15,6 +15,7 @@ import org.jspecify.annotations.NullMarked;
 public enum ReportFormat {
   HTML(HtmlReport.INDEX),
   LCOV("coverage.info"),
+  LCOV_MCDC("coverage-mcdc.info"),
   COBERTURA("cobertura.xml"),
   SARIF("findings.sarif"),
   JUNIT("junit.xml");
@@ -26,7 +27,7 @@ public enum ReportFormat {
   }
 
   public String label() {
-    return name().toLowerCase(Locale.ROOT);
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   /** Its file; for HTML, the first page. */
@@ -39,6 +40,7 @@ public enum ReportFormat {
     switch (this) {
       case HTML -> HtmlReport.render(coverage, files);
       case LCOV -> files.accept(file, LcovReport.of(coverage));
+      case LCOV_MCDC -> files.accept(file, LcovReport.withMcdc(coverage));
       case COBERTURA -> files.accept(file, CoberturaReport.of(coverage));
       case SARIF -> files.accept(file, SarifReport.of(coverage));
       case JUNIT -> files.accept(file, JunitReport.of(coverage));

@@ -12,6 +12,7 @@ import org.farkas.app.certify.CertifyResult;
 import org.farkas.job.UserInterface;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.output.OutputFolder;
+import org.farkas.report.ci.SarifReport;
 import org.farkas.report.coverage.Coverage;
 import org.farkas.report.coverage.LineExplanation;
 import org.farkas.report.coverage.Printable;
@@ -62,6 +63,9 @@ public final class ReportJob {
             folder.store(OutputFile.text(path, text, false));
             written.add(path.substring(path.lastIndexOf('/') + 1));
           });
+    }
+    if (formats.contains(ReportFormat.SARIF)) {
+      SarifReport.omission(coverage).ifPresent(user::note);
     }
     folder.retain(HtmlReport.SOURCES, written);
     folder.store(OutputFile.text(STAMP, fingerprint, false));

@@ -71,8 +71,12 @@ record LineCoverage(int line, long hits, List<Long> branches) {
     }
   }
 
-  private static long hits(TargetResult target) {
+  static long hits(TargetResult target) {
     return target.status() == Status.COVERED ? Math.max(1, target.tests().inSuite().count()) : 0;
+  }
+
+  LineCoverage withHits(long others) {
+    return new LineCoverage(line, others, branches);
   }
 
   long coveredBranches() {

@@ -2,6 +2,7 @@ package org.farkas.app.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,5 +30,9 @@ class CiPageTest {
               .toList();
       assertThat(all("farkas-out/report/(\\S+)", job)).isNotEmpty().isSubsetOf(written);
     }
+    JsonNode permissions = new YAMLMapper().readTree(jobs.getFirst()).findValue("permissions");
+    assertThat(permissions.path("actions").asText()).isEqualTo("read");
+    assertThat(all("apt-get install (.*)", jobs.getLast()).getFirst().split(" ", -1))
+        .contains("gcc", "g++", "maven");
   }
 }

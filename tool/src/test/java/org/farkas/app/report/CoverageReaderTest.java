@@ -72,6 +72,7 @@ class CoverageReaderTest {
         "bound | bound: capacity of *p: at most 8 elements | --length p=N",
         "bound | bound: string capacity of *name: at most 8 | --string name=N",
         "bound | bound: initial state of n: one call | --calls N",
+        "bound | bound: capacity of *argument 1 of fill->at: at most 8 | a longer --budget",
         "budget | budget: time ran out | a longer --budget",
         "newer kind | something | a justification"
       })
@@ -94,7 +95,7 @@ class CoverageReaderTest {
         .contains(
             switch (format) {
               case HTML -> "newer-kind at line 3 in helper";
-              case LCOV -> "BRDA:3,0,0,-";
+              case LCOV, LCOV_MCDC -> "BRDA:3,0,0,-";
               case COBERTURA -> "0% (0/1)";
               case SARIF, JUNIT -> "`n` used";
             });
