@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.farkas.base.ContentHash;
+import org.farkas.frontend.clang.text.LineMarkers;
 import org.farkas.source.SourceWords;
 
 /** The user's own files of a program: the given one and the headers that it includes. */
@@ -67,11 +68,8 @@ final class UserFiles {
   static Set<Path> named(String preprocessed) {
     Set<Path> files = new LinkedHashSet<>();
     for (Matcher marker = MARKER.matcher(preprocessed); marker.find(); ) {
-      String bytes = marker.group(1).replaceAll("\\\\(.)", "$1");
       try {
-        files.add(
-            Path.of(
-                new String(bytes.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8)));
+        files.add(Path.of(LineMarkers.fileName(marker.group(1))));
       } catch (InvalidPathException _) {
         // A name of the user's in a #line directive.
       }

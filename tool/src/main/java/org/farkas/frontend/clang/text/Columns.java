@@ -60,7 +60,7 @@ public final class Columns {
       if (instrumented.charAt(start) == '#' && marker.matches()) {
         number = Integer.parseInt(marker.group(1));
         named.add(file);
-        file = marker.group(2).replaceAll("\\\\(.)", "$1");
+        file = LineMarkers.fileName(marker.group(2));
       } else {
         stretches
             .computeIfAbsent(new Line(file, number), _ -> new ArrayList<>())
