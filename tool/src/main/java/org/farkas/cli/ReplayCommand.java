@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "replay",
     description = "Runs a stored suite again without searching, and reports its coverage.",
-    customSynopsis = "farkas replay [OPTION]... FOLDER",
+    customSynopsis = "farkas replay [OPTION]... [FOLDER]",
     sortOptions = false,
     mixinStandardHelpOptions = true,
     versionProvider = VersionText.class)
@@ -34,7 +34,10 @@ final class ReplayCommand implements Callable<ExitStatus> {
 
   @Parameters(
       paramLabel = "FOLDER",
-      description = "The whole output folder, or the folder of one module or function in it.")
+      defaultValue = "farkas-out",
+      description =
+          "The whole output folder (default: farkas-out), or the folder of one module or function"
+              + " in it.")
   String folder;
 
   @Option(

@@ -21,7 +21,8 @@ final class ResultArguments {
   @Parameters(
       index = "0",
       paramLabel = "OUT",
-      description = "The folder that generate wrote, such as farkas-out.")
+      defaultValue = "farkas-out",
+      description = "The folder that generate wrote (default for report: farkas-out).")
   String folder = "";
 
   @Option(

@@ -20,7 +20,7 @@ final class VolatileAdvice {
     report.tests().stream()
         .filter(Report.TestEntry::clean)
         .forEach(test -> clean.addAll(test.covers()));
-    return report.paths().flatMap(Report.Paths::enumeration).isEmpty()
+    return report.paths().isEmpty()
         && report.items().stream()
             .anyMatch(
                 item ->

@@ -20,6 +20,7 @@ import org.farkas.app.delivery.InputsFile;
 import org.farkas.app.jvm.StoredClass;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.json.RecordJson;
+import org.farkas.emit.syntax.CharacterText;
 import org.farkas.job.output.ResultFolders;
 import org.farkas.report.Outline;
 import org.farkas.report.coverage.Coverage;
@@ -190,7 +191,11 @@ final class StoredUnit {
     if (!function().isEmpty()) {
       option(options, "scope", inputs.at("/settings/scope"));
     }
-    inputs.at("/settings/others").asText().lines().forEach(each -> options.add("--with " + each));
+    inputs
+        .at("/settings/others")
+        .asText()
+        .lines()
+        .forEach(each -> options.add("--with " + CharacterText.shellWord(each)));
     if (inputs.at("/settings/wrap").asBoolean()) {
       options.add("--wrap");
     }

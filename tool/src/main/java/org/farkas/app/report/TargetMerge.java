@@ -135,11 +135,7 @@ final class TargetMerge {
                         .formatted(each.name(), each.note()))
             .findFirst()
             .orElse("no test of the suite shows it");
-    String advice =
-        entries.getFirst().unit().isJava()
-            ? "a longer --budget to find another test; or fix the fault"
-            : "a longer --budget to find another test; or fix the fault, or exclude its inputs with"
-                + " --range, --length or --not-null";
+    String advice = OpenAdvice.notInSuite(entries.getFirst().unit());
     return new Explanation(
         reason, justification.isEmpty() ? advice : "", justification, List.of(), List.of());
   }

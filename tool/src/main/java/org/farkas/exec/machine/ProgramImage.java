@@ -337,11 +337,13 @@ final class ProgramImage {
     opaqueTargets.put(global.name(), opaque);
   }
 
-  private static String foreign(Global global) {
+  private String foreign(Global global) {
     return global.sizeBytes() > LayoutBuilder.MAX_VARIABLE_BYTES
-        ? ("variable '%s' of another file is too large to be an"
-                + " input (%d bytes); link that file with --with")
-            .formatted(global.name(), global.sizeBytes())
+        ? "variable '%s' of another file is too large to be an input (%d bytes)%s"
+            .formatted(
+                global.name(),
+                global.sizeBytes(),
+                source.isCpp() ? "" : "; link that file with --with")
         : "variable '" + global.name() + "' is declared but not defined";
   }
 

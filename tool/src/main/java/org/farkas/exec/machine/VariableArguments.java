@@ -202,7 +202,8 @@ final class VariableArguments {
 
   private static Interruption unsaid(Execution x) {
     return x.unsupported(
-        "the types of the variable arguments are unknown; give them with --variadic");
+        "the types of the variable arguments are unknown"
+            + (x.program.source().isCpp() ? "" : "; give them with --variadic"));
   }
 
   void copy(Op.Call op) {

@@ -12,6 +12,7 @@ import org.farkas.testcase.InputLayout;
  * Says of targets that a bound keeps open what that means, and what the user can do. Searches name
  * the bound in the words of certificates, and with the number of the round that came to an end
  * last: a smaller one than was tried, if a later round was cut, or if a round takes few on purpose.
+ * Options that name inputs are added later, by {@code app.config.InputHints}.
  */
 final class OpenTexts {
 
@@ -39,53 +40,32 @@ final class OpenTexts {
       case OpenReason.RecursionBound _ -> "may need deeper recursion" + time;
       case OpenReason.EndlessRun _ ->
           "a path to it does not terminate: the run repeats an earlier state";
-      case OpenReason.InputBound bound -> sentence(bound.assumption(), cut).orElse(bound.text());
+      case OpenReason.InputBound bound ->
+          sentence(bound.assumption()).map(text -> text + time).orElse(bound.text());
       default -> reason.text();
     };
   }
 
-  private static Optional<String> sentence(Assumption guess, boolean cut) {
+  private static Optional<String> sentence(Assumption guess) {
     if (guess.fixedByUser()) {
       return Optional.empty();
     }
-    boolean returned = InputLayout.stubPath(guess.subject()).isPresent(); // no option is about that
-    String time = cut ? "a larger --budget" : "";
     return switch (guess.kind()) {
-      case CAPACITY ->
-          Optional.of(
-              advised(
-                  "may need a larger buffer for '%s'".formatted(pointer(guess)),
-                  returned ? "" : "--length '%s=N'".formatted(pointer(guess)),
-                  time));
+      case CAPACITY -> Optional.of("may need a larger buffer for '%s'".formatted(pointer(guess)));
       case STRING_CAPACITY -> {
         boolean opened = guess.subject().equals(InputLayout.OPENED);
-        boolean input = guess.size().filter(Assumption.Size::stream).isPresent();
         String subject = opened ? guess.subject() : "'" + pointer(guess) + "'";
-        yield Optional.of(
-            advised(
-                "may need more characters in %s".formatted(subject),
-                opened || returned
-                    ? ""
-                    : "%s '%s=N'".formatted(input ? "--length" : "--string", pointer(guess)),
-                time));
+        yield Optional.of("may need more characters in " + subject);
       }
       case POINTER_DEPTH ->
           Optional.of(
-              advised(
-                  "may need the data that '%s' points to, which is nested deeper than was explored"
-                      .formatted(guess.subject()),
-                  "",
-                  cut ? "a larger --budget" : ""));
+              "may need the data that '%s' points to, which is nested deeper than was explored"
+                  .formatted(guess.subject()));
       case OBJECT_START ->
-          Optional.of(
-              advised(
-                  "may need '%s' to point further into an array".formatted(pointer(guess)),
-                  "",
-                  cut ? "a larger --budget" : ""));
+          Optional.of("may need '%s' to point further into an array".formatted(pointer(guess)));
       case NO_SHARING ->
           guess.equals(Assumption.NO_SHARING)
-              ? Optional.of(
-                  advised("may need aliased inputs", "--alias P,Q", cut ? "a larger --budget" : ""))
+              ? Optional.of("may need aliased inputs")
               : Optional.empty();
       case UNION_MEMBER,
           SHARING,
@@ -115,11 +95,6 @@ final class OpenTexts {
           ADDRESS ->
           Optional.empty();
     };
-  }
-
-  private static String advised(String what, String option, String time) {
-    String advice = option.isEmpty() || time.isEmpty() ? option + time : option + " or " + time;
-    return advice.isEmpty() ? what : what + ": try " + advice;
   }
 
   /** The pointer behind which the object lies, as options call it. */

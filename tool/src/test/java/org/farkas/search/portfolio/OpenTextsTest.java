@@ -37,14 +37,12 @@ class OpenTextsTest {
   }
 
   @Test
-  void sizesNameNoNumberThatMayHaveGrownAndTheOptionThatFixesThem() {
+  void sizesNameNoNumberThatMayHaveGrown() {
     assertThat(guess(Assumption.Kind.CAPACITY, "*list->items", "at most 8 elements", true))
-        .isEqualTo(
-            "may need a larger buffer for 'list->items': try --length 'list->items=N' or a larger"
-                + " --budget");
+        .isEqualTo("may need a larger buffer for 'list->items': try a larger --budget");
     assertThat(guess(Assumption.Kind.STRING_CAPACITY, "*s", "a NUL within 9 elements", false))
-        .isEqualTo("may need more characters in 's': try --string 's=N'");
-    assertThat(stream("*in")).contains("--length 'in=N'");
+        .isEqualTo("may need more characters in 's'");
+    assertThat(stream("*in")).isEqualTo("may need more characters in 'in'");
     assertThat(stream("opened files")).isEqualTo("may need more characters in opened files");
   }
 
@@ -64,7 +62,7 @@ class OpenTextsTest {
     assertThat(OpenTexts.text(new OpenReason.EndlessRun(), false))
         .startsWith("a path to it does not terminate");
     assertThat(OpenTexts.text(new OpenReason.InputBound(Assumption.NO_SHARING), false))
-        .contains("--alias P,Q");
+        .isEqualTo("may need aliased inputs");
     assertThat(
             OpenTexts.text(
                 new OpenReason.OtherBound("no sequence of at most 3 calls reaches it"), true))
