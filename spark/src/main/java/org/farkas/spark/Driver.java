@@ -18,6 +18,11 @@ public final class Driver {
   /** A folder of any Hadoop file system, from which executors fetch the archives. */
   private static final String STAGING = "spark.farkas.staging";
 
+  /** The environment variable with the cluster's shared secret. */
+  static final String SECRET = "FARKAS_SPARK_SECRET";
+
+  private static final String AUTHENTICATE = "spark.authenticate";
+
   private static final long STOP_MILLIS = 10_000;
 
   private Driver() {}
@@ -58,48 +63,61 @@ public final class Driver {
     // Without a locale, an executor cannot unpack a file whose name is not ASCII.
     conf.setIfMissing("spark.executorEnv.LC_ALL", "C.UTF-8");
     job.settings().forEach(conf::set);
+    if (!authenticate(conf)) {
+      job.tell("auth-off", "");
+    }
     // Tasks must start in their order.
     conf.set("spark.scheduler.mode", "FIFO");
     try (JavaSparkContext spark = new JavaSparkContext(conf)) {
       if (spark.sc().isStopped()) {
         throw new IOException("the master does not answer");
       }
-      if (conf.contains(STAGING)) {
-        runStaged(
-            spark,
-            job,
-            new org.apache.hadoop.fs.Path(conf.get(STAGING), "farkas-" + UUID.randomUUID()),
-            wanted);
-      } else {
-        job.archives().forEach(archive -> spark.sc().addArchive(archive.toUri().toString()));
-        schedule(spark, job, wanted);
+      String staging =
+          conf.contains(STAGING) ? conf.get(STAGING) + "/farkas-" + UUID.randomUUID() : "";
+      spark.sc().addFile(published(spark, job.encryptedSources(), staging));
+      if (job.tool().isPresent()) {
+        spark.sc().addArchive(published(spark, job.tool().get(), staging));
       }
+      job.tell("ready", "");
+      new Scheduler(spark, job).run(wanted);
     } catch (Exception e) { // Scala throws checked exceptions without declaring them
       System.err.println("the campaign failed: " + e);
       job.tell("error", reason(e));
     }
   }
 
-  private static void runStaged(
-      JavaSparkContext spark, Job job, org.apache.hadoop.fs.Path folder, BooleanSupplier wanted)
-      throws IOException, InterruptedException {
+  /**
+   * Turns authentication on if there is a secret; in local mode Spark makes one itself. Without
+   * authentication, anyone who connects can pose as an executor and get the sources.
+   *
+   * @return whether it is on
+   */
+  private static boolean authenticate(SparkConf conf) {
+    String secret = System.getenv().getOrDefault(SECRET, "");
+    if (!secret.isEmpty()) {
+      conf.setIfMissing("spark.authenticate.secret", secret);
+    }
+    if (conf.contains("spark.authenticate.secret")
+        || conf.get("spark.master", "").matches("local(\\[.*)?")) {
+      conf.setIfMissing(AUTHENTICATE, "true");
+    }
+    return conf.getBoolean(AUTHENTICATE, false);
+  }
+
+  /** The URI of a file for the executors: that of a copy, if there is a staging folder. */
+  private static String published(JavaSparkContext spark, Path file, String staging)
+      throws IOException {
+    if (staging.isEmpty()) {
+      return file.toUri().toString();
+    }
+    org.apache.hadoop.fs.Path folder = new org.apache.hadoop.fs.Path(staging);
     FileSystem files = folder.getFileSystem(spark.hadoopConfiguration());
     files.mkdirs(folder);
     files.deleteOnExit(folder);
-    for (Path archive : job.archives()) {
-      org.apache.hadoop.fs.Path copy =
-          files.makeQualified(
-              new org.apache.hadoop.fs.Path(folder, archive.getFileName().toString()));
-      files.copyFromLocalFile(new org.apache.hadoop.fs.Path(archive.toUri()), copy);
-      spark.sc().addArchive(copy.toUri().toString());
-    }
-    schedule(spark, job, wanted);
-  }
-
-  private static void schedule(JavaSparkContext spark, Job job, BooleanSupplier wanted)
-      throws IOException, InterruptedException {
-    job.tell("ready", "");
-    new Scheduler(spark, job).run(wanted);
+    org.apache.hadoop.fs.Path copy =
+        files.makeQualified(new org.apache.hadoop.fs.Path(folder, file.getFileName().toString()));
+    files.copyFromLocalFile(new org.apache.hadoop.fs.Path(file.toUri()), copy);
+    return copy.toUri().toString();
   }
 
   /** The first line of what went wrong. */

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import org.jspecify.annotations.NullMarked;
 
@@ -27,8 +28,9 @@ import org.jspecify.annotations.NullMarked;
  *       order.
  * </ul>
  *
- * <p>The driver answers with files in {@code events}: {@code ready}; {@code N.begun}; {@code N.zip}
- * with a result, or {@code N.crashed} with a reason; and {@code error} if it cannot go on.
+ * <p>The driver answers with files in {@code events}: {@code auth-off} if it runs without
+ * authentication; {@code ready}; {@code N.begun}; {@code N.zip} with a result, or {@code N.crashed}
+ * with a reason; and {@code error} if it cannot go on.
  */
 @NullMarked
 final class Job {
@@ -40,6 +42,7 @@ final class Job {
 
   private final Path folder;
   private final Properties properties = new Properties();
+  private final EncryptedSources sources = new EncryptedSources();
 
   Job(Path folder) throws IOException {
     this.folder = folder;
@@ -58,10 +61,13 @@ final class Job {
     return settings;
   }
 
-  List<Path> archives() {
-    return List.of(folder.resolve(SOURCES), folder.resolve(TOOL)).stream()
-        .filter(Files::exists)
-        .toList();
+  /** Encrypts the sources for the executors; call it once. */
+  Path encryptedSources() throws IOException {
+    return sources.encrypt(folder.resolve(SOURCES));
+  }
+
+  Optional<Path> tool() {
+    return Optional.of(folder.resolve(TOOL)).filter(Files::exists);
   }
 
   int size() {
@@ -72,6 +78,7 @@ final class Job {
     return new Task(
         properties.getProperty("name." + number, ""),
         list("command"),
+        sources,
         properties.getProperty("folder", ""),
         Files.readAllBytes(Path.of(properties.getProperty("task." + number, ""))));
   }

@@ -25,12 +25,19 @@ final class Task implements Serializable {
 
   private final String name;
   private final List<String> command;
+  private final EncryptedSources encrypted;
   private final String folder;
   private final byte[] archive;
 
-  Task(String name, List<String> command, String folder, byte[] archive) {
+  Task(
+      String name,
+      List<String> command,
+      EncryptedSources encrypted,
+      String folder,
+      byte[] archive) {
     this.name = name;
     this.command = List.copyOf(command);
+    this.encrypted = encrypted;
     this.folder = folder;
     this.archive = archive;
   }
@@ -70,8 +77,8 @@ final class Task implements Serializable {
   }
 
   private int attempt(Path task, Path result, Path log) throws IOException, InterruptedException {
-    String sources = unpacked(Job.SOURCES);
-    String tool = unpacked(Job.TOOL);
+    String sources = encrypted.unpacked().toString();
+    String tool = Path.of(SparkFiles.get(Job.TOOL)).toAbsolutePath().normalize().toString();
     List<String> words = new ArrayList<>();
     command.forEach(word -> words.add(word.replace("{tool}", tool)));
     words.addAll(List.of(sources, task.toString(), result.toString(), name));
@@ -83,6 +90,8 @@ final class Task implements Serializable {
     // As scripts/environment.sh sets them. An executor's user often has no home folder.
     builder.environment().put("LIBCLANG_DISABLE_CRASH_RECOVERY", "1");
     builder.environment().put("LC_ALL", "C.UTF-8");
+    // A task needs no secret. A worker passes it to its executors in the second variable.
+    builder.environment().keySet().removeAll(List.of(Driver.SECRET, "_SPARK_AUTH_SECRET"));
     if (Files.exists(Path.of(tool))) {
       // A standalone worker would keep the sources, the tool and its cache for days.
       if (!CLEANS.getAndSet(true)) {
@@ -106,10 +115,6 @@ final class Task implements Serializable {
     } finally {
       child.getOutputStream().close(); // ends a child that is still running
     }
-  }
-
-  private static String unpacked(String archive) {
-    return Path.of(SparkFiles.get(archive)).toAbsolutePath().normalize().toString();
   }
 
   private static String reason(int status, Path log) throws IOException {

@@ -80,7 +80,8 @@ class CampaignTest extends ProjectFixture {
 
     assertThat(said)
         .startsWith("exit 5")
-        .contains("src/crash.c: error: its task crashed in every attempt: signal 9 [task-crashed]");
+        .contains("src/crash.c: error: its task crashed in every attempt: signal 9 [task-crashed]")
+        .doesNotContain("authentication is off");
     assertThat(output().resolve("report/index.html")).exists();
     assertThat(crashes).hasSize(3);
     assertThat(once).hasSize(1);
@@ -113,9 +114,12 @@ class CampaignTest extends ProjectFixture {
     try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       port = free.getLocalPort();
     }
-    assertThat(
-            output("'%s/farkas' generate . --spark spark://127.0.0.1:%d".formatted(CHECKOUT, port)))
+    String command =
+        "'%s/farkas' generate . --spark spark://127.0.0.1:%d".formatted(CHECKOUT, port);
+    assertThat(output(command + " --spark-conf spark.authenticate.secret=hunter2"))
         .startsWith("exit 5")
+        .contains("set FARKAS_SPARK_SECRET instead")
+        .doesNotContain("hunter2")
         .containsOnlyOnce("no Spark master answers at spark://127.0.0.1:" + port);
   }
 

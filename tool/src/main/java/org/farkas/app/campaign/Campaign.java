@@ -110,6 +110,7 @@ public final class Campaign implements Cluster {
     try {
       if (!tasks.isEmpty() && !whole.cancelled()) {
         user.status("", "starting Spark");
+        spark.exposedSecret().ifPresent(user::note);
         spark.requireMaster();
         driver.start(job());
         follow(whole);
@@ -159,6 +160,10 @@ public final class Campaign implements Cluster {
         status =
             switch (name) {
               case "error" -> throw driver.failure(Files.readString(event));
+              case "auth-off" -> {
+                user.note(SparkOptions.NO_AUTHENTICATION);
+                yield status;
+              }
               case "ready" ->
                   !started && !spark.local()
                       ? "waiting for an executor; a worker needs free cores and"

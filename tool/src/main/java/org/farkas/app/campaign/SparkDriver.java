@@ -128,7 +128,9 @@ public final class SparkDriver implements AutoCloseable {
     return DiagnosticException.resources(
         "spark-failed",
         "Spark stopped: " + why,
-        "check the cluster and --spark-conf, then run again; finished results are kept"
+        "check the cluster, --spark-conf and "
+            + SparkOptions.SECRET
+            + ", then run again; finished results are kept"
             + (isSubmitted() ? "" : "; Spark's log is " + log));
   }
 

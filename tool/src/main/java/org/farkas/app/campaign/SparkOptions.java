@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.farkas.base.DiagnosticException;
 import org.jspecify.annotations.NullMarked;
@@ -15,6 +16,15 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record SparkOptions(String master, Map<String, String> settings) {
+  /** The environment variable from which the driver reads the cluster's shared secret. */
+  static final String SECRET = "FARKAS_SPARK_SECRET";
+
+  static final String NO_AUTHENTICATION =
+      "Spark's authentication is off, so anyone who can connect to this machine can fetch the"
+          + " sources; turn it on in the cluster and set "
+          + SECRET
+          + " (see docs/campaigns.md)";
+
   private static final String STANDALONE = "spark://";
   private static final int CONNECT_MILLIS = 10_000;
 
@@ -46,6 +56,17 @@ public record SparkOptions(String master, Map<String, String> settings) {
     } catch (IOException | IllegalArgumentException _) {
       return false;
     }
+  }
+
+  /** A warning if the secret was given on the command line. */
+  Optional<String> exposedSecret() {
+    return settings.containsKey("spark.authenticate.secret")
+        ? Optional.of(
+            "other users of this machine can read spark.authenticate.secret on the command line;"
+                + " set "
+                + SECRET
+                + " instead")
+        : Optional.empty();
   }
 
   /** Whether the tasks run on this machine, where the tool already is. */
