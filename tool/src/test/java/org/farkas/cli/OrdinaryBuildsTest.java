@@ -88,6 +88,34 @@ class OrdinaryBuildsTest extends ProjectFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
+  void anUnknownCppCompilerGivesNoProofs() throws IOException {
+    file("a.cpp", "int f(char c) { return c > 127 ? 1 : 0; }\n");
+    database("a.cpp", "vendor-c++");
+    assertThat(run()).as(said()).isEqualTo(1);
+    assertThat(project().at("/targets/open").asInt()).isEqualTo(1);
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void leavingAnSdkOutKeepsTheRootAndTheSdksResults() throws IOException {
+    file("src/one.c", "int one(void) { return 1; }\n");
+    file("../sdk/kernel.c", "int kernel(void) { return 2; }\n");
+    file(
+        "compile_commands.json",
+        """
+        [{"directory": ".", "file": "src/one.c", "command": "cc -c src/one.c"},
+         {"directory": ".", "file": "../sdk/kernel.c", "command": "cc -c ../sdk/kernel.c"}]
+        """);
+    assertThat(run()).as(said()).isZero();
+
+    assertThat(run("--include", "src/one.c")).as(said()).isZero();
+
+    assertThat(project().findValuesAsText("file")).containsOnly("src/one.c");
+    assertThat(output().resolve("tests/test_kernel.c")).exists();
+  }
+
+  @Test
   void certifyAndReplayTakeACppStandard() throws IOException {
     Path source = file("a.cpp", "int f(unsigned n) { return n % 3 > 2 ? 1 : 0; }\n");
     assertThat(run(source, "--all", "--", "-std=c++11", "-x", "c++")).as(said()).isZero();

@@ -48,6 +48,9 @@ public final class CProject implements Project {
   final EditableFiles files;
   final List<String> excludes;
 
+  /** The names of all modules. Their paths change if a run with other files has another root. */
+  private final Set<String> names;
+
   /** The options of a source file. */
   final Function<Path, ModuleOptions> optionsOf;
 
@@ -85,7 +88,7 @@ public final class CProject implements Project {
       UserInterface user) {
     OutputFolder out = new OutputFolder(options.out(), "", true);
     this.filter = new FileFilter(selection.includes(), selection.excludes());
-    ProjectSources found = ProjectSources.of(selection.path(), out, user::note);
+    ProjectSources found = ProjectSources.of(selection.path(), filter, out, user::note);
     List<ModuleSource> chosen = found.chosen(filter);
     if (chosen.isEmpty()) {
       throw DiagnosticException.user(
@@ -104,6 +107,7 @@ public final class CProject implements Project {
     this.optionsOf = optionsOf;
     this.user = user;
     this.excludes = selection.excludes();
+    this.names = found.files().stream().map(ModuleSource::name).collect(Collectors.toSet());
     this.files = new EditableFiles(options.out(), options.force());
     this.sources = found.files().stream().map(ModuleSource::file).collect(Collectors.toSet());
     this.linked =
@@ -212,6 +216,7 @@ public final class CProject implements Project {
     for (Path folder : ResultFolders.in(layout.resolve(ProjectLayout.MODULES))) {
       Optional<ModuleState> gone =
           ModuleState.read(folder)
+              .filter(_ -> !names.contains(folder.getFileName().toString()))
               .filter(
                   state ->
                       !sources.contains(Path.of(state.report().file()))

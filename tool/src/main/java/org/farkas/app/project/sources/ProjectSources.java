@@ -72,11 +72,6 @@ public record ProjectSources(Path root, List<ModuleSource> files) {
     return root;
   }
 
-  /** The same with all files chosen. */
-  public static ProjectSources of(Path given, OutputFolder out, Consumer<String> notes) {
-    return of(given, new FileFilter(List.of(), List.of()), out, notes);
-  }
-
   /** The folder in which the project's {@code farkas.yaml} is looked for. */
   public static Path home(Path given) {
     if (Files.isDirectory(given)) {

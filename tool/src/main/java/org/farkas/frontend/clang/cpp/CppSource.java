@@ -94,7 +94,10 @@ public final class CppSource {
         DataModel.of(unit.pointerBytes(), flags.original())
             .standingFor(
                 flags.target().map(CrossTarget::name).orElse(""),
-                flags.target().map(_ -> "C++ types may be laid out differently on the target"));
+                flags
+                    .target()
+                    .map(_ -> "C++ types may be laid out differently on the target")
+                    .or(flags::proofObstacle));
     PlainTypes types = new PlainTypes(unit, dataModel);
     ThrownTypes thrown = new ThrownTypes(types);
     finder =
