@@ -149,7 +149,7 @@ static const struct farkas_test farkas_tests[] = {
  * because the source under test may exit with any status. */
 #if !defined(__linux__)
 #define FARKAS_SHARED 0x1001 /* MAP_SHARED | MAP_ANONYMOUS */
-#elif defined(__mips__) || defined(__xtensa__)
+#elif (defined(__mips__) || defined(__xtensa__)) && !defined(__i386__) && !defined(__x86_64__)
 #define FARKAS_SHARED 0x801
 #else
 #define FARKAS_SHARED 0x21
