@@ -84,6 +84,26 @@ class UntestedCodeTest extends ProjectFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
+  void lambdasAndDecisionsWithoutTargetsAreNamed() throws IOException {
+    file(
+        "a.cpp",
+        """
+        int (*const table[])(int) = {[](int x) { return x > 1 ? 1 : 0; }};
+        struct Hooks { void (*none)() = [] {}; int (*one)() = [] { return 1; }; };
+        int other(int x) { return x ?: 3; }
+        int kept(int x) { static const auto f = [](int y) { return y < 0 ? 1 : 2; }; return f(x); }
+        int local(int x) { return [](int y) { return y < 0 ? 1 : 2; }(x); }
+        """);
+    file("b.cpp", "int (*hook)(int) = [](int x) { return x > 1 ? 1 : 0; };\n");
+
+    assertThat(run("--framework", "plain", "--require", "mcdc=1")).as(said()).isEqualTo(3);
+
+    assertThat(untested("function")).containsExactly("table", "Hooks::one", "other", "kept");
+    assertThat(untested("file")).endsWith("b.cpp");
+  }
+
+  @Test
   void aRunWithoutTargetsMeetsNoRequirement() throws IOException {
     file("a.c", "const int table[] = {1};\n");
     file("b.c", "#ifdef OTHER\n" + SIGN + "#endif\n");

@@ -18,6 +18,7 @@ import org.farkas.frontend.clang.Program;
 import org.farkas.report.Untested;
 import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.UnmarkedCode;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -64,6 +65,24 @@ final class ModuleFunctions {
       } else if (isOwnHeader(file)) {
         ofHeader(each);
       }
+    }
+    program.unmarked().forEach(this::unmarked);
+  }
+
+  private void unmarked(UnmarkedCode code) {
+    Path file = project.layout.relative(Path.of(code.where().file()));
+    // Code in a function counts where the function does.
+    boolean counts =
+        program.source().function(code.owner()).isPresent()
+            ? names.contains(code.owner())
+            : file.equals(source.file()) || isOwnHeader(file);
+    if (counts) {
+      untested.add(
+          Untested.estimated(
+              file.toString(),
+              code.where().line(),
+              program.source().shownName(code.owner()),
+              code.reason()));
     }
   }
 

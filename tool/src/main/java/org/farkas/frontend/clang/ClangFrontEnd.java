@@ -153,7 +153,8 @@ public final class ClangFrontEnd {
           sources.notes(),
           sources.clangRefusal(),
           sources.copies(),
-          CppDoubles.NONE);
+          CppDoubles.NONE,
+          List.of());
     } catch (IOException e) {
       if (FullDisk.caused(e, scratchDir)) {
         throw FullDisk.failure(

@@ -32,6 +32,7 @@ import org.farkas.source.CType;
 import org.farkas.source.CallCounts;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
+import org.farkas.source.UnmarkedCode;
 import org.farkas.source.VariableInfo;
 import org.jspecify.annotations.NullMarked;
 
@@ -63,6 +64,7 @@ final class CppFrontEnd {
     CppSource source =
         SourceReader.ofUnit(tools, driver, sources, onRequest, true, calls)
             .readCpp(file, scratch.resolve(stem + ".preprocessed.cpp"));
+    refuseOnlyLambdas(file, source);
     ClangFrontEnd.requireFunctions(file, source.model(file));
     Path instrumented = scratch.resolve(stem + ".instrumented.cpp");
     Path bitcode = scratch.resolve(stem + BitcodeFile.CPP_SUFFIX);
@@ -88,10 +90,24 @@ final class CppFrontEnd {
         tools.clang(),
         List.of(bitcode),
         module,
-        Stream.concat(sources.notes().stream(), source.notes().stream()).toList(),
+        Stream.concat(
+                sources.notes().stream(), source.unmarked().stream().map(UnmarkedCode::warning))
+            .toList(),
         sources.clangRefusal(),
         HostCopies.NONE,
-        source.doubles());
+        source.doubles(),
+        source.unmarked());
+  }
+
+  /** A project run would skip such a file as one without code. */
+  private static void refuseOnlyLambdas(Path file, CppSource source) {
+    if (source.model(file).functions().stream().noneMatch(FunctionInfo::defined)
+        && source.unmarked().stream()
+            .anyMatch(each -> Path.of(each.where().file()).endsWith(file.getFileName()))) {
+      throw ClangFlags.notForCpp(
+          "the file has code only in lambdas outside functions, which are not supported",
+          "move their code into functions");
+    }
   }
 
   private static void requireSupported(Set<Decision.Kind> onRequest, CallCounts calls) {

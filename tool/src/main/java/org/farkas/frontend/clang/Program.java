@@ -12,6 +12,7 @@ import org.farkas.ir.Module;
 import org.farkas.source.CppDoubles;
 import org.farkas.source.SourceModel;
 import org.farkas.source.SourceWords;
+import org.farkas.source.UnmarkedCode;
 
 /**
  * One C file, read and instrumented.
@@ -36,6 +37,7 @@ import org.farkas.source.SourceWords;
  * @param clangRefusal why only gcc compiles the original files, if that is so
  * @param copies what suites compile in place of the original files
  * @param doubles the stubs and fakes of a C++ file
+ * @param unmarked the code of a C++ file that has no targets
  */
 public record Program(
     SourceModel source,
@@ -50,7 +52,8 @@ public record Program(
     List<String> notes,
     Optional<String> clangRefusal,
     HostCopies copies,
-    CppDoubles doubles) {
+    CppDoubles doubles,
+    List<UnmarkedCode> unmarked) {
 
   /**
    * The same of a program; what a file defines by itself, the compiler must not take for what it

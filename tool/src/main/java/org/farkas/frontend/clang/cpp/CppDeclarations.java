@@ -9,11 +9,13 @@ import static org.bytedeco.llvm.global.clang.CXCursor_CompoundStmt;
 import static org.bytedeco.llvm.global.clang.CXCursor_Constructor;
 import static org.bytedeco.llvm.global.clang.CXCursor_ConversionFunction;
 import static org.bytedeco.llvm.global.clang.CXCursor_Destructor;
+import static org.bytedeco.llvm.global.clang.CXCursor_FieldDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_FriendDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_FunctionDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_FunctionTemplate;
 import static org.bytedeco.llvm.global.clang.CXCursor_LinkageSpec;
 import static org.bytedeco.llvm.global.clang.CXCursor_Namespace;
+import static org.bytedeco.llvm.global.clang.CXCursor_ParmDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_StructDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_UnionDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_VarDecl;
@@ -50,6 +52,7 @@ import org.jspecify.annotations.NullMarked;
 final class CppDeclarations {
   private final List<AstNode> definitions = new ArrayList<>();
   private final List<AstNode> variables = new ArrayList<>();
+  private final List<AstNode> initialised = new ArrayList<>();
   private final List<AstNode> classes = new ArrayList<>();
   private final Map<String, AstNode> undefined = new LinkedHashMap<>();
   private final Map<String, Set<String>> overloads = new HashMap<>();
@@ -87,8 +90,10 @@ final class CppDeclarations {
           addFunction(node);
       case CXCursor_VarDecl -> {
         variables.add(node);
+        initialised.add(node);
         taken.add(node.spelling());
       }
+      case CXCursor_FieldDecl -> initialised.add(node);
       default -> {}
     }
   }
@@ -98,6 +103,9 @@ final class CppDeclarations {
         .computeIfAbsent(CppNames.qualified(node.cursor()), _ -> new HashSet<>())
         .add(clang_getCursorUSR(node.cursor()).getString());
     taken.add(symbol(node));
+    node.children().stream()
+        .filter(each -> each.kind() == CXCursor_ParmDecl)
+        .forEach(initialised::add);
     boolean body =
         node.children().stream()
             .anyMatch(
@@ -133,6 +141,11 @@ final class CppDeclarations {
   /** The functions with a body, in the order of the text. */
   List<AstNode> definitions() {
     return definitions;
+  }
+
+  /** The variables, fields and parameters, which may have an initialiser or a default value. */
+  List<AstNode> initialised() {
+    return initialised;
   }
 
   List<AstNode> variables() {

@@ -53,6 +53,7 @@ import org.farkas.source.FunctionInfo;
 import org.farkas.source.Imports;
 import org.farkas.source.PointeeTypes;
 import org.farkas.source.SourceModel;
+import org.farkas.source.UnmarkedCode;
 import org.farkas.source.VariableInfo;
 import org.farkas.source.WeakDefinitions;
 import org.jspecify.annotations.NullMarked;
@@ -118,6 +119,9 @@ public final class CppSource {
       seen.enter(node);
       finder.function(name, node);
     }
+    declarations
+        .initialised()
+        .forEach(each -> finder.skipLambdas(CppNames.qualified(each.cursor()), each));
     finder.finish();
     CppClasses classes = new CppClasses(types, declarations.classes(), seen.seesClasses());
     StubPlan plan =
@@ -315,8 +319,8 @@ public final class CppSource {
     return instrumented.columns();
   }
 
-  /** The decisions that are no targets. */
-  public List<String> notes() {
+  /** The decisions and lambdas that have no targets. */
+  public List<UnmarkedCode> unmarked() {
     return finder.skipped();
   }
 

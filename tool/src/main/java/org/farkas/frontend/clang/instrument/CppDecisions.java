@@ -1,11 +1,15 @@
 package org.farkas.frontend.clang.instrument;
 
 import static org.bytedeco.llvm.global.clang.CXCursor_ConditionalOperator;
+import static org.bytedeco.llvm.global.clang.CXCursor_FieldDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_ForStmt;
 import static org.bytedeco.llvm.global.clang.CXCursor_IfStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_InitListExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_LambdaExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_SwitchStmt;
 import static org.bytedeco.llvm.global.clang.CXCursor_VarDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_WhileStmt;
+import static org.bytedeco.llvm.global.clang.clang_Cursor_hasVarDeclGlobalStorage;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +20,7 @@ import org.farkas.frontend.clang.ast.CTypeReader;
 import org.farkas.frontend.clang.ast.Expressions;
 import org.farkas.frontend.clang.ast.OriginalText;
 import org.farkas.model.Decision;
+import org.farkas.source.UnmarkedCode;
 import org.jspecify.annotations.NullMarked;
 
 /** Visits the nodes that C++ evaluates differently from C, for a {@link DecisionFinder}. */
@@ -31,7 +36,8 @@ final class CppDecisions {
   private final List<Site> sites;
   private final Consumer<AstNode> visitor;
   private final Marker marker;
-  private final List<String> skipped = new ArrayList<>();
+  private final List<UnmarkedCode> skipped = new ArrayList<>();
+  private String owner = "";
 
   /**
    * @param sites the list to which the visitor and the marker add
@@ -50,14 +56,45 @@ final class CppDecisions {
     this.marker = marker;
   }
 
-  /** A note for each decision that cannot be marked. */
-  List<String> skipped() {
-    return skipped;
+  /** The code that cannot be marked. */
+  List<UnmarkedCode> skipped() {
+    return skipped.stream().distinct().toList();
+  }
+
+  /** Names the function or variable whose nodes follow. */
+  void enter(String name) {
+    owner = name;
+  }
+
+  /** Notes the lambdas of a declaration whose initialiser is not visited. */
+  void skipLambdas(AstNode node) {
+    if (node.kind() == CXCursor_LambdaExpr) {
+      if (!node.lastChild().children().isEmpty() && !original.spelledInSystemHeader(node)) {
+        note(node, "a lambda in a default value or in the initialiser of a static variable");
+      }
+    } else if (node.kind() != CXCursor_InitListExpr || mayHoldLambda(node)) {
+      node.children().forEach(this::skipLambdas);
+    }
+  }
+
+  /** Saves the walk through large tables of numbers. */
+  private boolean mayHoldLambda(AstNode node) {
+    return node.usersText()
+        && node.start() < node.end()
+        && preprocessed.indexOf('[', node.start(), node.end()) >= 0;
+  }
+
+  private void note(AstNode node, String what) {
+    skipped.add(new UnmarkedCode(original.where(node), owner, what));
   }
 
   /** Returns false for a node that is visited as in C. */
   boolean visit(AstNode node) {
     int kind = node.kind();
+    if (kind == CXCursor_FieldDecl
+        || (kind == CXCursor_VarDecl && clang_Cursor_hasVarDeclGlobalStorage(node.cursor()) != 0)) {
+      skipLambdas(node);
+    }
     if (kind == CXCursor_IfStmt) {
       visitIf(node);
       return true;
@@ -75,8 +112,7 @@ final class CppDecisions {
       return true; // the compiler evaluates the initialiser
     }
     if (Expressions.elvis(node)) {
-      skipped.add(
-          original.where(node) + ": warning: GNU a ?: b is not supported, and has no targets");
+      note(node, "GNU a ?: b");
       return true;
     }
     boolean headed =
@@ -95,9 +131,7 @@ final class CppDecisions {
   }
 
   private void skip(AstNode statement, String what) {
-    skipped.add(
-        "%s: warning: %s is not supported, and has no targets"
-            .formatted(original.where(statement), what));
+    note(statement, what);
     statement.children().forEach(visitor);
   }
 

@@ -21,6 +21,7 @@ import org.farkas.model.Condition;
 import org.farkas.model.Decision;
 import org.farkas.model.DecisionTree;
 import org.farkas.model.SwitchInfo;
+import org.farkas.source.UnmarkedCode;
 
 /**
  * Finds and numbers the decisions, conditions and switches of function bodies, in the order of the
@@ -84,8 +85,14 @@ public final class DecisionFinder {
     return finder;
   }
 
-  /** A note for each decision that cannot be marked. */
-  public List<String> skipped() {
+  /** Notes the lambdas in the initialiser of a C++ declaration outside all function bodies. */
+  public void skipLambdas(String name, AstNode declaration) {
+    cppDecisions.enter(name);
+    cppDecisions.skipLambdas(declaration);
+  }
+
+  /** The code that cannot be marked. */
+  public List<UnmarkedCode> skipped() {
     return cppDecisions.skipped();
   }
 
@@ -119,6 +126,7 @@ public final class DecisionFinder {
   /** Looks through a function's body, if {@code declaration} has one. */
   public void function(String name, AstNode declaration) {
     function = name;
+    cppDecisions.enter(name);
     foldedOperations.startFunction();
     volatileAccesses.ifPresent(each -> each.startFunction(declaration));
     for (AstNode child : cpp ? CppSyntax.code(declaration) : declaration.children()) {
