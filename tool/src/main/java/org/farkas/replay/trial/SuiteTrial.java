@@ -33,6 +33,9 @@ public record SuiteTrial(TrialSource source) {
   private static final Pattern FAILED =
       Pattern.compile("((?:^# .*\\R)*)\\R?^not ok (\\d+) - ", Pattern.MULTILINE);
 
+  private static final Pattern SKIPPED =
+      Pattern.compile("^ok (\\d+) - .* # SKIP it needs its own process$", Pattern.MULTILINE);
+
   /**
    * What a trial says.
    *
@@ -165,6 +168,13 @@ public record SuiteTrial(TrialSource source) {
     Matcher matcher = FAILED.matcher(ran.output());
     while (matcher.find()) {
       failed.putIfAbsent(Integer.valueOf(matcher.group(2)), reason(compiler, matcher.group(1)));
+    }
+    // The suite would never run such a test, so it must not count as part of it.
+    Matcher skipped = SKIPPED.matcher(ran.output());
+    while (skipped.find()) {
+      failed.putIfAbsent(
+          Integer.valueOf(skipped.group(1)),
+          "it needs its own process, but the source redefines a function that starts one");
     }
     String end =
         "when built with %s, the program exits with %d"
