@@ -88,7 +88,8 @@ public final class Makefile {
 
   private static void rules(SuiteBuild suite, StringBuilder out) {
     String compiler = suite.needsClang() ? "$(CLANG) $(CFLAGS)" : "$(CC) $(CFLAGS)";
-    String cpp = "$(CXX) $(CFLAGS) $(CXXFLAGS)";
+    String cpp =
+        (suite.needsClang() ? "$(CLANG) --driver-mode=g++" : "$(CXX)") + " $(CFLAGS) $(CXXFLAGS)";
     String headers = suite.needsUnity() ? " -I$(UNITY)" : pkgConfig(suite, "--cflags");
     List<String> objects = new ArrayList<>();
     for (SuiteBuild.Part part : suite.parts()) {
