@@ -217,7 +217,9 @@ public final class ClangFrontEnd {
     } catch (DiagnosticException e) {
       if (e.diagnostic().code().equals("compile-error")) {
         throw DiagnosticException.internal(
-            "instrumented-text", "the instrumented text does not compile: " + e.diagnostic());
+            "instrumented-text",
+            "the file compiles, but the instrumented text does not compile: %s: %s"
+                .formatted(e.diagnostic().where(), e.diagnostic().message()));
       }
       throw e;
     }
