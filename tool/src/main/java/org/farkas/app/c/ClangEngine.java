@@ -15,6 +15,7 @@ import org.farkas.app.GenerateOptions;
 import org.farkas.app.ScratchFolder;
 import org.farkas.app.SourceRequest;
 import org.farkas.app.UnitEngine;
+import org.farkas.app.config.InputHints;
 import org.farkas.app.delivery.CppDelivery;
 import org.farkas.app.delivery.SuiteOrder;
 import org.farkas.app.delivery.TestDelivery;
@@ -325,7 +326,9 @@ public final class ClangEngine implements UnitEngine {
               Category.UNSUPPORTED, "function-not-callable", function.where(), obstacle, ""));
     }
     try (NativeRunner runner = runner()) {
-      return new UnitSearches(program, units, request, solvers, task, runner).run();
+      Outcome outcome = new UnitSearches(program, units, request, solvers, task, runner).run();
+      new InputHints(source(), task.function(), task.options()).addTo(task.ledger());
+      return outcome;
     }
   }
 
