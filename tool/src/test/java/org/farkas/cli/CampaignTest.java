@@ -153,7 +153,7 @@ class CampaignTest extends ProjectFixture {
   }
 
   @Test
-  @InTier(Tier.ALL)
+  @InTier(value = Tier.ALL, rotates = false) // load decides what the kills interrupt
   void aClusterGivesLocalResultsAlsoWhenAWorkerAndTheDriverAreKilled() throws Exception {
     assertThat(
             Programs.run(
