@@ -37,6 +37,7 @@
     <jenetics.version>9.0.0</jenetics.version>
     <picocli.version>4.7.7</picocli.version>
     <jackson.version>2.23.0</jackson.version>
+    <snakeyaml.version>2.7</snakeyaml.version>
     <jmustache.version>1.16</jmustache.version>
     <jspecify.version>1.0.1</jspecify.version>
 
