@@ -69,8 +69,8 @@ public final class Driver {
     // Tasks must start in their order.
     conf.set("spark.scheduler.mode", "FIFO");
     try (JavaSparkContext spark = new JavaSparkContext(conf)) {
-      if (spark.sc().isStopped()) {
-        throw new IOException("the master does not answer");
+      if (spark.sc().isStopped() || isUnregistered(spark)) {
+        throw new IOException("the master does not answer, or refuses the secret");
       }
       String staging =
           conf.contains(STAGING) ? conf.get(STAGING) + "/farkas-" + UUID.randomUUID() : "";
@@ -84,6 +84,12 @@ public final class Driver {
       System.err.println("the campaign failed: " + e);
       job.tell("error", reason(e));
     }
+  }
+
+  /** Spark makes up an ID if no standalone master gave one, and stops only a moment later. */
+  private static boolean isUnregistered(JavaSparkContext spark) {
+    return spark.master().startsWith("spark://")
+        && spark.sc().applicationId().startsWith("spark-application-");
   }
 
   /**
