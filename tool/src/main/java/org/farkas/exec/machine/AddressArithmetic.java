@@ -18,6 +18,7 @@ import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
 import org.farkas.ir.Instruction.BinaryOperator;
 import org.farkas.ir.Instruction.Predicate;
+import org.farkas.source.CType;
 import org.farkas.testcase.InputObject;
 
 /** Arithmetic on integers that are addresses, and comparison of pointers. */
@@ -358,7 +359,8 @@ final class AddressArithmetic {
     }
     Term zero = x.terms.constant(64, 0);
     Term offset = pointers.offset(end.bits(), end.reference());
-    boolean guessed = !concrete && object.input().map(InputObject::guessedCount).orElse(false);
+    boolean guessed =
+        object.input().map(it -> concrete ? isIncomplete(it) : it.guessedCount()).orElse(false);
     Term ends =
         guessed
             ? x.terms.not(x.terms.eq(offset, zero))
@@ -366,6 +368,11 @@ final class AddressArithmetic {
                 offset,
                 object.sizeTerm().orElseGet(() -> x.terms.constant(64, object.sizeBytes())));
     return x.terms.and(ends, x.terms.eq(pointers.offset(start.bits(), start.reference()), zero));
+  }
+
+  /** A test gives such an object some bytes, although it has none in the machine. */
+  private static boolean isIncomplete(InputObject object) {
+    return object.elementType() instanceof CType.Record record && !record.complete();
   }
 
   private Term number(Option option, int width) {
