@@ -91,6 +91,12 @@ public final class Field implements Callable<Integer> {
           write(all);
         }
       } else {
+        // A sandbox that does not work would look like suites that fail.
+        Command.run(
+                scratch,
+                Duration.ofMinutes(1),
+                Command.contained(scratch, List.of(), List.of("true")))
+            .require("starting bubblewrap");
         Path results = keep == null ? scratch : keep.toAbsolutePath();
         ScoreTable table = new ScoreTable(System.out, set.equals("blind"));
         for (CodeBase base : selected) {
