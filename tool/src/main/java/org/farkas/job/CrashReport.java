@@ -32,7 +32,8 @@ public final class CrashReport {
               Category.RESOURCES,
               "out-of-memory",
               "Farkas ran out of memory",
-              "increase the heap, such as FARKAS_JAVA_OPTS=-Xmx2g, or use a smaller --length");
+              "increase the heap, such as FARKAS_JAVA_OPTS=-Xmx2g; for C, a smaller --length"
+                  + " helps");
       case DiagnosticException e -> internal(e.diagnostic().message(), failure, arguments);
       default -> internal("Farkas failed: " + summary(failure), failure, arguments);
     };

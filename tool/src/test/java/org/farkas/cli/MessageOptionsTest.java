@@ -22,7 +22,9 @@ import picocli.CommandLine;
 class MessageOptionsTest {
   /** Texts that run another program, or give advice about one. */
   private static final Pattern OTHER_PROGRAMS =
-      Pattern.compile("pkg-config|ctest |sha256sum|--gtest_|compile it with --release");
+      Pattern.compile(
+          "pkg-config|ctest |sha256sum|--gtest_|compile it with --release|--driver-mode|--"
+              + " --target=");
 
   /** The string constants with several words, and the templates of the report. */
   private static final List<String> TEXTS = new ArrayList<>();

@@ -16,7 +16,7 @@ class OutputLockTest extends ProjectFixture {
     Path link = Files.createSymbolicLink(folder.resolve("link"), output());
 
     assertThat(OutputLock.holding(output(), () -> run())).isEqualTo(5);
-    assertThat(errors.toString()).contains("another farkas command", "[output-in-use]");
+    assertThat(errors.toString()).contains("another run of Farkas", "[output-in-use]");
     assertThat(OutputLock.holding(output(), () -> farkas("report", link.toString()))).isEqualTo(5);
 
     assertThat(output()).doesNotExist();

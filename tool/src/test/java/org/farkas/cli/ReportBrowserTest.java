@@ -123,7 +123,7 @@ class ReportBrowserTest extends ReportFixture {
     }
     assertThat(seen.get(0)).contains("not in suite", "division by zero");
     assertThat(seen.get(1)).contains("Finding at line 7", "b = 0");
-    assertThat(seen.get(2)).contains("open", "--calls N");
+    assertThat(seen.get(2)).contains("open", "'calls' for the function in farkas.yaml");
     assertThat(seen.get(3)).contains("justified", "see <b>procedure</b> 12 & \"13\"");
     press(Keys.ESCAPE);
     assertThat(browser.switchTo().activeElement().getText()).isEqualTo("calls == 9");
@@ -173,7 +173,9 @@ class ReportBrowserTest extends ReportFixture {
     List<String> evidence =
         List.of(
             hash, "-DLIMIT=4", "--criterion mcdc", "Farkas " + Version.text(), "confirmed by z3");
-    assertThat(one("body").getText()).contains(evidence).contains("--calls N", "test_gate_");
+    assertThat(one("body").getText())
+        .contains(evidence)
+        .contains("'calls' for the function in farkas.yaml", "test_gate_");
     open(report("index.html"));
     assertThat(one("body").getText()).contains(evidence);
   }

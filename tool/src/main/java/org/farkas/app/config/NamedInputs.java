@@ -245,7 +245,7 @@ final class NamedInputs {
           ShapeCheck.NOT_APPLICABLE,
           "'%s': the pointers in '%s' overlap other members of %s and are not varied"
               .formatted(text, field.name(), record),
-          "use --precondition instead");
+          "remove the option; for C, use --precondition instead");
     }
   }
 

@@ -69,7 +69,7 @@ final class ShapeCheck {
           NOT_APPLICABLE,
           "--not-null '%s': it is part of a union, and another member may hold a number there"
               .formatted(text),
-          "use --precondition instead");
+          "remove the option; for C, use --precondition instead");
     }
   }
 
@@ -110,7 +110,7 @@ final class ShapeCheck {
       throw DiagnosticException.user(
           NOT_APPLICABLE,
           "--range '%s': it is part of a union, whose members share their bytes".formatted(text),
-          "use --precondition instead");
+          "remove the option; for C, use --precondition instead");
     }
     if (leaf instanceof CType.Floating floating) {
       if (!ScalarCell.varies(floating)) {

@@ -68,7 +68,7 @@ public final class OutputLock {
         release(descriptor);
         throw DiagnosticException.resources(
             "output-in-use",
-            "another farkas command is writing into " + folder,
+            "another run of Farkas is writing into " + folder,
             "wait until it has ended, or choose another folder with --out");
       }
       return descriptor;

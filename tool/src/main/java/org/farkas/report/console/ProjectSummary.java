@@ -198,7 +198,7 @@ public final class ProjectSummary {
   private void lists() {
     list(
         style.attention("Not tested") + " (exclude it, or justify it in farkas.yaml)",
-        untested(report.missing(), Untested::reason));
+        untested(report.missing(), this::reason));
     list(
         "Not tested, but justified",
         untested(
@@ -219,6 +219,15 @@ public final class ProjectSummary {
         report.changes().stream()
             .map(each -> "%s: %s".formatted(each.test(), each.difference()))
             .toList());
+  }
+
+  /** The message of a failure has been shown already. */
+  private String reason(Untested code) {
+    return report.failures().stream()
+        .filter(each -> each.untested().equals(code))
+        .map(each -> "failed: " + each.code())
+        .findFirst()
+        .orElse(code.reason());
   }
 
   /** One line for each file and reason. */

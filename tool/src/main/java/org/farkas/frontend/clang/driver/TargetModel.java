@@ -59,7 +59,9 @@ public record TargetModel(
     Matcher text = TEXT.matcher(flag.substring(FLAG.length()));
     if (!text.matches()) {
       throw DiagnosticException.user(
-          "bad-flag", flag + " is not a data model", "remove it, and name the target: --target=");
+          "bad-flag",
+          flag + " is not a data model",
+          "remove it, and name the target: -- --target=TRIPLE");
     }
     return new TargetModel(
         Integer.parseInt(text.group(1)),
