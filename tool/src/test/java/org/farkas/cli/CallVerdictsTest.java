@@ -41,6 +41,7 @@ class CallVerdictsTest extends SequenceFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void whatIsDeadWhateverTheStateIsInfeasibleForAnyNumberOfCalls() throws Exception {
     String text =
         """

@@ -103,6 +103,7 @@ class CallsTest extends SequenceFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void memoryOfOneCallIsThereInLaterOnes() throws Exception {
     String text =
         """

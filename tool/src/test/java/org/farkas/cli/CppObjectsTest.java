@@ -49,6 +49,7 @@ class CppObjectsTest extends CppFixture {
       """;
 
   @Test
+  @InTier(Tier.ALL)
   void aMethodIsCalledAfterOthersAndTheirNumberIsNoProof() throws IOException {
     assertThat(notCoveredBy("ns::Pump::step", PUMP, "--strategy", "explore"))
         .containsExactly("++steps_ == 5 true open");
@@ -63,6 +64,7 @@ class CppObjectsTest extends CppFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void exceptionsRunDestructorsAndFindTheirHandlers() throws IOException {
     assertThat(notCoveredBy("ns::safe", PUMP))
         .containsExactlyInAnyOrder("n != 1 true infeasible", "e == 7 false infeasible");

@@ -45,6 +45,7 @@ class CppRuntimeTest extends CppFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void aProofThroughInputAndAnExceptionIsConfirmed() throws IOException {
     assertThat(notCoveredBy("f", MIXED, "--strategy", "explore", "--criterion", "branch"))
         .containsExactly("e.code == 42 true infeasible");

@@ -33,6 +33,7 @@ class CppUnknownsTest extends CppFixture {
       """;
 
   @Test
+  @InTier(Tier.ALL)
   void eachIsNamedWithItsLine() throws IOException {
     assertThat(notCoveredBy("f", UNKNOWNS, "--strategy", "explore"))
         .isNotEmpty()

@@ -9,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.farkas.report.json.JsonSchema;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.Test;
  */
 class EndToEndTest extends CommandLineFixture {
   @Test
+  @InTier(Tier.ALL)
   void whateverIsMissingInTheProgramIsNamedWithTheReason() throws IOException {
     Path file =
         source(

@@ -3,6 +3,8 @@ package org.farkas.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -62,6 +64,7 @@ class HardwareLayerTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void whatTheyMayChangeIsNot() throws IOException {
     assertThat(
             notCoveredIn(

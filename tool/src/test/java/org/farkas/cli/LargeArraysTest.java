@@ -17,6 +17,7 @@ class LargeArraysTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void aTestSetsOnlyTheElementsThatMatter() throws IOException {
     assertThat(
             notCoveredIn(

@@ -8,7 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.farkas.base.DiagnosticException;
 import org.farkas.replay.build.NarrowTarget;
+import org.farkas.testing.InTier;
 import org.farkas.testing.Sampled;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -63,6 +65,7 @@ class NarrowTargetTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void testsWithPointersAndCallsAreDeliveredAndReplayed() throws IOException {
     assertThat(
             notCoveredWith32Bits(

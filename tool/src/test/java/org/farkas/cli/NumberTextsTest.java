@@ -93,6 +93,7 @@ class NumberTextsTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void numbersInTextsAreReadExactly() throws IOException {
     assertThat(
             notCoveredIn(

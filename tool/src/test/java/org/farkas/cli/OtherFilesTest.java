@@ -152,6 +152,7 @@ class OtherFilesTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void aMutableVariableThatTheFileDoesNotDeclareIsNoGroundForAProof() throws IOException {
     file("mod.c", Files.readString(folder.resolve("mod.c")) + "void grow(void) { state++; }\n");
     // helper() gives that only after grow().

@@ -242,6 +242,7 @@ class RegistersTest extends CommandLineFixture {
       """;
 
   @Test
+  @InTier(Tier.ALL)
   void aParameterThatIsFollowedIsTheAddressOfRegisters() throws IOException {
     assertThat(resultOf("send", BASE)).containsExactly("compared");
     assertThat(result("send").toString()).contains("must be the address of device registers");

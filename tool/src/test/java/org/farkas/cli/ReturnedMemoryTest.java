@@ -234,6 +234,7 @@ class ReturnedMemoryTest extends CommandLineFixture {
 
   /** The function may have been given that pointer, or have it from elsewhere. */
   @Test
+  @InTier(Tier.ALL)
   void whatComparisonsOfReturnedPointersDecideStaysOpen() throws IOException {
     assertThat(
             notCoveredIn(

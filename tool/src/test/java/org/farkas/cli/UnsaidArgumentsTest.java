@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Units that are variadic themselves, where nobody says which arguments they get: none. */
 class UnsaidArgumentsTest extends SequenceFixture {
   @Test
+  @InTier(Tier.ALL)
   void whatReadsNoneIsCoveredAllTheSame() throws Exception {
     String text =
         """

@@ -185,6 +185,7 @@ class VariadicUnitTest extends SequenceFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void sequencesOfCallsPassThemEachTime() throws Exception {
     String text =
         """

@@ -199,6 +199,7 @@ class VerdictTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void whatAnInputPointsToMayBeFreedAndIsThenGone() throws IOException {
     assertThat(
             notCovered(
@@ -219,6 +220,7 @@ class VerdictTest extends CommandLineFixture {
 
   /** The C library here frees the block; C leaves it open, so nothing is called infeasible. */
   @Test
+  @InTier(Tier.ALL)
   void reallocationToNoBytesFreesButProvesNothing() throws IOException {
     assertThat(
             notCovered(
@@ -348,6 +350,7 @@ class VerdictTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void bytesThatTestsLeaveZeroProveNothing() throws IOException {
     assertThat(
             notCovered(

@@ -33,6 +33,7 @@ class WeakSymbolsCommandTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void whetherSomebodyDefinesThemIsOpen() throws IOException {
     assertThat(notCoveredIn(UNIT, "--criterion", "mcdc"))
         .as(said())

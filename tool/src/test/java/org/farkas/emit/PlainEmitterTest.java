@@ -242,6 +242,7 @@ class PlainEmitterTest {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void linkedStructuresWithCyclesAndSharing() {
     String source =
         """
