@@ -1,9 +1,12 @@
 package org.farkas.app;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.farkas.base.SourceSpan;
+import org.farkas.job.UnitSelection;
+import org.farkas.model.DecisionModel;
 import org.farkas.testcase.ShapeOptions;
 
 /**
@@ -33,5 +36,28 @@ public record FunctionSections(
 
   public GenerateOptions of(String function, GenerateOptions others) {
     return options.getOrDefault(function, others);
+  }
+
+  /** The same with the unique names of C++ functions in place of those that the user wrote. */
+  public FunctionSections in(DecisionModel source) {
+    return new FunctionSections(
+        byUniqueName(source, options),
+        claims.stream()
+            .map(
+                each ->
+                    new Claim(
+                        each.function().map(name -> UnitSelection.uniqueName(source, name)),
+                        each.shapes(),
+                        each.where()))
+            .toList(),
+        byUniqueName(source, places),
+        variadic);
+  }
+
+  /** The same for any map whose keys are names of functions. */
+  public static <T> Map<String, T> byUniqueName(DecisionModel source, Map<String, T> written) {
+    Map<String, T> renamed = new HashMap<>();
+    written.forEach((name, value) -> renamed.put(UnitSelection.uniqueName(source, name), value));
+    return renamed;
   }
 }

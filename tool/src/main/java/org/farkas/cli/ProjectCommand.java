@@ -115,10 +115,12 @@ final class ProjectCommand {
     if (outcome.report().modules().isEmpty()) {
       return outcome.status();
     }
+    String tests = CharacterText.shellWord(general.out().resolve(ProjectLayout.TESTS).toString());
+    boolean anySuite = outcome.report().modules().stream().anyMatch(it -> !it.suite().isEmpty());
     console.print(
-        "\nRun the suites: make -C %s test\nAll results: %s\n"
+        "\n%sAll results: %s\n"
             .formatted(
-                CharacterText.shellWord(general.out().resolve(ProjectLayout.TESTS).toString()),
+                anySuite ? "Run the suites: make -C %s test\n".formatted(tests) : "",
                 general.out().resolve(ProjectJson.FILE_NAME)));
     return outcome.status();
   }
@@ -236,10 +238,7 @@ final class ProjectCommand {
             .with(options.scope(), criterion, options.strategy())
             .withSource(options.source().withMarks(criterion.onRequest())),
         configured.sections(),
-        settings,
-        function ->
-            settings.getOrDefault(function, general).stream()
-                .anyMatch(each -> each.startsWith("--budget=")));
+        settings);
   }
 
   /** Paths are left out: what the files hold is part of a fingerprint anyway. */

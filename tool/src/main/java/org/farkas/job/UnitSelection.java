@@ -51,16 +51,7 @@ public final class UnitSelection {
    * The unique name of the function with this qualified name or signature; else the text itself.
    */
   private static String resolved(DecisionModel source, String text) {
-    if (source.function(text).isPresent()) {
-      return text;
-    }
-    String wanted = text.replace(" ", "");
-    List<? extends SourceFunction> matches =
-        source.functions().stream()
-            .filter(
-                f ->
-                    f.qualifiedName().equals(text) || f.signature().replace(" ", "").equals(wanted))
-            .toList();
+    List<? extends SourceFunction> matches = named(source, text);
     if (matches.size() > 1) {
       throw DiagnosticException.user(
           "unknown-function",
@@ -68,7 +59,24 @@ public final class UnitSelection {
           "give one of: "
               + String.join("; ", matches.stream().map(SourceFunction::signature).toList()));
     }
-    return matches.isEmpty() ? text : matches.getFirst().name();
+    return uniqueName(source, text);
+  }
+
+  /** The same without an error: the text itself if it names several functions. */
+  public static String uniqueName(DecisionModel source, String text) {
+    List<? extends SourceFunction> matches = named(source, text);
+    return matches.size() == 1 ? matches.getFirst().name() : text;
+  }
+
+  private static List<? extends SourceFunction> named(DecisionModel source, String text) {
+    String wanted = text.replace(" ", "");
+    return source.function(text).isPresent()
+        ? source.function(text).stream().toList()
+        : source.functions().stream()
+            .filter(
+                f ->
+                    f.qualifiedName().equals(text) || f.signature().replace(" ", "").equals(wanted))
+            .toList();
   }
 
   /** Functions with a body in the file itself, or anywhere but system headers if it has none. */

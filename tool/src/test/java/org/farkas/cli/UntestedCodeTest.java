@@ -66,6 +66,33 @@ class UntestedCodeTest extends ProjectFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
+  void theConfigurationNamesCppFunctionsAsTheSourceDoes() throws IOException {
+    file(
+        "a.cpp",
+        """
+        template <class T> struct Box;
+        template <class T> struct Box<T *> { ~Box() {} };
+        template <class T> T twice(T x) { return x + x; }
+        template <class T> T twice(T x, T y) { return x + y; }
+        struct Meter { int level(int x) { return x > 5 ? 1 : 0; } };
+        """);
+    file(
+        "farkas.yaml",
+        """
+        files: {a.cpp: {functions: {'Meter::level': {range: {x: 0..5}}}}}
+        justify:
+          - {function: twice, reason: unused}
+          - {function: 'Box::~Box', reason: unused}
+        """);
+
+    assertThat(run("--framework", "plain", "--require", "mcdc=100")).as(said()).isZero();
+
+    assertThat(project().at("/targets/infeasible").asInt()).isEqualTo(1);
+    assertThat(project().at("/targets/justified").asInt()).isEqualTo(3);
+  }
+
+  @Test
   void aFailedFileAndAHeaderThatNothingIncludesMustBeExcludedOrJustified() throws IOException {
     file("a.c", SIGN);
     file("old/broken.c", "int f( {\n");

@@ -41,7 +41,7 @@ public final class CSubject implements Subject {
     this.engines = engines;
     this.options = ResumedFlags.apply(options);
     this.engine = engines.open(this.options.source());
-    this.sections = sections;
+    this.sections = sections.in(engine.source());
     this.user = user;
     engine.notes().forEach(user::note);
   }

@@ -188,7 +188,7 @@ final class CModule implements Project.Source {
       ModuleScope finished = seen.scope(read);
       List<String> functions = seen.names;
       Map<String, Boolean> headerFunctions = seen.ofHeaders;
-      ModuleOptions options = given.withSource(request);
+      ModuleOptions options = given.withSource(request, engine.source());
       new ContractCheck(engine.source(), options.general(), options.sections()).check(functions);
       engine.notes().forEach(project.user::note);
       SetupCheck.problem(engine.source(), asked.calls().preparations(), functions)

@@ -169,13 +169,13 @@ public record ModuleTask(
     List<Path> linked = others.stream().map(Path::of).toList();
     ModuleOptions given = optionsOf.apply(layout.root().resolve(file));
     SourceRequest request = request(layout.root(), source, linked, given.general().source());
-    ModuleOptions options =
-        new ModuleOptions(
-            given.general().withSource(request), given.sections(), settings, given.fixedBudget());
     try (ClangEngine engine = ClangEngine.open(request)) {
       if (!engine.programHash(flags).equals(programHash)) {
         throw TaskPlace.differs("reads %s differently than the driver".formatted(file));
       }
+      ModuleOptions options =
+          new ModuleOptions(given.general(), given.sections(), settings)
+              .withSource(request, engine.source());
       OpenModule module =
           new OpenModule(source, linked, engine, options, functions, layout, place.user());
       return Result.of(

@@ -35,8 +35,9 @@ public record Justification(
     return text.isEmpty() && outcome.isEmpty() && names(code.file(), code.function());
   }
 
+  /** A name without parameters stands for all its overloads. */
   private boolean names(String path, String name) {
-    return function.stream().allMatch(name::equals)
+    return function.stream().allMatch(each -> name.equals(each) || name.startsWith(each + "("))
         && file.stream()
             .map(each -> Path.of(each).normalize())
             .allMatch(each -> Path.of(path).endsWith(each) || Path.of(path).startsWith(each));

@@ -133,7 +133,7 @@ final class FunctionSearch implements SearchPasses.Unit {
 
   @Override
   public OptionalLong fixedMillis() {
-    return module.options.fixedBudget().test(name)
+    return module.options.hasFixedBudget(name)
         ? OptionalLong.of(options.work().budgetMillis())
         : OptionalLong.empty();
   }

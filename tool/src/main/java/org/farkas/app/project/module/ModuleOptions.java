@@ -2,11 +2,11 @@ package org.farkas.app.project.module;
 
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import org.farkas.app.FunctionSections;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.SourceRequest;
 import org.farkas.criteria.Scope;
+import org.farkas.model.DecisionModel;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -14,14 +14,10 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param general for the file and for functions without options of their own
  * @param settings by function, all options that change its results, as text; the file's under ""
- * @param fixedBudget whether the user gave a function a {@code --budget}
  */
 @NullMarked
 public record ModuleOptions(
-    GenerateOptions general,
-    FunctionSections sections,
-    Map<String, List<String>> settings,
-    Predicate<String> fixedBudget) {
+    GenerateOptions general, FunctionSections sections, Map<String, List<String>> settings) {
 
   /** A function has the criterion and the program of its module. */
   GenerateOptions of(String function) {
@@ -34,8 +30,16 @@ public record ModuleOptions(
     return settings.getOrDefault(function, settings.getOrDefault("", List.of()));
   }
 
-  /** The same for a program that is built otherwise. */
-  public ModuleOptions withSource(SourceRequest source) {
-    return new ModuleOptions(general.withSource(source), sections, settings, fixedBudget);
+  /** Whether the user gave a function a {@code --budget}. */
+  boolean hasFixedBudget(String function) {
+    return settingsOf(function).stream().anyMatch(each -> each.startsWith("--budget="));
+  }
+
+  /** The same for the program that a request has built. */
+  public ModuleOptions withSource(SourceRequest request, DecisionModel source) {
+    return new ModuleOptions(
+        general.withSource(request),
+        sections.in(source),
+        FunctionSections.byUniqueName(source, settings));
   }
 }

@@ -30,7 +30,11 @@ final class CppNames {
 
   /** The name with its namespaces and classes. */
   static String qualified(CXCursor declaration) {
-    String name = clang_getCursorSpelling(declaration).getString();
+    // In a partial specialisation, a constructor's name has placeholders that only clang knows.
+    String name =
+        clang_getCursorSpelling(declaration)
+            .getString()
+            .replaceFirst("^(~?\\w+)<.*-parameter-\\d.*", "$1");
     CXCursor scope = clang_getCursorSemanticParent(declaration);
     while (clang_isDeclaration(scope.kind()) != 0) {
       String outer = clang_getCursorSpelling(scope).getString();
