@@ -50,6 +50,18 @@ class OrdinaryBuildsTest extends ProjectFixture {
   }
 
   @Test
+  void startUpCodeMayDeclareMainInsideAFunction() throws IOException {
+    file("a.c", "int reset(int cold) { extern int main(void); return cold ? main() : 0; }\n");
+    database("a.c", "gcc --specs nano.specs");
+
+    assertThat(run("--include", "a.c", "--include", "b.c")).as(said()).isZero();
+
+    assertThat(project().at("/targets/covered").asInt()).isEqualTo(3);
+    assertThat(project().at("/targets/notInSuite").asInt()).isZero();
+    assertThat(said()).contains("pattern 'b.c' matches nothing").doesNotContain("pattern 'a.c'");
+  }
+
+  @Test
   void anUnknownCompilerGivesProofsOnlyWhenItsTargetIsNamed() throws IOException {
     file("a.c", "int f(char c) { return c > 127 ? 1 : 0; }\n");
     database("a.c", "vendor-cc");
@@ -57,6 +69,8 @@ class OrdinaryBuildsTest extends ProjectFixture {
     assertThat(run()).as(said()).isEqualTo(1);
     assertThat(said()).contains("no proofs, because the target of the compiler 'vendor-cc'");
     assertThat(project().at("/targets/open").asInt()).isEqualTo(1);
+    assertThat(farkas("explain", output().toString(), "a.c:1")).as(said()).isZero();
+    assertThat(said()).contains("Try: -- --target=TRIPLE");
 
     assertThat(run("--accept", "--", "--target=aarch64-linux-gnu")).as(said()).isZero();
     assertThat(project().at("/targets/covered").asInt()).isEqualTo(3);

@@ -62,6 +62,12 @@ public final class JavaProject implements Project {
             "--include and --exclude leave no class to test",
             "they match source files and class names, such as com/acme/** or com.acme.A*");
       }
+      filter
+          .unusedIncludes(
+              code.classes().stream()
+                  .flatMap(each -> names(all.fromRoot(each.source()), each.name()).stream())
+                  .toList())
+          .forEach(user::note);
       long least = all.modules().size() * ClassRun.DELIVERY_MILLIS / project.cores();
       if (project.totalMillis().orElse(least) < least) {
         user.note(
@@ -108,9 +114,17 @@ public final class JavaProject implements Project {
     return own && Files.exists(source) ? root.relativize(source) : given;
   }
 
+  /** What a glob may match: the file, the qualified or simple name, or the package's folders. */
+  private static List<Path> names(Path file, String className) {
+    return List.of(
+        file,
+        Path.of(className),
+        Path.of(className.substring(className.lastIndexOf('.') + 1)),
+        Path.of(className.replace('.', '/') + ".java"));
+  }
+
   private boolean isChosen(Path file, String className) {
-    List<Path> names =
-        List.of(file, Path.of(className), Path.of(className.replace('.', '/') + ".java"));
+    List<Path> names = names(file, className);
     return names.stream().anyMatch(filter::takes) && names.stream().noneMatch(filter::excludes);
   }
 

@@ -102,6 +102,9 @@ public final class CProject implements Project {
                   + found.files().getFirst().file());
     }
     out.check();
+    filter
+        .unusedIncludes(found.files().stream().map(ModuleSource::file).toList())
+        .forEach(user::note);
     this.layout = new ProjectLayout(found.root(), out);
     this.options = options;
     this.optionsOf = optionsOf;

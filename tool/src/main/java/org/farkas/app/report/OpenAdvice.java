@@ -45,7 +45,10 @@ final class OpenAdvice {
   }
 
   /** For a target that only tests outside the suite reach. */
-  static String notInSuite(StoredUnit unit) {
+  static String notInSuite(StoredUnit unit, String reason) {
+    if (!unit.isJava() && reason.contains("() is NULL")) {
+      return new OpenAdvice(unit).link("if the real function never returns NULL");
+    }
     String advice = "a longer --budget to find another test; or fix the fault";
     return unit.isJava()
         ? advice
@@ -75,9 +78,18 @@ final class OpenAdvice {
       case REPLAY_MISMATCH -> "another --seed; please also report the mismatch with the input";
       case UNDEFINED_BEHAVIOUR ->
           "fixing the findings before it; or --wrap if signed overflow is meant to wrap around";
-      case APPROXIMATION -> link("to link the real function");
+      case APPROXIMATION -> forApproximation(reason);
       case NOT_TRIED -> "--strategy portfolio, which searches and proves";
     };
+  }
+
+  private String forApproximation(String reason) {
+    if (reason.contains("the target of the compiler")) {
+      return "-- --target=TRIPLE to name the compiler's target; else " + JUSTIFY;
+    }
+    return reason.matches("(?s).*(unreachable on this machine|numeric address).*")
+        ? JUSTIFY
+        : link("to link the real function");
   }
 
   private String forBound(String reason) {

@@ -135,7 +135,7 @@ final class TargetMerge {
                         .formatted(each.name(), each.note()))
             .findFirst()
             .orElse("no test of the suite shows it");
-    String advice = OpenAdvice.notInSuite(entries.getFirst().unit());
+    String advice = OpenAdvice.notInSuite(entries.getFirst().unit(), reason);
     return new Explanation(
         reason, justification.isEmpty() ? advice : "", justification, List.of(), List.of());
   }

@@ -34,7 +34,19 @@ record CompileCommand(List<String> words, Path directory) {
           "-W(?!p,).*|-w|-?-pedantic.*|-g.*|-pipe|-c|-M[A-Z]*|-M[FTQ].+|-o.+|-f(no-)?(color-diag|message-length).*|-f\\w+-prefix-map=.*|--");
 
   private static final Set<String> IRRELEVANT_WITH_VALUE =
-      Set.of("-o", "-MF", "-MT", "-MQ", "-MJ", "-aux-info", "--serialize-diagnostics");
+      Set.of(
+          "-o",
+          "-MF",
+          "-MT",
+          "-MQ",
+          "-MJ",
+          "-aux-info",
+          "--serialize-diagnostics",
+          "-specs",
+          "--specs",
+          "-e",
+          "-dumpbase",
+          "-dumpdir");
 
   /** The flags that say what the source means, with those that the compiler implies. */
   List<String> flags(PrecompiledHeaders headers) {

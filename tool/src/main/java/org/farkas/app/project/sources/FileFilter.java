@@ -15,10 +15,12 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class FileFilter {
+  private final List<String> includeGlobs;
   private final List<PathMatcher> includes;
   private final List<PathMatcher> excludes;
 
   public FileFilter(List<String> includes, List<String> excludes) {
+    this.includeGlobs = List.copyOf(includes);
     this.includes = includes.stream().flatMap(FileFilter::matchers).toList();
     this.excludes = excludes.stream().flatMap(FileFilter::matchers).toList();
   }
@@ -43,6 +45,14 @@ public final class FileFilter {
   public boolean takes(Path file) {
     return (includes.isEmpty() || includes.stream().anyMatch(each -> each.matches(file)))
         && !excludes(file);
+  }
+
+  /** A warning for each include that matches none of these names, because it may be mistyped. */
+  public List<String> unusedIncludes(List<Path> names) {
+    return includeGlobs.stream()
+        .filter(glob -> matchers(glob).noneMatch(each -> names.stream().anyMatch(each::matches)))
+        .map("warning: the include pattern '%s' matches nothing that can be tested"::formatted)
+        .toList();
   }
 
   /** Whether a file is neither tested, nor linked, nor counted as a header of the project. */

@@ -58,9 +58,7 @@ public final class DeclarationReader {
       case CXCursor_FunctionDecl -> {
         addFunction(functions, node);
         addReferences(node, node.spelling());
-        if (node.spelling().equals("main")) {
-          namesOfMain.add(unit.fileLocation(node.location()).offset());
-        }
+        addNameOfMain(node);
       }
       case CXCursor_VarDecl -> {
         addVariable(variables, node);
@@ -91,6 +89,12 @@ public final class DeclarationReader {
     }
   }
 
+  private void addNameOfMain(AstNode function) {
+    if (function.spelling().equals("main")) {
+      namesOfMain.add(unit.fileLocation(function.location()).offset());
+    }
+  }
+
   private void addReferences(AstNode declaration, String function) {
     References references = References.of(declaration);
     usedVariables.addAll(references.variables());
@@ -106,6 +110,7 @@ public final class DeclarationReader {
     for (AstNode local : references.localDeclarations()) {
       if (local.kind() == CXCursor_FunctionDecl) {
         usedFunctions.add(local.spelling());
+        addNameOfMain(local);
         addLocalFunction(local);
       } else if (clang_getCursorLinkage(local.cursor()) >= CXLinkage_Internal) {
         localVariables.putIfAbsent(
