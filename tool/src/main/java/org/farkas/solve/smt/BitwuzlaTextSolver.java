@@ -1,6 +1,5 @@
 package org.farkas.solve.smt;
 
-import java.lang.ref.Reference;
 import org.farkas.base.WorkLimit;
 import org.farkas.solve.TextSolver;
 import org.sosy_lab.java_smt.solvers.bitwuzla.api.Bitwuzla;
@@ -35,9 +34,10 @@ public final class BitwuzlaTextSolver implements TextSolver {
     options.set(Option.PP_NORMALIZE, 0); // see BitwuzlaSession
     Deadline deadline = new Deadline(WorkLimit.ofMillis(timeoutMillis));
     Parser parser = new Parser(terms, options);
+    Bitwuzla solver = null;
     try {
       parser.parse(smtLib, true, false);
-      Bitwuzla solver = parser.bitwuzla();
+      solver = parser.bitwuzla();
       solver.configure_terminator(deadline);
       Result result = solver.check_sat();
       if (result == Result.SAT) {
@@ -47,12 +47,15 @@ public final class BitwuzlaTextSolver implements TextSolver {
     } catch (RuntimeException e) {
       return Answer.UNKNOWN; // the binding turns native exceptions into various Java ones
     } finally {
-      // The solver is the parser's: a collection, while the deadline is polled, must find all that
-      // it works with in use, or their finalizers free it.
-      Reference.reachabilityFence(parser);
-      Reference.reachabilityFence(terms);
-      Reference.reachabilityFence(options);
-      Reference.reachabilityFence(deadline);
+      // The binding has no finalizers. Each object must be freed before those that it uses.
+      BitwuzlaTerms.forgetReferences();
+      if (solver != null) {
+        solver.close();
+      }
+      parser.close();
+      terms.close();
+      options.delete();
+      deadline.delete();
     }
   }
 }

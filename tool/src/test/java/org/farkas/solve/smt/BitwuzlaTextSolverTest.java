@@ -2,6 +2,9 @@ package org.farkas.solve.smt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.farkas.solve.TextSolver.Answer;
 import org.farkas.testing.InTier;
@@ -22,6 +25,24 @@ class BitwuzlaTextSolverTest {
       (assert (= (bvmul a b) (_ bv79228162514162594537446932777 96)))
       (check-sat)
       """;
+
+  @Test
+  @InTier(Tier.ALL)
+  void aScriptLeavesNoNativeMemoryBehind() throws IOException {
+    new BitwuzlaTextSolver().check(FACTORS, 50);
+    long before = residentMegabytes();
+
+    for (int i = 0; i < 60; i++) {
+      new BitwuzlaTextSolver().check(FACTORS, 50);
+    }
+
+    assertThat(residentMegabytes() - before).isLessThan(200);
+  }
+
+  private static long residentMegabytes() throws IOException {
+    String pages = Files.readString(Path.of("/proc/self/statm")).split(" ", -1)[1];
+    return Long.parseLong(pages) / 256;
+  }
 
   /** What the native solver polls and works with is in use as long as it works. */
   @Test
