@@ -134,6 +134,7 @@ class CallsTest extends SequenceFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void pointersOfEachCallLeadToObjectsOfTheirOwn() throws Exception {
     String text =
         """

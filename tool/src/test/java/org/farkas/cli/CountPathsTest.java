@@ -3,11 +3,14 @@ package org.farkas.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 class CountPathsTest extends CommandLineFixture {
   /** All targets are covered at once; by counted work, the paths take several turns. */
   @Test
+  @InTier(Tier.ALL)
   void countingGoesOnWhenNoTargetIsOpen() throws IOException {
     String text =
         """

@@ -29,6 +29,7 @@ class CppDeliveryTest extends CppFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void aTestThatReturnsIsPreferredToOneThatCannotBeWritten() throws IOException {
     String text =
         """

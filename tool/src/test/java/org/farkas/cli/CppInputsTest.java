@@ -94,6 +94,7 @@ class CppInputsTest extends CppFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void aProofNamesItsObjects() throws IOException {
     assertThat(plainly("twice", HEATER)).containsExactly("first != second true infeasible");
 

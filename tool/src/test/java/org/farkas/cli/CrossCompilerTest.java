@@ -27,6 +27,7 @@ class CrossCompilerTest extends ProjectFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void aDatabaseForCortexMWorksUnchanged() throws Exception {
     file("cmsis/core.h", "#pragma GCC system_header\n#include \"cmsis_gcc.h\"\n");
     file(

@@ -76,6 +76,7 @@ class DeliveredSuitesTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void targetsOfAFaultingTestAndAStubThatDoesNotWriteAreNoticed() throws IOException {
     Path unit = generated(source(SOURCE), "unit");
     SuiteCheck right = check(unit);

@@ -17,6 +17,7 @@ class EnvironmentTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void standardInputIsAnInputThatTestsRead() throws IOException {
     assertThat(
             notCoveredIn(
@@ -173,6 +174,7 @@ class EnvironmentTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void mainGetsWhatTheStartOfAProgramGivesIt() throws IOException {
     assertThat(
             notCoveredIn(

@@ -166,6 +166,7 @@ class FilesTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void guessedFilesStandInTests() throws IOException {
     assertThat(
             notCoveredAndReplayed(

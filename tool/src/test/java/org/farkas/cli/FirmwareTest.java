@@ -3,6 +3,8 @@ package org.farkas.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** Driver contexts, task loops and long-lived state, as project runs. */
@@ -16,6 +18,7 @@ class FirmwareTest extends ProjectFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void contextsKeepTheirContentsAndGetTheTypesOfLinkedFiles() throws Exception {
     file(
         "dev.h",
@@ -65,6 +68,7 @@ class FirmwareTest extends ProjectFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void suitesLeaveTaskLoopsAndNoticeAChangeInThem() throws Exception {
     file(
         "a.c",
@@ -95,6 +99,7 @@ class FirmwareTest extends ProjectFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void countersInStaticLocalsAreReachedByLoopsOfCalls() throws Exception {
     file(
         "a.c",
@@ -119,6 +124,7 @@ class FirmwareTest extends ProjectFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void aSingleFunctionIsRepeatedOnlyOnRequest() throws Exception {
     Path source = file("a.c", "int tick(void) { static int ms; return ++ms >= 500 ? 1 : 0; }\n");
 

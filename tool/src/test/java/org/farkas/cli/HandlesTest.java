@@ -68,6 +68,7 @@ class HandlesTest extends ProjectFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void aHandleIsBuiltByConstructorsAndOperations() throws IOException {
     assertThat(notCoveredIn(BACKLOG, "--with", linked(), "--criterion", "branch")).isEmpty();
     assertThat(suite("backlog"))

@@ -61,6 +61,7 @@ class HintsTest extends ProjectFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void theSizeHintsOfSingleFunctionsPassAShellAndAreAccepted() throws Exception {
     Path source = file("sizes.c", SIZES);
     assertThat(run(source, "--all", "--budget", "300ms")).as(said()).isEqualTo(1);

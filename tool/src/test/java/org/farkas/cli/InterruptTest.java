@@ -16,6 +16,8 @@ import org.farkas.app.ScriptedEngine;
 import org.farkas.base.Budget;
 import org.farkas.model.Decision;
 import org.farkas.report.console.Style;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.farkas.trace.SourceSketch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -121,6 +123,7 @@ class InterruptTest {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void anInterruptWhileClangReadsIsNoFailureOfClang() throws Exception {
     Path pipe = folder.resolve("slow.h");
     assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();

@@ -54,6 +54,7 @@ class JavaClassTest extends JavaFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void theConstructsOfCurrentJavaAreReached() throws Exception {
     String source =
         """

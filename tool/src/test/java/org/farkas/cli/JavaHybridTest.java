@@ -31,6 +31,7 @@ class JavaHybridTest extends JavaFixture {
       """;
 
   @Test
+  @InTier(Tier.ALL)
   void theMotivatingUnitIsCoveredAndItsDeadBranchesStayOpen() throws IOException {
     assertThat(generateFor(java("Foo", FOO), "--strategy", "evolve", "--budget", "1s"))
         .as(said())

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 /** What a Java subject does ends a candidate, never the run, and does not reach the suite. */
 class JavaIsolationTest extends JavaFixture {
   @Test
+  @InTier(Tier.ALL)
   void effectsEndOneCandidateAndTheContainerStopsThoseThatAreHidden() throws IOException {
     Path victim = folder.resolve("victim");
     try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -80,6 +81,7 @@ class JavaIsolationTest extends JavaFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void staticStateIsRestoredAndUnstableValuesAreNotAsserted() throws Exception {
     String source =
         """

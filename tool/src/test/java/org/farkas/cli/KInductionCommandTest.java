@@ -45,6 +45,7 @@ class KInductionCommandTest extends CertifyFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void whatThreeIterationsShowIsProvedWithoutABoundAndConfirmed() throws IOException {
     generated();
     assertThat(out.toString()).contains("by k-induction with k = 3");
@@ -76,6 +77,7 @@ class KInductionCommandTest extends CertifyFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void aFalseClaimSlippedInIsNotConfirmedAndDoesNotServeTheTrueOnes() throws IOException {
     generated();
     JsonNode items = result("watch").get("items");

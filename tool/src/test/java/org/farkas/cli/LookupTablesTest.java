@@ -50,6 +50,7 @@ class LookupTablesTest extends CommandLineFixture {
 
   /** Any two other entries need not ascend. */
   @Test
+  @InTier(Tier.ALL)
   void theStepBeforeMayBeNegative() throws IOException {
     assertThat(lookup("double", "i > 1 ? x[i - 1] - x[i - 2] : 1", "portfolio"))
         .as(said())

@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -471,6 +473,7 @@ class OddSourcesTest extends CommandLineFixture {
 
   /** Compilers warn of calls that attributes of the source forbid; tests make some on purpose. */
   @Test
+  @InTier(Tier.ALL)
   void whatAttributesSayOfCallsCostsNoSuite() throws IOException {
     int code =
         generate(
@@ -507,6 +510,7 @@ class OddSourcesTest extends CommandLineFixture {
 
   /** Firmware and test doubles have their own. */
   @Test
+  @InTier(Tier.ALL)
   void filesMayDefineWhatTheCompilerKnows() throws IOException {
     assertThat(
             notCoveredIn(

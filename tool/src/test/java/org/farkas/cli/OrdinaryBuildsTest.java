@@ -130,6 +130,7 @@ class OrdinaryBuildsTest extends ProjectFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void certifyAndReplayTakeACppStandard() throws IOException {
     Path source = file("a.cpp", "int f(unsigned n) { return n % 3 > 2 ? 1 : 0; }\n");
     assertThat(run(source, "--all", "--", "-std=c++11", "-x", "c++")).as(said()).isZero();

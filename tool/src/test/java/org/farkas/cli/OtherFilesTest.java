@@ -82,6 +82,7 @@ class OtherFilesTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void theirFunctionsRunAsTheyAreAndTheirStaticsAreTheirOwn() throws IOException {
     assertThat(generateStep("mod.c", "other.c", "main.c")).as(errors.toString()).isZero();
     JsonNode result = result("step");

@@ -32,6 +32,7 @@ class ReducedSuitesTest extends ProjectFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void aTestThatFailsOnlyWithItsFrameworkIsLeftOut() throws IOException {
     String text =
         """

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.List;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** A query that the end of the budget cuts is asked again by {@code --resume}. */
@@ -35,6 +37,7 @@ class ResumeAfterBudgetTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void noPathIsLost() throws IOException {
     for (String budget : List.of("10ms", "20ms", "30ms")) {
       assertThat(enumerate(budget)).as(said()).isEqualTo(1);

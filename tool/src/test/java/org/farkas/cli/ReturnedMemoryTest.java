@@ -89,6 +89,7 @@ class ReturnedMemoryTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void noOptionIsAdvisedThatThereIsNot() throws IOException {
     generate(
         """

@@ -13,6 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.base.ContentHash;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -110,6 +112,7 @@ class TestCompTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void theInputsOfEachTestReachTheSameInTheRealProgram() throws Exception {
     String source =
         DECLARATIONS

@@ -12,6 +12,8 @@ import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.model.Decision;
 import org.farkas.source.CallCounts;
 import org.farkas.source.SourceModel;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 class UnconstrainedEdgesCriterionTest extends CommandLineFixture {
@@ -74,6 +76,7 @@ class UnconstrainedEdgesCriterionTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void resultsCanBeCertifiedAndReplayed() throws IOException {
     String text = Files.readString(Path.of("../benchmarks/edges/trityp.c"));
     assertThat(generate(text, "--function", "trityp", "--criterion", "unconstrained-edges"))

@@ -96,6 +96,7 @@ class VariadicUnitTest extends SequenceFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void aFormatIsReadWithANumberAndAString() throws Exception {
     tests(FORMAT, "format", "--variadic=int,char *", "--not-null=text", "--not-null=variadic_2");
     assertThat(notCovered("format")).as(said()).isEmpty();

@@ -98,6 +98,7 @@ class VerdictTest extends CommandLineFixture {
 
   /** Compound literals, assembler code, sections, what literals' addresses are. */
   @Test
+  @InTier(Tier.ALL)
   void whatMayBeWrittenInWaysThatAreNoStoresProvesNothing() throws IOException {
     assertThat(
             notCovered(
@@ -407,6 +408,7 @@ class VerdictTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void libraryFunctionsWithSeveralNamesAreReplacedByTheirSourcesName() throws IOException {
     String text =
         """
@@ -450,6 +452,7 @@ class VerdictTest extends CommandLineFixture {
 
   /** The stub writes nothing there, so neither outcome is one that another run need show again. */
   @Test
+  @InTier(Tier.ALL)
   void buffersOfTheUsualSizeMayBeReadInto() throws IOException {
     assertThat(
             notCovered(
@@ -547,6 +550,7 @@ class VerdictTest extends CommandLineFixture {
           "variable: cell == 9 true open");
 
   @Test
+  @InTier(Tier.ALL)
   void withoutEffectiveTypesWhatInputsShareIsNoProof() throws IOException {
     assertThat(notCovered(THROUGH_SEVERAL_TYPES, "--", "-fno-strict-aliasing"))
         .containsExactlyElementsOf(OVERLAPPING);

@@ -320,6 +320,7 @@ class VolatileReadsTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void storedTestsAreKeptWhereTheyCanBeRun() throws IOException {
     open("twice", TWICE, "--volatile-reads=2");
     Path kept = Files.move(results().resolve("twice"), folder.resolve("kept"));

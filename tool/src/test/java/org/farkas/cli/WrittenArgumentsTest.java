@@ -110,6 +110,7 @@ class WrittenArgumentsTest extends CommandLineFixture {
 
   /** Who calls through a pointer, or from another file, may pass anything. */
   @Test
+  @InTier(Tier.ALL)
   void callsThatAreNotSeenSayNothing() throws IOException {
     String unit =
         QUEUE

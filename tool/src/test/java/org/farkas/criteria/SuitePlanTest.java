@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Set;
 import org.farkas.criteria.SuitePlan.PlannedTest;
 import org.farkas.source.SourceModel;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.farkas.trace.SourceSketch;
 import org.junit.jupiter.api.Test;
 
@@ -92,6 +94,7 @@ class SuitePlanTest {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void aUnitOfThousandsOfTargetsIsPlanned() {
     int links = 700; // minutes, should each test be asked for all its targets, for each target
     SourceSketch sketch = new SourceSketch();

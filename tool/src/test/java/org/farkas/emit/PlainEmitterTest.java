@@ -186,6 +186,7 @@ class PlainEmitterTest {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void structsByValueNestedAndWithBitFields() {
     String source =
         """
@@ -216,6 +217,7 @@ class PlainEmitterTest {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void unionsOfAllKinds() {
     String source =
         """
@@ -271,6 +273,7 @@ class PlainEmitterTest {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void pointersIntoTheMiddleOfThings() {
     String source =
         """
@@ -407,6 +410,7 @@ class PlainEmitterTest {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void strictOldDialects() {
     String source =
         """

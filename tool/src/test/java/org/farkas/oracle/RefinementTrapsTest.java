@@ -34,7 +34,9 @@ import org.farkas.strategy.refine.RefineSearch;
 import org.farkas.testcase.ShapeOptions;
 import org.farkas.testing.CompleteSolver;
 import org.farkas.testing.CountedWork;
+import org.farkas.testing.InTier;
 import org.farkas.testing.Sampled;
+import org.farkas.testing.Tier;
 import org.farkas.testing.Traps;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -144,6 +146,7 @@ class RefinementTrapsTest {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void aForgedInvariantIsNotConfirmed() throws IOException {
     try (UnitEngine engine = ClangEngine.open(UnitText.request(folder, LOOP))) {
       int blocks = checkable(engine).module().functions().get("unit").blocks().size();

@@ -21,6 +21,8 @@ import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.LayoutBuilder;
 import org.farkas.testcase.ShapeGuess;
 import org.farkas.testcase.ShapeOptions;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -248,6 +250,7 @@ class SharingWatchTest {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void aCopyOfMemoryReadsAndWrites() throws IOException {
     assertThat(
             lines(

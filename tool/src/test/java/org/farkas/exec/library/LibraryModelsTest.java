@@ -23,7 +23,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.farkas.exec.library.LibraryModels.ModelFile;
 import org.farkas.testcase.VerifierFunctions;
+import org.farkas.testing.InTier;
 import org.farkas.testing.Sampled;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -124,6 +126,7 @@ class LibraryModelsTest {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void theModelsDefineExactlyTheirNames() throws IOException {
     List<String> command = new ArrayList<>(List.of("nm", "-g", "--defined-only"));
     compileModels(List.of()).forEach(object -> command.add(object.toString()));

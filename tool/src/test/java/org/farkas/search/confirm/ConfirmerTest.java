@@ -245,6 +245,7 @@ class ConfirmerTest {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void whatOnlyLongRunsReachIsCoveredWithSmallerNumbers() {
     String text =
         """

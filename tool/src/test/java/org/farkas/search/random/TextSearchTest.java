@@ -12,6 +12,8 @@ import org.farkas.search.portfolio.Portfolio;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.StubCall;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,6 +39,7 @@ class TextSearchTest {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void settingsBehindTheirHeadingAreFound() {
     SearchedUnit unit =
         run(

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.Map;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -130,6 +132,7 @@ class BoundedControlFlowTest {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void loopsThatShareTheirBodies() {
     assertThat(
             branchesNotCovered(
