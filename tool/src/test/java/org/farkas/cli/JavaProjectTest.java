@@ -38,7 +38,8 @@ class JavaProjectTest extends JavaFixture {
     assertThat(Files.readString(results().resolve("m.Sign/subject.json")))
         .doesNotContain(folder.toString());
 
-    assertThat(generateFor(root, "--include", "Sign", "--include", "Sing")).isZero();
+    assertThat(generateFor(root, "--require=branch=100", "--include=Sign", "--include=Sing"))
+        .isZero();
     assertThat(said()).contains("pattern 'Sing' matches nothing").doesNotContain("pattern 'Sign'");
     assertThat(project().at("/files/0/functions/0/reused").asBoolean()).isTrue();
 
