@@ -131,6 +131,17 @@ class UntestedCodeTest extends ProjectFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
+  void unsupportedDecisionsOfExcludedHeadersAreNotMentioned() throws IOException {
+    file("vendor.hpp", "inline int orThree(int x) { return x ?: 3; }\n");
+    file("a.cpp", "#include \"vendor.hpp\"\nint own(int x) { return x > orThree(1) ? 1 : 0; }\n");
+
+    assertThat(run("--framework", "plain", "--exclude", "vendor.hpp")).as(said()).isZero();
+
+    assertThat(said()).doesNotContain("vendor.hpp");
+  }
+
+  @Test
   void aRunWithoutTargetsMeetsNoRequirement() throws IOException {
     file("a.c", "const int table[] = {1};\n");
     file("b.c", "#ifdef OTHER\n" + SIGN + "#endif\n");

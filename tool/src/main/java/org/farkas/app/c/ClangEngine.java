@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.ScratchFolder;
 import org.farkas.app.SourceRequest;
@@ -64,6 +65,7 @@ import org.farkas.source.CallSequence;
 import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
+import org.farkas.source.UnmarkedCode;
 import org.farkas.source.VolatileReads;
 import org.farkas.strategy.refine.InvariantHints;
 import org.farkas.testcase.InputVector;
@@ -157,6 +159,13 @@ public final class ClangEngine implements UnitEngine {
 
   @Override
   public List<String> notes() {
+    return Stream.concat(
+            loaded.notes().stream(), program.unmarked().stream().map(UnmarkedCode::warning))
+        .toList();
+  }
+
+  /** The notes for a project run, whose summary names the code without targets that is in scope. */
+  public List<String> projectNotes() {
     return loaded.notes();
   }
 

@@ -190,7 +190,7 @@ final class CModule implements Project.Source {
       Map<String, Boolean> headerFunctions = seen.ofHeaders;
       ModuleOptions options = given.withSource(request, engine.source());
       new ContractCheck(engine.source(), options.general(), options.sections()).check(functions);
-      engine.notes().forEach(project.user::note);
+      engine.projectNotes().forEach(project.user::note);
       SetupCheck.problem(engine.source(), asked.calls().preparations(), functions)
           .ifPresent(
               problem ->

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.farkas.base.DiagnosticException;
 import org.farkas.cfg.WrittenVariables;
 import org.farkas.exec.library.LibraryModels;
@@ -32,7 +31,6 @@ import org.farkas.source.CType;
 import org.farkas.source.CallCounts;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
-import org.farkas.source.UnmarkedCode;
 import org.farkas.source.VariableInfo;
 import org.jspecify.annotations.NullMarked;
 
@@ -90,9 +88,7 @@ final class CppFrontEnd {
         tools.clang(),
         List.of(bitcode),
         module,
-        Stream.concat(
-                sources.notes().stream(), source.unmarked().stream().map(UnmarkedCode::warning))
-            .toList(),
+        sources.notes(),
         sources.clangRefusal(),
         HostCopies.NONE,
         source.doubles(),
@@ -130,22 +126,19 @@ final class CppFrontEnd {
   /** An entry, call or stub that clang refuses, for a private type say, is left out. */
   private void compile(CppSource source, Path instrumented, List<String> flags, Path bitcode)
       throws IOException {
-    while (true) {
-      Files.writeString(instrumented, source.text(), StandardCharsets.ISO_8859_1);
-      try {
-        driver.compileToBitcode(instrumented, flags, List.of("FARKAS_BITCODE"), bitcode);
-        return;
-      } catch (DiagnosticException e) {
-        if (!e.diagnostic().code().equals("compile-error")) {
-          throw e;
-        }
-        if (!source.dropRefused(driver.errors(instrumented, flags, "FARKAS_BITCODE"))) {
-          throw ClangFlags.notForCpp(
-              "the file compiles, but this C++ code cannot be instrumented: %s: %s"
-                  .formatted(e.diagnostic().where(), e.diagnostic().message()),
-              "this is a fault of Farkas, not of the source; please report it");
-        }
+    try {
+      do {
+        Files.writeString(instrumented, source.text(), StandardCharsets.ISO_8859_1);
+      } while (!driver.compileOrRepair(
+          instrumented, flags, List.of("FARKAS_BITCODE"), bitcode, source::dropRefused));
+    } catch (DiagnosticException e) {
+      if (!e.diagnostic().code().equals("compile-error")) {
+        throw e;
       }
+      throw ClangFlags.notForCpp(
+          "the file compiles, but this C++ code cannot be instrumented: %s: %s"
+              .formatted(e.diagnostic().where(), e.diagnostic().message()),
+          "this is a fault of Farkas, not of the source; please report it");
     }
   }
 

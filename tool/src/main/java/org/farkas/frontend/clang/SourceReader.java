@@ -160,7 +160,8 @@ final class SourceReader {
         file,
         preprocessed,
         (text, unit) -> {
-          try (TranslationUnit original = parse(file, sources.flagsFor(file), false)) {
+          try (TranslationUnit original =
+              TranslationUnit.parseAsWritten(file, arguments(sources.flagsFor(file)))) {
             OriginalText places = new OriginalText(unit, original, sources.overlay()::text);
             return CppSource.read(unit, places, text, onRequest, flags);
           }
@@ -251,11 +252,15 @@ final class SourceReader {
   }
 
   private TranslationUnit parse(Path file, List<String> userFlags, boolean recordMacros) {
+    return TranslationUnit.parse(file, arguments(userFlags), recordMacros);
+  }
+
+  private List<String> arguments(List<String> userFlags) {
     List<String> arguments = new ArrayList<>();
     arguments.addAll(List.of("-resource-dir", tools.resourceDirectory().toString()));
     arguments.addAll(userFlags);
     arguments.addAll(List.of("-w", "-x", driver.language(), "-ferror-limit=1"));
-    return TranslationUnit.parse(file, arguments, recordMacros);
+    return arguments;
   }
 
   /**

@@ -1,6 +1,7 @@
 package org.farkas.frontend.clang.ast;
 
 import static org.bytedeco.llvm.global.clang.*;
+import static org.bytedeco.llvm.global.clang.CXTranslationUnit_Incomplete;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -52,6 +53,18 @@ public final class TranslationUnit implements AutoCloseable {
    *     that is a bug of ours
    */
   public static TranslationUnit parse(Path file, List<String> flags, boolean recordMacros) {
+    return parse(
+        file,
+        flags,
+        recordMacros ? CXTranslationUnit_DetailedPreprocessingRecord : CXTranslationUnit_None);
+  }
+
+  /** Parses C++ without instantiating function templates, which takes about half of the time. */
+  public static TranslationUnit parseAsWritten(Path file, List<String> flags) {
+    return parse(file, flags, CXTranslationUnit_Incomplete);
+  }
+
+  private static TranslationUnit parse(Path file, List<String> flags, int options) {
     PointerPointer<BytePointer> arguments = new PointerPointer<>(flags.size());
     for (int i = 0; i < flags.size(); i++) {
       arguments.put(i, new BytePointer(flags.get(i)));
@@ -65,7 +78,7 @@ public final class TranslationUnit implements AutoCloseable {
             flags.size(),
             (CXUnsavedFile) null,
             0,
-            recordMacros ? CXTranslationUnit_DetailedPreprocessingRecord : CXTranslationUnit_None,
+            options,
             handle);
     if (status != 0) {
       throw DiagnosticException.internal("parse-failed", "libclang failed to parse " + file);

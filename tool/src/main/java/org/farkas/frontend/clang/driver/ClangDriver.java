@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.FullDisk;
 import org.farkas.base.OwnSession;
@@ -110,6 +111,25 @@ public final class ClangDriver {
    * @param defines macros for this compilation, {@code NAME=VALUE}
    */
   public void compileToBitcode(Path text, List<String> flags, List<String> defines, Path output) {
+    run(bitcodeCommand(text, flags, defines, output));
+  }
+
+  /**
+   * Compiles like {@link #compileToBitcode}, and offers all errors to a function that may repair
+   * the text.
+   *
+   * @param repair gets clang's messages, and returns whether it has changed anything
+   * @return false if the text was repaired and must be compiled again
+   */
+  public boolean compileOrRepair(
+      Path text, List<String> flags, List<String> defines, Path output, Predicate<String> repair) {
+    List<String> command = bitcodeCommand(text, flags, defines, output);
+    command.add("-ferror-limit=0");
+    return run(command, repair);
+  }
+
+  private List<String> bitcodeCommand(
+      Path text, List<String> flags, List<String> defines, Path output) {
     List<String> command = new ArrayList<>(List.of(clang.toString()));
     command.addAll(flags);
     command.addAll(COMMON);
@@ -123,19 +143,7 @@ public final class ClangDriver {
     }
     defines.forEach(define -> command.add("-D" + define));
     command.addAll(List.of("-o", output.toString(), "-x", language, argument(text)));
-    run(command);
-  }
-
-  /** All errors of a text, with their notes. */
-  public String errors(Path text, List<String> flags, String define) throws IOException {
-    List<String> command = new ArrayList<>(List.of(clang.toString()));
-    command.addAll(flags);
-    command.addAll(COMMON);
-    command.addAll(List.of("-fsyntax-only", "-ferror-limit=0", "-fbracket-depth=100000"));
-    command.addAll(List.of("-D" + define, "-x", language, argument(text)));
-    Path errors = Files.createTempFile(scratch, "clang", ".err");
-    status(command, Redirect.DISCARD, Redirect.to(errors.toFile()));
-    return text(errors);
+    return command;
   }
 
   /** The {@code #define} lines of the macros that clang predefines with these flags. */
@@ -159,13 +167,23 @@ public final class ClangDriver {
   }
 
   private void run(List<String> command) {
+    run(command, _ -> false);
+  }
+
+  private boolean run(List<String> command, Predicate<String> repair) {
     try {
       Path errors = Files.createTempFile(scratch, "clang", ".err");
       try {
         int status = status(command, Redirect.DISCARD, Redirect.to(errors.toFile()));
-        if (status != 0) {
-          throw failure(status, text(errors));
+        if (status == 0) {
+          return true;
         }
+        String messages = text(errors);
+        DiagnosticException failure = failure(status, messages);
+        if (failure.diagnostic().code().equals("compile-error") && repair.test(messages)) {
+          return false;
+        }
+        throw failure;
       } finally {
         Files.deleteIfExists(errors);
       }
