@@ -26,8 +26,7 @@ final class Cli {
       List<String> own = end < 0 ? arguments : arguments.subList(0, end);
       List<String> clangFlags = end < 0 ? List.of() : arguments.subList(end + 1, arguments.size());
       Session session =
-          new Session(
-              console, engines, budget, arguments, BuildFlags.normalize(clangFlags, Path.of("")));
+          new Session(console, engines, budget, BuildFlags.normalize(clangFlags, Path.of("")));
       return execute(session, asked(own));
     } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
       if (Interruption.explains(e, budget)) {
@@ -49,7 +48,7 @@ final class Cli {
     return result;
   }
 
-  private static ExitStatus execute(Session session, List<String> arguments) {
+  static CommandLine program(Session session) {
     CommandLine program = new CommandLine(new FarkasCommand());
     program.addSubcommand(new GenerateCommand(session));
     program.addSubcommand(new ListCommand(session));
@@ -58,6 +57,11 @@ final class Cli {
     program.addSubcommand(new ReplayCommand(session));
     program.addSubcommand(new CertifyCommand(session));
     program.addSubcommand(new DoctorCommand(session));
+    return program;
+  }
+
+  private static ExitStatus execute(Session session, List<String> arguments) {
+    CommandLine program = program(session);
     program.setExpandAtFiles(false);
     program.setPosixClusteredShortOptionsAllowed(false);
     program.setUsageHelpWidth(Math.min(100, session.console().style().columns()));
@@ -80,10 +84,7 @@ final class Cli {
       }
       Platform.current().requireSupported();
       return switch (chosen.getCommandSpec().userObject()) {
-        case GenerateCommand generate ->
-            OutputLock.holding(
-                FileArguments.path(generate.out),
-                () -> generate.reports.after(generate, session.console()));
+        case GenerateCommand generate -> generate.call();
         case ReportCommand report ->
             OutputLock.holding(FileArguments.path(report.results.folder), report::call);
         case ExplainCommand explain -> explain.call();

@@ -1,8 +1,8 @@
 package org.farkas.cli;
 
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import org.farkas.base.DiagnosticException;
+import org.farkas.job.options.Values;
 import picocli.CommandLine.Parameters;
 
 /** The source file. */
@@ -25,13 +25,6 @@ final class FileArguments {
   }
 
   static Path path(String name) {
-    try {
-      if (name.isBlank()) {
-        throw DiagnosticException.user("bad-path", "the file name is empty", "");
-      }
-      return Path.of(name);
-    } catch (InvalidPathException e) {
-      throw DiagnosticException.user("bad-path", "invalid file name: " + e.getMessage(), "");
-    }
+    return Values.path(name);
   }
 }

@@ -1,44 +1,44 @@
 package org.farkas.cli;
 
+import static org.farkas.job.options.Values.bad;
+
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.report.ReportFormat;
 import org.farkas.app.report.ReportJob;
 import org.farkas.base.DiagnosticException;
 import org.farkas.job.ExitStatus;
+import org.farkas.job.options.Options;
+import org.farkas.job.options.Settings;
 import org.jspecify.annotations.NullMarked;
-import picocli.CommandLine.Option;
 
 /** The option {@code --format} of {@code generate} and {@code report}. */
 @NullMarked
 final class FormatArguments {
   private static final String NONE = "none";
 
-  @Option(
-      names = "--format",
-      paramLabel = "NAME[,NAME...]",
-      description =
-          "Reports to write into OUT/report: html, lcov, lcov-mcdc, cobertura, sarif, junit. Each"
-              + " includes html. Project runs write html unless this is none.")
-  List<String> names = new ArrayList<>();
+  private FormatArguments() {}
 
-  private List<String> all() {
-    return names.stream().flatMap(each -> Stream.of(each.split(",", -1))).distinct().toList();
+  private static List<String> names(Settings settings) {
+    return settings.all(Options.FORMAT).stream()
+        .flatMap(each -> Stream.of(each.split(",", -1)))
+        .distinct()
+        .toList();
   }
 
-  boolean none() {
-    return all().equals(List.of(NONE));
+  static boolean none(Settings settings) {
+    return names(settings).equals(List.of(NONE));
   }
 
-  Set<ReportFormat> formats() {
-    return none()
+  static Set<ReportFormat> formats(Settings settings) {
+    return none(settings)
         ? Set.of()
-        : all().stream().map(FormatArguments::format).collect(Collectors.toSet());
+        : names(settings).stream().map(FormatArguments::format).collect(Collectors.toSet());
   }
 
   private static ReportFormat format(String name) {
@@ -47,8 +47,7 @@ final class FormatArguments {
         .findFirst()
         .orElseThrow(
             () ->
-                DiagnosticException.user(
-                    "bad-option",
+                bad(
                     name.equals(NONE)
                         ? "--format none cannot be combined with other formats"
                         : "there is no format '" + name + "'",
@@ -58,15 +57,16 @@ final class FormatArguments {
   /**
    * Runs {@code generate}, and then writes its reports. Only one that was asked for can fail it.
    */
-  ExitStatus after(GenerateCommand generate, TerminalConsole console) {
-    Set<ReportFormat> formats = formats();
-    ExitStatus status = generate.call();
+  static ExitStatus after(
+      Supplier<ExitStatus> generate, Settings settings, TerminalConsole console) {
+    Set<ReportFormat> formats = settings.convert(FormatArguments::formats);
+    ExitStatus status = generate.get();
     // What a campaign lacks is on other machines.
-    if (none() || (status == ExitStatus.RESOURCES && generate.spark.master.isEmpty())) {
+    if (none(settings) || (status == ExitStatus.RESOURCES && !settings.has(Options.SPARK))) {
       return status;
     }
     try {
-      ReportJob job = new ReportJob(FileArguments.path(generate.out), Optional.empty(), console);
+      ReportJob job = new ReportJob(settings.get(Options.OUT), Optional.empty(), console);
       print(job.update(formats), console);
       return status;
     } catch (DiagnosticException e) {

@@ -1,132 +1,63 @@
 package org.farkas.cli;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Objects;
+import static org.farkas.job.options.Values.bad;
+
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.farkas.app.config.ConfigurationFile;
+import org.farkas.app.config.RunConfiguration;
 import org.farkas.app.jvm.ClassJobs;
 import org.farkas.app.jvm.JavaInput;
 import org.farkas.app.jvm.JavaOptions;
 import org.farkas.app.jvm.JavaProject;
+import org.farkas.app.jvm.JavaSettings;
 import org.farkas.app.project.sources.FileFilter;
-import org.farkas.base.DiagnosticException;
 import org.farkas.job.ExitStatus;
-import org.farkas.job.Work;
-import org.farkas.job.project.Cluster;
+import org.farkas.job.options.Options;
+import org.farkas.job.options.Settings;
 import org.farkas.job.project.ProjectJob;
-import org.farkas.job.project.ProjectOptions;
-import org.farkas.report.ProjectReport;
 import org.farkas.report.console.ProjectSummary;
 import org.farkas.report.json.ProjectJson;
 import org.jspecify.annotations.NullMarked;
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.ParseResult;
 
-/** {@code farkas generate} for Java: turns the arguments into a run of a class or of a project. */
+/** {@code farkas generate} for Java: runs a project or a single class. */
 @NullMarked
 final class JavaCommand {
-  private static final Set<String> CLASS_OPTIONS =
-      Set.of(
-          "--class",
-          "--class-path",
-          "--criterion",
-          "--strategy",
-          "--without",
-          "--algorithm",
-          "--fitness",
-          "--hybrid",
-          "--budget",
-          "--deterministic",
-          "--seed",
-          "--out",
-          "--force",
-          "--format",
-          "--config",
-          "--jobs",
-          "--allow-uncontained");
-
   private final Session session;
-  private final ParseResult given;
-  private final GenerateCommand command;
-  private final Optional<ConfigurationFile> configuration;
+  private final RunConfiguration configuration;
+  private final JavaInput input;
 
-  JavaCommand(Session session, ParseResult given, GenerateCommand asTyped) {
+  JavaCommand(Session session, CodeUnderTest code) {
     this.session = session;
-    this.given = given;
-    Optional<Path> path = asTyped.java.input(asTyped.file).flatMap(JavaInput::path);
-    this.configuration = configuration(asTyped.config, path);
-    configuration.ifPresent(each -> session.console().note("using the options in " + each.file()));
-    this.command =
-        configuration.map(file -> Configured.ofProject(file, session, given)).orElse(asTyped);
-  }
-
-  /** The file that a user names, or the one that belongs to the code. */
-  static Optional<ConfigurationFile> configuration(String named, Optional<Path> path) {
-    return named.isEmpty()
-        ? configurationFor(path.orElse(Path.of("")))
-        : Configured.find(named, Path.of(""));
-  }
-
-  /** The file in a project's folder; for a source file, the nearest one in its repository. */
-  private static Optional<ConfigurationFile> configurationFor(Path path) {
-    Stream<Path> folders =
-        Files.isDirectory(path)
-            ? Stream.of(path)
-            : Stream.iterate(
-                path.toAbsolutePath().getParent(),
-                Objects::nonNull,
-                each -> Files.exists(each.resolve(".git")) ? null : each.getParent());
-    return folders
-        .flatMap(each -> ConfigurationFile.beside(each.resolve(ConfigurationFile.NAME)).stream())
-        .findFirst();
+    this.configuration = code.configuration();
+    this.input = code.javaInput();
   }
 
   ExitStatus call() {
-    long startNanos = System.nanoTime();
-    JavaInput input = command.java.input(command.file).orElseThrow();
-    for (OptionSpec option : given.matchedOptions()) {
-      String name = option.longestName();
-      if (!CLASS_OPTIONS.contains(name)
-          && !(input.isProject()
-              && ProjectArguments.NAMES.contains(name)
-              && !name.equals("--callees"))) {
-        throw DiagnosticException.user(
-            "bad-option",
-            name
-                + (ProjectArguments.NAMES.contains(name) && !input.isProject()
-                    ? " is for project runs"
-                    : " is for C, not for Java"),
-            "see docs/java.md");
-      }
-    }
     if (!session.clangFlags().isEmpty()) {
-      throw DiagnosticException.user(
-          "bad-option",
-          "flags after -- are for C, not for Java",
-          "give libraries with --class-path");
+      throw bad("flags after -- are for C, not for Java", "give libraries with --class-path");
     }
-    JavaOptions options = options(command);
+    return input.isProject() ? project() : oneClass();
+  }
+
+  private ExitStatus oneClass() {
+    ProjectCommand.refuseProjectOptions(configuration.given(), "see docs/java.md");
+    JavaOptions options = JavaSettings.options(configuration.settings());
+    return ClassJobs.generate(input, options, session.console(), session.budget());
+  }
+
+  private ExitStatus project() {
+    long startNanos = System.nanoTime();
     TerminalConsole console = session.console();
-    if (!input.isProject()) {
-      return ClassJobs.generate(input, options, console, session.budget());
-    }
-    // The command holds the options of farkas.yaml too, so tasks need not read it.
-    Optional<Supplier<Cluster>> cluster =
-        command.spark.cluster(
-            command.spec.commandLine().getParseResult(), Optional.empty(), options.out(), console);
-    ProjectOptions project =
-        ProjectCommand.options(command, given, configuration, options.criterion().name(), cluster);
+    Settings settings = configuration.settings();
+    JavaOptions options = JavaSettings.options(settings);
+    // Tasks get the options of farkas.yaml as arguments, so they need not read it.
+    RunConfiguration forTasks = new RunConfiguration(settings, Settings.NONE, Optional.empty());
     ProjectJob.Outcome outcome =
         JavaProject.run(
             input,
-            new FileFilter(command.project.includes, command.project.excludes),
+            new FileFilter(settings.all(Options.INCLUDE), settings.all(Options.EXCLUDE)),
             options,
-            project,
+            configuration.projectOptions(
+                options.criterion().name(), SparkArguments.cluster(forTasks, console)),
             console,
             session.budget());
     console.print(
@@ -137,28 +68,5 @@ final class JavaCommand {
             .formatted(
                 options.out().resolve("*/tests"), options.out().resolve(ProjectJson.FILE_NAME)));
     return outcome.status();
-  }
-
-  /** The options of a command that names Java code. */
-  static JavaOptions options(GenerateCommand command) {
-    command.work.check(command.deterministic);
-    Stream<String> required =
-        command.project.requirements().stream().map(ProjectReport.Requirement::criterion);
-    String criteria =
-        Stream.concat(Stream.of(command.criterion.orElse("branch")), required)
-            .collect(Collectors.joining(","));
-    return new JavaOptions(
-        JavaOptions.criterion(criteria)
-            .orElseThrow(
-                () ->
-                    DiagnosticException.user(
-                        "bad-option",
-                        "Java has no criterion '" + criteria.replaceFirst("^branch,", "") + "'",
-                        "the choices are branch and exceptions")),
-        command.strategy.forJava(),
-        new Work(command.budgetMillis, command.deterministic, command.seed, 1, 1),
-        FileArguments.path(command.out),
-        command.force,
-        command.allowUncontained);
   }
 }

@@ -1,21 +1,21 @@
 package org.farkas.cli;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.farkas.app.SourceRequest;
 import org.farkas.app.c.ListJob;
 import org.farkas.app.jvm.ClassJobs;
-import org.farkas.app.jvm.JavaInput;
 import org.farkas.criteria.Criterion;
 import org.farkas.job.ExitStatus;
+import org.farkas.job.options.Options;
+import org.farkas.job.options.Settings;
 import org.farkas.model.Decision;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** {@code farkas list}. */
 @Command(
@@ -35,13 +35,16 @@ final class ListCommand implements Callable<ExitStatus> {
 
   @Mixin FileArguments file = new FileArguments();
 
-  @Mixin JavaArguments java = new JavaArguments();
-
-  @Option(
-      names = "--function",
-      paramLabel = "NAME",
-      description = "List only this function (repeatable).")
-  List<String> functions = new ArrayList<>();
+  @Mixin
+  CommandSpec options =
+      OptionSpecs.of(
+          List.of(Options.CLASS, Options.CLASS_PATH, Options.FUNCTION, Options.CONFIG),
+          Map.of(
+              Options.FUNCTION,
+              "List only this function (repeatable).",
+              Options.CONFIG,
+              "Also read flags for clang, or the class path, from this file (default: farkas.yaml"
+                  + " next to the source or above it)."));
 
   /** What any criterion asks for, to be counted. */
   private static final Set<Decision.Kind> ALL =
@@ -49,35 +52,22 @@ final class ListCommand implements Callable<ExitStatus> {
           .flatMap(criterion -> criterion.onRequest().stream())
           .collect(Collectors.toSet());
 
-  @Option(
-      names = "--config",
-      paramLabel = "FILE|none",
-      description =
-          "Also read flags for clang, or the class path, from this file (default: farkas.yaml next"
-              + " to the source).")
-  String config = "";
-
   ListCommand(Session session) {
     this.session = session;
   }
 
   @Override
   public ExitStatus call() {
-    Optional<JavaInput> classes = java.input(file);
-    if (classes.isPresent()) {
+    Settings given = OptionSpecs.given(options);
+    List<String> functions = given.all(Options.FUNCTION);
+    CodeUnderTest code =
+        CodeUnderTest.of(file, given.filter(each -> !each.option().equals(Options.FUNCTION)));
+    if (code.isJava()) {
       session.console().status("", "reading the classes");
-      if (java.classPath.isEmpty()) {
-        JavaCommand.configuration(config, classes.get().path()).stream()
-            .flatMap(each -> each.projectEntries().stream())
-            .filter(entry -> entry.option().equals("class-path"))
-            .forEach(entry -> java.classPath.add(entry.value()));
-      }
-      session.console().print(ClassJobs.list(java.input(file).orElseThrow()));
+      session.console().print(ClassJobs.list(code.javaInput()));
       return ExitStatus.DECIDED;
     }
-    List<String> flags = new ArrayList<>();
-    Configured.find(config, file.path()).ifPresent(each -> flags.addAll(each.flags(file.path())));
-    flags.addAll(session.clangFlags());
+    List<String> flags = code.cOptions(session).flags(file.path());
     SourceRequest source = new SourceRequest(file.path(), flags, ALL, false, false);
     TerminalConsole console = session.console();
     console.print(

@@ -15,10 +15,12 @@ import org.farkas.app.rerun.ReplayResult;
 import org.farkas.base.DiagnosticException;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.UserInterface;
+import org.farkas.job.options.Options;
 import org.farkas.job.output.ResultFolders;
 import org.farkas.replay.store.StoredResults;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 
 /** {@code farkas replay}. */
@@ -40,10 +42,9 @@ final class ReplayCommand implements Callable<ExitStatus> {
               + " in it.")
   String folder;
 
-  @Option(
-      names = "--allow-uncontained",
-      description = "Run the code under test even if this system cannot sandbox it fully.")
-  boolean allowUncontained;
+  @Mixin CommandSpec options = OptionSpecs.of(List.of(Options.ALLOW_UNCONTAINED));
+
+  private boolean allowUncontained;
 
   ReplayCommand(Session session) {
     this.session = session;
@@ -51,6 +52,7 @@ final class ReplayCommand implements Callable<ExitStatus> {
 
   @Override
   public ExitStatus call() {
+    allowUncontained = OptionSpecs.given(options).get(Options.ALLOW_UNCONTAINED);
     Path given = FileArguments.path(folder);
     List<Path> folders = ResultFolders.holding(given, InputsFile.PATH);
     List<Path> classes = ResultFolders.holding(given, StoredClass.FILE_NAME);

@@ -1,11 +1,15 @@
 package org.farkas.cli;
 
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.farkas.base.DiagnosticException;
 import org.farkas.job.ExitStatus;
+import org.farkas.job.options.Options;
+import org.farkas.job.options.Settings;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** {@code farkas report}. */
 @Command(
@@ -20,7 +24,7 @@ import picocli.CommandLine.Mixin;
 final class ReportCommand implements Callable<ExitStatus> {
   private final Session session;
 
-  @Mixin FormatArguments format = new FormatArguments();
+  @Mixin CommandSpec options = OptionSpecs.of(List.of(Options.FORMAT));
   @Mixin ResultArguments results = new ResultArguments();
 
   ReportCommand(Session session) {
@@ -29,11 +33,13 @@ final class ReportCommand implements Callable<ExitStatus> {
 
   @Override
   public ExitStatus call() {
-    if (format.none()) {
+    Settings given = OptionSpecs.given(options);
+    if (FormatArguments.none(given)) {
       throw DiagnosticException.user("bad-option", "--format none is for generate", "leave it out");
     }
     FormatArguments.print(
-        results.job(session).write(format.formats(), results.certify(session)), session.console());
+        results.job(session).write(FormatArguments.formats(given), results.certify(session)),
+        session.console());
     return session.budget().cancelled() ? ExitStatus.INTERRUPTED : ExitStatus.DECIDED;
   }
 }

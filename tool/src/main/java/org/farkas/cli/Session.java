@@ -11,14 +11,4 @@ import org.farkas.base.Budget;
  * @param clangFlags what stands behind {@code --}
  */
 record Session(
-    TerminalConsole console,
-    UnitEngine.Factory engines,
-    Budget budget,
-    List<String> arguments,
-    List<String> clangFlags) {
-  /** What stands behind the command, up to the flags for clang. */
-  List<String> ownArguments() {
-    int end = arguments.indexOf("--");
-    return arguments.subList(1, end < 0 ? arguments.size() : end);
-  }
-}
+    TerminalConsole console, UnitEngine.Factory engines, Budget budget, List<String> clangFlags) {}

@@ -1,5 +1,7 @@
 package org.farkas.cli;
 
+import static org.farkas.job.options.Values.bad;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,14 +14,16 @@ import java.util.regex.Pattern;
 import org.farkas.app.campaign.Campaign;
 import org.farkas.app.campaign.SparkDriver;
 import org.farkas.app.campaign.SparkOptions;
-import org.farkas.base.DiagnosticException;
+import org.farkas.app.config.RunConfiguration;
 import org.farkas.base.ProjectFiles;
 import org.farkas.job.UserInterface;
+import org.farkas.job.options.Option;
+import org.farkas.job.options.Options;
+import org.farkas.job.options.RunOptions;
+import org.farkas.job.options.Setting;
+import org.farkas.job.options.Settings;
 import org.farkas.job.project.Cluster;
 import org.jspecify.annotations.NullMarked;
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.ParseResult;
 
 /** The options of campaigns. */
 @NullMarked
@@ -28,65 +32,56 @@ final class SparkArguments {
       Pattern.compile("local(\\[([1-9]\\d{0,3}|\\*)])?|spark://[^\\s/]+:\\d{1,5}");
 
   /** Options that the driver has dealt with, because they name its files or its cluster. */
-  private static final Set<String> DRIVER_ONLY =
-      Set.of("--spark", "--spark-conf", "--out", "--config", "--with", "--class-path", "--jobs");
+  private static final Set<Option<?>> DRIVER_ONLY =
+      Set.of(
+          Options.SPARK,
+          Options.SPARK_CONF,
+          Options.OUT,
+          Options.CONFIG,
+          Options.WITH,
+          Options.CLASS_PATH,
+          Options.JOBS);
 
-  @Option(
-      names = "--spark",
-      paramLabel = "MASTER",
-      description = "Run the modules as tasks of Apache Spark: local[N] or spark://HOST:PORT.")
-  Optional<String> master = Optional.empty();
+  private SparkArguments() {}
 
-  @Option(
-      names = "--spark-conf",
-      paramLabel = "KEY=VALUE",
-      description = "Set a property of Spark, such as spark.cores.max=100 (repeatable).")
-  List<String> settings = new ArrayList<>();
-
-  /**
-   * The cluster, if one is named.
-   *
-   * @param given the options that tasks get
-   * @param configuration the file that tasks read besides
-   */
-  Optional<Supplier<Cluster>> cluster(
-      ParseResult given, Optional<Path> configuration, Path out, UserInterface user) {
-    if (master.isEmpty()) {
-      if (!settings.isEmpty()) {
-        throw DiagnosticException.user(
-            "bad-option", "--spark-conf needs --spark", "add --spark MASTER");
+  /** The cluster, if one is named. Its tasks get the command line, and read the file. */
+  static Optional<Supplier<Cluster>> cluster(RunConfiguration configuration, UserInterface user) {
+    Settings settings = configuration.settings();
+    if (!settings.has(Options.SPARK)) {
+      if (settings.of(Options.SPARK_CONF).stream().anyMatch(each -> !each.isFromFile())) {
+        throw bad("--spark-conf needs --spark", "add --spark MASTER");
       }
       return Optional.empty();
     }
-    if (!MASTER.matcher(master.get()).matches() && !SparkDriver.isSubmitted()) {
-      throw DiagnosticException.user(
-          "bad-option",
-          "--spark must be local[N] or spark://HOST:PORT, not '%s'".formatted(master.get()),
-          "use spark-submit for Kubernetes and YARN; see docs/campaigns.md");
-    }
-    SparkOptions options = new SparkOptions(master.get(), properties());
+    SparkOptions options =
+        settings.convert(each -> new SparkOptions(master(each), properties(each)));
     SparkDriver.requireInstalled();
-    return Optional.of(
-        () ->
-            new Campaign(
-                options,
-                new Campaign.Command(
-                    TaskMain.class.getName(),
-                    forTasks(given),
-                    configuration.map(
-                        file ->
-                            ProjectFiles.real(file.toAbsolutePath().resolveSibling(""))
-                                .resolve(file.getFileName())),
-                    ProjectFiles.real(out)),
-                user));
+    Optional<Path> yaml = configuration.file().map(each -> inRealFolder(each.file()));
+    Path out = ProjectFiles.real(settings.get(Options.OUT));
+    Campaign.Command command =
+        new Campaign.Command(TaskMain.class.getName(), forTasks(configuration), yaml, out);
+    return Optional.of(() -> new Campaign(options, command, user));
   }
 
-  private Map<String, String> properties() {
+  private static Path inRealFolder(Path file) {
+    return ProjectFiles.real(file.toAbsolutePath().resolveSibling("")).resolve(file.getFileName());
+  }
+
+  private static String master(Settings settings) {
+    String master = settings.find(Options.SPARK).orElse("local");
+    if (!MASTER.matcher(master).matches() && !SparkDriver.isSubmitted()) {
+      throw bad(
+          "--spark must be local[N] or spark://HOST:PORT, not '%s'".formatted(master),
+          "use spark-submit for Kubernetes and YARN; see docs/campaigns.md");
+    }
+    return master;
+  }
+
+  private static Map<String, String> properties(Settings settings) {
     Map<String, String> properties = new HashMap<>();
-    for (String each : settings) {
+    for (String each : settings.all(Options.SPARK_CONF)) {
       if (!each.matches("(?s)spark\\.[^\\s=]+=.*")) {
-        throw DiagnosticException.user(
-            "bad-option",
+        throw bad(
             "--spark-conf '%s' is not a property of Spark".formatted(each),
             "write it like spark.cores.max=100");
       }
@@ -96,17 +91,24 @@ final class SparkArguments {
   }
 
   /** A task is one of Spark's, so it uses one processor unless the user says otherwise. */
-  private static List<String> forTasks(ParseResult given) {
-    List<String> arguments =
-        new ArrayList<>(List.of("--jobs=" + given.matchedOptionValue("--jobs", 1)));
-    for (OptionSpec option : given.matchedOptionsSet()) {
-      String name = option.longestName();
-      if (option.arity().max() == 0) {
-        arguments.add(name);
-      } else if (!DRIVER_ONLY.contains(name)) {
-        option.originalStringValues().forEach(value -> arguments.add(name + "=" + value));
+  private static List<String> forTasks(RunConfiguration configuration) {
+    List<String> arguments = new ArrayList<>();
+    arguments.add(Options.JOBS.name() + "=" + RunOptions.jobs(configuration.settings(), 1));
+    for (Setting each : configuration.given().entries()) {
+      if (!DRIVER_ONLY.contains(each.option())) {
+        arguments.add(each.option().name() + "=" + each.text());
       }
     }
     return arguments;
+  }
+
+  /** The settings that the driver has sent to a task, with the task's output folder. */
+  static Settings ofTask(List<String> arguments, Path out) {
+    List<Setting> settings = new ArrayList<>(List.of(new Setting(Options.OUT, out.toString())));
+    for (String each : arguments) {
+      String[] parts = each.split("=", 2);
+      settings.add(new Setting(Options.named(parts[0]).orElseThrow(), parts[1]));
+    }
+    return new Settings(settings);
   }
 }

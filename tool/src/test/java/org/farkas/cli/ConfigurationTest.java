@@ -132,6 +132,11 @@ class ConfigurationTest extends CommandLineFixture {
         "a: [|1:5|invalid YAML|",
         "files:;  unit.c:;    functions:;      f: {wrap: true}|4:11|'wrap' applies to whole files"
             + " only|move",
+        "files:;  unit.c: {jobs: 2}|2:12|there is no option 'jobs' here|move it to the top level",
+        "resume: true|1:1|there is no option 'resume' here|give --resume on the command line",
+        "seed: 1;format: [lcov, pdf]|2:16|there is no format 'pdf'|",
+        "seed: 1;fitness: al|2:1|are for --strategy evolve|",
+        "seed: x;budget: soon|2:1|'soon' is not a duration|",
       })
   void mistakesAreNamedWithTheirLine(String yaml, String place, String message, String advice)
       throws IOException {
@@ -174,6 +179,32 @@ class ConfigurationTest extends CommandLineFixture {
         folder.resolve("parts/other.c"), "int helper(int x) { return x > 5 ? 4 : 2; }\n");
     assertThat(generate(text, "--function=h")).as(errors.toString()).isZero();
     assertThat(infeasible(result("h"))).containsExactly("helper(x) == 3 true");
+  }
+
+  @Test
+  void theOutputAndAPostconditionCanBeConfiguredAboveTheSource() throws IOException {
+    Files.writeString(
+        folder.resolve("farkas.yaml"),
+        """
+        out: results
+        format: [lcov]
+        files: {src/a.c: {functions: {f: {postcondition: small}}}}
+        """);
+    Path source =
+        Files.writeString(
+            Files.createDirectory(folder.resolve("src")).resolve("a.c"),
+            "int f(int x) { return x & 3; }\nint small(int result) { return result < 4; }\n");
+
+    assertThat(farkas("generate", source.toString(), "--function=f")).as(said()).isZero();
+    assertThat(result(folder.resolve("results"), "f").get("items"))
+        .anyMatch(
+            item ->
+                item.get("kind").asText().equals("postcondition")
+                    && item.get("verdict").asText().equals("infeasible"));
+    assertThat(folder.resolve("results/report/coverage.info")).exists();
+
+    assertThat(farkas("generate", source.toString(), "--all")).isEqualTo(2);
+    assertThat(said()).contains("farkas.yaml:3:35: error: --postcondition belongs to one function");
   }
 
   @Test

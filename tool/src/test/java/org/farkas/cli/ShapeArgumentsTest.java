@@ -3,6 +3,9 @@ package org.farkas.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.farkas.job.options.Options;
+import org.farkas.job.options.Setting;
+import org.farkas.job.options.Settings;
 import org.farkas.testcase.ShapeOptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,20 +23,23 @@ class ShapeArgumentsTest {
     "x=0..18446744073709551615, 0, 18446744073709551615"
   })
   void rangesAreReadInAnyOfCsNotations(String text, String low, String high) {
-    ShapeArguments arguments = new ShapeArguments();
-    arguments.ranges = List.of(text);
-    assertThat(arguments.parse().ranges()).containsEntry("x", new ShapeOptions.Range(low, high));
+    Settings settings = new Settings(List.of(new Setting(Options.RANGE, text)));
+    assertThat(ShapeArguments.parse(settings).ranges())
+        .containsEntry("x", new ShapeOptions.Range(low, high));
   }
 
   @Test
   void pathsAreKeptAsTheyAre() {
-    ShapeArguments arguments = new ShapeArguments();
-    arguments.ranges = List.of("s->level=0..5");
-    arguments.lengths = List.of("list->items = 3");
-    arguments.strings = List.of("name=0");
-    arguments.buffers = List.of("data");
-    arguments.notNull = List.of("p", "p->next");
-    ShapeOptions shapes = arguments.parse();
+    ShapeOptions shapes =
+        ShapeArguments.parse(
+            new Settings(
+                List.of(
+                    new Setting(Options.RANGE, "s->level=0..5"),
+                    new Setting(Options.LENGTH, "list->items = 3"),
+                    new Setting(Options.STRING, "name=0"),
+                    new Setting(Options.BUFFER, "data"),
+                    new Setting(Options.NOT_NULL, "p"),
+                    new Setting(Options.NOT_NULL, "p->next"))));
     assertThat(shapes.ranges()).containsOnlyKeys("s->level");
     assertThat(shapes.lengths()).containsEntry("list->items", 3L);
     assertThat(shapes.strings()).containsEntry("name", 0L);

@@ -1,12 +1,11 @@
 package org.farkas.app.config;
 
+import static org.farkas.app.config.ConfigurationFile.DATABASE;
+import static org.farkas.app.config.ConfigurationFile.FILES;
+import static org.farkas.app.config.ConfigurationFile.FLAGS;
+import static org.farkas.app.config.ConfigurationFile.FUNCTIONS;
+import static org.farkas.app.config.ConfigurationFile.JUSTIFY;
 import static org.farkas.app.config.ConfigurationFile.wrong;
-import static org.farkas.app.config.ConfigurationKeys.FILES;
-import static org.farkas.app.config.ConfigurationKeys.FILE_OPTIONS;
-import static org.farkas.app.config.ConfigurationKeys.FLAGS;
-import static org.farkas.app.config.ConfigurationKeys.FUNCTIONS;
-import static org.farkas.app.config.ConfigurationKeys.OPTIONS;
-import static org.farkas.app.config.ConfigurationKeys.topKeys;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,6 +17,8 @@ import java.util.stream.Stream;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.SourceSpan;
 import org.farkas.job.Suggestions;
+import org.farkas.job.options.Option.Level;
+import org.farkas.job.options.Options;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -32,7 +33,7 @@ final class ConfigurationCheck {
   }
 
   void check(YamlNode.Mapping top) {
-    check(top, Level.TOP);
+    check(top, Level.PROJECT);
     top.mapping(FILES)
         .ifPresent(
             files ->
@@ -70,54 +71,51 @@ final class ConfigurationCheck {
     }
   }
 
-  /** Where a section stands. */
-  private enum Level {
-    TOP,
-    FILE,
-    FUNCTION
+  /** The options of a level, and the keys that have no flag. */
+  static List<String> keys(Level level) {
+    List<String> keys = new ArrayList<>(ConfigurationFile.names(level));
+    if (level == Level.PROJECT) {
+      keys.addAll(List.of(FLAGS, FILES, DATABASE, JUSTIFY));
+    } else if (level == Level.FILE) {
+      keys.addAll(List.of(FLAGS, FUNCTIONS));
+    }
+    return keys;
   }
 
   private void check(YamlNode.Mapping section, Level level) {
+    List<String> known = keys(level);
     for (String key : section.members().keySet()) {
-      boolean known =
-          OPTIONS.containsKey(key)
-              || (level == Level.TOP && key.matches("(x-|\\.).+")) // holds anchors
-              || (level != Level.FUNCTION && (FILE_OPTIONS.containsKey(key) || key.equals(FLAGS)))
-              || (level == Level.TOP && topKeys().contains(key))
-              || (level == Level.FILE && key.equals(FUNCTIONS));
-      if (!known) {
-        throw unknown(section, key, level);
+      boolean holdsAnchors = level == Level.PROJECT && key.matches("(x-|\\.).+");
+      if (!known.contains(key) && !holdsAnchors) {
+        throw unknown(key, section.placeOf(key), level);
       }
     }
-    configuration.entries(section, level != Level.FUNCTION); // checks the forms of the values
-    if (level != Level.FUNCTION) {
-      ConfigurationFile.texts(section);
-    }
+    configuration.settings(section); // checks the forms of the values
+    ConfigurationFile.texts(section);
   }
 
-  private DiagnosticException unknown(YamlNode.Mapping section, String key, Level level) {
-    if (level == Level.TOP && key.equals(FUNCTIONS)) {
+  private static DiagnosticException unknown(String key, SourceSpan where, Level level) {
+    if (level == Level.PROJECT && key.equals(FUNCTIONS)) {
       return wrong(
-          section.placeOf(key),
-          "list functions under their file",
-          "files: / FILE.c: / functions: / NAME:");
+          where, "list functions under their file", "files: / FILE.c: / functions: / NAME:");
     }
-    if (level == Level.FUNCTION && (FILE_OPTIONS.containsKey(key) || key.equals(FLAGS))) {
+    if (key.equals(FLAGS) || ConfigurationFile.names(Level.FILE).contains(key)) {
       return wrong(
-          section.placeOf(key),
+          where,
           "'%s' applies to whole files only".formatted(key),
           "move it to the section of the file");
     }
-    List<String> known = new ArrayList<>(OPTIONS.keySet());
-    if (level != Level.FUNCTION) {
-      known.addAll(FILE_OPTIONS.keySet());
-      known.add(FLAGS);
-      known.addAll(level == Level.TOP ? topKeys() : List.of(FUNCTIONS));
-    }
+    String advice =
+        ConfigurationFile.names().contains(key)
+            ? "move it to the top level"
+            : Options.named(key)
+                .map(option -> "give %s on the command line".formatted(option))
+                .orElse(
+                    Suggestions.of(key.toLowerCase(Locale.ROOT).replace('_', '-'), keys(level)));
     return wrong(
-        section.placeOf(key),
+        where,
         "there is no option '%s' %s"
             .formatted(key, level == Level.FUNCTION ? "of functions" : "here"),
-        Suggestions.of(key.toLowerCase(Locale.ROOT).replace('_', '-'), known));
+        advice);
   }
 }

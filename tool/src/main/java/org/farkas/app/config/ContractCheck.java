@@ -3,11 +3,11 @@ package org.farkas.app.config;
 import java.util.List;
 import org.farkas.app.FunctionSections;
 import org.farkas.app.GenerateOptions;
-import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.SourceSpan;
 import org.farkas.job.Suggestions;
 import org.farkas.job.UnitSelection;
+import org.farkas.job.options.Values;
 import org.farkas.search.Precondition;
 import org.farkas.source.SourceModel;
 import org.farkas.testcase.ShapeOptions;
@@ -106,9 +106,7 @@ public final class ContractCheck {
     try {
       check.run();
     } catch (DiagnosticException e) {
-      Diagnostic what = e.diagnostic();
-      throw new DiagnosticException(
-          new Diagnostic(what.category(), what.code(), where, what.message(), what.advice()));
+      throw Values.at(where, e);
     }
   }
 }

@@ -174,7 +174,7 @@ public record ModuleTask(
         throw TaskPlace.differs("reads %s differently than the driver".formatted(file));
       }
       ModuleOptions options =
-          new ModuleOptions(given.general(), given.sections(), settings)
+          new ModuleOptions(given.general(), given.sections(), settings, given.fixedBudgets())
               .withSource(request, engine.source());
       OpenModule module =
           new OpenModule(source, linked, engine, options, functions, layout, place.user());

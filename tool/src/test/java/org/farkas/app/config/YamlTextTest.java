@@ -21,8 +21,9 @@ class YamlTextTest {
   }
 
   private List<String> arguments(String text) throws IOException {
-    return ConfigurationFile.left(read(text).entries(folder.resolve("a.c")), List.of()).stream()
-        .map(ConfigurationFile.Entry::argument)
+    ConfigurationFile file = read(text);
+    return file.top().overriddenBy(file.settings(folder.resolve("a.c"))).entries().stream()
+        .map(each -> each.option() + "=" + each.text())
         .toList();
   }
 
@@ -30,7 +31,7 @@ class YamlTextTest {
   @CsvSource({"TRUE, False", "True, FALSE", "yes, No", "ON, off"})
   void booleansAreReadInAnyCase(String on, String off) throws IOException {
     assertThat(arguments("deterministic: %s\nwrap: %s\n".formatted(on, off)))
-        .containsExactly("--deterministic");
+        .containsExactly("--deterministic=true", "--wrap=false");
   }
 
   @Test
@@ -75,7 +76,7 @@ class YamlTextTest {
             seed: 7
             flags: [*flags, -DC, *b]
         """;
-    assertThat(arguments(text)).containsExactlyInAnyOrder("--budget=2s", "--seed=7", "--wrap");
+    assertThat(arguments(text)).containsExactlyInAnyOrder("--budget=2s", "--seed=7", "--wrap=true");
     assertThat(read(text).flags(source)).containsExactly("-DA", "-DB", "-DC", "-DB");
   }
 
@@ -85,12 +86,5 @@ class YamlTextTest {
     assertThatThrownBy(() -> read("seed: 1\n" + line + "\n"))
         .hasMessageContaining("farkas.yaml:2:")
         .hasMessageContaining(message);
-  }
-
-  @Test
-  void aResponseFileAndItsPathsAreRelativeToTheConfiguration() throws IOException {
-    Files.writeString(folder.resolve("build.rsp"), "-Iinclude -lm");
-    assertThat(read("flags: ['@build.rsp']").flags(folder.resolve("a.c")))
-        .containsExactly("-I" + Path.of("").toAbsolutePath().relativize(folder.resolve("include")));
   }
 }

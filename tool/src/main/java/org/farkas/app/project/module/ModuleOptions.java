@@ -14,10 +14,14 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param general for the file and for functions without options of their own
  * @param settings by function, all options that change its results, as text; the file's under ""
+ * @param fixedBudgets with the same keys, whether the user gave a {@code --budget}
  */
 @NullMarked
 public record ModuleOptions(
-    GenerateOptions general, FunctionSections sections, Map<String, List<String>> settings) {
+    GenerateOptions general,
+    FunctionSections sections,
+    Map<String, List<String>> settings,
+    Map<String, Boolean> fixedBudgets) {
 
   /** A function has the criterion and the program of its module. */
   GenerateOptions of(String function) {
@@ -32,7 +36,7 @@ public record ModuleOptions(
 
   /** Whether the user gave a function a {@code --budget}. */
   boolean hasFixedBudget(String function) {
-    return settingsOf(function).stream().anyMatch(each -> each.startsWith("--budget="));
+    return fixedBudgets.getOrDefault(function, fixedBudgets.getOrDefault("", false));
   }
 
   /** The same for the program that a request has built. */
@@ -40,6 +44,7 @@ public record ModuleOptions(
     return new ModuleOptions(
         general.withSource(request),
         sections.in(source),
-        FunctionSections.byUniqueName(source, settings));
+        FunctionSections.byUniqueName(source, settings),
+        FunctionSections.byUniqueName(source, fixedBudgets));
   }
 }

@@ -1,0 +1,94 @@
+package org.farkas.app.jvm;
+
+import static org.farkas.job.options.Values.bad;
+
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.farkas.criteria.Criterion;
+import org.farkas.evolve.fitness.EvolutionOptions;
+import org.farkas.evolve.fitness.FitnessFunction;
+import org.farkas.evolve.fitness.Hybrid;
+import org.farkas.job.Work;
+import org.farkas.job.options.Options;
+import org.farkas.job.options.RunOptions;
+import org.farkas.job.options.Settings;
+import org.farkas.jvm.generate.Component;
+import org.farkas.jvm.search.JavaStrategy;
+import org.farkas.report.ProjectReport.Requirement;
+import org.jspecify.annotations.NullMarked;
+
+/** Converts settings to the options of a Java run. */
+@NullMarked
+public final class JavaSettings {
+  private JavaSettings() {}
+
+  /** The code under test; the path may be empty if the settings name a class. */
+  public static JavaInput input(Optional<Path> path, Settings settings) {
+    return new JavaInput(
+        path,
+        settings
+            .find(Options.CLASS)
+            .map(name -> name.strip().replaceFirst("\\.(class|java)$", "").replace('/', '.')),
+        settings.convert(all -> JavaInput.parseClassPath(all.all(Options.CLASS_PATH))));
+  }
+
+  public static JavaOptions options(Settings settings) {
+    Work work = settings.convert(RunOptions::work);
+    return new JavaOptions(
+        settings.convert(JavaSettings::criterion),
+        settings.convert(JavaSettings::strategy),
+        work.alone(work.seed(), work.minimisation()),
+        settings.get(Options.OUT),
+        settings.get(Options.FORCE),
+        settings.get(Options.ALLOW_UNCONTAINED));
+  }
+
+  /** A criterion that is required is searched for too. */
+  private static Criterion criterion(Settings settings) {
+    String names =
+        Stream.concat(
+                Stream.of(settings.find(Options.CRITERION).orElse("branch")),
+                RunOptions.requirements(settings).stream().map(Requirement::criterion))
+            .collect(Collectors.joining(","));
+    return JavaOptions.criterion(names)
+        .orElseThrow(
+            () ->
+                bad(
+                    "Java has no criterion '" + names.replaceFirst("^branch,", "") + "'",
+                    "the choices are branch and exceptions"));
+  }
+
+  private static JavaStrategy strategy(Settings settings) {
+    String name = settings.get(Options.STRATEGY);
+    if (!JavaStrategy.NAMES.contains(name)) {
+      throw bad("Java has no strategy '" + name + "'", "use portfolio, jtexpert or evolve");
+    }
+    EvolutionOptions options = RunOptions.evolution(settings);
+    Set<Component> components = EnumSet.allOf(Component.class);
+    for (String parts : settings.all(Options.WITHOUT)) {
+      for (String part : parts.split(",", -1)) {
+        if (!name.equals(JavaStrategy.JTEXPERT)
+            || !components.removeIf(each -> each.label().equals(part))) {
+          throw bad(
+              "--without '%s' names no part of --strategy %s".formatted(part, name),
+              "jtexpert has "
+                  + Stream.of(Component.values())
+                      .map(Component::label)
+                      .collect(Collectors.joining(", ")));
+        }
+      }
+    }
+    return switch (name) {
+      case JavaStrategy.JTEXPERT -> JavaStrategy.jtExpert(components);
+      case JavaStrategy.EVOLVE ->
+          JavaStrategy.evolve(
+              options.fitness().orElse(FitnessFunction.DIFFICULTY_LEVEL),
+              options.hybrid().orElse(Hybrid.BOTH));
+      default -> JavaStrategy.portfolio(Hybrid.NONE);
+    };
+  }
+}

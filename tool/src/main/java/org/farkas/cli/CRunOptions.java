@@ -1,0 +1,193 @@
+package org.farkas.cli;
+
+import static org.farkas.job.options.Values.bad;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.farkas.app.FlagPaths;
+import org.farkas.app.GenerateOptions;
+import org.farkas.app.SourceRequest;
+import org.farkas.app.config.ConfigurationFile;
+import org.farkas.app.config.RunConfiguration;
+import org.farkas.app.project.CProject;
+import org.farkas.app.project.module.ModuleOptions;
+import org.farkas.app.project.sources.ProjectSources;
+import org.farkas.base.ProjectFiles;
+import org.farkas.frontend.clang.driver.BuildFlags;
+import org.farkas.job.options.Option;
+import org.farkas.job.options.Options;
+import org.farkas.job.options.Settings;
+import org.farkas.job.project.Cluster;
+import org.farkas.job.project.ProjectOptions;
+import org.farkas.model.Decision;
+import org.farkas.source.CallCounts;
+import org.farkas.source.FurtherArguments;
+import org.farkas.source.Preparations;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The options of any run of C or C++: those of the whole run, its files, and those of each file.
+ *
+ * @param path what the command names: a file, a folder or a compilation database
+ * @param clangFlags those after {@code --}
+ */
+@NullMarked
+record CRunOptions(
+    RunConfiguration configuration, Path path, List<String> clangFlags, Consumer<String> notes) {
+  /** Whether single functions are chosen, so that each gets its own suite. */
+  boolean choosesFunctions() {
+    return !functions().isEmpty() || configuration.given().get(Options.ALL);
+  }
+
+  /**
+   * Those of the command line, or else those that {@code farkas.yaml} lists. The file of a whole
+   * project only gives functions their options, so it does not choose any.
+   */
+  private List<String> functions() {
+    Settings given = configuration.given();
+    if (given.has(Options.FUNCTION) || given.get(Options.ALL)) {
+      return given.all(Options.FUNCTION);
+    }
+    Path beside = path.resolveSibling(ConfigurationFile.NAME);
+    return configuration.file().stream()
+        .filter(each -> isNamed() || each.file().equals(beside))
+        .flatMap(each -> each.functions(path).keySet().stream())
+        .toList();
+  }
+
+  private boolean isNamed() {
+    return !configuration.given().get(Options.CONFIG).isEmpty();
+  }
+
+  CRunOptions ignoring(List<Option<?>> options) {
+    return new CRunOptions(configuration.ignoring(options), path, clangFlags, notes);
+  }
+
+  ProjectOptions project(Optional<Supplier<Cluster>> cluster) {
+    return configuration.projectOptions(
+        configuration.settings().convert(CriterionArgument::parse).name(), cluster);
+  }
+
+  CProject.Selection selection() {
+    // Globs start at the project's root, so those of a file above it mean other folders.
+    Path root = ProjectSources.home(path);
+    boolean above =
+        !isNamed()
+            && configuration.file().stream()
+                .map(each -> ProjectFiles.real(each.folder()))
+                .anyMatch(folder -> root.startsWith(folder) && !root.equals(folder));
+    Settings settings =
+        configuration
+            .ignoring(above ? List.of(Options.INCLUDE, Options.EXCLUDE) : List.of())
+            .settings();
+    return new CProject.Selection(
+        configuration
+            .file()
+            .filter(_ -> Files.isDirectory(path))
+            .flatMap(ConfigurationFile::database)
+            .orElse(path),
+        settings.all(Options.INCLUDE),
+        settings.all(Options.EXCLUDE),
+        settings.convert(CRunOptions::realCallees));
+  }
+
+  private static boolean realCallees(Settings settings) {
+    String callees = settings.get(Options.CALLEES);
+    if (!Set.of("stub", "stubs", "real").contains(callees)) {
+      throw bad("--callees must be stub or real, not '" + callees + "'", "");
+    }
+    return callees.equals("real");
+  }
+
+  /** Refuses bad options of the whole run, which would otherwise fail in every file. */
+  void check() {
+    Settings settings = configuration.settings();
+    var _ = GenerateArguments.parse(settings, request(path, settings, Map.of()));
+  }
+
+  /** The flags for clang: those of {@code farkas.yaml}, then those of the command line. */
+  List<String> flags(Path file) {
+    List<String> flags = new ArrayList<>();
+    for (ConfigurationFile each : configuration.file().stream().toList()) {
+      List<String> own = BuildFlags.normalize(each.flags(file), each.folder());
+      flags.addAll(FlagPaths.rebased(own, each.folder(), Path.of("")));
+    }
+    flags.addAll(clangFlags);
+    return flags;
+  }
+
+  /** The options of one file. Their {@code general()} has the functions that are chosen. */
+  ModuleOptions module(Path file) {
+    FileSettings settings = FileSettings.of(configuration, file);
+    Map<String, Settings> own = settings.byFunction();
+    SourceRequest request = request(file, settings.general(), own);
+    GenerateOptions general =
+        GenerateArguments.parse(settings.general(), request).withFunctions(functions());
+    Map<String, GenerateOptions> options = new HashMap<>();
+    own.forEach((function, each) -> options.put(function, GenerateArguments.parse(each, request)));
+    if (!choosesFunctions()) {
+      options.forEach(
+          (function, each) -> {
+            if (!each.criterion().name().equals(general.criterion().name())) {
+              notes.accept(function + ": a project run uses the criterion of the function's file");
+            }
+          });
+    }
+    return new ModuleOptions(
+        general,
+        settings.sections(options),
+        settings.fingerprints(general.criterion()),
+        settings.fixedBudgets());
+  }
+
+  /** One program serves all functions of a file, so it has what the options of any need. */
+  private SourceRequest request(Path file, Settings general, Map<String, Settings> own) {
+    List<String> functions = functions();
+    boolean ownCriteria = choosesFunctions();
+    Set<Decision.Kind> marks = new HashSet<>(general.convert(GenerateArguments::marks));
+    Set<String> preconditions = new HashSet<>();
+    CallArguments.precondition(general).ifPresent(preconditions::add);
+    Map<String, Integer> calls = new HashMap<>();
+    SortedMap<String, List<String>> variadic = new TreeMap<>();
+    Map<String, Preparations> preparations = new HashMap<>();
+    List<Settings> tested = new ArrayList<>();
+    own.forEach(
+        (function, each) -> {
+          if (functions.contains(function) || each.get(Options.ALL)) {
+            tested.add(each);
+          }
+          if (ownCriteria) {
+            marks.addAll(each.convert(GenerateArguments::marks));
+          }
+          CallArguments.precondition(each).ifPresent(preconditions::add);
+          calls.put(function, each.get(Options.CALLS));
+          variadic.put(function, each.convert(CallArguments::variadic));
+          preparations.put(function, each.convert(CallArguments::preparations));
+        });
+    tested.add(general);
+    return new SourceRequest(
+        file,
+        general.all(Options.WITH),
+        flags(file),
+        marks,
+        new CallCounts(general.get(Options.CALLS), calls, preconditions)
+            .with(new FurtherArguments(general.convert(CallArguments::variadic), variadic))
+            .withVolatileReads(general.get(Options.VOLATILE_READS))
+            .with(general.convert(CallArguments::preparations).withOwn(preparations))
+            .onlyOf(functions)
+            .with(GenerateArguments.postcondition(tested, functions)),
+        general.get(Options.WRAP),
+        general.get(Options.ALLOW_UNCONTAINED));
+  }
+}

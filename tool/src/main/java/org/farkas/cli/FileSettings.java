@@ -1,0 +1,129 @@
+package org.farkas.cli;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.farkas.app.FunctionSections;
+import org.farkas.app.GenerateOptions;
+import org.farkas.app.config.ConfigurationFile;
+import org.farkas.app.config.RunConfiguration;
+import org.farkas.base.SourceSpan;
+import org.farkas.criteria.Criterion;
+import org.farkas.job.Version;
+import org.farkas.job.options.Option;
+import org.farkas.job.options.Options;
+import org.farkas.job.options.Setting;
+import org.farkas.job.options.Settings;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The layers of options of one C file.
+ *
+ * @param given the command line
+ * @param ofFile the top level of {@code farkas.yaml} with the section of the file
+ * @param ofFunctions the sections of its functions
+ * @param places where those begin
+ */
+@NullMarked
+record FileSettings(
+    Settings given,
+    Settings ofFile,
+    Map<String, Settings> ofFunctions,
+    Map<String, SourceSpan> places) {
+  static FileSettings of(RunConfiguration configuration, Path source) {
+    if (configuration.file().isEmpty()) {
+      return new FileSettings(configuration.given(), Settings.NONE, Map.of(), Map.of());
+    }
+    ConfigurationFile file = configuration.file().get();
+    Map<String, Settings> functions = file.functions(source);
+    Map<String, SourceSpan> places = new HashMap<>();
+    functions.keySet().forEach(name -> places.put(name, file.placeOf(source, name)));
+    return new FileSettings(
+        configuration.given(),
+        layered(configuration.top(), file.settings(source)),
+        functions,
+        places);
+  }
+
+  private static Settings layered(Settings lower, Settings upper) {
+    return lower.overriddenBy(upper, ShapeArguments::shortest);
+  }
+
+  /** For functions without a section. */
+  Settings general() {
+    return layered(ofFile, given);
+  }
+
+  Map<String, Settings> byFunction() {
+    Map<String, Settings> all = new LinkedHashMap<>();
+    ofFunctions.forEach((name, own) -> all.put(name, layered(layered(ofFile, own), given)));
+    return all;
+  }
+
+  /** See {@code ModuleOptions.fixedBudgets}. */
+  Map<String, Boolean> fixedBudgets() {
+    Map<String, Boolean> fixed = new HashMap<>(Map.of("", general().has(Options.BUDGET)));
+    byFunction().forEach((name, each) -> fixed.put(name, each.has(Options.BUDGET)));
+    return fixed;
+  }
+
+  /** Adds the places of the entries that can only be checked against the source. */
+  FunctionSections sections(Map<String, GenerateOptions> options) {
+    List<FunctionSections.Claim> claims = new ArrayList<>(claims(ofFile, Optional.empty()));
+    ofFunctions.forEach((name, own) -> claims.addAll(claims(own, Optional.of(name))));
+    List<Setting> variadic = general().filter(Setting::isFromFile).of(Options.VARIADIC);
+    return new FunctionSections(
+        options, claims, places, variadic.stream().map(Setting::where).findFirst());
+  }
+
+  private List<FunctionSections.Claim> claims(Settings section, Optional<String> function) {
+    return layered(section, given).entries().stream()
+        .filter(each -> each.isFromFile() && ShapeArguments.OF_ONE_INPUT.contains(each.option()))
+        .map(
+            each ->
+                new FunctionSections.Claim(
+                    function, ShapeArguments.parse(new Settings(List.of(each))), each.where()))
+        .toList();
+  }
+
+  /**
+   * The texts of {@code ModuleOptions.settings}. Stored results are reused only while these stay
+   * the same, so their format must not change.
+   */
+  Map<String, List<String>> fingerprints(Criterion criterion) {
+    List<String> general = new ArrayList<>(List.of(Version.text(), criterion.name()));
+    for (Option<?> option : Options.declared()) {
+      if (option.changesResults() && given.has(option)) {
+        general.add(option.flag() + "=" + given.of(option).stream().map(Setting::text).toList());
+      }
+    }
+    texts(ofFile).forEach(general::add);
+    Map<String, List<String>> all = new HashMap<>(Map.of("", general.stream().sorted().toList()));
+    ofFunctions.forEach(
+        (name, own) ->
+            all.put(name, Stream.concat(general.stream(), texts(own)).sorted().toList()));
+    return all;
+  }
+
+  private static Stream<String> texts(Settings section) {
+    return section.entries().stream()
+        .filter(each -> each.option().changesResults())
+        .filter(each -> each.option().isAllowedAt(Option.Level.FILE))
+        .map(FileSettings::text);
+  }
+
+  /** The folders of linked files are left out: their contents are part of a fingerprint anyway. */
+  private static String text(Setting setting) {
+    Option<?> option = setting.option();
+    if (option.equals(Options.WITH)) {
+      return option.flag() + "=" + Path.of(setting.text()).getFileName();
+    }
+    String value = option.form() == Option.Form.SWITCH ? "" : "=" + setting.text();
+    return option.flag() + value + " " + setting.text();
+  }
+}

@@ -1,0 +1,125 @@
+package org.farkas.job.options;
+
+import static org.farkas.job.options.Values.bad;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.farkas.criteria.Criterion;
+import org.farkas.criteria.ExceptionsCriterion;
+import org.farkas.criteria.ProbeCriterion;
+import org.farkas.criteria.cover.Minimisation;
+import org.farkas.evolve.fitness.EvolutionOptions;
+import org.farkas.evolve.fitness.FitnessFunction;
+import org.farkas.evolve.fitness.Hybrid;
+import org.farkas.job.Work;
+import org.farkas.report.ProjectReport.Requirement;
+import org.jspecify.annotations.NullMarked;
+
+/** The conversions of settings that all languages share. */
+@NullMarked
+public final class RunOptions {
+  private static final int MOST_THREADS = 256;
+
+  private static final Pattern REQUIREMENT =
+      Pattern.compile("\\s*([a-z-]+)\\s*=\\s*(\\d{1,3}(?:\\.\\d{1,2})?)\\s*%?\\s*");
+
+  private RunOptions() {}
+
+  public static Work work(Settings settings) {
+    boolean deterministic = settings.get(Options.DETERMINISTIC);
+    int jobs = jobs(settings, 1);
+    boolean spare = !deterministic && Runtime.getRuntime().availableProcessors() >= 2 * jobs;
+    int workers = threads(settings, Options.WORKERS, spare ? 2 : 1);
+    if (workers > 1 && deterministic) {
+      throw bad("--deterministic needs a single worker", "remove --workers or --deterministic");
+    }
+    long budgetMillis = settings.get(Options.BUDGET);
+    return new Work(
+        budgetMillis,
+        deterministic,
+        settings.get(Options.SEED),
+        jobs,
+        workers,
+        minimisation(settings.get(Options.MINIMISE), budgetMillis));
+  }
+
+  public static int jobs(Settings settings, int otherwise) {
+    return threads(settings, Options.JOBS, otherwise);
+  }
+
+  private static int threads(Settings settings, Option<Integer> option, int otherwise) {
+    return settings
+        .find(option)
+        .map(count -> Values.between(option, count, 1, MOST_THREADS))
+        .orElse(otherwise);
+  }
+
+  private static Minimisation minimisation(String name, long budgetMillis) {
+    return switch (name) {
+      case "auto" -> Minimisation.DEFAULT;
+      case "exact" -> new Minimisation(Math.max(budgetMillis, Minimisation.DEFAULT.exactMillis()));
+      case "greedy" -> Minimisation.GREEDY;
+      default -> throw bad("there is no --minimise '" + name + "'", "use auto, exact or greedy");
+    };
+  }
+
+  /** The names of the criteria that have targets and no argument. */
+  public static Stream<String> criterionNames() {
+    return Stream.concat(Criterion.ALL.stream(), ProbeCriterion.PLAIN.stream())
+        .map(Criterion::name);
+  }
+
+  public static List<Requirement> requirements(Settings settings) {
+    return settings.all(Options.REQUIRE).stream()
+        .flatMap(each -> Stream.of(each.split(",", -1)))
+        .map(RunOptions::requirement)
+        .toList();
+  }
+
+  private static Requirement requirement(String text) {
+    Matcher parts = REQUIREMENT.matcher(text);
+    List<String> known =
+        Stream.concat(criterionNames(), Stream.of(ExceptionsCriterion.NAME)).toList();
+    if (!parts.matches()
+        || !known.contains(parts.group(1))
+        || Double.parseDouble(parts.group(2)) > 100) {
+      throw bad(
+          "--require '%s' is not a criterion with a percentage from 0 to 100".formatted(text),
+          "write it like mcdc=100,branch=95; the criteria are " + String.join(", ", known));
+    }
+    return new Requirement(parts.group(1), new BigDecimal(parts.group(2)));
+  }
+
+  /** The options of {@code --strategy evolve}. */
+  public static EvolutionOptions evolution(Settings settings) {
+    if (!settings.get(Options.STRATEGY).equals("evolve")
+        && Stream.of(Options.ALGORITHM, Options.FITNESS, Options.HYBRID).anyMatch(settings::has)) {
+      throw bad(
+          "--algorithm, --fitness and --hybrid are for --strategy evolve", "add --strategy evolve");
+    }
+    List<String> algorithms = List.of("annealing", "ea", "dcs-et", "egaf", "avm");
+    List<FitnessFunction> functions = List.of(FitnessFunction.values());
+    return new EvolutionOptions(
+        chosen(settings, Options.ALGORITHM, algorithms, each -> each),
+        chosen(settings, Options.FITNESS, functions, FitnessFunction::label),
+        chosen(settings, Options.HYBRID, List.of(Hybrid.values()), Hybrid::label));
+  }
+
+  private static <T> Optional<T> chosen(
+      Settings settings, Option<String> option, List<T> all, Function<T, String> label) {
+    String name = settings.get(option);
+    Optional<T> found = all.stream().filter(each -> label.apply(each).equals(name)).findFirst();
+    if (found.isEmpty() && settings.has(option)) {
+      throw bad(
+          "%s has no value '%s'".formatted(option, name),
+          "take one of " + all.stream().map(label).collect(Collectors.joining(", ")));
+    }
+    return found;
+  }
+}
