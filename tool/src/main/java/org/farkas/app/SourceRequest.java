@@ -4,40 +4,44 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import org.farkas.model.Decision;
-import org.farkas.source.CallCounts;
+import org.farkas.source.EntryRequest;
+import org.farkas.source.MarkRequest;
 
 /**
  * A source file and how to build it.
  *
  * @param others further C files of the same program, linked with it
  * @param clangFlags what stands behind {@code --}
- * @param calls how often tests may call a function
  * @param wrap whether signed overflow is defined to wrap around
- * @param onRequest what is to be marked besides decisions
  * @param allowUncontained whether user code may run where the kernel can't contain it fully
  */
 public record SourceRequest(
     Path file,
     List<Path> others,
     List<String> clangFlags,
-    Set<Decision.Kind> onRequest,
-    CallCounts calls,
+    MarkRequest marks,
+    EntryRequest entries,
     boolean wrap,
     boolean allowUncontained) {
   public SourceRequest {
     others = List.copyOf(others);
     clangFlags = List.copyOf(clangFlags);
-    onRequest = Set.copyOf(onRequest);
+  }
+
+  /** What is to be marked besides decisions. */
+  public Set<Decision.Kind> onRequest() {
+    return marks.kinds();
   }
 
   /** The same with other marks. */
-  public SourceRequest withMarks(Set<Decision.Kind> marks) {
-    return new SourceRequest(file, others, clangFlags, marks, calls, wrap, allowUncontained);
+  public SourceRequest withMarks(Set<Decision.Kind> kinds) {
+    MarkRequest other = new MarkRequest(kinds, marks.postcondition());
+    return new SourceRequest(file, others, clangFlags, other, entries, wrap, allowUncontained);
   }
 
   /** Returns the same request with other compiler flags. */
   public SourceRequest withFlags(List<String> flags) {
-    return new SourceRequest(file, others, flags, onRequest, calls, wrap, allowUncontained);
+    return new SourceRequest(file, others, flags, marks, entries, wrap, allowUncontained);
   }
 
   /** A file that is the whole program. */
@@ -47,6 +51,13 @@ public record SourceRequest(
       Set<Decision.Kind> onRequest,
       boolean wrap,
       boolean allowUncontained) {
-    this(file, List.of(), clangFlags, onRequest, CallCounts.ONE, wrap, allowUncontained);
+    this(
+        file,
+        List.of(),
+        clangFlags,
+        new MarkRequest(onRequest),
+        EntryRequest.DIRECT,
+        wrap,
+        allowUncontained);
   }
 }

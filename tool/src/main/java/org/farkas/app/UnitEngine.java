@@ -23,6 +23,7 @@ import org.farkas.proof.query.Unit;
 import org.farkas.report.Report;
 import org.farkas.schedule.Progress;
 import org.farkas.search.StrategyResult;
+import org.farkas.search.UnitTask.KnownInputs;
 import org.farkas.source.SourceModel;
 import org.farkas.strategy.allpaths.EarlierPaths;
 import org.farkas.strategy.allpaths.PathSink;
@@ -148,8 +149,7 @@ public interface UnitEngine extends AutoCloseable {
       Progress progress,
       PathSink paths,
       Optional<EarlierPaths> earlier,
-      List<InputVector> seeds,
-      Set<InputVector> refused) {
+      KnownInputs known) {
     /** An enumeration of paths, or a search, that begins with nothing. */
     public Task(
         String function,
@@ -169,38 +169,22 @@ public interface UnitEngine extends AutoCloseable {
           progress,
           paths,
           earlier,
-          List.of(),
-          Set.of());
+          KnownInputs.NONE);
     }
 
     /** The same with tests that there are already. */
     public Task with(List<InputVector> tests) {
-      return new Task(
-          function,
-          ledger,
-          options,
-          budget,
-          simplification,
-          progress,
-          paths,
-          earlier,
-          tests,
-          refused);
+      return with(new KnownInputs(tests, known.refused()));
     }
 
     /** The same with inputs that must not become tests. */
     public Task refusing(Set<InputVector> inputs) {
+      return with(new KnownInputs(known.seeds(), inputs));
+    }
+
+    private Task with(KnownInputs other) {
       return new Task(
-          function,
-          ledger,
-          options,
-          budget,
-          simplification,
-          progress,
-          paths,
-          earlier,
-          seeds,
-          inputs);
+          function, ledger, options, budget, simplification, progress, paths, earlier, other);
     }
 
     /** A search for a criterion with targets. */

@@ -1,5 +1,7 @@
 package org.farkas.cli;
 
+import org.farkas.source.EntryRequest;
+import org.farkas.source.MarkRequest;
 import static org.farkas.job.options.Values.bad;
 
 import java.nio.file.Files;
@@ -180,13 +182,14 @@ record CRunOptions(
         file,
         general.all(Options.WITH),
         flags(file),
-        marks,
-        new CallCounts(general.get(Options.CALLS), calls, preconditions)
-            .with(new FurtherArguments(general.convert(CallArguments::variadic), variadic))
-            .withVolatileReads(general.get(Options.VOLATILE_READS))
-            .with(general.convert(CallArguments::preparations).withOwn(preparations))
-            .onlyOf(functions)
-            .with(GenerateArguments.postcondition(tested, functions)),
+        new MarkRequest(marks, postcondition),
+        new EntryRequest(
+            Set.copyOf(functions),
+            new CallCounts(general.get(Options.CALLS), calls),
+            preconditions,
+            new FurtherArguments(general.convert(CallArguments::variadic), variadic),
+            general.get(Options.VOLATILE_READS),
+            general.convert(CallArguments::preparations).withOwn(preparations)),
         general.get(Options.WRAP),
         general.get(Options.ALLOW_UNCONTAINED));
   }

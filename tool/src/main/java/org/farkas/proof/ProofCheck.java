@@ -19,6 +19,7 @@ import org.farkas.proof.query.Unit;
 import org.farkas.proof.ranges.RegionProof;
 import org.farkas.proof.walk.Attempt;
 import org.farkas.solve.TextSolver;
+import org.farkas.source.Language.Trait;
 
 /**
  * Shows again, by other means than those that found it, that no input satisfies labels. See the
@@ -50,7 +51,7 @@ public final class ProofCheck {
       List<Target> targets, Certificate.Argument argument, List<Assumption> assumptions) {
     Set<Assumption.Kind> named = EnumSet.noneOf(Assumption.Kind.class);
     assumptions.forEach(assumption -> named.add(assumption.kind()));
-    if (!unit.source().isCpp()) {
+    if (!unit.source().language().has(Trait.CLASS_LIBRARY)) {
       return merged(targets, argument, named);
     }
     // Single paths suit containers and exceptions, but they may be many unless a search listed

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.farkas.certificate.Certificate;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.ProbeCriterion;
@@ -13,6 +14,7 @@ import org.farkas.model.OpenReason;
 import org.farkas.model.Probe;
 import org.farkas.schedule.RefinementCounts;
 import org.farkas.source.Postcondition;
+import org.farkas.testcase.InputVector;
 
 /**
  * What a strategy hands back beside the ledger.
@@ -62,15 +64,30 @@ public record StrategyResult(
         effort);
   }
 
+  /** The inputs of the tests and the findings. */
+  public Stream<InputVector> inputs() {
+    return Stream.concat(
+        candidates.stream().map(Candidate::inputs), findings.stream().map(Finding::inputs));
+  }
+
   /** The same with other inputs for what was found. */
   public StrategyResult with(
       List<Candidate> newCandidates,
       List<Finding> newFindings,
       List<ReplayMismatch> newMismatches) {
+    return with(newCandidates, newFindings, requiredPreconditions, newMismatches);
+  }
+
+  /** The same with other tests and faults. */
+  public StrategyResult with(
+      List<Candidate> newCandidates,
+      List<Finding> newFindings,
+      List<RequiredPrecondition> newPreconditions,
+      List<ReplayMismatch> newMismatches) {
     return new StrategyResult(
         newCandidates,
         newFindings,
-        requiredPreconditions,
+        newPreconditions,
         newMismatches,
         certificates,
         paths,

@@ -5,103 +5,152 @@ import java.util.Optional;
 import java.util.Set;
 import org.farkas.base.Budget;
 import org.farkas.criteria.Ledger;
+import org.farkas.exec.machine.Machine;
+import org.farkas.exec.machine.MachineOptions;
+import org.farkas.expr.TermContext;
 import org.farkas.ir.Module;
 import org.farkas.schedule.Progress;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
+import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRunner;
+import org.farkas.testcase.ShapeGuess;
 import org.farkas.testcase.ShapeOptions;
 
 /**
- * What a strategy is asked to do: decide the ledger's targets within the budget.
- *
- * @param functions IR names of all functions that the unit may execute
- * @param variables IR names of the mutable variables with static storage duration that it uses, and
- *     names of the memory at fixed addresses
- * @param testTimeoutMillis after which one native run is killed
- * @param countPaths whether to follow every path even when all targets are decided
- * @param wrap whether signed overflow is defined to wrap around
- * @param precondition which inputs are meant, if the user says so by a function
- * @param seeds tests that there are already: kept, whatever else is found
- * @param refused inputs that must not become tests, because no suite could keep them
+ * What a strategy is asked to do: decide the ledger's targets within the budget. The members of the
+ * parts have accessors here too, so a search need not know which part holds them.
  */
 public record UnitTask(
-    Module module,
-    SourceModel source,
-    FunctionInfo function,
-    Set<String> functions,
-    Set<String> variables,
-    ShapeOptions options,
+    UnitCode code,
     Ledger ledger,
-    NativeRunner runner,
-    SolverFactory solvers,
     Budget budget,
-    long seed,
-    long testTimeoutMillis,
-    boolean countPaths,
-    boolean wrap,
-    Progress progress,
-    Optional<Precondition> precondition,
-    List<InputVector> seeds,
-    Set<InputVector> refused) {
-  /** What decides what its verdicts take for granted. */
-  public UnitCode code() {
-    return new UnitCode(module, source, function, functions, variables, options, precondition);
+    KnownInputs known,
+    Settings settings,
+    Tools tools) {
+  /**
+   * The inputs that earlier searches have left.
+   *
+   * @param seeds tests that there are already: kept, whatever else is found
+   * @param refused inputs that must not become tests, because no suite could keep them
+   */
+  public record KnownInputs(List<InputVector> seeds, Set<InputVector> refused) {
+    public static final KnownInputs NONE = new KnownInputs(List.of(), Set.of());
+  }
+
+  /**
+   * The user's options that every search obeys.
+   *
+   * @param countPaths whether to follow every path even when all targets are decided
+   * @param wrap whether signed overflow is defined to wrap around
+   */
+  public record Settings(long seed, boolean countPaths, boolean wrap) {}
+
+  /**
+   * What a search works with.
+   *
+   * @param testTimeoutMillis after which one native run is killed
+   */
+  public record Tools(
+      NativeRunner runner, long testTimeoutMillis, SolverFactory solvers, Progress progress) {}
+
+  /** The same for another entry function. */
+  public UnitTask with(UnitCode other) {
+    return new UnitTask(other, ledger, budget, known, settings, tools);
   }
 
   /** The same within another budget. */
   public UnitTask with(Budget other) {
-    return with(other, runner, testTimeoutMillis);
+    return new UnitTask(code, ledger, other, known, settings, tools);
   }
 
-  /** The same, with tests that are run otherwise. */
-  public UnitTask with(NativeRunner other, long timeoutMillis) {
-    return with(budget, other, timeoutMillis);
+  /** The same with another ledger, budget and seeds. */
+  public UnitTask with(Ledger own, Budget time, List<InputVector> seeds) {
+    return new UnitTask(code, own, time, new KnownInputs(seeds, refused()), settings, tools);
   }
 
-  /** The same with another account, whose progress is not shown. */
-  public UnitTask with(Ledger account, Budget time, ShapeOptions shapes) {
-    return new UnitTask(
-        module,
-        source,
-        function,
-        functions,
-        variables,
-        shapes,
-        account,
-        runner,
-        solvers,
-        time,
-        seed,
-        testTimeoutMillis,
-        countPaths,
-        wrap,
-        Progress.NONE.withFailuresTo(progress::failed),
-        precondition,
-        seeds,
-        refused);
+  /** The same with other tools. */
+  public UnitTask with(Tools other) {
+    return new UnitTask(code, ledger, budget, known, settings, other);
   }
 
-  private UnitTask with(Budget newBudget, NativeRunner newRunner, long timeoutMillis) {
-    return new UnitTask(
-        module,
-        source,
-        function,
-        functions,
-        variables,
-        options,
-        ledger,
-        newRunner,
-        solvers,
-        newBudget,
-        seed,
-        timeoutMillis,
-        countPaths,
-        wrap,
-        progress,
-        precondition,
-        seeds,
-        refused);
+  /** The same, but only failures are reported. */
+  public UnitTask withoutProgress() {
+    Progress quiet = Progress.NONE.withFailuresTo(progress()::failed);
+    return with(new Tools(runner(), testTimeoutMillis(), solvers(), quiet));
+  }
+
+  /** A machine for the unit's code, with the user's rule for overflow. */
+  public Machine machine(TermContext terms) {
+    return new Machine(module(), source(), terms, MachineOptions.DEFAULT.withWrap(wrap()));
+  }
+
+  public InputLayout layout(ShapeGuess guess) {
+    return code.layout(guess);
+  }
+
+  public Module module() {
+    return code.module();
+  }
+
+  public SourceModel source() {
+    return code.source();
+  }
+
+  public FunctionInfo function() {
+    return code.function();
+  }
+
+  public Set<String> functions() {
+    return code.functions();
+  }
+
+  public Set<String> variables() {
+    return code.variables();
+  }
+
+  public ShapeOptions options() {
+    return code.options();
+  }
+
+  public Optional<Precondition> precondition() {
+    return code.precondition();
+  }
+
+  public List<InputVector> seeds() {
+    return known.seeds();
+  }
+
+  public Set<InputVector> refused() {
+    return known.refused();
+  }
+
+  public long seed() {
+    return settings.seed();
+  }
+
+  public boolean countPaths() {
+    return settings.countPaths();
+  }
+
+  public boolean wrap() {
+    return settings.wrap();
+  }
+
+  public NativeRunner runner() {
+    return tools.runner();
+  }
+
+  public long testTimeoutMillis() {
+    return tools.testTimeoutMillis();
+  }
+
+  public SolverFactory solvers() {
+    return tools.solvers();
+  }
+
+  public Progress progress() {
+    return tools.progress();
   }
 }

@@ -337,9 +337,13 @@ public record CallSequence(String function, int calls, boolean repeated) {
    * @param nativeName what a function is called in the text
    */
   public static SourceModel added(
-      SourceModel source, CallCounts counts, UnaryOperator<String> nativeName, StringBuilder text) {
+      SourceModel source,
+      EntryRequest request,
+      UnaryOperator<String> nativeName,
+      StringBuilder text) {
     Additions additions = new Additions(text);
-    int reads = counts.volatileReads();
+    CallCounts counts = request.calls();
+    int reads = request.volatileReads();
     boolean repeats = counts.repeats(RepeatedCalls.areUseful(source));
     if (repeats) {
       text.append(HEAD).append(RepeatedCalls.declaration());
@@ -368,7 +372,7 @@ public record CallSequence(String function, int calls, boolean repeated) {
         }
       }
       for (int calls = 2;
-          counts.preconditions().contains(function.name()) && calls <= counts.most();
+          request.preconditions().contains(function.name()) && calls <= counts.most();
           calls++) {
         CallSequence sequence = new CallSequence(function.name(), calls);
         String all = nameOfAll(function.name(), calls);
@@ -377,7 +381,7 @@ public record CallSequence(String function, int calls, boolean repeated) {
             sequence.info(function, all, function.type().result()));
       }
     }
-    for (PreparedEntry entry : counts.preparations().entries()) {
+    for (PreparedEntry entry : request.preparations().entries()) {
       Preparation.of(entry, source).ifPresent(each -> additions.add(each, reads));
     }
     SourceModel result =

@@ -15,6 +15,7 @@ import org.farkas.model.Decision;
 import org.farkas.model.DecisionModel;
 import org.farkas.model.EdgeModel;
 import org.farkas.model.SwitchInfo;
+import org.farkas.source.Language.Trait;
 
 /**
  * Everything that the strategies, reports and emitters know of one source file.
@@ -101,19 +102,18 @@ public record SourceModel(
         EdgeModel.NONE);
   }
 
+  public Language language() {
+    return Language.of(file);
+  }
+
   /** Whether the file is C++. */
   public boolean isCpp() {
-    return !functions.isEmpty() && functions.getFirst().cpp().isPresent();
+    return language() == Language.CPP;
   }
 
   @Override
   public boolean testsAbnormalRuns() {
-    return !isCpp();
-  }
-
-  /** The language, as results name it. */
-  public String language() {
-    return isCpp() ? "c++" : "c";
+    return language().has(Trait.ABNORMAL_RUNS);
   }
 
   /** A function's name for readers: in C++ the qualified one, with the signature of an overload. */
@@ -133,14 +133,16 @@ public record SourceModel(
   /** The {@link #shownName names for readers} of some C++ functions; empty for C. */
   public Map<String, String> shownNames(Collection<String> names) {
     Map<String, String> shown = new TreeMap<>();
-    names.stream().filter(_ -> isCpp()).forEach(name -> shown.put(name, shownName(name)));
+    if (language().has(Trait.GENERATED_ENTRIES)) {
+      names.forEach(name -> shown.put(name, shownName(name)));
+    }
     return shown;
   }
 
   /** Whether the file itself defines the function of this IR name. */
   public boolean defines(String irName) {
     return function(irName).filter(FunctionInfo::defined).isPresent()
-        || (isCpp() && otherFunctions.contains(irName));
+        || (otherFunctions.contains(irName) && language().has(Trait.GENERATED_ENTRIES));
   }
 
   /** Why proofs about runs of these functions would not hold for the embedded target, if so. */

@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.ScriptedEngine;
 import org.farkas.app.SourceRequest;
@@ -17,7 +16,8 @@ import org.farkas.base.Budget;
 import org.farkas.job.ExitStatus;
 import org.farkas.model.Decision;
 import org.farkas.report.console.Style;
-import org.farkas.source.CallCounts;
+import org.farkas.source.EntryRequest;
+import org.farkas.source.MarkRequest;
 import org.farkas.source.Preparations;
 import org.farkas.trace.SourceSketch;
 import org.junit.jupiter.api.Test;
@@ -116,8 +116,8 @@ class CliTest {
                 Path.of("sketch.c"),
                 List.of(),
                 List.of("-I", "include", "-DX=--all"),
-                Set.of(),
-                CallCounts.ONE.with(Preparations.chosenFor(new Preparations.Options("", ""))),
+                MarkRequest.NONE,
+                EntryRequest.DIRECT.with(Preparations.chosenFor(new Preparations.Options("", ""))),
                 true,
                 true));
   }

@@ -10,7 +10,8 @@ import java.util.Set;
 import org.farkas.criteria.UnconstrainedEdgesCriterion;
 import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.model.Decision;
-import org.farkas.source.CallCounts;
+import org.farkas.source.EntryRequest;
+import org.farkas.source.MarkRequest;
 import org.farkas.source.SourceModel;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
@@ -19,7 +20,12 @@ import org.junit.jupiter.api.Test;
 class UnconstrainedEdgesCriterionTest extends CommandLineFixture {
   private SourceModel load(String text) throws IOException {
     return ClangFrontEnd.load(
-            source(text), List.of(), List.of(), Set.of(Decision.Kind.ENTRY), CallCounts.ONE, folder)
+            source(text),
+            List.of(),
+            List.of(),
+            new MarkRequest(Set.of(Decision.Kind.ENTRY)),
+            EntryRequest.DIRECT,
+            folder)
         .source();
   }
 

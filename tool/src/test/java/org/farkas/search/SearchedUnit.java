@@ -21,6 +21,7 @@ import org.farkas.replay.build.NativeBuild;
 import org.farkas.replay.build.ReplaySource;
 import org.farkas.replay.run.NativeReplay;
 import org.farkas.replay.run.ReplayOptions;
+import org.farkas.schedule.Progress;
 import org.farkas.search.confirm.Confirmer;
 import org.farkas.search.spi.Search;
 import org.farkas.solve.chain.SolverChain;
@@ -91,35 +92,30 @@ public record SearchedUnit(Ledger ledger, StrategyResult result) {
               ReplayOptions.DEFAULT.withAllowUncontained(true),
               scratch)) {
         FunctionInfo unit = program.source().function("unit").orElseThrow();
+        Optional<Precondition> precondition =
+            program
+                .source()
+                .function("meant")
+                .map(meant -> Precondition.checked(program.source(), unit, meant.name()));
+        SolverFactory solvers =
+            (terms, statistics) ->
+                SolverChain.standard(
+                    terms, new CadicalSolver(), new BitwuzlaSolver(), new Z3Solver(), statistics);
         UnitTask task =
             new UnitTask(
-                program.module(),
-                program.source(),
-                unit,
-                functions,
-                variables,
-                ShapeOptions.DEFAULT,
+                new UnitCode(
+                    program.module(),
+                    program.source(),
+                    unit,
+                    functions,
+                    variables,
+                    ShapeOptions.DEFAULT,
+                    precondition),
                 ledger,
-                runner,
-                (terms, statistics) ->
-                    SolverChain.standard(
-                        terms,
-                        new CadicalSolver(),
-                        new BitwuzlaSolver(),
-                        new Z3Solver(),
-                        statistics),
                 CountedWork.budget(budgetMillis),
-                1,
-                1_000,
-                countPaths,
-                false,
-                (covered, infeasible, open, tests) -> {},
-                program
-                    .source()
-                    .function("meant")
-                    .map(meant -> Precondition.checked(program.source(), unit, meant.name())),
-                List.of(),
-                Set.of());
+                UnitTask.KnownInputs.NONE,
+                new UnitTask.Settings(1, countPaths, false),
+                new UnitTask.Tools(runner, 1_000, solvers, Progress.NONE));
         return new SearchedUnit(ledger, strategy.apply(task));
       }
     } catch (IOException e) {

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
@@ -15,11 +16,13 @@ import java.util.stream.Stream;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.ScratchFolder;
 import org.farkas.app.SourceRequest;
+import org.farkas.app.StoredPaths;
 import org.farkas.app.UnitEngine;
 import org.farkas.app.config.InputHints;
-import org.farkas.app.delivery.CppDelivery;
+import org.farkas.app.delivery.InputsFile;
 import org.farkas.app.delivery.SuiteOrder;
-import org.farkas.app.delivery.TestDelivery;
+import org.farkas.app.delivery.TestCompArchive;
+import org.farkas.app.delivery.TriedSuite;
 import org.farkas.app.search.PreparedUnits;
 import org.farkas.app.search.RunUnits;
 import org.farkas.app.search.ScopeCallees;
@@ -34,12 +37,17 @@ import org.farkas.certificate.Certificate;
 import org.farkas.certificate.CertificateBasis;
 import org.farkas.cfg.CallGraph;
 import org.farkas.criteria.Target;
+import org.farkas.emit.frameworks.TestComp;
+import org.farkas.exec.machine.Machine;
+import org.farkas.exec.machine.MachineOptions;
 import org.farkas.expr.TermContext;
+import org.farkas.expr.simplify.Simplifications;
 import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.frontend.clang.Program;
 import org.farkas.frontend.clang.driver.CrossFlags;
 import org.farkas.ir.Instruction;
 import org.farkas.job.Delivered;
+import org.farkas.job.output.OutputFile;
 import org.farkas.model.Assumption;
 import org.farkas.proof.query.Outcome;
 import org.farkas.proof.query.Unit;
@@ -60,9 +68,9 @@ import org.farkas.solve.chain.SolverStatistics;
 import org.farkas.solve.sat.CadicalSolver;
 import org.farkas.solve.smt.BitwuzlaSolver;
 import org.farkas.solve.smt.Z3Solver;
-import org.farkas.source.CallCounts;
 import org.farkas.source.CallSequence;
 import org.farkas.source.CppFunction;
+import org.farkas.source.EntryRequest;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
 import org.farkas.source.UnmarkedCode;
@@ -75,6 +83,8 @@ import org.farkas.testcase.ShapeOptions;
 
 /** C files: read by clang, run natively, searched by one strategy, emitted as C. */
 public final class ClangEngine implements UnitEngine {
+  private static final long MAX_OBSERVED_INSTRUCTIONS = 20_000_000;
+
   private final SourceRequest request;
   private final SolverFactory solvers;
   private final ScratchFolder scratch;
@@ -84,7 +94,7 @@ public final class ClangEngine implements UnitEngine {
   private final CallGraph calls;
   private final RunUnits units;
   private final ReplaySource replaySource;
-  private final ClangSuites suites;
+  private final SuiteWriter suites;
   private Optional<NativeProgram> builtForSearches;
   private NativeProgram built;
   private String othersHash;
@@ -94,25 +104,27 @@ public final class ClangEngine implements UnitEngine {
     this.request = request;
     this.solvers = solvers;
     this.scratch = scratch;
-    this.loaded = LoadedProgram.of(request.calls(), each -> load(request, each, scratch.path()));
+    this.loaded = LoadedProgram.of(request.entries(), each -> load(request, each, scratch.path()));
     this.program = loaded.program();
     this.sourceHash = StoredSuite.hashOf(request.file());
     this.calls = CallGraph.of(program.module());
     this.units = new RunUnits(program, calls);
     this.replaySource = ReplaySource.of(program);
     this.suites =
-        new ClangSuites(
-            request, program, calls, replaySource, this::unit, this::built, scratch.path());
+        switch (program.source().language()) {
+          case C -> new CSuiteWriter(this, calls, scratch.path());
+          case CPP -> new CppSuiteWriter(this, scratch.path());
+        };
   }
 
-  private static Program load(SourceRequest request, CallCounts calls, Path scratch) {
+  private static Program load(SourceRequest request, EntryRequest entries, Path scratch) {
     try {
       return ClangFrontEnd.load(
           request.file(),
           request.others(),
           flags(request.clangFlags(), request.wrap()),
-          request.onRequest(),
-          calls,
+          request.marks(),
+          entries,
           scratch);
     } catch (DiagnosticException e) {
       if (e.diagnostic().message().contains("file not found")) {
@@ -277,45 +289,30 @@ public final class ClangEngine implements UnitEngine {
 
   @Override
   public Unit checkable(String function, ShapeOptions shapes, Optional<String> precondition) {
-    RunUnits.RunUnit run = run(function, shapes, precondition);
+    UnitCode run = run(function, shapes, precondition);
     return new Unit(
         program.module(),
         program.source(),
-        run.entry(),
+        run.function(),
         run.variables(),
-        run.shapes(),
+        run.options(),
         run.precondition().map(Precondition::name));
   }
 
   @Override
   public List<Assumption> assumptions(
       String function, ShapeOptions shapes, Optional<String> precondition) {
-    return VerdictAssumptions.of(code(run(function, shapes, precondition)));
+    return VerdictAssumptions.of(run(function, shapes, precondition));
   }
 
   @Override
   public Optional<Certificate.Invariant> invariant(
       String function, CertificateBasis basis, List<Target> targets, Budget budget) {
     return InvariantHints.of(
-        code(run(function, basis.shapes(), basis.precondition())),
-        targets,
-        ClangEngine::solver,
-        budget);
+        run(function, basis.shapes(), basis.precondition()), targets, ClangEngine::solver, budget);
   }
 
-  private UnitCode code(RunUnits.RunUnit run) {
-    return new UnitCode(
-        program.module(),
-        program.source(),
-        run.entry(),
-        run.functions(),
-        run.variables(),
-        run.shapes(),
-        run.precondition());
-  }
-
-  private RunUnits.RunUnit run(
-      String function, ShapeOptions shapes, Optional<String> precondition) {
+  private UnitCode run(String function, ShapeOptions shapes, Optional<String> precondition) {
     return units.of(
         CallSequence.unitOf(function),
         CallSequence.callsOf(function),
@@ -327,7 +324,7 @@ public final class ClangEngine implements UnitEngine {
   @Override
   public Outcome search(Task task) {
     FunctionInfo function = source().function(task.function()).orElseThrow();
-    loaded.requireEntries(task.function(), request.calls());
+    loaded.requireEntries(task.function(), request.entries());
     String obstacle = built().unsupported().get(task.function());
     if (obstacle != null) {
       throw new DiagnosticException(
@@ -335,7 +332,7 @@ public final class ClangEngine implements UnitEngine {
               Category.UNSUPPORTED, "function-not-callable", function.where(), obstacle, ""));
     }
     try (NativeRunner runner = runner()) {
-      Outcome outcome = new UnitSearches(program, units, request, solvers, task, runner).run();
+      Outcome outcome = new UnitSearches(units, request, solvers, task, runner).run();
       new InputHints(source(), task.function(), task.options()).addTo(task.ledger());
       return outcome;
     }
@@ -353,7 +350,12 @@ public final class ClangEngine implements UnitEngine {
     return builtForSearches;
   }
 
-  private synchronized NativeProgram built() {
+  ReplaySource replaySource() {
+    return replaySource;
+  }
+
+  /** The native program, which is built at its first use. */
+  synchronized NativeProgram built() {
     if (built == null) {
       requireRunnable(request, scratch.path());
       built = NativeBuild.build(replaySource, scratch.path());
@@ -367,30 +369,43 @@ public final class ClangEngine implements UnitEngine {
   }
 
   /** What a function's runs execute and use. */
-  public RunUnits.RunUnit unit(String function, ShapeOptions shapes) {
+  public UnitCode unit(String function, ShapeOptions shapes) {
     return units.of(function, 1, false, shapes, Optional.empty());
   }
 
   /** The same of the function's prepared entries. */
-  public List<RunUnits.RunUnit> preparedUnits(String function, ShapeOptions shapes) {
+  public List<UnitCode> preparedUnits(String function, ShapeOptions shapes) {
     return PreparedUnits.of(function, source()).stream()
         .map(each -> units.of(each, false, shapes))
         .toList();
   }
 
-  /** Writes the files of a suite and tries them. */
-  public TestDelivery.Result programs(SuiteOrder order, GenerateOptions options) {
-    return suites.programs(order, options);
+  /** Writes the suite of a function or a module, and tries it. */
+  public TriedSuite suite(SuiteOrder order, GenerateOptions options) {
+    return suites.write(order, options);
   }
 
   @Override
   public Delivered deliver(Delivery delivery) {
-    return suites.deliver(delivery, this);
+    StoredPaths paths = StoredPaths.asGiven(request);
+    try {
+      Delivered programs = suite(SuiteOrder.of(delivery, program), delivery.options()).delivered();
+      List<OutputFile> files = new ArrayList<>();
+      files.add(InputsFile.of(delivery, this, programs.remarks(), paths));
+      files.addAll(programs.files());
+      if (delivery.options().format().filter(TestComp.class::isInstance).isPresent()) {
+        TestCompArchive.of(programs.files()).ifPresent(files::add);
+      }
+      return new Delivered(files, programs.remarks(), programs.problem());
+    } catch (DiagnosticException e) {
+      OutputFile inputs = InputsFile.of(delivery, this, Map.of(), paths); // the inputs stay
+      return Delivered.withoutPrograms(delivery.plan(), List.of(inputs), e);
+    }
   }
 
-  /** The same as {@link #programs} for C++. */
-  public CppDelivery.Result cppProgram(SuiteOrder order, GenerateOptions options) {
-    return suites.cppProgram(order, options);
+  /** The {@link #remark} for a file of a project, whose format may be for the other language. */
+  public Optional<String> projectRemark(GenerateOptions options, String file) {
+    return suites.projectRemark(options, file);
   }
 
   @Override
@@ -400,7 +415,9 @@ public final class ClangEngine implements UnitEngine {
 
   /** What functions without source are given in a run, which the machine follows once more. */
   public List<ObservedCall> calls(InputVector inputs) {
-    return suites.calls(inputs);
+    MachineOptions options = MachineOptions.DEFAULT.withWrap(request.wrap());
+    return new Machine(program.module(), source(), Simplifications.newContext(), options)
+        .calls(inputs, MAX_OBSERVED_INSTRUCTIONS);
   }
 
   @Override

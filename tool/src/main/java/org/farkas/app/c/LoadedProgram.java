@@ -10,8 +10,8 @@ import org.farkas.app.search.PreparedEntries;
 import org.farkas.base.Category;
 import org.farkas.base.DiagnosticException;
 import org.farkas.frontend.clang.Program;
-import org.farkas.source.CallCounts;
 import org.farkas.source.CallSequence;
+import org.farkas.source.EntryRequest;
 import org.farkas.source.Preparations;
 import org.farkas.source.PreparedEntry;
 import org.jspecify.annotations.NullMarked;
@@ -25,18 +25,18 @@ import org.jspecify.annotations.NullMarked;
 record LoadedProgram(Program program, Map<String, DiagnosticException> refused) {
 
   /** Prepared entries are chosen from the linked program, so one that needs any is built twice. */
-  static LoadedProgram of(CallCounts asked, Function<CallCounts, Program> frontEnd) {
+  static LoadedProgram of(EntryRequest asked, Function<EntryRequest, Program> frontEnd) {
     Map<String, DiagnosticException> refused = new HashMap<>();
-    CallCounts calls = asked;
+    EntryRequest request = asked;
     while (true) {
       try {
-        Program program = frontEnd.apply(calls);
+        Program program = frontEnd.apply(request);
         List<PreparedEntry> entries =
-            PreparedEntries.choose(program, calls).stream()
+            PreparedEntries.choose(program, request).stream()
                 .filter(entry -> !refused.containsKey(entry.unit()))
                 .toList();
         return new LoadedProgram(
-            entries.isEmpty() ? program : frontEnd.apply(calls.with(Preparations.of(entries))),
+            entries.isEmpty() ? program : frontEnd.apply(request.with(Preparations.of(entries))),
             refused);
       } catch (DiagnosticException e) {
         Optional<String> function =
@@ -45,7 +45,7 @@ record LoadedProgram(Program program, Map<String, DiagnosticException> refused) 
         if (function.isEmpty() || refused.putIfAbsent(function.get(), e) != null) {
           throw e;
         }
-        calls = calls.callingOnce(function.get());
+        request = request.with(request.calls().callingOnce(function.get()));
       }
     }
   }
@@ -63,10 +63,10 @@ record LoadedProgram(Program program, Map<String, DiagnosticException> refused) 
   }
 
   /** Fails if the user asked for calls of a function that its refused entries would make. */
-  void requireEntries(String function, CallCounts asked) {
+  void requireEntries(String function, EntryRequest asked) {
     DiagnosticException error = refused.get(function);
     if (error != null
-        && (asked.asked(function) > 1
+        && (asked.calls().asked(function) > 1
             || asked
                 .preparations()
                 .optionsOf(function)

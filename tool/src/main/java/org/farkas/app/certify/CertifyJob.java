@@ -26,7 +26,6 @@ import org.farkas.certificate.json.CertificateDigest;
 import org.farkas.certificate.json.CertificateReader;
 import org.farkas.criteria.Criterion;
 import org.farkas.criteria.ProbeCriterion;
-import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.frontend.clang.driver.HarmlessFlags;
 import org.farkas.job.UserInterface;
 import org.farkas.job.output.ResultFolders;
@@ -37,6 +36,11 @@ import org.farkas.report.json.ResultReader;
 import org.farkas.report.json.StoredResult;
 import org.farkas.source.CallCounts;
 import org.farkas.source.CallSequence;
+import org.farkas.source.EntryRequest;
+import org.farkas.source.Language;
+import org.farkas.source.MarkRequest;
+import org.farkas.source.Postcondition;
+import org.farkas.source.Preparations;
 
 /** {@code farkas certify}: shows the claims of certificates again, from the source. */
 public final class CertifyJob {
@@ -178,7 +182,7 @@ public final class CertifyJob {
           options.trustFlags()
               ? Optional.empty()
               : HarmlessFlags.firstOther(
-                  basis.get().flags(), ClangFrontEnd.isCpp(Path.of(basis.get().file())));
+                  basis.get().flags(), Language.of(Path.of(basis.get().file())));
       if (flag.isPresent()) {
         refuse(
             folder,
@@ -245,36 +249,34 @@ public final class CertifyJob {
     Set<Decision.Kind> marked = new HashSet<>(criterion.get().onRequest());
     marked.remove(Decision.Kind.ENTRY); // the MC/DC criteria had no entry marks in format 2
     marked.addAll(basis.marked());
+    String function = stored.certificate().function();
+    Optional<Postcondition> postcondition =
+        ProbeCriterion.postcondition(criterion.get())
+            .map(name -> basis.shapes().postcondition(CallSequence.unitOf(function), name));
     return Optional.of(
         new Request(
             new SourceRequest(
                 files.getFirst(),
                 files.subList(1, files.size()),
                 there.flags(basis.flags(), Path.of(basis.file())),
-                marked,
-                calls(stored.certificate().function(), basis)
-                    .with(
-                        ProbeCriterion.postcondition(criterion.get())
-                            .map(
-                                name ->
-                                    basis
-                                        .shapes()
-                                        .postcondition(
-                                            CallSequence.unitOf(stored.certificate().function()),
-                                            name))),
+                new MarkRequest(marked, postcondition),
+                entries(function, basis),
                 basis.wrap(),
                 false)));
   }
 
   /** What makes the program have the sequence of calls that a certificate is about. */
-  private static CallCounts calls(String function, CertificateBasis basis) {
-    Set<String> preconditions = basis.precondition().map(Set::of).orElse(Set.of());
-    return CallSequence.named(function)
-        .map(each -> new CallCounts(1, Map.of(each.function(), each.calls()), preconditions))
-        .orElse(CallCounts.ONE)
-        .with(basis.further())
-        .withVolatileReads(basis.volatileReads())
-        .onlyOf(basis.probed());
+  private static EntryRequest entries(String function, CertificateBasis basis) {
+    Optional<CallSequence> sequence = CallSequence.named(function);
+    return new EntryRequest(
+        basis.probed(),
+        sequence
+            .map(each -> new CallCounts(1, Map.of(each.function(), each.calls())))
+            .orElse(CallCounts.ONE),
+        sequence.flatMap(_ -> basis.precondition()).map(Set::of).orElse(Set.of()),
+        basis.further(),
+        basis.volatileReads(),
+        Preparations.NONE);
   }
 
   private void refuse(Stored stored, String why) {

@@ -6,6 +6,7 @@ import org.farkas.app.search.PreparedEntries;
 import org.farkas.app.search.PreparedUnits;
 import org.farkas.base.DiagnosticException;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.Language.Trait;
 import org.farkas.source.Preparations;
 import org.farkas.source.SourceModel;
 import org.jspecify.annotations.NullMarked;
@@ -35,7 +36,7 @@ public final class SetupCheck {
   }
 
   private static DiagnosticException why(SourceModel source, String setup, String unit) {
-    if (source.isCpp()) {
+    if (!source.language().has(Trait.PREPARED_CALLS)) {
       return refused("C++ files have no setup functions", "remove --setup");
     }
     Optional<FunctionInfo> function = source.function(setup);

@@ -34,11 +34,11 @@ public final class CertificateFiles {
         options.scope().name().toLowerCase(Locale.ROOT),
         options.shapes(),
         options.precondition(),
-        source.calls().further(),
-        source.calls().volatileReads(),
+        source.entries().further(),
+        source.entries().volatileReads(),
         foundWithZ3,
         source.onRequest().stream().anyMatch(Decision.Kind::dataFlow)
-            ? source.calls().units()
+            ? source.entries().units()
             : Set.of());
   }
 

@@ -22,7 +22,6 @@ import org.farkas.emit.request.SuiteParts;
 import org.farkas.emit.request.Workarounds;
 import org.farkas.frontend.clang.Program;
 import org.farkas.frontend.clang.driver.BuildSettings;
-import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.job.Delivered;
 import org.farkas.job.output.OutputFile;
 import org.farkas.replay.trial.CppTrial;
@@ -35,8 +34,6 @@ import org.jspecify.annotations.NullMarked;
 /** Turns the planned suite of a C++ function or file into a test program that has been tried. */
 @NullMarked
 public final class CppDelivery {
-  private static final String GOOGLE_TEST = "googletest";
-
   private final Program program;
   private final SuiteOrder order;
   private final boolean stateful;
@@ -53,16 +50,6 @@ public final class CppDelivery {
   private Optional<String> gccRefusal = Optional.empty();
   private List<String> renamed = List.of();
   private boolean sourceChecked;
-
-  /**
-   * A suite, and how it is built.
-   *
-   * @param flags for the compiler, as seen from the suite's folder
-   * @param libraries for the linker
-   * @param needsClang whether g++ rejects the source
-   */
-  public record Result(
-      Delivered delivered, List<String> flags, List<String> libraries, boolean needsClang) {}
 
   private record Passing(EmittedFile file, List<String> libraries) {}
 
@@ -97,22 +84,8 @@ public final class CppDelivery {
                 .toList());
   }
 
-  /** Whether there are C++ suites in a format. */
-  public static boolean supports(SuiteFormat format) {
-    return format instanceof PlainCpp || format.name().equals(GOOGLE_TEST);
-  }
-
-  /** Refuses a format that has no C++ suites. */
-  public static void requireSupported(Optional<SuiteFormat> format) {
-    if (format.filter(each -> !supports(each)).isPresent()) {
-      throw ClangFlags.notForCpp(
-          "suites for %s are not supported for C++".formatted(format.get().name()),
-          "use --framework googletest or --framework plain");
-    }
-  }
-
   /** The program. Tests that do not build or pass are left out. */
-  public Result deliver() {
+  public TriedSuite deliver() {
     Map<String, Set<String>> needs = writableTests();
     if (!needs.isEmpty()) {
       EmittedFile draft = suite(needs.keySet(), Set.of(), false).plain();
@@ -128,11 +101,14 @@ public final class CppDelivery {
             .map(
                 each -> OutputFile.text("tests/" + each.file().name(), each.file().content(), true))
             .toList();
-    return new Result(
+    return TriedSuite.of(
         new Delivered(files, tests.remarks(order.plan()), reduced.problem()),
-        trial.flags(),
-        passing.map(Passing::libraries).orElse(List.of()),
-        gccRefusal.isPresent());
+        names ->
+            SuiteBuild.ofCpp(
+                names.getFirst(),
+                trial.flags(),
+                passing.orElseThrow().libraries(),
+                gccRefusal.isPresent()));
   }
 
   /** Leaves out the tests that cannot be written; returns the others with what they need. */

@@ -109,12 +109,12 @@ public final class InputsFile {
     settings.put(OTHERS, String.join("\n", paths.otherNames()));
     settings.put(OTHERS_HASH, engine.othersHash());
     settings.put(FOLDER, paths.folder());
-    List<String> variadic = options.source().calls().further().of(delivery.function());
+    List<String> variadic = options.source().entries().further().of(delivery.function());
     if (!variadic.isEmpty()) {
       settings.put(VARIADIC, String.join(",", variadic));
     }
     if (tests.stream().anyMatch(test -> ReadSearch.needsValues(test.inputs()))) {
-      settings.put(VOLATILE_READS, String.valueOf(options.source().calls().volatileReads()));
+      settings.put(VOLATILE_READS, String.valueOf(options.source().entries().volatileReads()));
     }
     if (options.source().onRequest().contains(Decision.Kind.ENTRY)) {
       settings.put(ENTRIES, "true");

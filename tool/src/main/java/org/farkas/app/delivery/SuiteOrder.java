@@ -57,7 +57,7 @@ public record SuiteOrder(
     return delivery
         .options()
         .source()
-        .calls()
+        .marks()
         .postcondition()
         .filter(_ -> violates)
         .map(

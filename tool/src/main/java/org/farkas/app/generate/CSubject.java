@@ -65,7 +65,7 @@ public final class CSubject implements Subject {
   public void check(List<String> functions) {
     new ContractCheck(engine.source(), options, sections).check(functions);
     Optional<DiagnosticException> problem =
-        SetupCheck.problem(engine.source(), options.source().calls().preparations(), functions);
+        SetupCheck.problem(engine.source(), options.source().entries().preparations(), functions);
     if (problem.isPresent()) {
       throw problem.get();
     }

@@ -22,8 +22,8 @@ import org.farkas.search.Candidate;
 import org.farkas.search.StrategyResult;
 import org.farkas.source.SourceModel;
 import org.farkas.strategy.allpaths.AllPathsOptions;
+import org.farkas.strategy.allpaths.AllPathsSearch;
 import org.farkas.strategy.allpaths.PathsFound;
-import org.farkas.strategy.constraints.ConstraintSearch;
 import org.farkas.testcase.OracleBinding;
 
 /** One unit under the criterion of all paths: enumerated and streamed. */
@@ -128,9 +128,7 @@ final class PathsUnit implements UnitOutcome {
         engine.sourceHash(),
         unit.function(),
         options.criterion().name(),
-        options.strategy().equals(ConstraintSearch.STRATEGY)
-            ? options.strategy().name()
-            : "allpaths",
+        AllPathsSearch.nameFor(options.strategy()),
         options.work().seed(),
         options.precondition(),
         1,

@@ -147,7 +147,7 @@ final class TargetsUnit implements UnitOutcome {
     unit.ledger().targets().forEach(each -> functions.add(each.function()));
     return new Report.Header(
         Version.text(),
-        engine.source().language(),
+        engine.source().language().label(),
         options.file().toString(),
         engine.sourceHash(),
         unit.function(),
@@ -155,7 +155,7 @@ final class TargetsUnit implements UnitOutcome {
         options.strategy().name(),
         options.work().seed(),
         options.precondition(),
-        options.source().calls().asked(unit.function()),
+        options.source().entries().calls().asked(unit.function()),
         engine.volatileReads(unit.function()),
         engine.missingProtection(),
         engine.source().dataModel().ofTarget(),
@@ -235,7 +235,7 @@ final class TargetsUnit implements UnitOutcome {
   @Override
   public Optional<String> advice(Report report) {
     boolean fits =
-        options.source().calls().volatileReads() == 0
+        options.source().entries().volatileReads() == 0
             && !engine.source().isCpp()
             && VolatileAdvice.fits(report)
             && engine.readsVolatile(unit.function());

@@ -11,12 +11,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.farkas.app.GenerateOptions;
 import org.farkas.app.SourceRequest;
 import org.farkas.app.c.ClangEngine;
 import org.farkas.app.config.ContractCheck;
 import org.farkas.app.config.SetupCheck;
-import org.farkas.app.delivery.CppDelivery;
+import org.farkas.app.delivery.SuiteBuild;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.module.ModuleRun;
 import org.farkas.app.project.module.OpenModule;
@@ -25,7 +24,6 @@ import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.sources.ProjectSources;
 import org.farkas.app.project.store.ModuleState;
 import org.farkas.app.project.store.ProjectLayout;
-import org.farkas.app.project.store.SuiteBuild;
 import org.farkas.base.ContentHash;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.ProjectFiles;
@@ -183,7 +181,7 @@ final class CModule implements Project.Source {
               source,
               engine.program(),
               given.general().criterion(),
-              asked.calls().preconditions());
+              asked.entries().preconditions());
       scope = seen.unfinishedScope(read);
       ModuleScope finished = seen.scope(read);
       List<String> functions = seen.names;
@@ -191,12 +189,12 @@ final class CModule implements Project.Source {
       ModuleOptions options = given.withSource(request, engine.source());
       new ContractCheck(engine.source(), options.general(), options.sections()).check(functions);
       engine.projectNotes().forEach(project.user::note);
-      SetupCheck.problem(engine.source(), asked.calls().preparations(), functions)
+      SetupCheck.problem(engine.source(), asked.entries().preparations(), functions)
           .ifPresent(
               problem ->
                   project.user.note(
                       problem.diagnostic().message() + ", so these tests call no setup function"));
-      remark(engine, options.general()).ifPresent(project.user::note);
+      engine.projectRemark(options.general(), file()).ifPresent(project.user::note);
       OpenModule module =
           new OpenModule(complete, others, engine, options, functions, layout, project.user);
       Function<ModuleRun.Result, Project.Done> write =
@@ -237,17 +235,6 @@ final class CModule implements Project.Source {
       engine.close();
       throw e;
     }
-  }
-
-  /** In a mixed project the framework may be meant for the C files. */
-  private Optional<String> remark(ClangEngine engine, GenerateOptions options) {
-    if (!isCpp()) {
-      return engine.remark(options);
-    }
-    return options
-        .format()
-        .filter(each -> !CppDelivery.supports(each))
-        .map(each -> "%s is C++, so its suite does not use %s".formatted(file(), each.name()));
   }
 
   /** Empty for a file without functions, such as a table or code that a macro turns off. */

@@ -18,12 +18,12 @@ import org.farkas.app.GeneratedFrom;
 import org.farkas.app.SourceRequest;
 import org.farkas.app.c.ClangEngine;
 import org.farkas.app.campaign.TaskPlace;
+import org.farkas.app.delivery.SuiteBuild;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.module.ModuleRun;
 import org.farkas.app.project.module.OpenModule;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.store.ProjectLayout;
-import org.farkas.app.project.store.SuiteBuild;
 import org.farkas.base.json.RecordJson;
 import org.farkas.emit.SharedRuntimeStyle;
 import org.farkas.frontend.clang.Program;
@@ -100,8 +100,8 @@ public record ModuleTask(
         root.resolve(source.file()),
         others.stream().map(root::resolve).toList(),
         new GeneratedFrom(root, true).flags(source.flags(), source.file()),
-        asked.onRequest(),
-        asked.calls().automatic().onlyOf(List.of()),
+        asked.marks(),
+        asked.entries().ofModule(),
         asked.wrap(),
         asked.allowUncontained());
   }

@@ -33,7 +33,9 @@ import org.farkas.report.json.ResultReader;
 import org.farkas.report.json.StoredResult;
 import org.farkas.source.CallCounts;
 import org.farkas.source.CallSequence;
+import org.farkas.source.EntryRequest;
 import org.farkas.source.FurtherArguments;
+import org.farkas.source.MarkRequest;
 import org.farkas.source.Preparations;
 import org.farkas.source.PreparedEntry;
 import org.farkas.source.RepeatedCalls;
@@ -86,8 +88,8 @@ public final class ReplayJob {
             origin(suite).anchored()
                 ? origin(suite).flags(suite.flags(), suite.file())
                 : suite.flags(),
-            marks(suite),
-            calls(suite),
+            new MarkRequest(marks(suite)),
+            entries(suite),
             wrap,
             allowUncontained);
     UnitEngine engine = engines.open(request);
@@ -150,7 +152,7 @@ public final class ReplayJob {
   }
 
   /** How the tests call the function. */
-  private CallCounts calls(StoredSuite suite) {
+  private EntryRequest entries(StoredSuite suite) {
     int most =
         suite.tests().stream()
             .map(test -> test.inputs().layout().function())
@@ -163,18 +165,17 @@ public final class ReplayJob {
             .orElse(1);
     String variadic = suite.settings().getOrDefault(InputsFile.VARIADIC, "");
     List<String> types = variadic.isEmpty() ? List.of() : FurtherArguments.parse(variadic);
-    return new CallCounts(1, most == 1 ? Map.of() : Map.of(suite.function(), most), Set.of())
-        .with(
-            types.isEmpty() ? FurtherArguments.NONE : FurtherArguments.of(suite.function(), types))
-        .withVolatileReads(reads(suite))
-        .with(
-            Preparations.of(
-                suite.tests().stream()
-                    .flatMap(
-                        test -> PreparedEntry.named(test.inputs().layout().function()).stream())
-                    .distinct()
-                    .toList()))
-        .onlyOf(Set.of(suite.function()));
+    return new EntryRequest(
+        Set.of(suite.function()),
+        new CallCounts(1, most == 1 ? Map.of() : Map.of(suite.function(), most)),
+        Set.of(),
+        types.isEmpty() ? FurtherArguments.NONE : FurtherArguments.of(suite.function(), types),
+        reads(suite),
+        Preparations.of(
+            suite.tests().stream()
+                .flatMap(test -> PreparedEntry.named(test.inputs().layout().function()).stream())
+                .distinct()
+                .toList()));
   }
 
   /** How many reads of volatile objects have values; suites of earlier versions say nothing. */

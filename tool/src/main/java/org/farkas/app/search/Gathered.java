@@ -2,7 +2,6 @@ package org.farkas.app.search;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,14 +9,19 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.farkas.base.SourceSpan;
 import org.farkas.certificate.Certificate;
 import org.farkas.criteria.Ledger;
+import org.farkas.criteria.Target;
+import org.farkas.criteria.Verdict;
+import org.farkas.model.OpenReason;
 import org.farkas.search.Candidate;
 import org.farkas.search.Effort;
 import org.farkas.search.Finding;
 import org.farkas.search.ReplayMismatch;
 import org.farkas.search.RequiredPrecondition;
 import org.farkas.search.StrategyResult;
+import org.farkas.search.UnitTask;
 import org.farkas.search.confirm.Confirmer;
 import org.farkas.testcase.InputVector;
 
@@ -26,10 +30,12 @@ import org.farkas.testcase.InputVector;
  * new numbers and are credited to the unit's ledger, what goes wrong is kept once.
  */
 final class Gathered {
+  /** How long faults are looked for when there is nothing else to do. */
+  private static final long FAULT_MILLIS = 1_000;
+
   private final Ledger ledger;
   private final List<Candidate> candidates = new ArrayList<>();
-  private final Map<String, Finding> findings = new HashMap<>();
-  private final List<Finding> findingsInOrder = new ArrayList<>();
+  private final Map<String, Finding> findings = new LinkedHashMap<>();
   private final Map<String, RequiredPrecondition> preconditions = new LinkedHashMap<>();
   private final List<ReplayMismatch> mismatches = new ArrayList<>();
   private final List<Certificate> certificates = new ArrayList<>();
@@ -45,11 +51,7 @@ final class Gathered {
   /** Adds what a search found, but its certificates. */
   void add(StrategyResult found) {
     found.candidates().forEach(this::add);
-    for (Finding each : found.findings()) {
-      if (findings.putIfAbsent(each.kind() + "@" + each.where(), each) == null) {
-        findingsInOrder.add(each);
-      }
-    }
+    found.findings().forEach(each -> findings.putIfAbsent(each.kind() + "@" + each.where(), each));
     found.requiredPreconditions().forEach(each -> preconditions.putIfAbsent(each.subject(), each));
     mismatches.addAll(found.mismatches());
     Effort more = found.effort();
@@ -63,8 +65,51 @@ final class Gathered {
             effort.refutedByFallback() || more.refutedByFallback());
   }
 
+  /**
+   * Adds what a search of only some inputs found. Its proofs say nothing about the other inputs.
+   *
+   * @param own the search's ledger
+   * @param qualified adds to a reason what the search has tried
+   * @param unreached why a target stays open that the search has decided
+   */
+  void addTests(
+      StrategyResult found, Ledger own, UnaryOperator<OpenReason> qualified, OpenReason unreached) {
+    add(found);
+    own.targets().forEach(target -> ledger.markOpen(target, unreached, SourceSpan.UNKNOWN));
+    addReasons(own, qualified);
+  }
+
+  /** Adds what a search of all inputs found, with its proofs. */
+  void addTestsAndProofs(StrategyResult found, Ledger own, UnaryOperator<OpenReason> qualified) {
+    add(found);
+    certificates.addAll(found.certificates());
+    copyProofs(own, ledger);
+    addReasons(own, qualified);
+  }
+
+  /** Takes over why targets are open in a search's ledger. */
+  void addReasons(Ledger own, UnaryOperator<OpenReason> qualified) {
+    for (Target target : own.targets()) {
+      if (own.verdict(target) instanceof Verdict.Open open) {
+        ledger.markOpen(target, qualified.apply(open.reason()), open.where());
+      }
+    }
+  }
+
+  /**
+   * Searches the covered targets again through another entry, in which something may go wrong. Only
+   * the faults are kept.
+   */
+  void lookForFaults(UnitTask task, Route.Next next) {
+    if (!task.budget().exhausted()) {
+      Ledger again = ledger.fresh();
+      copyProofs(ledger, again);
+      addFaults(next.search(task.with(again, task.budget().slice(FAULT_MILLIS), List.of())));
+    }
+  }
+
   /** Adds what goes wrong in what a search found, not its tests. */
-  void addFaults(StrategyResult found) {
+  private void addFaults(StrategyResult found) {
     add(found.with(List.of(), found.findings(), found.mismatches()));
   }
 
@@ -91,16 +136,16 @@ final class Gathered {
 
   /** Adds one confirmed test under a new number. */
   void add(Candidate test) {
-    Candidate numbered =
+    append(test, candidates, ledger);
+  }
+
+  /** Appends a test to those of a ledger, and credits it. */
+  static void append(Candidate test, List<Candidate> all, Ledger ledger) {
+    int number = all.size();
+    all.add(
         new Candidate(
-            candidates.size(),
-            test.inputs(),
-            test.run(),
-            test.unknown(),
-            test.usable(),
-            test.fault());
-    candidates.add(numbered);
-    ledger.credit(numbered.number(), numbered.usable());
+            number, test.inputs(), test.run(), test.unknown(), test.usable(), test.fault()));
+    ledger.credit(number, test.usable());
   }
 
   void add(Certificate certificate) {
@@ -112,9 +157,34 @@ final class Gathered {
     return candidates.stream().filter(Candidate::clean).toList();
   }
 
-  /** Credits the tests to another account, under numbers that its own searches don't use. */
-  void creditTo(Ledger other) {
-    candidates.forEach(each -> other.credit(-1 - each.number(), each.usable()));
+  /** A ledger for the next search: it has the tests so far, and the proofs of the unit's ledger. */
+  Ledger account() {
+    Ledger own = credited(ledger.fresh(), candidates);
+    copyProofs(ledger, own);
+    return own;
+  }
+
+  /** Credits tests to another ledger, under numbers that its own searches don't use. */
+  static Ledger credited(Ledger other, List<Candidate> tests) {
+    tests.forEach(each -> other.credit(-1 - each.number(), each.usable()));
+    return other;
+  }
+
+  /** The proofs in a ledger, in the order of its targets. */
+  static Map<Target, Verdict.Infeasible> proofs(Ledger of) {
+    Map<Target, Verdict.Infeasible> proofs = new LinkedHashMap<>();
+    for (Target target : of.targets()) {
+      if (of.verdict(target) instanceof Verdict.Infeasible proof) {
+        proofs.put(target, proof);
+      }
+    }
+    return proofs;
+  }
+
+  private static void copyProofs(Ledger from, Ledger to) {
+    proofs(from)
+        .forEach(
+            (target, proof) -> to.markInfeasible(target, proof.certificate(), proof.assumptions()));
   }
 
   /**
@@ -125,7 +195,7 @@ final class Gathered {
   StrategyResult result(boolean complete) {
     return new StrategyResult(
         candidates,
-        findingsInOrder.stream()
+        findings.values().stream()
             .sorted(Comparator.comparing(Finding::where).thenComparing(Finding::kind))
             .toList(),
         List.copyOf(preconditions.values()),

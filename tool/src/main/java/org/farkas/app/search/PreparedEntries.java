@@ -26,9 +26,10 @@ import org.farkas.ir.Terminator;
 import org.farkas.ir.Value;
 import org.farkas.search.Precondition;
 import org.farkas.source.CType;
-import org.farkas.source.CallCounts;
+import org.farkas.source.EntryRequest;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.HandleTypes;
+import org.farkas.source.Language.Trait;
 import org.farkas.source.Preparation;
 import org.farkas.source.Preparations;
 import org.farkas.source.PreparedEntry;
@@ -74,28 +75,29 @@ public final class PreparedEntries {
   }
 
   /** The entries that a program should have for these options. */
-  public static List<PreparedEntry> choose(Program program, CallCounts calls) {
+  public static List<PreparedEntry> choose(Program program, EntryRequest request) {
     SourceModel source = program.source();
     Map<FunctionInfo, Preparations.Options> units = new LinkedHashMap<>();
     for (FunctionInfo each : source.functions()) {
       if (each.defined()
           && !each.fromSystemHeader()
           && program.module().functions().containsKey(each.name())
-          && (calls.units().isEmpty() || calls.units().contains(each.name()))) {
-        calls
+          && (request.units().isEmpty() || request.units().contains(each.name()))) {
+        request
             .preparations()
             .optionsOf(each.name())
             .filter(options -> !options.setup().isEmpty() || !program.companions().isEmpty())
             .ifPresent(options -> units.put(each, options));
       }
     }
-    if (units.isEmpty() || source.isCpp()) {
+    if (units.isEmpty() || !source.language().has(Trait.PREPARED_CALLS)) {
       return List.of();
     }
     PreparedEntries chooser = new PreparedEntries(program);
     List<PreparedEntry> entries = new ArrayList<>();
     units.forEach(
-        (unit, options) -> entries.addAll(chooser.of(unit, options, calls.of(unit.name()) > 1)));
+        (unit, options) ->
+            entries.addAll(chooser.of(unit, options, request.calls().of(unit.name()) > 1)));
     return entries;
   }
 

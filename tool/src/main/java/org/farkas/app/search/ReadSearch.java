@@ -1,14 +1,14 @@
 package org.farkas.app.search;
 
 import java.util.List;
-import java.util.Set;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.farkas.base.Budget;
-import org.farkas.base.SourceSpan;
 import org.farkas.criteria.Ledger;
-import org.farkas.criteria.Target;
-import org.farkas.criteria.Verdict;
 import org.farkas.model.OpenReason;
 import org.farkas.search.StrategyResult;
+import org.farkas.search.UnitCode;
+import org.farkas.search.UnitTask;
 import org.farkas.source.VolatileReads;
 import org.farkas.testcase.InputVector;
 
@@ -20,64 +20,53 @@ import org.farkas.testcase.InputVector;
  * ledger. Since memory that keeps its value is one of the things that may happen between reads,
  * only the second search shows that a target is infeasible.
  */
-public final class ReadSearch {
-  /** How long faults are looked for when there is nothing else to do. */
-  private static final long FAULT_MILLIS = 1_000;
-
+public final class ReadSearch implements Route {
+  /** How many reads have values of their own. */
   private final int reads;
-  private final Ledger ledger;
-  private final Budget budget;
-  private final Searches searches;
-  private final Gathered gathered;
 
-  /** A search with values for reads, or without. */
-  interface Searches {
-    /** Decides targets of an account. */
-    StrategyResult run(boolean withValues, Ledger own, Budget part, List<InputVector> seeds);
+  private final UnitCode withValues;
 
-    /** The same result with simpler inputs; all its tests are of this kind. */
-    StrategyResult simplified(
-        boolean withValues, StrategyResult found, Set<Integer> kept, Budget time);
-  }
-
-  /**
-   * @param reads how many have values of their own
-   * @param ledger the unit's
-   */
-  ReadSearch(int reads, Ledger ledger, Budget budget, Searches searches) {
+  private ReadSearch(int reads, UnitCode withValues) {
     this.reads = reads;
-    this.ledger = ledger;
-    this.budget = budget;
-    this.searches = searches;
-    this.gathered = new Gathered(ledger);
+    this.withValues = withValues;
   }
 
-  /** Searches; the ledger then has the verdicts. */
-  StrategyResult run(List<InputVector> seeds) {
-    Ledger kept = ledger.fresh();
+  static Optional<Route> open(UnitEntries unit) {
+    int reads = unit.units().volatileReads(unit.function());
+    return reads > 0 ? Optional.of(new ReadSearch(reads, unit.calls(1, true))) : Optional.empty();
+  }
+
+  @Override
+  public StrategyResult search(UnitTask task, Next next) {
+    Budget budget = task.budget();
+    Gathered gathered = new Gathered(task.ledger());
+    Ledger kept = task.ledger().fresh();
     StrategyResult first =
-        searches.run(false, kept, budget.slice(budget.remainingMillis() / 2), of(seeds, false));
-    gathered.add(first);
-    settleFirst(kept);
-    List<InputVector> stored = of(seeds, true);
-    Ledger own = ledger.fresh();
-    gathered.creditTo(own);
-    if (own.undecided().isEmpty() && stored.isEmpty()) {
-      lookForFaults();
+        next.search(task.with(kept, budget.slice(budget.remainingMillis() / 2), of(task, false)));
+    gathered.addTests(
+        first,
+        kept,
+        UnaryOperator.identity(),
+        new OpenReason.OutOfBudget(
+            "not reached with constant volatile objects; time ran out before changing"
+                + " values were tried"));
+    Ledger own = gathered.account();
+    UnitTask changing = task.with(withValues).with(own, budget, of(task, true));
+    if (own.undecided().isEmpty() && changing.seeds().isEmpty()) {
+      gathered.lookForFaults(changing, next);
       return gathered.result(first.complete());
     }
     if (budget.exhausted()) {
       return gathered.result(false);
     }
-    StrategyResult second = searches.run(true, own, budget, stored);
-    gathered.add(second);
-    second.certificates().forEach(gathered::add);
-    settle(own);
+    StrategyResult second = next.search(changing);
+    String note = " (with values for %s of volatile objects)".formatted(howMany());
+    gathered.addTestsAndProofs(second, own, reason -> reason.withText(reason.text() + note));
     return gathered.result(second.complete());
   }
 
-  private static List<InputVector> of(List<InputVector> seeds, boolean withValues) {
-    return seeds.stream().filter(each -> needsValues(each) == withValues).toList();
+  private static List<InputVector> of(UnitTask task, boolean withValues) {
+    return task.seeds().stream().filter(each -> needsValues(each) == withValues).toList();
   }
 
   /** Whether a test gives values to reads, so that only the instrumented text can run it. */
@@ -85,69 +74,15 @@ public final class ReadSearch {
     return VolatileReads.isEntry(inputs.layout().function());
   }
 
-  /** All is covered, but something may go wrong where reads of one object differ. */
-  private void lookForFaults() {
-    if (!budget.exhausted()) {
-      StrategyResult found =
-          searches.run(true, ledger.fresh(), budget.slice(FAULT_MILLIS), List.of());
-      gathered.addFaults(found);
-    }
-  }
-
-  private void settleFirst(Ledger own) {
-    for (Target target : own.targets()) {
-      switch (own.verdict(target)) {
-        case Verdict.Covered _ -> {}
-        case Verdict.Infeasible _ ->
-            ledger.markOpen(
-                target,
-                new OpenReason.OutOfBudget(
-                    "not reached with constant volatile objects; time ran out before changing"
-                        + " values were tried"),
-                SourceSpan.UNKNOWN);
-        case Verdict.Open open -> ledger.markOpen(target, open.reason(), open.where());
-      }
-    }
-  }
-
-  private void settle(Ledger own) {
-    for (Target target : own.targets()) {
-      switch (own.verdict(target)) {
-        case Verdict.Covered _ -> {}
-        case Verdict.Infeasible infeasible ->
-            ledger.markInfeasible(target, infeasible.certificate(), infeasible.assumptions());
-        case Verdict.Open open ->
-            ledger.markOpen(
-                target,
-                open.reason()
-                    .withText(
-                        open.text()
-                            + " (with values for %s of volatile objects)".formatted(howMany())),
-                open.where());
-      }
-    }
-  }
-
   private String howMany() {
     return reads == 1 ? "the first read" : "the first %d reads".formatted(reads);
   }
 
-  /**
-   * The same with simpler inputs.
-   *
-   * @param kept numbers of the tests that the suite will hold
-   */
-  StrategyResult simplified(StrategyResult found, Set<Integer> kept, Budget time) {
-    StrategyResult result = found;
-    for (boolean withValues : List.of(false, true)) {
-      long millis = time.remainingMillis();
-      Budget part = time.slice(Math.max(1, withValues ? millis : millis / 2));
-      result =
-          Gathered.replaced(
-              result,
-              inputs -> needsValues(inputs) == withValues,
-              tests -> searches.simplified(withValues, tests, kept, part));
-    }
-    return result;
+  @Override
+  public StrategyResult simplify(UnitTask task, StrategyResult found, Simplifier next) {
+    UnitTask half = task.with(Route.share(task.budget(), 1, 2));
+    StrategyResult first = next.simplify(half, found, each -> !needsValues(each));
+    UnitTask rest = task.with(withValues).with(Route.share(task.budget(), 1, 1));
+    return next.simplify(rest, first, ReadSearch::needsValues);
   }
 }

@@ -76,19 +76,9 @@ public final class ReplacementSearch {
   private static StrategyResult appended(
       StrategyResult earlier, StrategyResult more, Ledger ledger) {
     List<Candidate> all = new ArrayList<>(earlier.candidates());
-    for (Candidate each : more.candidates()) {
-      if (each.clean()) {
-        ledger.credit(all.size(), each.usable());
-        all.add(
-            new Candidate(
-                all.size(),
-                each.inputs(),
-                each.run(),
-                each.unknown(),
-                each.usable(),
-                each.fault()));
-      }
-    }
+    more.candidates().stream()
+        .filter(Candidate::clean)
+        .forEach(each -> Gathered.append(each, all, ledger));
     return earlier.with(
         all,
         earlier.findings(),

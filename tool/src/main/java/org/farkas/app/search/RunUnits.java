@@ -15,6 +15,7 @@ import org.farkas.frontend.clang.Program;
 import org.farkas.ir.Module;
 import org.farkas.ir.NotNull;
 import org.farkas.search.Precondition;
+import org.farkas.search.UnitCode;
 import org.farkas.search.assume.VerdictAssumptions;
 import org.farkas.source.CallSequence;
 import org.farkas.source.FunctionInfo;
@@ -48,28 +49,13 @@ public final class RunUnits {
   }
 
   /** The part of the program that a search of this unit needs. */
-  Module module(RunUnit unit) {
+  Module module(UnitCode unit) {
     return slicer.slice(
         Stream.concat(
-                Stream.of(unit.entry().name()),
+                Stream.of(unit.function().name()),
                 unit.precondition().map(Precondition::name).stream())
             .toList());
   }
-
-  /**
-   * What is run.
-   *
-   * @param entry the function that is called
-   * @param functions that it may execute
-   * @param variables that it uses, and what the precondition looks at: tests must set that, too
-   * @param shapes of its parameters
-   */
-  public record RunUnit(
-      FunctionInfo entry,
-      Set<String> functions,
-      Set<String> variables,
-      ShapeOptions shapes,
-      Optional<Precondition> precondition) {}
 
   /**
    * So many calls of a function.
@@ -79,7 +65,7 @@ public final class RunUnits {
    * @param shapes of the parameters of one call
    * @param precondition of one call
    */
-  public RunUnit of(
+  public UnitCode of(
       String function,
       int number,
       boolean reads,
@@ -93,7 +79,7 @@ public final class RunUnits {
   /**
    * Repeated calls of a function; empty if the program has no such entry, or they change nothing.
    */
-  Optional<RunUnit> repeated(String function, ShapeOptions shapes, Optional<String> precondition) {
+  Optional<UnitCode> repeated(String function, ShapeOptions shapes, Optional<String> precondition) {
     return source()
         .function(RepeatedCalls.nameOf(function))
         .filter(
@@ -116,7 +102,7 @@ public final class RunUnits {
         .map(entry -> of(source().function(function).orElseThrow(), entry, shapes, precondition));
   }
 
-  private RunUnit of(
+  private UnitCode of(
       FunctionInfo unit, FunctionInfo entry, ShapeOptions shapes, Optional<String> precondition) {
     int number = CallSequence.callsOf(entry.name());
     Optional<Precondition> meant =
@@ -131,12 +117,18 @@ public final class RunUnits {
     }
     ShapeOptions promised =
         shapes.withNotNull(NotNull.parameters(program.module().functions().get(unit.name())));
-    return new RunUnit(
-        entry, reach.functions(), variables, promised.inEachCall(unit, number), meant);
+    return new UnitCode(
+        program.module(),
+        source(),
+        entry,
+        reach.functions(),
+        variables,
+        promised.inEachCall(unit, number),
+        meant);
   }
 
   /** A prepared entry. It checks the unit's precondition itself. */
-  public RunUnit of(Preparation preparation, boolean reads, ShapeOptions shapes) {
+  public UnitCode of(Preparation preparation, boolean reads, ShapeOptions shapes) {
     FunctionInfo plain = source().function(preparation.entry().name()).orElseThrow();
     FunctionInfo entry = reads ? withValues(plain) : plain;
     UnitReach reach = reach(entry.name());
@@ -149,7 +141,9 @@ public final class RunUnits {
     ShapeOptions promised =
         shapes.withNotNull(
             NotNull.parameters(program.module().functions().get(preparation.entry().unit())));
-    return new RunUnit(
+    return new UnitCode(
+        program.module(),
+        source(),
         entry,
         reach.functions(),
         variables,
@@ -157,7 +151,7 @@ public final class RunUnits {
         Optional.empty());
   }
 
-  private SourceModel source() {
+  SourceModel source() {
     return program.source();
   }
 

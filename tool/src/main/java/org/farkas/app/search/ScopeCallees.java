@@ -11,6 +11,7 @@ import org.farkas.ir.Block;
 import org.farkas.ir.Function;
 import org.farkas.ir.Instruction;
 import org.farkas.ir.Value;
+import org.farkas.source.Language.Trait;
 
 /**
  * The callees whose decisions may be targets. In the call graph, {@code qsort} calls every
@@ -23,7 +24,7 @@ public final class ScopeCallees {
   private ScopeCallees() {}
 
   public static Set<String> of(Program program, CallGraph calls, String function) {
-    if (program.source().isCpp()) {
+    if (program.source().language().has(Trait.GENERATED_ENTRIES)) {
       return CppCallees.of(program, calls, function);
     }
     Set<String> callees = new LinkedHashSet<>(calls.callees(function));

@@ -1,13 +1,13 @@
 package org.farkas.app.search;
 
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.function.UnaryOperator;
+import org.farkas.app.GenerateOptions;
 import org.farkas.base.Budget;
 import org.farkas.base.SourceSpan;
 import org.farkas.certificate.Certificate;
@@ -19,7 +19,6 @@ import org.farkas.search.StrategyResult;
 import org.farkas.search.UnitTask;
 import org.farkas.search.confirm.Confirmer;
 import org.farkas.source.CallSequence;
-import org.farkas.strategy.simplify.SuiteSimplifier;
 import org.farkas.testcase.InputVector;
 
 /**
@@ -30,148 +29,103 @@ import org.farkas.testcase.InputVector;
  * sequence of the allowed length reaches a target is shown by a certificate, which names the number
  * of calls, and leaves the target open: more calls may reach it.
  */
-final class SequenceSearch {
-  /** How long faults of later calls are looked for when there is nothing else to do. */
-  private static final long FAULT_MILLIS = 1_000;
+final class SequenceSearch implements Route {
+  private final UnitEntries unit;
 
+  /** How many calls a test may make. */
   private final int most;
+
   private final KeptState state;
-  private final Ledger ledger;
-  private final Budget budget;
-  private final Function<UnitTask, StrategyResult> search;
-  private final Tasks tasks;
 
-  private final Gathered gathered;
-
-  /** Infeasible, however often the unit is called. */
-  private final Map<Target, Verdict.Infeasible> forAnyNumber = new HashMap<>();
-
-  /** Makes the task of searching sequences of one length. */
-  @FunctionalInterface
-  interface Tasks {
-    UnitTask of(int calls, Ledger ledger, Budget budget, List<InputVector> seeds);
-  }
-
-  /**
-   * @param most how many calls a test may make
-   * @param state what the unit keeps between calls
-   * @param ledger the unit's
-   * @param search of sequences of one length
-   */
-  SequenceSearch(
-      int most,
-      KeptState state,
-      Ledger ledger,
-      Budget budget,
-      Function<UnitTask, StrategyResult> search,
-      Tasks tasks) {
+  private SequenceSearch(UnitEntries unit, int most) {
+    unit.calls(most, false); // fails if there is no such entry
+    GenerateOptions options = unit.options();
+    this.unit = unit;
     this.most = most;
-    this.state = state;
-    this.ledger = ledger;
-    this.budget = budget;
-    this.search = search;
-    this.tasks = tasks;
-    this.gathered = new Gathered(ledger);
+    this.state =
+        unit.units()
+            .keptState(unit.function(), options.shapes(), options.precondition().isPresent());
   }
 
-  /** Searches; the ledger then has the verdicts. */
-  StrategyResult run(List<InputVector> seeds) {
-    boolean complete = true;
+  static Optional<Route> open(UnitEntries unit) {
+    int most = unit.counts().of(unit.function());
+    return most > 1 ? Optional.of(new SequenceSearch(unit, most)) : Optional.empty();
+  }
+
+  @Override
+  public StrategyResult search(UnitTask task, Next next) {
+    Budget budget = task.budget();
+    Gathered gathered = new Gathered(task.ledger());
     for (int calls = 2; calls <= most; calls++) {
-      keep(calls, of(seeds, calls));
+      List<InputVector> stored = seeds(task, calls);
+      if (!stored.isEmpty()) {
+        Confirmer confirmer =
+            Confirmer.of(withCalls(task, calls).with(gathered.account(), budget, stored));
+        stored.forEach(confirmer::keep);
+        gathered.add(confirmer);
+      }
     }
-    int last = state.matters() ? most : 1;
+    boolean complete = true;
+    int last = last();
     for (int calls = 1; calls <= last; calls++) {
-      Ledger own = account();
+      Ledger own = gathered.account();
       boolean left = !own.undecided().isEmpty();
       if (calls > 1 && (!left || budget.exhausted())) {
         complete &= !left;
-        lookForFaults(last);
+        gathered.lookForFaults(withCalls(task, last), next);
         break;
       }
-      UnitTask task =
-          tasks.of(calls, own, slice(calls, last), calls == 1 ? of(seeds, 1) : List.of());
-      StrategyResult found = search.apply(task);
+      List<InputVector> seeds = calls == 1 ? seeds(task, 1) : List.of();
+      StrategyResult found =
+          next.search(withCalls(task, calls).with(own, slice(budget, calls), seeds));
       complete = found.complete();
       gathered.add(found);
-      settle(own, calls, last, found.certificates());
+      String note = within(calls);
+      gathered.addReasons(
+          own,
+          calls == 1 ? UnaryOperator.identity() : reason -> reason.withText(reason.text() + note));
+      settle(task.ledger(), own, calls, found.certificates()).forEach(gathered::add);
     }
     return gathered.result(complete);
   }
 
-  /**
-   * Everything is decided by fewer calls, but something may go wrong in a later one: the targets
-   * are looked for again by that many. Only what goes wrong on the way is kept.
-   */
-  private void lookForFaults(int calls) {
-    if (budget.exhausted()) {
-      return;
-    }
-    Ledger again = ledger.fresh();
-    for (Target target : again.targets()) {
-      if (ledger.verdict(target) instanceof Verdict.Infeasible infeasible) {
-        again.markInfeasible(target, infeasible.certificate(), infeasible.assumptions());
-      }
-    }
-    StrategyResult found =
-        search.apply(tasks.of(calls, again, budget.slice(FAULT_MILLIS), List.of()));
-    gathered.addFaults(found);
+  /** The length of the longest sequences that are searched. */
+  private int last() {
+    return state.matters() ? most : 1;
   }
 
-  private static List<InputVector> of(List<InputVector> seeds, int calls) {
-    return seeds.stream()
-        .filter(each -> CallSequence.callsOf(each.layout().function()) == calls)
-        .toList();
+  private UnitTask withCalls(UnitTask task, int calls) {
+    return calls == 1 ? task : task.with(unit.calls(calls, UnitEntries.withValues(task)));
+  }
+
+  private static List<InputVector> seeds(UnitTask task, int calls) {
+    return task.seeds().stream().filter(each -> calls(each) == calls).toList();
   }
 
   /** Half of the time is for one call, and what is left is for the others in equal parts. */
-  private Budget slice(int calls, int last) {
+  private Budget slice(Budget budget, int calls) {
     long left = budget.remainingMillis();
+    int last = last();
     return budget.slice(
         calls == last ? left : calls == 1 ? left / 2 : Math.max(1, left / (last - calls + 1)));
   }
 
-  /** An account that knows what is covered, and what is infeasible whatever the number of calls. */
-  private Ledger account() {
-    Ledger own = ledger.fresh();
-    gathered.creditTo(own);
-    forAnyNumber.forEach(
-        (target, verdict) -> {
-          if (!own.covered(target)) {
-            own.markInfeasible(target, verdict.certificate(), verdict.assumptions());
-          }
-        });
-    return own;
-  }
-
-  /** Takes over stored tests of so many calls. */
-  private void keep(int calls, List<InputVector> stored) {
-    if (!stored.isEmpty()) {
-      UnitTask task = tasks.of(calls, account(), budget, stored);
-      Confirmer confirmer = Confirmer.of(task);
-      stored.forEach(confirmer::keep);
-      gathered.add(confirmer);
-    }
-  }
-
-  /** Says in the unit's ledger what sequences of one length have shown. */
-  private void settle(Ledger own, int calls, int last, List<Certificate> shown) {
-    boolean anyNumber = calls == 1 && !state.beyondInputs();
+  /**
+   * Says in the unit's ledger what the proofs about sequences of one length show, and returns the
+   * certificates that it names.
+   */
+  private List<Certificate> settle(Ledger ledger, Ledger own, int calls, List<Certificate> shown) {
     Set<String> used = new HashSet<>();
-    for (Target target : own.targets()) {
-      switch (own.verdict(target)) {
-        case Verdict.Covered _ -> {}
-        case Verdict.Infeasible infeasible -> {
-          if (forAnyNumber.containsKey(target) || ledger.covered(target)) {
-            continue;
-          }
-          String id = id(infeasible.certificate(), calls);
-          if (anyNumber) {
-            used.add(infeasible.certificate());
-            ledger.markInfeasible(target, id, infeasible.assumptions());
-            forAnyNumber.put(target, new Verdict.Infeasible(id, infeasible.assumptions()));
-          } else if (calls == last) {
-            used.add(infeasible.certificate());
+    Map<Target, Verdict.Infeasible> proofs = Gathered.proofs(own);
+    proofs.keySet().removeIf(target -> !(ledger.verdict(target) instanceof Verdict.Open));
+    proofs.forEach(
+        (target, proof) -> {
+          String id = id(proof.certificate(), calls);
+          if (calls == 1 && !state.beyondInputs()) {
+            used.add(proof.certificate());
+            ledger.markInfeasible(target, id, proof.assumptions());
+          } else if (calls == last()) {
+            used.add(proof.certificate());
             ledger.markOpen(
                 target,
                 new OpenReason.OtherBound(
@@ -185,18 +139,11 @@ final class SequenceSearch {
                     "%s; time ran out before %d were tried".formatted(notReachedBy(calls), most)),
                 SourceSpan.UNKNOWN);
           }
-        }
-        case Verdict.Open open -> {
-          OpenReason reason =
-              calls == 1 ? open.reason() : open.reason().withText(open.text() + within(calls));
-          ledger.markOpen(target, reason, open.where());
-        }
-      }
-    }
-    shown.stream()
+        });
+    return shown.stream()
         .filter(each -> used.contains(each.id()))
         .map(each -> each.withId(id(each.id(), calls)))
-        .forEach(gathered::add);
+        .toList();
   }
 
   private static String notReachedBy(int calls) {
@@ -213,26 +160,14 @@ final class SequenceSearch {
     return calls == 1 ? certificate : certificate + "-of-%d-calls".formatted(calls);
   }
 
-  /**
-   * The same with simpler inputs.
-   *
-   * @param kept numbers of the tests that the suite will hold
-   */
-  StrategyResult simplified(StrategyResult found, Set<Integer> kept, Budget time) {
-    Set<Integer> lengths =
-        found.candidates().stream()
-            .map(each -> calls(each.inputs()))
-            .collect(Collectors.toCollection(TreeSet::new));
-    found.findings().forEach(each -> lengths.add(calls(each.inputs())));
+  @Override
+  public StrategyResult simplify(UnitTask task, StrategyResult found, Simplifier next) {
+    Set<Integer> lengths = new TreeSet<>();
+    found.inputs().forEach(each -> lengths.add(calls(each)));
     StrategyResult result = found;
     for (int calls : lengths) {
-      UnitTask task = tasks.of(calls, ledger, budget, List.of());
-      Budget part = time.slice(Math.max(1, time.remainingMillis() / lengths.size()));
-      result =
-          Gathered.replaced(
-              result,
-              inputs -> calls(inputs) == calls,
-              tests -> SuiteSimplifier.simplified(task, tests, kept, part));
+      UnitTask own = withCalls(task, calls).with(Route.share(task.budget(), 1, lengths.size()));
+      result = next.simplify(own, result, inputs -> calls(inputs) == calls);
     }
     return result;
   }

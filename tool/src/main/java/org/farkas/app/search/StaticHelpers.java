@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
 import org.farkas.cfg.CallGraph;
 import org.farkas.frontend.clang.Program;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.Language.Trait;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -44,7 +45,7 @@ public final class StaticHelpers {
     Path file = program.originalFile().normalize();
     List<FunctionInfo> defined =
         program.source().functions().stream().filter(FunctionInfo::defined).toList();
-    if (program.source().isCpp()) {
+    if (program.source().language().has(Trait.GENERATED_ENTRIES)) {
       addCpp(program, calls, defined);
       this.allCallersKnown = false; // objects and templates have users in other files
       return;

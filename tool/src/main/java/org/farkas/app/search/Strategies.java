@@ -4,17 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
+import org.farkas.app.GenerateOptions;
 import org.farkas.base.DiagnosticException;
-import org.farkas.search.StrategyResult;
-import org.farkas.search.UnitTask;
-import org.farkas.search.confirm.Confirmer;
 import org.farkas.search.portfolio.Strategy;
 import org.farkas.search.random.NumeralSearch;
 import org.farkas.search.random.TextSearch;
 import org.farkas.search.spi.LateSearch;
 import org.farkas.search.spi.Search;
-import org.farkas.solve.chain.SolverStatistics;
 import org.farkas.strategy.bounded.BoundedSearch;
 import org.farkas.strategy.bounded.PairSearch;
 import org.farkas.strategy.evolve.EvolveSearch;
@@ -106,12 +102,8 @@ public final class Strategies {
     return named(UNCOARSENED);
   }
 
-  static StrategyResult run(
-      Strategy strategy,
-      UnitTask task,
-      int workers,
-      BiConsumer<Confirmer, SolverStatistics> afterwards) {
-    // Only the exploration counts paths.
-    return (task.countPaths() ? named("explore") : strategy).run(task, workers, afterwards);
+  /** The user's choice, unless paths are to be counted: only the exploration does that. */
+  static Strategy of(GenerateOptions options) {
+    return options.countPaths() ? named("explore") : options.strategy();
   }
 }

@@ -15,6 +15,7 @@ import org.farkas.exec.memory.ValueSlot;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
 import org.farkas.model.Assumption;
+import org.farkas.source.Language.Trait;
 import org.farkas.testcase.Aliases;
 import org.farkas.testcase.BaseAddresses;
 import org.farkas.testcase.InputLayout;
@@ -371,8 +372,9 @@ final class InputMemory {
     }
   }
 
-  /** C++ has no option for more calls. */
   private String oneCall() {
-    return x.program.source().isCpp() ? "one call, starting as initialised" : ONE_CALL;
+    return x.program.source().language().has(Trait.CALL_SEQUENCES)
+        ? ONE_CALL
+        : "one call, starting as initialised";
   }
 }

@@ -17,6 +17,7 @@ import org.farkas.solve.Answer;
 import org.farkas.solve.Query;
 import org.farkas.solve.Solver;
 import org.farkas.solve.sat.CadicalSolver;
+import org.farkas.source.Language.Trait;
 
 /**
  * Ends a run on given inputs where the address of an object decides how it goes on, because a test
@@ -95,7 +96,7 @@ final class Placements {
     return alignedByUnit.computeIfAbsent(
         x.state.inputState().layout().function(),
         unit ->
-            !x.program.source().isCpp()
+            x.program.source().language().has(Trait.ALIGNED_INPUTS)
                 && PointerNumbers.areMadeBy(
                     x.program.module(),
                     CallGraph.of(x.program.module()).reachableFrom(List.of(unit))));

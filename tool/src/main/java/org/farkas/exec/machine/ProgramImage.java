@@ -33,6 +33,7 @@ import org.farkas.model.Assumption;
 import org.farkas.model.SwitchInfo;
 import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.Language.Trait;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
 import org.farkas.testcase.InputObject;
@@ -343,7 +344,7 @@ final class ProgramImage {
             .formatted(
                 global.name(),
                 global.sizeBytes(),
-                source.isCpp() ? "" : "; link that file with --with")
+                source.language().has(Trait.LINKED_FILES) ? "; link that file with --with" : "")
         : "variable '" + global.name() + "' is declared but not defined";
   }
 

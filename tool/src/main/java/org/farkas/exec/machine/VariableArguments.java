@@ -11,6 +11,7 @@ import org.farkas.exec.memory.MemoryObject;
 import org.farkas.exec.memory.PassedArguments;
 import org.farkas.exec.memory.ValueSlot;
 import org.farkas.ir.Type;
+import org.farkas.source.Language.Trait;
 
 /**
  * Arguments beyond a variadic function's parameters. {@code va_start} lays them out as the System V
@@ -203,7 +204,9 @@ final class VariableArguments {
   private static Interruption unsaid(Execution x) {
     return x.unsupported(
         "the types of the variable arguments are unknown"
-            + (x.program.source().isCpp() ? "" : "; give them with --variadic"));
+            + (x.program.source().language().has(Trait.VARIADIC_TYPES)
+                ? "; give them with --variadic"
+                : ""));
   }
 
   void copy(Op.Call op) {

@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,19 +31,26 @@ import org.farkas.frontend.clang.link.OutsideImport;
 import org.farkas.frontend.clang.link.SettableVariables;
 import org.farkas.frontend.clang.text.Columns;
 import org.farkas.ir.Module;
-import org.farkas.model.Decision;
-import org.farkas.source.CallCounts;
 import org.farkas.source.CallSequence;
 import org.farkas.source.CppDoubles;
+import org.farkas.source.EntryRequest;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.Language;
+import org.farkas.source.Language.Trait;
+import org.farkas.source.MarkRequest;
 import org.farkas.source.SourceModel;
 
 /** From a C or C++ file and its flags to a {@link Program}. */
 public final class ClangFrontEnd {
-  private static final List<String> CPLUSPLUS =
-      List.of(".cpp", ".cc", ".cxx", ".c++", ".cp", ".hpp", ".hh", ".hxx", ".tpp", ".ipp");
+  private final ClangTools tools;
+  private final ClangDriver driver;
+  private final Path scratchDir;
 
-  private ClangFrontEnd() {}
+  private ClangFrontEnd(ClangTools tools, ClangDriver driver, Path scratchDir) {
+    this.tools = tools;
+    this.driver = driver;
+    this.scratchDir = scratchDir;
+  }
 
   /**
    * Reads, instruments and compiles a file.
@@ -57,104 +63,38 @@ public final class ClangFrontEnd {
    *     message
    */
   public static Program load(Path file, List<String> clangFlags, Path scratchDir) {
-    return load(file, List.of(), clangFlags, Set.of(), CallCounts.ONE, scratchDir);
+    return load(file, List.of(), clangFlags, MarkRequest.NONE, EntryRequest.DIRECT, scratchDir);
   }
 
   /**
    * Reads, instruments and compiles a file, and links it with others of its program.
    *
    * @param others C files that have the same flags
-   * @param onRequest what is to be marked besides decisions
-   * @param calls how long the sequences of calls are that are added to the program, what variadic
-   *     functions get, and how many reads of volatile objects have values of their own
    */
   public static Program load(
       Path file,
       List<Path> others,
       List<String> clangFlags,
-      Set<Decision.Kind> onRequest,
-      CallCounts calls,
+      MarkRequest marks,
+      EntryRequest entries,
       Path scratchDir) {
     requireReadable(file);
     others.forEach(ClangFrontEnd::requireReadable);
-    if (!others.isEmpty() && (isCpp(file) || others.stream().anyMatch(ClangFrontEnd::isCpp))) {
+    List<Path> files = Stream.concat(Stream.of(file), others.stream()).toList();
+    if (!others.isEmpty()
+        && !files.stream().allMatch(each -> Language.of(each).has(Trait.LINKED_FILES))) {
       throw ClangFlags.notForCpp(
           "--with is not supported for C++ files", "test one file at a time");
     }
-    ClangFlags given = isCpp(file) ? ClangFlags.ofCpp(clangFlags) : ClangFlags.of(clangFlags);
+    Language language = Language.of(file);
+    ClangFlags given = ClangFlags.of(language, clangFlags);
     ClangTools tools = ClangTools.unpacked();
-    ClangDriver driver = new ClangDriver(tools.clang(), scratchDir);
-    String stem = stem(file);
-    Path instrumented = scratchDir.resolve(stem + ".instrumented.c");
-    Path bitcode = scratchDir.resolve(stem + ".c" + BitcodeFile.SUFFIX);
+    ClangDriver driver = driver(language, tools.clang(), scratchDir);
     try (Background<?> _ = tools.loadLibrariesAhead()) {
-      if (isCpp(file)) {
-        return new CppFrontEnd(tools, driver.forCpp(), scratchDir)
-            .load(file, given, onRequest, calls);
-      }
-      List<Path> files = Stream.concat(Stream.of(file), others.stream()).toList();
-      CheckedSources sources = CheckedSources.of(files, driver, given, scratchDir);
-      ClangFlags flags = sources.flags();
-      ReadSource source =
-          SourceReader.ofUnit(tools, driver, sources, onRequest, others.isEmpty(), calls)
-              .read(file, scratchDir.resolve(stem + ".preprocessed.c"));
-      requireFunctions(file, source.model());
-      StringBuilder text = new StringBuilder(source.instrumented());
-      SourceModel model = CallSequence.added(source.model(), calls, Program::nativeName, text);
-      Files.writeString(instrumented, text, StandardCharsets.ISO_8859_1);
-      compile(driver, instrumented, flags, model, bitcode);
-      List<Program.Companion> companions = new ArrayList<>();
-      List<Path> bitcodeFiles = new ArrayList<>(List.of(bitcode));
-      List<Columns> columns = new ArrayList<>(List.of(source.columns()));
-      List<SourceModel> models = new ArrayList<>();
-      Set<String> yielding = new LinkedHashSet<>();
-      for (Path other : others) {
-        Path folder = Files.createDirectories(scratchDir.resolve("other" + companions.size()));
-        Path copy = folder.resolve(stem(other) + ".instrumented.c");
-        Path compiled = folder.resolve(stem(other) + ".c" + BitcodeFile.SUFFIX);
-        ReadSource read =
-            SourceReader.ofCompanion(tools, driver, sources, calls.volatileReads())
-                .read(other, folder.resolve(stem(other) + ".preprocessed.c"));
-        Files.writeString(copy, read.instrumented(), StandardCharsets.ISO_8859_1);
-        compile(driver, copy, flags, read.model(), compiled);
-        model = model.withCompilerChoices(read.model().compilerChoices());
-        companions.add(
-            new Program.Companion(other, copy, definesMain(read.model()), undefined(read.model())));
-        models.add(read.model());
-        bitcodeFiles.add(compiled);
-        columns.add(read.columns());
-        yielding.addAll(inline(read.model()));
-      }
-      ModuleLinker.Linked linked =
-          BitcodeReader.link(
-              bitcodeFiles,
-              columns,
-              new ModuleLinker.Inline(inline(model), yielding),
-              missing -> LibraryBitcode.files(tools, flags.original(), missing));
-      Module module = linked.module();
-      SourceModel named =
-          Companions.withAliases(withNamedStaticLocals(model, source, bitcode), linked.aliases());
-      SourceModel all =
-          companions.isEmpty()
-              ? named
-              : OutsideImport.into(
-                  Companions.linked(named, module), source.instrumented(), models, module);
-      return new Program(
-          SettableVariables.settled(
-              DroppedCode.settled(all, module).withWeakDefinitions(linked.replaceable()), module),
-          file,
-          instrumented,
-          companions,
-          flags.forSuites(),
-          flags.preprocessed(),
-          tools.clang(),
-          bitcodeFiles,
-          module,
-          sources.notes(),
-          sources.clangRefusal(),
-          sources.copies(),
-          CppDoubles.NONE,
-          List.of());
+      return switch (language) {
+        case C -> new ClangFrontEnd(tools, driver, scratchDir).loadC(files, given, marks, entries);
+        case CPP -> new CppFrontEnd(tools, driver, scratchDir).load(file, given, marks, entries);
+      };
     } catch (IOException e) {
       if (FullDisk.caused(e, scratchDir)) {
         throw FullDisk.failure(
@@ -168,6 +108,86 @@ public final class ClangFrontEnd {
               "check that the folder is writable and has free space"),
           e);
     }
+  }
+
+  static ClangDriver driver(Language language, Path clang, Path scratchDir) {
+    ClangDriver driver = new ClangDriver(clang, scratchDir);
+    return switch (language) {
+      case C -> driver;
+      case CPP -> driver.forCpp();
+    };
+  }
+
+  /** Reads the first file, and links it with the others. */
+  private Program loadC(List<Path> files, ClangFlags given, MarkRequest marks, EntryRequest entries)
+      throws IOException {
+    Path file = files.getFirst();
+    List<Path> others = files.subList(1, files.size());
+    String stem = stem(file);
+    Path instrumented = scratchDir.resolve(stem + ".instrumented.c");
+    Path bitcode = scratchDir.resolve(stem + ".c" + BitcodeFile.SUFFIX);
+    CheckedSources sources = CheckedSources.of(files, driver, given, scratchDir);
+    ClangFlags flags = sources.flags();
+    ReadSource source =
+        SourceReader.ofUnit(tools, driver, sources, marks, others.isEmpty(), entries)
+            .read(file, scratchDir.resolve(stem + ".preprocessed.c"));
+    requireFunctions(file, source.model());
+    StringBuilder text = new StringBuilder(source.instrumented());
+    SourceModel model = CallSequence.added(source.model(), entries, Program::nativeName, text);
+    Files.writeString(instrumented, text, StandardCharsets.ISO_8859_1);
+    compile(driver, instrumented, flags, model, bitcode);
+    List<Program.Companion> companions = new ArrayList<>();
+    List<Path> bitcodeFiles = new ArrayList<>(List.of(bitcode));
+    List<Columns> columns = new ArrayList<>(List.of(source.columns()));
+    List<SourceModel> models = new ArrayList<>();
+    Set<String> yielding = new LinkedHashSet<>();
+    for (Path other : others) {
+      Path folder = Files.createDirectories(scratchDir.resolve("other" + companions.size()));
+      Path copy = folder.resolve(stem(other) + ".instrumented.c");
+      Path compiled = folder.resolve(stem(other) + ".c" + BitcodeFile.SUFFIX);
+      ReadSource read =
+          SourceReader.ofCompanion(tools, driver, sources, entries.volatileReads())
+              .read(other, folder.resolve(stem(other) + ".preprocessed.c"));
+      Files.writeString(copy, read.instrumented(), StandardCharsets.ISO_8859_1);
+      compile(driver, copy, flags, read.model(), compiled);
+      model = model.withCompilerChoices(read.model().compilerChoices());
+      companions.add(
+          new Program.Companion(other, copy, definesMain(read.model()), undefined(read.model())));
+      models.add(read.model());
+      bitcodeFiles.add(compiled);
+      columns.add(read.columns());
+      yielding.addAll(inline(read.model()));
+    }
+    ModuleLinker.Linked linked =
+        BitcodeReader.link(
+            bitcodeFiles,
+            columns,
+            new ModuleLinker.Inline(inline(model), yielding),
+            missing -> LibraryBitcode.files(tools, flags.original(), missing));
+    Module module = linked.module();
+    SourceModel named =
+        Companions.withAliases(withNamedStaticLocals(model, source, bitcode), linked.aliases());
+    SourceModel all =
+        companions.isEmpty()
+            ? named
+            : OutsideImport.into(
+                Companions.linked(named, module), source.instrumented(), models, module);
+    return new Program(
+        SettableVariables.settled(
+            DroppedCode.settled(all, module).withWeakDefinitions(linked.replaceable()), module),
+        file,
+        instrumented,
+        companions,
+        flags.forSuites(),
+        flags.preprocessed(),
+        tools.clang(),
+        bitcodeFiles,
+        module,
+        sources.notes(),
+        sources.clangRefusal(),
+        sources.copies(),
+        CppDoubles.NONE,
+        List.of());
   }
 
   private static Set<String> inline(SourceModel model) {
@@ -246,10 +266,7 @@ public final class ClangFrontEnd {
 
   /** Whether a file's name says that it is C++. */
   public static boolean isCpp(Path file) {
-    String name = file.getFileName().toString();
-    return CPLUSPLUS.stream().anyMatch(name.toLowerCase(Locale.ROOT)::endsWith)
-        || name.endsWith(".C")
-        || name.endsWith(".H");
+    return Language.of(file) == Language.CPP;
   }
 
   static void requireFunctions(Path file, SourceModel model) {

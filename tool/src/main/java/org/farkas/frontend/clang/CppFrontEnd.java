@@ -28,8 +28,9 @@ import org.farkas.ir.Global;
 import org.farkas.ir.Module;
 import org.farkas.model.Decision;
 import org.farkas.source.CType;
-import org.farkas.source.CallCounts;
+import org.farkas.source.EntryRequest;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.MarkRequest;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
 import org.jspecify.annotations.NullMarked;
@@ -53,14 +54,14 @@ final class CppFrontEnd {
     this.scratch = scratch;
   }
 
-  Program load(Path file, ClangFlags given, Set<Decision.Kind> onRequest, CallCounts calls)
+  Program load(Path file, ClangFlags given, MarkRequest marks, EntryRequest entries)
       throws IOException {
-    requireSupported(onRequest, calls);
+    requireSupported(marks, entries);
     CppModules.refuse(file);
     CheckedSources sources = CheckedSources.of(List.of(file), driver, given, scratch);
     String stem = ClangFrontEnd.stem(file);
     CppSource source =
-        SourceReader.ofUnit(tools, driver, sources, onRequest, true, calls)
+        SourceReader.ofUnit(tools, driver, sources, marks, true, entries)
             .readCpp(file, scratch.resolve(stem + ".preprocessed.cpp"));
     refuseOnlyLambdas(file, source);
     ClangFrontEnd.requireFunctions(file, source.model(file));
@@ -106,16 +107,16 @@ final class CppFrontEnd {
     }
   }
 
-  private static void requireSupported(Set<Decision.Kind> onRequest, CallCounts calls) {
-    if (!MARKS.containsAll(onRequest)) {
+  private static void requireSupported(MarkRequest marks, EntryRequest entries) {
+    if (!MARKS.containsAll(marks.kinds())) {
       throw ClangFlags.notForCpp(
           "data-flow, boundary and postcondition targets are not supported for C++",
           "use another criterion, such as branch or mcdc");
     }
-    if (calls.most() > 1
-        || calls.volatileReads() > 0
-        || !calls.further().none()
-        || !calls.preconditions().isEmpty()) {
+    if (entries.calls().most() > 1
+        || entries.volatileReads() > 0
+        || !entries.further().none()
+        || !entries.preconditions().isEmpty()) {
       throw ClangFlags.notForCpp(
           "--calls, --precondition, --volatile-reads and variable arguments are not supported for"
               + " C++",

@@ -49,11 +49,10 @@ import org.farkas.frontend.clang.instrument.VolatileAccesses;
 import org.farkas.frontend.clang.probes.Probes;
 import org.farkas.frontend.clang.text.Columns;
 import org.farkas.frontend.clang.text.PreprocessedText;
-import org.farkas.model.Decision;
-import org.farkas.source.CallCounts;
 import org.farkas.source.CompilerChoices;
-import org.farkas.source.FurtherArguments;
+import org.farkas.source.EntryRequest;
 import org.farkas.source.Imports;
+import org.farkas.source.MarkRequest;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
 import org.farkas.source.VolatileReads;
@@ -73,25 +72,21 @@ final class SourceReader {
   private final ClangDriver driver;
   private final CheckedSources sources;
   private final ClangFlags flags;
-  private final Set<Decision.Kind> onRequest;
+  private final MarkRequest onRequest;
   private final boolean marks;
   private final boolean whole;
-  private final FurtherArguments further;
-  private final int volatileReads;
-  private final CallCounts calls;
+  private final EntryRequest entries;
 
   private SourceReader(
       ClangTools tools,
       ClangDriver driver,
       CheckedSources sources,
-      Set<Decision.Kind> onRequest,
+      MarkRequest onRequest,
       boolean marks,
       boolean whole,
-      CallCounts calls) {
-    this.further = calls.further();
-    this.calls = calls;
-    this.volatileReads = calls.volatileReads();
-    this.onRequest = Set.copyOf(onRequest);
+      EntryRequest entries) {
+    this.entries = entries;
+    this.onRequest = onRequest;
     this.marks = marks;
     this.whole = whole;
     this.tools = tools;
@@ -103,26 +98,23 @@ final class SourceReader {
   /**
    * A reader of the file under test.
    *
-   * @param onRequest what is to be marked besides decisions
    * @param whole whether the program has no other files
-   * @param calls what variadic functions are called with, and how many reads of volatile objects
-   *     have values of their own
    */
   static SourceReader ofUnit(
       ClangTools tools,
       ClangDriver driver,
       CheckedSources sources,
-      Set<Decision.Kind> onRequest,
+      MarkRequest onRequest,
       boolean whole,
-      CallCounts calls) {
-    return new SourceReader(tools, driver, sources, onRequest, true, whole, calls);
+      EntryRequest entries) {
+    return new SourceReader(tools, driver, sources, onRequest, true, whole, entries);
   }
 
   /** A reader of other files of its program, whose decisions are nobody's targets. */
   static SourceReader ofCompanion(
       ClangTools tools, ClangDriver driver, CheckedSources sources, int volatileReads) {
-    CallCounts calls = CallCounts.ONE.withVolatileReads(volatileReads);
-    return new SourceReader(tools, driver, sources, Set.of(), false, false, calls);
+    EntryRequest entries = EntryRequest.direct(volatileReads);
+    return new SourceReader(tools, driver, sources, MarkRequest.NONE, false, false, entries);
   }
 
   /**
@@ -149,7 +141,7 @@ final class SourceReader {
         file,
         preprocessed,
         (text, unit) ->
-            further.none()
+            entries.further().none()
                 ? read(file, text, unit, Optional.empty())
                 : readWithFurther(file, preprocessed, text));
   }
@@ -163,7 +155,7 @@ final class SourceReader {
           try (TranslationUnit original =
               TranslationUnit.parseAsWritten(file, arguments(sources.flagsFor(file)))) {
             OriginalText places = new OriginalText(unit, original, sources.overlay()::text);
-            return CppSource.read(unit, places, text, onRequest, flags);
+            return CppSource.read(unit, places, text, onRequest.kinds(), flags);
           }
         });
   }
@@ -204,7 +196,7 @@ final class SourceReader {
 
   /** Reads a text once more, with the types behind it that the user's list names. */
   private ReadSource readWithFurther(Path file, Path preprocessed, String text) throws IOException {
-    FurtherTypes types = new FurtherTypes(further);
+    FurtherTypes types = new FurtherTypes(entries.further());
     String extended = text + types.text();
     Files.writeString(preprocessed, extended, StandardCharsets.ISO_8859_1);
     try (TranslationUnit unit = parse(preprocessed, flags.preprocessed(), true)) {
@@ -287,8 +279,11 @@ final class SourceReader {
     ContainerUses containers = new ContainerUses(types);
     FixedAddresses addresses = new FixedAddresses(types);
     DeclarationReader reader = new DeclarationReader(unit, describer);
-    DecisionFinder finder = new DecisionFinder(original, text, onRequest, volatileReads > 0);
-    Probes probes = new Probes(original, text, onRequest, calls.postcondition(), calls.units());
+    int volatileReads = entries.volatileReads();
+    DecisionFinder finder =
+        new DecisionFinder(original, text, onRequest.kinds(), volatileReads > 0);
+    Probes probes =
+        new Probes(original, text, onRequest.kinds(), onRequest.postcondition(), entries.units());
     finder.observe(probes::look);
     List<Instrumenter.Definition> definitions = new ArrayList<>();
     Set<String> wideBitFields = new LinkedHashSet<>();

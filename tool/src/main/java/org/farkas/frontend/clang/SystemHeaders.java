@@ -26,13 +26,13 @@ public final class SystemHeaders {
   public static Set<Path> of(Program program) {
     Path scratch = program.instrumentedFile().resolveSibling("");
     Path output = scratch.resolve("headers.i");
-    ClangDriver driver = new ClangDriver(program.clangExecutable(), scratch);
+    ClangDriver driver =
+        ClangFrontEnd.driver(program.source().language(), program.clangExecutable(), scratch);
     Set<Path> headers = new TreeSet<>();
     List<Path> texts = new ArrayList<>(List.of(program.instrumentedFile()));
     program.companions().forEach(each -> texts.add(each.instrumentedFile()));
     for (Path text : texts) {
-      (program.source().isCpp() ? driver.forCpp() : driver)
-          .preprocess(text, program.instrumentedFlags(), false, output);
+      driver.preprocess(text, program.instrumentedFlags(), false, output);
       try {
         MARKER
             .matcher(new String(Files.readAllBytes(output), StandardCharsets.UTF_8))

@@ -32,6 +32,7 @@ import org.farkas.proof.value.PathState;
 import org.farkas.proof.value.Place;
 import org.farkas.proof.value.Unrepresented;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.Language.Trait;
 import org.farkas.source.SourceModel;
 
 /** Calls of functions that the program has no body for: marks, intrinsics, the C library, stubs. */
@@ -317,7 +318,8 @@ public final class Calls {
     boolean known = size.isConstant() && size.value() >= 0 && size.value() <= 1 << 16;
     // Containers of C++ keep their elements in blocks of variable size; the first bytes are
     // followed.
-    int bytes = known ? (int) size.value() : source.isCpp() && name.equals("malloc") ? 256 : 0;
+    boolean container = name.equals("malloc") && source.language().has(Trait.CLASS_LIBRARY);
+    int bytes = known ? (int) size.value() : container ? 256 : 0;
     Place place = Place.object(Place.Kind.NEW, "allocated memory", bytes, !known, false);
     state.memory.add(place);
     if (name.equals("calloc")) {

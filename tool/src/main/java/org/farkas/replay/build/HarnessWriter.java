@@ -21,6 +21,7 @@ import org.farkas.source.CppEntry;
 import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.FurtherArguments;
+import org.farkas.source.Language.Trait;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
 import org.farkas.testcase.VerifierFunctions;
@@ -66,7 +67,6 @@ final class HarnessWriter {
   }
 
   private Harness write(SortedSet<String> stubNames) {
-    text.append(source.isCpp() ? "extern \"C\" {\n" : "");
     text.append(
         """
 
@@ -93,12 +93,12 @@ final class HarnessWriter {
     pointerTypes.forEach((name, type) -> writeStub(name, name, Optional.of(type)));
     Set<String> defined = definedVariables();
     for (VariableInfo variable : source.variables()) {
-      if (!defined.contains(variable.name()) && !source.isCpp()) {
+      if (!defined.contains(variable.name()) && !source.language().has(Trait.GENERATED_ENTRIES)) {
         writeStorage(variable);
       }
     }
-    text.append(source.isCpp() ? "}\n" : "");
-    return new Harness(text.toString(), List.copyOf(stubs), unsupported);
+    return new Harness(
+        source.language().withCLinkage(text.toString()), List.copyOf(stubs), unsupported);
   }
 
   private Optional<CType.Function> typeOf(String name) {

@@ -23,6 +23,7 @@ import org.farkas.base.FullDisk;
 import org.farkas.frontend.clang.Program;
 import org.farkas.frontend.clang.lowering.CppRuntime;
 import org.farkas.frontend.clang.text.ForeignAssembly;
+import org.farkas.source.Language.Trait;
 import org.farkas.testcase.StubNames;
 
 /**
@@ -209,7 +210,7 @@ public final class NativeBuild {
   }
 
   private String language() {
-    return replaySource.source().isCpp() ? "c++" : "c";
+    return replaySource.source().language().label();
   }
 
   private ToolProcess compile(List<String> mode, Path file, Path object, Path folder) {
@@ -261,7 +262,7 @@ public final class NativeBuild {
     if (!replaySource.companions().isEmpty()) {
       objects.add("-Wl,-z,muldefs"); // inline functions; the unit's come first
     }
-    if (replaySource.source().isCpp()) {
+    if (replaySource.source().language().has(Trait.CLASS_LIBRARY)) {
       objects.addAll(CPP_LINK_FLAGS);
     }
     return new LinkCommand(replaySource.clang(), targetFlags(replaySource.flags()))

@@ -23,6 +23,7 @@ import org.farkas.ir.Value;
 import org.farkas.model.Assumption;
 import org.farkas.search.UnitCode;
 import org.farkas.source.ConsoleInput;
+import org.farkas.source.Language.Trait;
 
 /**
  * What verdicts rest on that C leaves to the C library or to the locale, as far as the unit can
@@ -82,7 +83,8 @@ final class LibraryAssumptions {
 
   private boolean userDefines(String function) {
     // The templates of the C++ library call the C library on the user's behalf.
-    return unit.source().defines(function) || (unit.source().isCpp() && function.startsWith("_Z"));
+    return unit.source().defines(function)
+        || (function.startsWith("_Z") && unit.source().language().has(Trait.CLASS_LIBRARY));
   }
 
   private void add(Function function) {

@@ -14,7 +14,6 @@ import org.farkas.cfg.FunctionGraph;
 import org.farkas.cfg.PostDominators;
 import org.farkas.exec.machine.InputModels;
 import org.farkas.exec.machine.Machine;
-import org.farkas.exec.machine.MachineOptions;
 import org.farkas.exec.machine.PathConstraint;
 import org.farkas.exec.machine.PathEnd;
 import org.farkas.exec.machine.State;
@@ -60,9 +59,7 @@ public final class ConcolicMachine implements AutoCloseable {
   public ConcolicMachine(
       UnitTask task, InputLayout layout, boolean shared, SolverStatistics statistics) {
     this.task = task;
-    this.machine =
-        new Machine(
-            task.module(), task.source(), terms, MachineOptions.DEFAULT.withWrap(task.wrap()));
+    this.machine = task.machine(terms);
     this.solver = task.solvers().open(terms, statistics);
     this.entrance = UnitEntrance.of(task, machine, layout, shared, terms, solver);
   }

@@ -10,7 +10,6 @@ import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
 import org.farkas.exec.machine.ConcreteRun;
 import org.farkas.exec.machine.Machine;
-import org.farkas.exec.machine.MachineOptions;
 import org.farkas.exec.machine.PathEnd;
 import org.farkas.expr.simplify.Simplifications;
 import org.farkas.ir.Function;
@@ -114,11 +113,7 @@ public final class Confirmer {
   }
 
   private static Machine machine(UnitTask task) {
-    return new Machine(
-        task.module(),
-        task.source(),
-        Simplifications.newContext(),
-        MachineOptions.DEFAULT.withWrap(task.wrap()));
+    return task.machine(Simplifications.newContext());
   }
 
   /** Runs a candidate; returns whether it covered a target that was open. */
@@ -258,7 +253,8 @@ public final class Confirmer {
     // A stopped function may yet return, and a test that sees it return checks more.
     boolean stopped =
         concrete.end() instanceof PathEnd.Cut cut && cut.limit() == PathEnd.Limit.STOPPED;
-    boolean unwritable = task.source().isCpp() && CppObstacles.of(inputs, run).isPresent();
+    boolean unwritable =
+        !task.source().testsAbnormalRuns() && CppObstacles.of(inputs, run).isPresent();
     if (!keep && (stopped || unwritable)) {
       reserve.hold(
           new Candidate(-1, inputs, run, unknown, usable, Optional.empty()), concrete.end(), false);

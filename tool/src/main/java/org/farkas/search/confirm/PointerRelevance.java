@@ -8,7 +8,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.farkas.exec.machine.ConcreteRun;
 import org.farkas.exec.machine.Machine;
-import org.farkas.exec.machine.MachineOptions;
 import org.farkas.exec.machine.PathEnd;
 import org.farkas.expr.simplify.Simplifications;
 import org.farkas.search.Effort;
@@ -67,12 +66,7 @@ final class PointerRelevance {
 
   private Outcome outcome(InputVector inputs) {
     if (machine == null) {
-      machine =
-          new Machine(
-              task.module(),
-              task.source(),
-              Simplifications.newContext(),
-              MachineOptions.DEFAULT.withWrap(task.wrap()));
+      machine = task.machine(Simplifications.newContext());
     }
     ConcreteRun run = machine.runConcretely(inputs, Confirmer.MAX_INSTRUCTIONS);
     task.budget().spend(run.instructions() * Effort.CONCRETE_INSTRUCTION_NANOS);

@@ -19,7 +19,6 @@ import org.farkas.search.UnitTask;
 import org.farkas.source.CType;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputObject;
-import org.farkas.testcase.LayoutBuilder;
 import org.farkas.testcase.ShapeGuess;
 
 /**
@@ -73,9 +72,7 @@ public final class FirstGuess {
 
   private FirstGuess(UnitTask task, ShapeGuess guess) {
     this.task = task;
-    this.layout =
-        LayoutBuilder.build(
-            task.source(), task.function(), task.variables(), task.options(), guess);
+    this.layout = task.layout(guess);
     for (InputObject object : layout.objects()) {
       switch (object.origin()) {
         case InputObject.Pointee(int owner, long offset) ->

@@ -3,7 +3,6 @@ package org.farkas.search.entry;
 import java.util.List;
 import org.farkas.base.DiagnosticException;
 import org.farkas.exec.machine.Machine;
-import org.farkas.exec.machine.MachineOptions;
 import org.farkas.exec.machine.PathConstraint;
 import org.farkas.exec.machine.State;
 import org.farkas.expr.Term;
@@ -18,7 +17,6 @@ import org.farkas.solve.Solver;
 import org.farkas.solve.chain.SolverStatistics;
 import org.farkas.source.CallSequence;
 import org.farkas.testcase.InputLayout;
-import org.farkas.testcase.LayoutBuilder;
 import org.farkas.testcase.ShapeGuess;
 
 /** Whether the precondition allows anything at all, before a search begins. */
@@ -35,12 +33,8 @@ public final class MeantInputs {
    */
   public static void confirmFirst(UnitTask task, Confirmer confirmer, SolverStatistics statistics) {
     TermContext terms = Simplifications.newContext();
-    InputLayout layout =
-        LayoutBuilder.build(
-            task.source(), task.function(), task.variables(), task.options(), ShapeGuess.FIRST);
-    Machine machine =
-        new Machine(
-            task.module(), task.source(), terms, MachineOptions.DEFAULT.withWrap(task.wrap()));
+    InputLayout layout = task.layout(ShapeGuess.FIRST);
+    Machine machine = task.machine(terms);
     try (Solver solver = task.solvers().open(terms, statistics)) {
       UnitEntrance entrance = UnitEntrance.of(task, machine, layout, false, terms, solver);
       entrance.check();

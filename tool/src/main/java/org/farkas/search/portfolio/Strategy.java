@@ -1,10 +1,12 @@
 package org.farkas.search.portfolio;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.farkas.search.StrategyResult;
 import org.farkas.search.UnitTask;
 import org.farkas.search.confirm.Confirmer;
+import org.farkas.search.spi.PathEnumerator;
 import org.farkas.search.spi.Search;
 import org.farkas.solve.chain.SolverStatistics;
 import org.jspecify.annotations.NullMarked;
@@ -13,11 +15,18 @@ import org.jspecify.annotations.NullMarked;
  * A named combination of searches, with their options already applied.
  *
  * @param name the value of {@code --strategy}, also written to the result
+ * @param paths its own search for the path criteria; if empty, they use symbolic execution
  */
 @NullMarked
-public record Strategy(String name, List<Search.Factory> searches, RandomUse random) {
+public record Strategy(
+    String name, List<Search.Factory> searches, RandomUse random, Optional<PathEnumerator> paths) {
   public Strategy {
     searches = List.copyOf(searches);
+  }
+
+  /** A strategy for targets only. */
+  public Strategy(String name, List<Search.Factory> searches, RandomUse random) {
+    this(name, searches, random, Optional.empty());
   }
 
   /** When boundary and random inputs are tried. */

@@ -15,7 +15,6 @@ import org.farkas.exec.library.LibraryNames;
 import org.farkas.exec.machine.Alternative;
 import org.farkas.exec.machine.InputModels;
 import org.farkas.exec.machine.Machine;
-import org.farkas.exec.machine.MachineOptions;
 import org.farkas.exec.machine.PathConstraint;
 import org.farkas.exec.machine.State;
 import org.farkas.exec.machine.StepResult;
@@ -93,9 +92,7 @@ public final class NumeralSearch implements Search {
   /** The paths around one text after another. */
   private final class Walk {
     private final TermContext terms = Simplifications.newContext();
-    private final Machine machine =
-        new Machine(
-            task.module(), task.source(), terms, MachineOptions.DEFAULT.withWrap(task.wrap()));
+    private final Machine machine = task.machine(terms);
     private final Solver solver = task.solvers().open(terms, statistics);
     private final NumeralTexts texts = new NumeralTexts(task);
     private final Map<InputLayout, UnitEntrance> entrances = new HashMap<>();

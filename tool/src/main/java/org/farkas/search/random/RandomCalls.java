@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import org.farkas.exec.machine.ConcreteRun;
 import org.farkas.exec.machine.Machine;
-import org.farkas.exec.machine.MachineOptions;
 import org.farkas.exec.machine.PathEnd;
 import org.farkas.expr.simplify.Simplifications;
 import org.farkas.search.Effort;
@@ -58,12 +57,7 @@ public final class RandomCalls {
     this.random = new SplittableRandom(task.seed());
     this.seeds = SeedVectors.of(task, FirstGuess.of(task), task.seed());
     this.known = new ArrayList<>(known);
-    this.machine =
-        new Machine(
-            task.module(),
-            task.source(),
-            Simplifications.newContext(),
-            MachineOptions.DEFAULT.withWrap(task.wrap()));
+    this.machine = task.machine(Simplifications.newContext());
   }
 
   /**

@@ -10,7 +10,6 @@ import org.farkas.search.entry.FirstGuess;
 import org.farkas.search.spi.Search;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputVector;
-import org.farkas.testcase.LayoutBuilder;
 import org.farkas.testcase.ShapeGuess;
 
 /**
@@ -119,9 +118,7 @@ public final class RandomInputs implements Search {
 
   /** Runs all inputs there are, if they are few; false if there are others, or time was up. */
   private boolean runAll(Budget slice) {
-    InputLayout layout =
-        LayoutBuilder.build(
-            task.source(), task.function(), task.variables(), task.options(), ShapeGuess.FIRST);
+    InputLayout layout = task.layout(ShapeGuess.FIRST);
     Optional<AllInputs> all = AllInputs.of(layout, task.options());
     for (int i = 0; i < all.map(AllInputs::size).orElse(0); i++) {
       if (slice.exhausted() || confirmer.endlessRuns() >= FRUITLESS_ENDLESS) {

@@ -20,7 +20,6 @@ import org.farkas.testcase.BaseAddresses;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
-import org.farkas.testcase.LayoutBuilder;
 import org.farkas.testcase.MainArguments;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.PointerSlot;
@@ -130,9 +129,7 @@ public final class SeedVectors {
   public static SeedVectors of(UnitTask task, ShapeGuess guess, long seed) {
     Set<String> functions = usersFunctions(task);
     ProgramConstants constants = ProgramConstants.of(task.module(), functions);
-    InputLayout layout =
-        LayoutBuilder.build(
-            task.source(), task.function(), task.variables(), task.options(), guess);
+    InputLayout layout = task.layout(guess);
     return new SeedVectors(
         layout,
         task.options(),

@@ -7,7 +7,6 @@ import org.farkas.search.UnitTask;
 import org.farkas.search.confirm.Confirmer;
 import org.farkas.search.spi.Search;
 import org.farkas.solve.chain.SolverStatistics;
-import org.farkas.testcase.LayoutBuilder;
 import org.farkas.testcase.ShapeGuess;
 
 /**
@@ -41,15 +40,7 @@ public final class TextSearch implements Search {
   @Override
   public boolean advance(Budget budget) {
     if (seeds == null) {
-      int objects =
-          LayoutBuilder.build(
-                  task.source(),
-                  task.function(),
-                  task.variables(),
-                  task.options(),
-                  ShapeGuess.FIRST)
-              .objects()
-              .size();
+      int objects = task.layout(ShapeGuess.FIRST).objects().size();
       ShapeGuess guess =
           objects <= RandomInputs.MOST_OBJECTS_AT_FIRST ? ShapeGuess.ROOMY : ShapeGuess.FIRST;
       seeds = SeedVectors.of(task, guess, task.seed() + 1);

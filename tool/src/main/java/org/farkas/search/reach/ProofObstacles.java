@@ -20,6 +20,7 @@ import org.farkas.model.OpenReason;
 import org.farkas.search.Blocker;
 import org.farkas.search.UnitTask;
 import org.farkas.search.assume.SharingSensitivity;
+import org.farkas.source.Language.Trait;
 import org.farkas.source.VariableInfo;
 import org.farkas.testcase.BaseAddresses;
 import org.farkas.testcase.InputLayout;
@@ -110,7 +111,7 @@ public final class ProofObstacles {
         result.add(
             initialState(
                 name,
-                task.source().isCpp()
+                task.source().language().has(Trait.GENERATED_ENTRIES)
                     ? "tests do not set it, so it keeps its initial value"
                     : "a variable of another file or an unnamed object, so it keeps its initial"
                         + " value",
@@ -280,11 +281,12 @@ public final class ProofObstacles {
 
   /** Why a target stays open, if anything blocks it: what growing could not lift comes first. */
   public Optional<Blocker> reason(Target target) {
+    boolean mayThrow = task.source().language().has(Trait.EXCEPTIONS);
     return blocking(target).stream()
         .min(
             Comparator.comparingInt((Blocker each) -> rank(each.reason()))
                 .thenComparingInt(each -> lasting(each, target))
-                .thenComparingInt(each -> task.source().isCpp() ? linesBefore(each, target) : 0));
+                .thenComparingInt(each -> mayThrow ? linesBefore(each, target) : 0));
   }
 
   /** In C++ an unsupported call may call back or throw, so most blockers reach most targets. */

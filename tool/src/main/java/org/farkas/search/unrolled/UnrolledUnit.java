@@ -16,7 +16,6 @@ import org.farkas.exec.guarded.GuardedEvent;
 import org.farkas.exec.guarded.GuardedExecution;
 import org.farkas.exec.guarded.Question;
 import org.farkas.exec.machine.Machine;
-import org.farkas.exec.machine.MachineOptions;
 import org.farkas.exec.machine.PathConstraint;
 import org.farkas.exec.machine.State;
 import org.farkas.expr.Footprints;
@@ -106,9 +105,7 @@ public final class UnrolledUnit implements AutoCloseable {
       boolean openLoops,
       SolverStatistics statistics) {
     terms.treatIndeterminateAsFree();
-    Machine machine =
-        new Machine(
-            task.module(), task.source(), terms, MachineOptions.DEFAULT.withWrap(task.wrap()));
+    Machine machine = task.machine(terms);
     this.reader = new TraceReader(task.source());
     this.solver = task.solvers().open(terms, statistics);
     this.slice = task.budget();

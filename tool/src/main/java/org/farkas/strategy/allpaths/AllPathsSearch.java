@@ -8,8 +8,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
-import java.util.function.Consumer;
 import org.farkas.base.WorkClock;
 import org.farkas.exec.machine.Alternative;
 import org.farkas.exec.machine.Machine;
@@ -29,10 +27,11 @@ import org.farkas.search.StrategyResult;
 import org.farkas.search.UnitTask;
 import org.farkas.search.confirm.Confirmer;
 import org.farkas.search.confirm.SideQuestions;
+import org.farkas.search.portfolio.Strategy;
+import org.farkas.search.spi.PathEnumerator;
 import org.farkas.solve.Answer;
 import org.farkas.solve.Solver;
 import org.farkas.solve.chain.SolverStatistics;
-import org.farkas.testcase.InputLayout;
 
 /**
  * Every feasible path of a unit, depth first. A run that has ended leaves the sides that it did not
@@ -117,6 +116,16 @@ public final class AllPathsSearch {
   /** What is found, with the tests that were kept. */
   public record Result(StrategyResult strategy, PathsFound paths) {}
 
+  /** The name that results give to a strategy's enumeration. */
+  public static String nameFor(Strategy strategy) {
+    return strategy.paths().isPresent() ? strategy.name() : "allpaths";
+  }
+
+  /** Enumerates with the strategy's own search, if it has one. */
+  public Result run(Strategy strategy, Optional<EarlierPaths> earlier) {
+    return strategy.paths().map(this::runWith).orElseGet(() -> run(earlier));
+  }
+
   /**
    * Enumerates until there are no more paths, or the budget ends.
    *
@@ -170,15 +179,15 @@ public final class AllPathsSearch {
   /**
    * Takes the paths from another search. Their inputs are run and confirmed as usual, but the
    * enumeration is never complete, and it cannot be resumed.
-   *
-   * @param search passes inputs over a layout to the consumer, and returns why paths may be missing
    */
-  public Result runWith(BiFunction<InputLayout, Consumer<Assignment>, String> search) {
+  private Result runWith(PathEnumerator search) {
     long start = System.nanoTime();
     try {
       unit = new UnitStart(task, options, machine, terms, solver);
       ends.startAt(unit);
-      account.incomplete(search.apply(unit.layout(), this::runGiven));
+      boolean shared = options.sharing() == AllPathsOptions.Sharing.FOLLOWED;
+      account.incomplete(
+          search.enumerate(task, unit.layout(), shared, options.iterations(), this::runGiven));
       return result(System.nanoTime() - start - ends.nanos());
     } finally {
       solver.close();

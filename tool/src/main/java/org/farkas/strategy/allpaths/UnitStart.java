@@ -15,7 +15,6 @@ import org.farkas.search.reach.ProofObstacles;
 import org.farkas.solve.Answer;
 import org.farkas.solve.Solver;
 import org.farkas.testcase.InputLayout;
-import org.farkas.testcase.LayoutBuilder;
 import org.farkas.testcase.ShapeGuess;
 import org.farkas.testcase.SharedChoices;
 
@@ -35,11 +34,7 @@ final class UnitStart {
     this.options = options;
     this.machine = machine;
     this.layout =
-        LayoutBuilder.build(
-            task.source(),
-            task.function(),
-            task.variables(),
-            task.options(),
+        task.layout(
             ShapeGuess.FIRST.withSharing(options.sharing() == AllPathsOptions.Sharing.FOLLOWED));
     this.entrance =
         UnitEntrance.of(

@@ -17,7 +17,6 @@ import org.farkas.exec.guarded.GuardedEnd;
 import org.farkas.exec.guarded.GuardedEvent;
 import org.farkas.exec.guarded.GuardedExecution;
 import org.farkas.exec.machine.Machine;
-import org.farkas.exec.machine.MachineOptions;
 import org.farkas.expr.TermContext;
 import org.farkas.expr.eval.Assignment;
 import org.farkas.expr.simplify.Simplifications;
@@ -29,7 +28,6 @@ import org.farkas.search.spi.Search;
 import org.farkas.solve.Solver;
 import org.farkas.solve.chain.SolverStatistics;
 import org.farkas.testcase.InputLayout;
-import org.farkas.testcase.LayoutBuilder;
 import org.farkas.trace.TraceReader;
 
 /**
@@ -107,9 +105,7 @@ public final class PairSearch implements Search {
 
     Round(int iterations) {
       terms.treatIndeterminateAsFree();
-      Machine machine =
-          new Machine(
-              task.module(), task.source(), terms, MachineOptions.DEFAULT.withWrap(task.wrap()));
+      Machine machine = task.machine(terms);
       Solver solver = task.solvers().open(terms, statistics);
       questions = new PathQuestions(terms, solver, task.budget(), QUERY_MILLIS);
       execution =
@@ -125,13 +121,7 @@ public final class PairSearch implements Search {
               new HashSet<>(),
               new RangeMemo(),
               questions::holding);
-      InputLayout layout =
-          LayoutBuilder.build(
-              task.source(),
-              task.function(),
-              task.variables(),
-              task.options(),
-              FirstGuess.of(task));
+      InputLayout layout = task.layout(FirstGuess.of(task));
       execution.start(
           UnitEntrance.of(task, machine, layout, false, terms, solver).at(Assignment.EMPTY));
     }

@@ -19,7 +19,6 @@ import org.farkas.search.entry.GuessGrowth;
 import org.farkas.search.unrolled.UnrolledUnit;
 import org.farkas.solve.chain.SolverStatistics;
 import org.farkas.testcase.InputLayout;
-import org.farkas.testcase.LayoutBuilder;
 import org.farkas.testcase.ShapeGuess;
 import org.farkas.trace.DecisionRow;
 import org.farkas.trace.EvaluationTree;
@@ -113,9 +112,7 @@ public final class SuiteCompaction {
     int iterations = FIRST_ITERATIONS;
     int outcomes = 0;
     for (int round = 0; round < ROUNDS && goals.size() > 1 && !budget.exhausted(); round++) {
-      InputLayout layout =
-          LayoutBuilder.build(
-              task.source(), task.function(), task.variables(), task.options(), guess);
+      InputLayout layout = task.layout(guess);
       try (UnrolledUnit unit = new UnrolledUnit(task, layout, false, iterations, statistics)) {
         if (!unit.build(budget) || unit.outcomes().size() <= outcomes) {
           return;

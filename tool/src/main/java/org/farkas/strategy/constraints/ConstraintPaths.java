@@ -16,19 +16,16 @@ import org.jspecify.annotations.NullMarked;
 
 /** Enumerates the paths of a unit by labelling the decisions of its constraint model first. */
 @NullMarked
-public final class ConstraintPaths {
+final class ConstraintPaths {
   private static final int MAX_FAILURES = 1_000;
 
   private ConstraintPaths() {}
 
   /**
-   * Finds inputs for each path that returns. A path may be reported more than once.
-   *
-   * @param iterations of each loop; if empty, the unrolling grows until no loop is cut
-   * @param found gets inputs that satisfy the precondition
-   * @return why paths may be missing
+   * Finds inputs for each path that returns. Without a limit on iterations, the unrolling grows
+   * until no loop is cut.
    */
-  public static String enumerate(
+  static String enumerate(
       UnitTask task,
       InputLayout layout,
       boolean shared,

@@ -20,7 +20,6 @@ import org.farkas.search.spi.Search;
 import org.farkas.search.unrolled.UnrolledUnit;
 import org.farkas.solve.chain.SolverStatistics;
 import org.farkas.testcase.InputLayout;
-import org.farkas.testcase.LayoutBuilder;
 import org.farkas.testcase.ShapeGuess;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +33,11 @@ import org.jspecify.annotations.Nullable;
 public final class ConstraintSearch implements Search {
   /** The strategy. It uses no random inputs. */
   public static final Strategy STRATEGY =
-      new Strategy("constraints", List.of(ConstraintSearch::new), Strategy.RandomUse.NEVER);
+      new Strategy(
+          "constraints",
+          List.of(ConstraintSearch::new),
+          Strategy.RandomUse.NEVER,
+          Optional.of(ConstraintPaths::enumerate));
 
   static final int FIRST_ITERATIONS = 2;
   static final int MAX_ITERATIONS = 128;
@@ -89,8 +92,7 @@ public final class ConstraintSearch implements Search {
   }
 
   private InputLayout layout() {
-    return LayoutBuilder.build(
-        task.source(), task.function(), task.variables(), task.options(), guess);
+    return task.layout(guess);
   }
 
   private void grow(UnrolledUnit ended) {

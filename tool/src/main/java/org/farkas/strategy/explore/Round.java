@@ -19,7 +19,6 @@ import org.farkas.search.reach.TargetReach;
 import org.farkas.solve.Solver;
 import org.farkas.solve.chain.SolverStatistics;
 import org.farkas.testcase.InputLayout;
-import org.farkas.testcase.LayoutBuilder;
 import org.farkas.testcase.ShapeGuess;
 
 /**
@@ -48,9 +47,7 @@ record Round(
       ShapeGuess guess,
       boolean merged,
       Optional<Set<Target>> focus) {
-    InputLayout layout =
-        LayoutBuilder.build(
-            task.source(), task.function(), task.variables(), task.options(), guess);
+    InputLayout layout = task.layout(guess);
     TermContext terms = Simplifications.newContext();
     Module module = task.module();
     if (merged) {

@@ -11,7 +11,6 @@ import org.farkas.search.spi.Search;
 import org.farkas.search.unrolled.UnrolledUnit;
 import org.farkas.solve.chain.SolverStatistics;
 import org.farkas.testcase.InputLayout;
-import org.farkas.testcase.LayoutBuilder;
 import org.farkas.testcase.ShapeGuess;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -69,8 +68,7 @@ final class CdgSearch implements Search {
   }
 
   private InputLayout layout() {
-    return LayoutBuilder.build(
-        task.source(), task.function(), task.variables(), task.options(), guess);
+    return task.layout(guess);
   }
 
   private void grow(UnrolledUnit ended) {

@@ -14,7 +14,6 @@ import org.farkas.search.entry.GuessGrowth;
 import org.farkas.search.spi.Search;
 import org.farkas.solve.chain.SolverStatistics;
 import org.farkas.testcase.InputLayout;
-import org.farkas.testcase.LayoutBuilder;
 import org.farkas.testcase.ShapeGuess;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -94,9 +93,7 @@ final class LevellingSearch implements Search {
 
   /** The search over one layout of the inputs. */
   private final class Round {
-    private final InputLayout layout =
-        LayoutBuilder.build(
-            task.source(), task.function(), task.variables(), task.options(), guess);
+    private final InputLayout layout = task.layout(guess);
     private final ConcolicMachine machine =
         new ConcolicMachine(task, layout, guess.sharing(), statistics);
     private final SeenOutcomes seen = new SeenOutcomes(task.ledger());

@@ -25,6 +25,7 @@ import org.farkas.search.graph.Questions;
 import org.farkas.search.spi.Search;
 import org.farkas.solve.Solver;
 import org.farkas.solve.chain.SolverStatistics;
+import org.farkas.source.Language.Trait;
 
 /** The main loop of abstraction refinement with coarsening; see the package comment. */
 public final class RefineSearch implements Search {
@@ -112,8 +113,8 @@ public final class RefineSearch implements Search {
 
   @Override
   public boolean advance(Budget budget) {
-    if (task.source().isCpp()) {
-      return false; // its frontier tests do not handle the call stacks of C++ yet
+    if (!task.source().language().has(Trait.REFINEMENT)) {
+      return false;
     }
     if (progress.isEmpty() && !exhausted) {
       progress = FlatUnit.of(task.code(), task.ledger().undecided(), terms).map(this::progress);

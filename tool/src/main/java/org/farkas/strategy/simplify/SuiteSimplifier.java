@@ -10,7 +10,6 @@ import org.farkas.base.Budget;
 import org.farkas.criteria.Target;
 import org.farkas.exec.machine.ConcreteRun;
 import org.farkas.exec.machine.Machine;
-import org.farkas.exec.machine.MachineOptions;
 import org.farkas.exec.machine.PathEnd;
 import org.farkas.expr.simplify.Simplifications;
 import org.farkas.model.RunEnd;
@@ -75,12 +74,7 @@ public final class SuiteSimplifier {
   private SuiteSimplifier(UnitTask task, StrategyResult found, int tests, Budget budget) {
     this.task = task;
     this.budget = budget.slice(MAX_MILLIS);
-    this.machine =
-        new Machine(
-            task.module(),
-            task.source(),
-            Simplifications.newContext(),
-            MachineOptions.DEFAULT.withWrap(task.wrap()));
+    this.machine = task.machine(Simplifications.newContext());
     this.reader = new TraceReader(task.source());
     this.mutants = new BoundaryMutants(task.with(this.budget));
     this.plain = new PlainValues(task.options());

@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 import org.farkas.criteria.Target;
 import org.farkas.exec.machine.Alternative;
 import org.farkas.exec.machine.Machine;
-import org.farkas.exec.machine.MachineOptions;
 import org.farkas.exec.machine.PathConstraint;
 import org.farkas.exec.machine.PathEnd;
 import org.farkas.exec.machine.State;
@@ -33,7 +32,6 @@ import org.farkas.solve.Solver;
 import org.farkas.solve.chain.SolverStatistics;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputVector;
-import org.farkas.testcase.LayoutBuilder;
 import org.farkas.testcase.ShapeGuess;
 import org.farkas.trace.Trace;
 import org.jspecify.annotations.NullMarked;
@@ -76,13 +74,9 @@ final class ExecutionTree implements AutoCloseable {
     this.task = task;
     this.loops = loops;
     this.guess = guess;
-    machine =
-        new Machine(
-            task.module(), task.source(), terms, MachineOptions.DEFAULT.withWrap(task.wrap()));
+    machine = task.machine(terms);
     solver = task.solvers().open(terms, statistics);
-    InputLayout layout =
-        LayoutBuilder.build(
-            task.source(), task.function(), task.variables(), task.options(), guess);
+    InputLayout layout = task.layout(guess);
     entrance = UnitEntrance.of(task, machine, layout, guess.sharing(), terms, solver);
     machine.followManyPaths(this::reached);
     State entry = entrance.at(Assignment.EMPTY);

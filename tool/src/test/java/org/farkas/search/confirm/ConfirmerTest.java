@@ -135,7 +135,7 @@ class ConfirmerTest {
   }
 
   private static UnitTask with(NativeRunner runner, UnitTask task) {
-    return task.with(runner, WHOLE_MILLIS);
+    return task.with(new UnitTask.Tools(runner, WHOLE_MILLIS, task.solvers(), task.progress()));
   }
 
   /** Without an end for half of the inputs; what is in the loop is reached by them only. */

@@ -44,30 +44,13 @@ class FailingSearchTest {
         5_000,
         false,
         task ->
-            new Portfolio(with(task, listening), List.of(searches), 1)
+            new Portfolio(
+                    task.with(
+                        new UnitTask.Tools(
+                            task.runner(), task.testTimeoutMillis(), task.solvers(), listening)),
+                    List.of(searches),
+                    1)
                 .run(Strategy.RandomUse.NEVER));
-  }
-
-  private static UnitTask with(UnitTask task, Progress progress) {
-    return new UnitTask(
-        task.module(),
-        task.source(),
-        task.function(),
-        task.functions(),
-        task.variables(),
-        task.options(),
-        task.ledger(),
-        task.runner(),
-        task.solvers(),
-        task.budget(),
-        task.seed(),
-        task.testTimeoutMillis(),
-        task.countPaths(),
-        task.wrap(),
-        progress,
-        task.precondition(),
-        task.seeds(),
-        task.refused());
   }
 
   private static Search.Factory failingAfter(Consumer<UnitTask> work) {

@@ -329,6 +329,7 @@ class PortfolioTest {
           @Override
           public void close() {}
         };
-    return task.with(stuck, task.testTimeoutMillis());
+    return task.with(
+        new UnitTask.Tools(stuck, task.testTimeoutMillis(), task.solvers(), task.progress()));
   }
 }

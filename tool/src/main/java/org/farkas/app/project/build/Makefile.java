@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.farkas.app.project.store.SuiteBuild;
+import org.farkas.app.delivery.SuiteBuild;
 import org.farkas.emit.syntax.CharacterText;
 import org.jspecify.annotations.NullMarked;
 

@@ -19,7 +19,6 @@ import org.farkas.app.project.store.Fingerprint;
 import org.farkas.app.project.store.FunctionState;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.app.rerun.ChangedBehaviour;
-import org.farkas.app.search.RunUnits;
 import org.farkas.base.Budget;
 import org.farkas.base.ContentHash;
 import org.farkas.base.DiagnosticException;
@@ -41,6 +40,7 @@ import org.farkas.schedule.Progress;
 import org.farkas.search.Candidate;
 import org.farkas.search.RequiredPrecondition;
 import org.farkas.search.StrategyResult;
+import org.farkas.search.UnitCode;
 import org.farkas.search.portfolio.Strategy;
 import org.farkas.source.CppFunction;
 import org.farkas.testcase.InputVector;
@@ -147,7 +147,7 @@ final class FunctionStore {
         .engine
         .assumptions(function, options.shapes(), options.precondition())
         .forEach(each -> settings.add(each.toString()));
-    List<RunUnits.RunUnit> units =
+    List<UnitCode> units =
         Stream.concat(Stream.of(function), options.precondition().stream())
             .map(each -> module.engine.unit(each, options.shapes()))
             .collect(Collectors.toCollection(ArrayList::new));

@@ -7,12 +7,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.GenerateOptions;
-import org.farkas.app.delivery.CppDelivery;
+import org.farkas.app.delivery.SuiteBuild;
 import org.farkas.app.delivery.SuiteOrder;
-import org.farkas.app.delivery.TestDelivery;
+import org.farkas.app.delivery.TriedSuite;
 import org.farkas.app.generate.SearchResults;
 import org.farkas.app.project.store.ProjectLayout;
-import org.farkas.app.project.store.SuiteBuild;
 import org.farkas.app.search.ReadSearch;
 import org.farkas.base.Budget;
 import org.farkas.base.DiagnosticException;
@@ -21,10 +20,8 @@ import org.farkas.criteria.Ledger;
 import org.farkas.criteria.SuitePlan;
 import org.farkas.criteria.Verdict;
 import org.farkas.criteria.VerdictExplanation;
-import org.farkas.emit.frameworks.TestFramework;
 import org.farkas.job.Delivered;
 import org.farkas.job.Version;
-import org.farkas.job.output.OutputFile;
 import org.farkas.model.RunEnd;
 import org.farkas.report.Remark;
 import org.farkas.report.Report;
@@ -82,7 +79,7 @@ record ModuleSuite(
       SuiteOrder order =
           SuiteOrder.ofModule(
               module.name, folder, found, plan, module.engine.program(), module.layout.root());
-      Written written = module.engine.source().isCpp() ? ofCpp(module, order) : ofC(module, order);
+      TriedSuite written = module.engine.suite(order, options);
       delivered = written.delivered();
       build = written.build();
     } catch (DiagnosticException e) {
@@ -106,48 +103,11 @@ record ModuleSuite(
     return new ModuleSuite(found, plan, delivered, build, report);
   }
 
-  private record Written(Delivered delivered, Optional<SuiteBuild> build) {}
-
-  private static Written ofC(OpenModule module, SuiteOrder order) {
-    GenerateOptions options = module.options.general();
-    TestDelivery.Result result = module.engine.programs(order, options);
-    Optional<TestFramework> framework = options.format().map(TestFramework.class::cast);
-    return new Written(
-        result.delivered(),
-        files(result.delivered())
-            .map(files -> SuiteBuild.of(result.request(), files, framework, order.folder())));
-  }
-
-  private static Written ofCpp(OpenModule module, SuiteOrder order) {
-    CppDelivery.Result result = module.engine.cppProgram(order, module.options.general());
-    return new Written(
-        result.delivered(),
-        files(result.delivered())
-            .map(
-                files ->
-                    SuiteBuild.ofCpp(
-                        files.getFirst(),
-                        result.flags(),
-                        result.libraries(),
-                        result.needsClang())));
-  }
-
-  /** The names of the suite's files; empty if it has none. */
-  private static Optional<List<String>> files(Delivered delivered) {
-    List<String> files =
-        delivered.files().stream()
-            .filter(OutputFile::forUser)
-            .map(file -> Path.of(file.path()).getFileName().toString())
-            .filter(file -> !file.startsWith("findings_"))
-            .toList();
-    return Optional.of(files).filter(each -> !each.isEmpty());
-  }
-
   private static Report.Header header(OpenModule module) {
     GenerateOptions options = module.options.general();
     return new Report.Header(
         Version.text(),
-        module.engine.source().language(),
+        module.engine.source().language().label(),
         module.paths.file().toString(),
         module.engine.sourceHash(),
         "",

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.SequencedSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.farkas.app.search.RunUnits;
 import org.farkas.base.ContentHash;
 import org.farkas.frontend.clang.Program;
 import org.farkas.ir.Block;
@@ -19,7 +18,7 @@ import org.farkas.ir.Module;
 import org.farkas.ir.Operands;
 import org.farkas.ir.Value;
 import org.farkas.ir.text.IrPrinter;
-import org.farkas.testcase.LayoutBuilder;
+import org.farkas.search.UnitCode;
 import org.farkas.testcase.ShapeGuess;
 import org.jspecify.annotations.NullMarked;
 
@@ -43,16 +42,14 @@ public record Fingerprint(String code, String numbering) {
    * @param units the function, and its precondition if it has one
    * @param settings flags, options and whatever else it must depend on
    */
-  public static Fingerprint of(
-      Program program, List<RunUnits.RunUnit> units, List<String> settings) {
+  public static Fingerprint of(Program program, List<UnitCode> units, List<String> settings) {
     Module module = program.module();
     StringBuilder text = new StringBuilder();
     SequencedSet<String> symbols = new LinkedHashSet<>();
     TypeDescription types = new TypeDescription(text);
-    for (RunUnits.RunUnit unit : units) {
+    for (UnitCode unit : units) {
       symbols.addAll(unit.functions());
-      LayoutBuilder.build(
-              program.source(), unit.entry(), unit.variables(), unit.shapes(), ShapeGuess.FIRST)
+      unit.layout(ShapeGuess.FIRST)
           .objects()
           .forEach(
               object ->

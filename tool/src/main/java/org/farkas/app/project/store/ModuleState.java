@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.farkas.app.delivery.SuiteBuild;
 import org.farkas.base.ContentHash;
 import org.farkas.base.json.RecordJson;
 import org.farkas.report.ModuleReport;

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.farkas.base.Category;
 import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
+import org.farkas.source.Language;
 
 /**
  * The user's flags, freed of what names outputs or changes how code is generated rather than what
@@ -133,6 +134,14 @@ public record ClangFlags(
         original, preprocessed, charset, CrossTarget.of(given), NotModelled.proofObstacle(given));
   }
 
+  /** Sorts the flags of a file in either language. */
+  public static ClangFlags of(Language language, List<String> given) {
+    return switch (language) {
+      case C -> of(given);
+      case CPP -> ofCpp(given);
+    };
+  }
+
   /** Whether clang never gets a flag. */
   static boolean isDropped(String flag) {
     return DROPPED.matcher(flag).matches()
@@ -141,7 +150,7 @@ public record ClangFlags(
   }
 
   /** Sorts the flags of a C++ file. Compilers differ in their default standard, so one is named. */
-  public static ClangFlags ofCpp(List<String> flags) {
+  private static ClangFlags ofCpp(List<String> flags) {
     List<String> others = new ArrayList<>();
     String standard = "-std=gnu++17";
     for (int i = 0; i < flags.size(); i++) {

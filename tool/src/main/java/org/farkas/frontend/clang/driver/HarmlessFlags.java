@@ -4,6 +4,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.farkas.source.Language;
 
 /**
  * Flags that only say how to read C or C++. Others can make clang load code ({@code -fplugin=},
@@ -28,9 +29,8 @@ public final class HarmlessFlags {
    *
    * @throws DiagnosticException if they are no flags at all
    */
-  public static Optional<String> firstOther(List<String> flags, boolean cpp) {
-    Iterator<String> all =
-        (cpp ? ClangFlags.ofCpp(flags) : ClangFlags.of(flags)).original().iterator();
+  public static Optional<String> firstOther(List<String> flags, Language language) {
+    Iterator<String> all = ClangFlags.of(language, flags).original().iterator();
     while (all.hasNext()) {
       String flag = all.next();
       // Clang reads further flags from a file whose name follows an @, wherever that stands.

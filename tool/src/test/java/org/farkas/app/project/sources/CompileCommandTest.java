@@ -14,6 +14,7 @@ import org.farkas.frontend.clang.driver.ClangTools;
 import org.farkas.frontend.clang.driver.CommandWords;
 import org.farkas.frontend.clang.driver.CrossTarget;
 import org.farkas.frontend.clang.driver.HarmlessFlags;
+import org.farkas.source.Language;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.BeforeEach;
@@ -57,7 +58,7 @@ class CompileCommandTest {
 
     new ClangDriver(ClangTools.unpacked().clang(), folder).check(file, flags.original());
 
-    assertThat(HarmlessFlags.firstOther(recorded, false)).isEmpty();
+    assertThat(HarmlessFlags.firstOther(recorded, Language.C)).isEmpty();
     if (expected.length == 2) {
       assertThat(obstacle(flags)).isEmpty();
     } else {

@@ -12,7 +12,8 @@ import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.frontend.clang.Load;
 import org.farkas.frontend.clang.Program;
 import org.farkas.model.Decision;
-import org.farkas.source.CallCounts;
+import org.farkas.source.EntryRequest;
+import org.farkas.source.MarkRequest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,8 +34,8 @@ class StatementsTest {
         file,
         List.of(),
         List.of(),
-        onRequest,
-        CallCounts.ONE,
+        new MarkRequest(onRequest),
+        EntryRequest.DIRECT,
         Files.createTempDirectory(folder, "s"));
   }
 

@@ -9,13 +9,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.frontend.clang.Load;
 import org.farkas.frontend.clang.NativeBuild;
 import org.farkas.frontend.clang.Program;
 import org.farkas.frontend.clang.driver.ClangTools;
-import org.farkas.source.CallCounts;
+import org.farkas.source.EntryRequest;
+import org.farkas.source.MarkRequest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -89,8 +89,8 @@ class VolatileAccessesTest {
         Load.write(folder, "unit.c", text),
         List.of(),
         List.of(),
-        Set.of(),
-        CallCounts.ONE.withVolatileReads(reads),
+        MarkRequest.NONE,
+        EntryRequest.direct(reads),
         Files.createDirectories(folder.resolve("scratch")));
   }
 

@@ -1,4 +1,4 @@
-package org.farkas.app.project.store;
+package org.farkas.app.delivery;
 
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,0 +1,117 @@
+package org.farkas.app.c;
+
+import java.nio.file.Path;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+import org.farkas.app.GenerateOptions;
+import org.farkas.app.delivery.FrameworkSuite;
+import org.farkas.app.delivery.SuiteBuild;
+import org.farkas.app.delivery.SuiteOrder;
+import org.farkas.app.delivery.SuiteOutput;
+import org.farkas.app.delivery.TestCompSuite;
+import org.farkas.app.delivery.TestDelivery;
+import org.farkas.app.delivery.TriedSuite;
+import org.farkas.app.search.PreparedUnits;
+import org.farkas.cfg.CallGraph;
+import org.farkas.cfg.PointerNumbers;
+import org.farkas.criteria.Criterion;
+import org.farkas.emit.frameworks.PlainCpp;
+import org.farkas.emit.frameworks.SuiteFormat;
+import org.farkas.emit.frameworks.TestComp;
+import org.farkas.emit.frameworks.TestFramework;
+import org.farkas.emit.request.QuietWarnings;
+import org.farkas.emit.request.SuiteCompilers;
+import org.farkas.frontend.clang.Program;
+import org.farkas.replay.trial.FrameworkLibrary;
+import org.jspecify.annotations.NullMarked;
+
+/** The suites of a C file. What a trial shows about the file is kept for its later suites. */
+@NullMarked
+final class CSuiteWriter implements SuiteWriter {
+  private final ClangEngine engine;
+  private final Program program;
+  private final CallGraph calls;
+  private final Path scratch;
+  private final Map<TestFramework, FrameworkSuite> suites = new ConcurrentHashMap<>();
+  private final AtomicReference<SuiteCompilers> compilers =
+      new AtomicReference<>(SuiteCompilers.BOTH);
+  private final AtomicReference<QuietWarnings> warnings = new AtomicReference<>(QuietWarnings.NONE);
+
+  CSuiteWriter(ClangEngine engine, CallGraph calls, Path scratch) {
+    this.engine = engine;
+    this.program = engine.program();
+    this.calls = calls;
+    this.scratch = scratch;
+    program.clangRefusal().map(SuiteCompilers.BOTH::gccAlone).ifPresent(compilers::set);
+  }
+
+  @Override
+  public TriedSuite write(SuiteOrder order, GenerateOptions options) {
+    TestDelivery.Result result = programs(order, options);
+    Optional<TestFramework> framework =
+        options.format().filter(TestFramework.class::isInstance).map(TestFramework.class::cast);
+    return TriedSuite.of(
+        result.delivered(),
+        files -> SuiteBuild.of(result.request(), files, framework, order.folder()));
+  }
+
+  private TestDelivery.Result programs(SuiteOrder order, GenerateOptions options) {
+    Set<String> reached =
+        calls.reachableFrom(
+            Stream.concat(
+                    order.functions().stream(),
+                    order.functions().stream()
+                        .flatMap(each -> PreparedUnits.of(each, program.source()).stream())
+                        .map(each -> each.entry().name()))
+                .toList());
+    Set<String> stubs = new LinkedHashSet<>(engine.built().stubs());
+    // Emitted files include the whole source, so they need what its other functions call, too.
+    stubs.removeIf(name -> program.source().function(name).isEmpty());
+    // A program without a C library may have a free() of its own, with other parameters.
+    boolean releasesMemory =
+        reached.contains("realloc")
+            || (reached.contains("free")
+                && program
+                    .source()
+                    .function("free")
+                    .filter(each -> each.parameters().size() > 1)
+                    .isEmpty());
+    return new TestDelivery(
+            program,
+            options.format().map(format -> output(format, options.criterion())),
+            engine.replaySource().endingStubs(),
+            engine::calls,
+            compilers,
+            warnings,
+            scratch)
+        .programs(
+            order, stubs, releasesMemory, PointerNumbers.areMadeBy(program.module(), reached));
+  }
+
+  @Override
+  public Optional<String> remark(GenerateOptions options) {
+    return options.format().flatMap(each -> output(each, options.criterion()).remark());
+  }
+
+  private SuiteOutput output(SuiteFormat format, Criterion criterion) {
+    return switch (format) {
+      case TestFramework framework -> suite(framework);
+      case PlainCpp _ -> throw new IllegalArgumentException("not a format of C");
+      case TestComp testComp -> new TestCompSuite(testComp, criterion.name());
+    };
+  }
+
+  private FrameworkSuite suite(TestFramework framework) {
+    return suites.computeIfAbsent(
+        framework,
+        _ ->
+            new FrameworkSuite(
+                framework,
+                FrameworkLibrary.find(framework, program.clangFlags(), Path.of(""), scratch)));
+  }
+}

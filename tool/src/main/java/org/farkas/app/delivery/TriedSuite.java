@@ -1,0 +1,32 @@
+package org.farkas.app.delivery;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.farkas.job.Delivered;
+import org.farkas.job.output.OutputFile;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * A suite that was written and tried with the compilers.
+ *
+ * @param build empty if no test program was written
+ */
+@NullMarked
+public record TriedSuite(Delivered delivered, Optional<SuiteBuild> build) {
+  /**
+   * Adds the build of the suite's files, if it has any.
+   *
+   * @param build gets their names, without the program that shows findings
+   */
+  public static TriedSuite of(Delivered delivered, Function<List<String>, SuiteBuild> build) {
+    List<String> files =
+        delivered.files().stream()
+            .filter(OutputFile::forUser)
+            .map(file -> Path.of(file.path()).getFileName().toString())
+            .filter(file -> !file.startsWith("findings_"))
+            .toList();
+    return new TriedSuite(delivered, Optional.of(files).filter(each -> !each.isEmpty()).map(build));
+  }
+}

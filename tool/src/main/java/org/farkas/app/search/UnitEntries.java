@@ -1,0 +1,51 @@
+package org.farkas.app.search;
+
+import java.util.List;
+import java.util.Optional;
+import org.farkas.app.GenerateOptions;
+import org.farkas.exec.library.MathRanges;
+import org.farkas.ir.Module;
+import org.farkas.search.UnitCode;
+import org.farkas.search.UnitTask;
+import org.farkas.source.CallCounts;
+import org.farkas.source.Preparation;
+import org.farkas.source.VolatileReads;
+import org.jspecify.annotations.NullMarked;
+
+/** The entry functions of one unit, with the user's options, as the searches take them. */
+@NullMarked
+record UnitEntries(RunUnits units, String function, GenerateOptions options, CallCounts counts) {
+  /** Whether a task's entry gives values to reads of volatile objects. */
+  static boolean withValues(UnitTask task) {
+    return VolatileReads.isEntry(task.function().name());
+  }
+
+  /** So many calls of the unit. */
+  UnitCode calls(int number, boolean withValues) {
+    return sliced(units.of(function, number, withValues, options.shapes(), options.precondition()));
+  }
+
+  UnitCode prepared(Preparation entry, boolean withValues) {
+    return sliced(units.of(entry, withValues, options.shapes()));
+  }
+
+  /** Empty if the program has no such entry, or repeated calls change nothing. */
+  Optional<UnitCode> repeated() {
+    return units.repeated(function, options.shapes(), options.precondition()).map(this::sliced);
+  }
+
+  /** The prepared entries, the shortest first. */
+  List<Preparation> preparations() {
+    return PreparedUnits.of(function, units.source());
+  }
+
+  /** Whether every test has to call a setup function. */
+  boolean needsSetup() {
+    return preparations().stream().anyMatch(each -> !each.entry().setup().isEmpty());
+  }
+
+  private UnitCode sliced(UnitCode whole) {
+    Module slice = units.module(whole);
+    return whole.with(options.paths().isPresent() ? slice : MathRanges.applied(slice));
+  }
+}

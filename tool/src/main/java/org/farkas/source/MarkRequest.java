@@ -1,0 +1,24 @@
+package org.farkas.source;
+
+import java.util.Optional;
+import java.util.Set;
+import org.farkas.model.Decision;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * What the front end marks in a file besides decisions.
+ *
+ * @param postcondition a check after each call of one function
+ */
+@NullMarked
+public record MarkRequest(Set<Decision.Kind> kinds, Optional<Postcondition> postcondition) {
+  public static final MarkRequest NONE = new MarkRequest(Set.of());
+
+  public MarkRequest {
+    kinds = Set.copyOf(kinds);
+  }
+
+  public MarkRequest(Set<Decision.Kind> kinds) {
+    this(kinds, Optional.empty());
+  }
+}
