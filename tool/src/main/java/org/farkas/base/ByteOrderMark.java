@@ -1,5 +1,6 @@
 package org.farkas.base;
 
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.NullMarked;
 
@@ -10,9 +11,15 @@ public final class ByteOrderMark {
 
   /** The text without the mark: UTF-16 if the mark says so, else UTF-8. */
   public static String decode(byte[] bytes) {
+    return strip(new String(bytes, charset(bytes)));
+  }
+
+  static Charset charset(byte[] bytes) {
     int first = bytes.length < 2 ? 0 : (bytes[0] & 0xff) << 8 | (bytes[1] & 0xff);
-    boolean wide = first == 0xfffe || first == 0xfeff;
-    String text = new String(bytes, wide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
+    return first == 0xfffe || first == 0xfeff ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
+  }
+
+  static String strip(String text) {
     return text.startsWith("\uFEFF") ? text.substring(1) : text;
   }
 }

@@ -8,13 +8,13 @@ public final class DiagnosticException extends RuntimeException {
   private final transient Diagnostic diagnostic;
 
   public DiagnosticException(Diagnostic diagnostic) {
-    super(diagnostic.toString());
-    this.diagnostic = diagnostic;
+    this(diagnostic, null);
   }
 
   public DiagnosticException(Diagnostic diagnostic, Throwable cause) {
     super(diagnostic.toString(), cause);
     this.diagnostic = diagnostic;
+    DebugLog.trace("raised", this); // here, because many callers recover without a message
   }
 
   public Diagnostic diagnostic() {

@@ -14,6 +14,10 @@ import java.util.List;
 public final class FullDisk {
   public static final String CODE = "disk-full";
 
+  /** Advice for the disk of temporary files. */
+  public static final String SCRATCH_ADVICE =
+      "free some disk space, or set TMPDIR to a folder on another disk";
+
   /** What the system says in its own words, unless it speaks another language. */
   private static final List<String> WORDS =
       List.of("No space left on device", "Disk quota exceeded");

@@ -20,7 +20,8 @@ final class Cli {
 
   /** Runs a command; everything that goes wrong becomes one message and an exit status. */
   static ExitStatus run(
-      List<String> arguments, TerminalConsole console, UnitEngine.Factory engines, Budget budget) {
+      List<String> given, TerminalConsole console, UnitEngine.Factory engines, Budget budget) {
+    List<String> arguments = VerboseLog.without(given);
     try {
       int end = arguments.indexOf("--");
       List<String> own = end < 0 ? arguments : arguments.subList(0, end);

@@ -4,6 +4,8 @@ import java.util.concurrent.Callable;
 import org.farkas.base.DiagnosticException;
 import org.farkas.job.ExitStatus;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ScopeType;
 
 /** The program without a command. */
 @Command(
@@ -16,6 +18,14 @@ import picocli.CommandLine.Command;
     mixinStandardHelpOptions = true,
     versionProvider = VersionText.class)
 final class FarkasCommand implements Callable<ExitStatus> {
+  /** Only for the help and the completion: {@link VerboseLog} takes it before parsing. */
+  @Option(
+      names = VerboseLog.OPTION,
+      scope = ScopeType.INHERIT,
+      arity = "0",
+      description = "Write a debug log to standard error, to attach to a bug report.")
+  boolean verbose;
+
   @Override
   public ExitStatus call() {
     throw DiagnosticException.user(

@@ -3,10 +3,11 @@ package org.farkas.cli;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.util.List;
-import org.farkas.app.UnitEngine;
 import org.farkas.app.c.ClangEngine;
 import org.farkas.base.Budget;
+import org.farkas.base.DebugLog;
 import org.farkas.job.ExitStatus;
+import org.farkas.report.console.Style;
 
 /** The program. */
 public final class Main {
@@ -22,14 +23,19 @@ public final class Main {
   }
 
   static ExitStatus run(List<String> arguments, Budget budget) {
-    TerminalConsole console =
-        new TerminalConsole(
-            writer(System.out),
-            writer(System.err),
-            TerminalStyle.of(System.console(), System.getenv()),
-            arguments);
-    UnitEngine.Factory engines = ClangEngine::open;
-    return Cli.run(arguments, console, engines, budget);
+    boolean verbose = !VerboseLog.without(arguments).equals(arguments);
+    Style style = TerminalStyle.of(System.console(), System.getenv());
+    if (verbose) {
+      style = new Style(false, style.columns()); // the log would run into a status line
+    }
+    PrintWriter err = writer(System.err);
+    TerminalConsole console = new TerminalConsole(writer(System.out), err, style, arguments);
+    if (verbose) {
+      VerboseLog.start(err, console, arguments, System.getenv());
+    }
+    ExitStatus status = Cli.run(arguments, console, ClangEngine::open, budget);
+    DebugLog.log("exit code %d", status.code());
+    return status;
   }
 
   private static PrintWriter writer(PrintStream stream) {

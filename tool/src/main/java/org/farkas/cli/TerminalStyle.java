@@ -4,7 +4,8 @@ import java.io.Console;
 import java.io.File;
 import java.io.IOException;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
+import java.util.Optional;
+import org.farkas.base.ChildProcess;
 import org.farkas.report.console.Style;
 
 /** Finds out what the terminal can show. */
@@ -31,13 +32,14 @@ final class TerminalStyle {
       return Math.max(MIN_COLUMNS, Integer.parseInt(given));
     }
     try {
-      Process process =
+      ProcessBuilder builder =
           new ProcessBuilder("stty", "size")
               .redirectInput(new File("/dev/tty"))
-              .redirectError(ProcessBuilder.Redirect.DISCARD)
-              .start();
-      String size = new String(process.getInputStream().readAllBytes()).strip();
-      if (process.waitFor(1, TimeUnit.SECONDS) && size.matches("\\d{1,4} \\d{1,4}")) {
+              .redirectError(ProcessBuilder.Redirect.DISCARD);
+      Optional<Process> stty = ChildProcess.run(builder, 1_000);
+      String size =
+          stty.isEmpty() ? "" : new String(stty.get().getInputStream().readAllBytes()).strip();
+      if (size.matches("\\d{1,4} \\d{1,4}")) {
         return Math.max(MIN_COLUMNS, Integer.parseInt(size.split(" ")[1]));
       }
     } catch (IOException _) {

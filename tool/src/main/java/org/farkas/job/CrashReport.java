@@ -10,6 +10,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Optional;
 import org.farkas.base.Category;
+import org.farkas.base.DebugLog;
 import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.NativeLibraries;
@@ -24,6 +25,7 @@ public final class CrashReport {
    * @param arguments of the command, for the file
    */
   public static Diagnostic of(Throwable failure, List<String> arguments) {
+    DebugLog.failure("reported", failure);
     return switch (failure) {
       case DiagnosticException e when e.diagnostic().category() != Category.INTERNAL ->
           e.diagnostic();
@@ -50,9 +52,8 @@ public final class CrashReport {
 
   private static Diagnostic internal(String message, Throwable failure, List<String> arguments) {
     String advice =
-        write(failure, arguments)
-            .map(file -> "this is a bug in Farkas; please report it and attach " + file)
-            .orElse("this is a bug in Farkas; please report it");
+        "this is a bug in Farkas; please report it and attach %sthe output of a run with --verbose"
+            .formatted(write(failure, arguments).map(file -> file + " and ").orElse(""));
     String code =
         failure instanceof DiagnosticException e ? e.diagnostic().code() : "internal-error";
     return Diagnostic.of(Category.INTERNAL, code, message, advice);
@@ -65,21 +66,25 @@ public final class CrashReport {
     return message == null ? name : name + ": " + message;
   }
 
+  /** The lines with which a bug report starts. They may hold {@link Secrets}. */
+  public static String header(List<String> arguments) {
+    return "Farkas %s\nJava %s (%s), %s %s %s, %d processors, %d MiB of heap\narguments: %s\n"
+        .formatted(
+            Version.text(),
+            System.getProperty("java.version"),
+            System.getProperty("java.vendor"),
+            System.getProperty("os.name"),
+            System.getProperty("os.version"),
+            System.getProperty("os.arch"),
+            Runtime.getRuntime().availableProcessors(),
+            Runtime.getRuntime().maxMemory() >> 20,
+            String.join(" ", arguments));
+  }
+
   private static Optional<Path> write(Throwable failure, List<String> arguments) {
-    StringWriter text = new StringWriter();
-    PrintWriter out = new PrintWriter(text);
-    out.println("Farkas " + Version.text());
-    out.println(
-        "Java %s (%s), %s %s %s"
-            .formatted(
-                System.getProperty("java.version"),
-                System.getProperty("java.vendor"),
-                System.getProperty("os.name"),
-                System.getProperty("os.version"),
-                System.getProperty("os.arch")));
-    out.println("arguments: " + String.join(" ", arguments));
-    out.println();
-    failure.printStackTrace(out);
+    StringWriter text = new StringWriter().append(header(arguments)).append('\n');
+    failure.printStackTrace(new PrintWriter(text));
+    String report = new Secrets(arguments, System.getenv()).hiddenIn(text.toString());
     String name =
         "crash-%s-%d.txt"
             .formatted(
@@ -88,7 +93,7 @@ public final class CrashReport {
     for (Path folder : folders()) {
       try {
         Files.createDirectories(folder);
-        return Optional.of(Files.writeString(folder.resolve(name), text.toString()));
+        return Optional.of(Files.writeString(folder.resolve(name), report));
       } catch (IOException _) {
         continue; // the next folder may do
       }

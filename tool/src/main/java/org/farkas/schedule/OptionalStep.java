@@ -3,6 +3,7 @@ package org.farkas.schedule;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.farkas.base.Category;
+import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
 import org.jspecify.annotations.NullMarked;
 
@@ -35,6 +36,7 @@ public final class OptionalStep {
       }
       progress.failed(step, e);
     } catch (RuntimeException | StackOverflowError e) {
+      DebugLog.failure(step + " failed", e);
       progress.failed(step, e);
     }
     return Optional.empty();

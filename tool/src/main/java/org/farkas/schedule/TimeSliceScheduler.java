@@ -10,11 +10,13 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.ThreadFactory;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.farkas.base.Budget;
+import org.farkas.base.DebugLog;
 import org.farkas.base.SourceSpan;
 import org.farkas.base.WorkClock;
 import org.farkas.criteria.Ledger;
@@ -158,7 +160,9 @@ public final class TimeSliceScheduler<S extends Schedulable> implements AutoClos
     if (helpers < 1 || done.getAsBoolean()) {
       work(turns);
     } else {
-      try (ExecutorService pool = Executors.newFixedThreadPool(helpers)) {
+      ThreadFactory threads =
+          Thread.ofPlatform().name(Thread.currentThread().getName() + "+", 1).factory();
+      try (ExecutorService pool = Executors.newFixedThreadPool(helpers, threads)) {
         List<Future<?>> helping = new ArrayList<>();
         for (int i = 0; i < helpers; i++) {
           helping.add(pool.submit(() -> work(turns)));
@@ -224,11 +228,27 @@ public final class TimeSliceScheduler<S extends Schedulable> implements AutoClos
 
   private boolean withinMemory(S search, Budget slice) {
     try {
-      return search.advance(slice);
+      return DebugLog.isOn() ? advanceAndLog(search, slice) : search.advance(slice);
     } catch (OutOfMemoryError | StackOverflowError e) {
       abandon(search, e);
       return false;
     }
+  }
+
+  private boolean advanceAndLog(S search, Budget slice) {
+    String name = search.getClass().getSimpleName();
+    DebugLog.log("%s starts a slice of at most %d ms", name, slice.remainingMillis());
+    int covered = ledger.coveredCount();
+    int infeasible = ledger.infeasibleCount();
+    boolean left = search.advance(slice);
+    DebugLog.log(
+        "%s %s: %+d covered, %+d infeasible, %d open",
+        name,
+        left ? "pauses" : "ends",
+        ledger.coveredCount() - covered,
+        ledger.infeasibleCount() - infeasible,
+        ledger.undecided().size());
+    return left;
   }
 
   private synchronized void setAdvancing(S search, boolean running) {
@@ -249,6 +269,7 @@ public final class TimeSliceScheduler<S extends Schedulable> implements AutoClos
       if (!advancing.contains(search)) {
         released.add(search);
         if (search.release()) {
+          DebugLog.log("%s drops its work: memory is low", search.getClass().getSimpleName());
           losses.add(new OpenReason.OutOfBudget("memory ran out"));
           return;
         }
@@ -257,6 +278,7 @@ public final class TimeSliceScheduler<S extends Schedulable> implements AutoClos
   }
 
   private void abandon(S search, VirtualMachineError cause) {
+    DebugLog.failure("a search is abandoned", cause);
     String resource = cause instanceof OutOfMemoryError ? "memory" : "stack";
     abandon(search, false, new OpenReason.OutOfBudget("a search ran out of " + resource));
   }

@@ -37,8 +37,9 @@ class StepFailureTest {
             "farkas: first: warning: a search failed, and Farkas went on without it:"
                 + " IllegalStateException: on purpose [step-failed]");
     String advice = "  this is a bug in Farkas; please report it and attach ";
-    assertThat(lines.getLast()).startsWith(advice);
-    Path report = Path.of(lines.getLast().substring(advice.length()));
+    String end = " and the output of a run with --verbose";
+    assertThat(lines.getLast()).startsWith(advice).endsWith(end);
+    Path report = Path.of(lines.getLast().replace(advice, "").replace(end, ""));
     assertThat(report).content().contains("on purpose", "StepFailureTest");
     Files.delete(report);
   }

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.farkas.base.ChildProcess;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.NativeLibraries;
 import org.farkas.base.OwnSession;
@@ -99,11 +100,12 @@ public final class SparkDriver implements AutoCloseable {
               jar() + File.pathSeparator + jar().resolveSibling("jars/*"),
               "org.farkas.spark.Driver",
               folder.toString());
-      started =
+      ProcessBuilder builder =
           new ProcessBuilder(OwnSession.of(command))
               .redirectErrorStream(true)
-              .redirectOutput(log.toFile())
-              .start();
+              .redirectOutput(log.toFile());
+      // The command holds a value of --spark-conf.
+      started = ChildProcess.start(builder, "Spark's driver from " + jar() + ", log in " + log);
     }
   }
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.farkas.base.ContentHash;
 import org.farkas.base.Executables;
-import org.farkas.replay.build.ToolProcess;
+import org.farkas.base.ToolRun;
 import org.jspecify.annotations.NullMarked;
 
 /** The headers and compilers of a machine, as the driver and its executors compare them. */
@@ -35,7 +35,7 @@ final class Toolchain {
             Executables.find(compiler)
                 .flatMap(
                     path ->
-                        ToolProcess.run(
+                        ToolRun.run(
                                 List.of(path.toString(), "--version"),
                                 scratch.resolve("version.txt"),
                                 TIMEOUT_MILLIS)

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
+import org.farkas.base.ChildProcess;
 import org.farkas.base.DiagnosticException;
 import org.farkas.solve.TextSolver;
 
@@ -30,14 +30,12 @@ final class ProgramSolver implements TextSolver {
     Path output = folder.resolve("answer.txt");
     try {
       Files.writeString(script, smtLib);
-      Process process =
+      ProcessBuilder builder =
           new ProcessBuilder(program, script.toString())
               .redirectErrorStream(true)
               .redirectOutput(output.toFile())
-              .redirectInput(Path.of("/dev/null").toFile())
-              .start();
-      if (!process.waitFor(timeoutMillis, TimeUnit.MILLISECONDS)) {
-        process.destroyForcibly().waitFor();
+              .redirectInput(Path.of("/dev/null").toFile());
+      if (ChildProcess.run(builder, timeoutMillis).isEmpty()) {
         return Answer.UNKNOWN;
       }
       return answer(new String(Files.readAllBytes(output), StandardCharsets.UTF_8));

@@ -2,6 +2,7 @@ package org.farkas.app.delivery;
 
 import java.util.HashMap;
 import java.util.Map;
+import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
 import org.farkas.emit.request.EmittedFile;
 import org.farkas.replay.trial.TrialFailure;
@@ -54,6 +55,7 @@ public sealed interface Attempt<S> {
 
   /** Why a test is left out if writing it ends in an exception. */
   static String unwritable(RuntimeException failure) {
+    DebugLog.failure("a test cannot be written", failure);
     return failure instanceof DiagnosticException known
         ? known.diagnostic().message()
         : "Farkas failed to write it (a fault of Farkas, not of the source): " + failure;

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
 import org.jspecify.annotations.NullMarked;
 
@@ -81,6 +82,7 @@ final class SuiteReduction<S> {
         "it is among tests that fail together, and %d builds did not separate them: %s"
             .formatted(attempts, firstFailure.map(Attempt.Failed::reason).orElse(""));
     groups.forEach(group -> group.forEach(test -> leftOut.putIfAbsent(test, untried)));
+    leftOut.forEach((test, why) -> DebugLog.log("%s is left out: %s", test, why));
     return new Result<>(
         passed, leftOut, firstFailure.filter(_ -> passed.isEmpty()).map(Attempt.Failed::problem));
   }
@@ -95,10 +97,12 @@ final class SuiteReduction<S> {
     omitted.addAll(bisecting ? unused : Set.of());
     switch (trial.apply(chosen, omitted)) {
       case Attempt.Passed<S>(S suite) -> {
+        DebugLog.log("suite trial of %d tests passes", chosen.size());
         passed = Optional.of(suite);
         kept.addAll(group);
       }
       case Attempt.Failed<S> failure -> {
+        DebugLog.log("suite trial of %d tests fails: %s", chosen.size(), failure.reason());
         firstFailure = firstFailure.or(() -> Optional.of(failure));
         if (blame(failure.culprits(), group)) {
           groups.addFirst(group);

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.farkas.base.DebugLog;
 import org.farkas.criteria.SuitePlan;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.emit.request.SuiteParts;
@@ -38,7 +39,8 @@ final class TestStates {
     }
     try {
       return test.observing(observer.apply(test.inputs()));
-    } catch (RuntimeException _) {
+    } catch (RuntimeException e) {
+      DebugLog.failure("the state after a test cannot be observed", e);
       return test;
     }
   }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.Executables;
-import org.farkas.replay.build.ToolProcess;
+import org.farkas.base.ToolRun;
 import org.jspecify.annotations.NullMarked;
 
 /** Has Maven compile a project and name its folders and dependencies. */
@@ -45,7 +45,7 @@ final class MavenProject {
             "-Dmdep.outputFile=" + classPaths.resolve(MavenModules.CLASS_PATH_FILE),
             "-Doutput=" + effective);
     Path log = scratch.resolve("maven.log");
-    ToolProcess built = ToolProcess.run(command, log, TIMEOUT_MILLIS);
+    ToolRun built = ToolRun.run(command, log, TIMEOUT_MILLIS);
     if (!built.succeeded()
         && built
             .output()
@@ -54,7 +54,7 @@ final class MavenProject {
                     + " release).*")) {
       // Maven's own JDK is too old for the project.
       built =
-          ToolProcess.run(
+          ToolRun.run(
               Stream.concat(
                       Stream.of("env", "JAVA_HOME=" + System.getProperty("java.home")),
                       command.stream())

@@ -1,9 +1,6 @@
 package org.farkas.app.jvm;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -13,6 +10,7 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.farkas.base.Category;
+import org.farkas.base.DecodedSource;
 import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.SourceSpan;
@@ -82,22 +80,9 @@ final class SourceBuild {
             folder.store(new OutputFile(name.replace('.', '/') + ".class", bytes, false)));
   }
 
-  /**
-   * The text by its byte order mark; without one as UTF-8, or as Latin-1 if it is not valid UTF-8.
-   */
   static String read(Path file) {
     try {
-      byte[] bytes = Files.readAllBytes(file);
-      boolean wide = bytes.length > 1 && (bytes[0] & 0xfe) == 0xfe && (bytes[1] & 0xfe) == 0xfe;
-      try {
-        return (wide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8)
-            .newDecoder()
-            .decode(ByteBuffer.wrap(bytes))
-            .toString()
-            .replaceFirst("^\uFEFF", "");
-      } catch (CharacterCodingException _) {
-        return new String(bytes, StandardCharsets.ISO_8859_1);
-      }
+      return DecodedSource.of(Files.readAllBytes(file)).withoutByteOrderMark();
     } catch (IOException _) {
       throw DiagnosticException.user("file-unreadable", "can't read " + file, "");
     }

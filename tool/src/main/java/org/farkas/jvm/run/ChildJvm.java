@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
 import org.farkas.jvm.agent.ChildMain;
 import org.farkas.jvm.agent.Messages;
@@ -130,6 +131,7 @@ public final class ChildJvm implements AutoCloseable {
       }
     } catch (IOException _) {
       int code = exitCode();
+      DebugLog.log("a run has ended JVM %d with %d", connection.process.pid(), code);
       restart();
       if (code != ChildMain.THREADS_EXIT_CODE) {
         results.add(lost(code));

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.farkas.base.ChildProcess;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.OwnSession;
 import org.farkas.jvm.agent.ChildMain;
@@ -96,7 +97,7 @@ public final class Launcher {
               .redirectError(ProcessBuilder.Redirect.DISCARD);
       builder.environment().clear(); // no secret of the user's may end up in an assertion
       builder.environment().put("LC_ALL", "C.UTF-8");
-      return builder.start();
+      return ChildProcess.start(builder);
     } catch (IOException e) {
       throw DiagnosticException.resources(
           "tool-not-started",

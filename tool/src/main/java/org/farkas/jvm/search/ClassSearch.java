@@ -9,6 +9,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import org.farkas.base.Budget;
+import org.farkas.base.DebugLog;
 import org.farkas.evolve.Archive;
 import org.farkas.evolve.DynaMosa;
 import org.farkas.evolve.Evaluation;
@@ -76,8 +77,10 @@ public final class ClassSearch {
 
   /** By goal, the cheapest test. The test of a goal that the static initialiser covers is empty. */
   public Map<Integer, Evaluation<Candidate>> run(JavaStrategy strategy) {
+    DebugLog.log("search of %s starts: %s", catalog.unit().name(), strategy);
     Messages.Result initialisation = jvm.initialisation();
     if (initialisation.end() != Messages.End.RETURNED) {
+      DebugLog.log("search ends: the static initialiser has %s", initialisation.end());
       fitness
           .obstacles()
           .initialisationFailed(
@@ -120,6 +123,8 @@ public final class ClassSearch {
       }
       lookForFaults(evolution, variation);
     }
+    DebugLog.log(
+        "search ends after %d runs: %d goals reached", fitness.runs(), archive.tests().size());
     return archive.tests();
   }
 
@@ -181,6 +186,7 @@ public final class ClassSearch {
     if (all != lastOpen) {
       lastOpen = all;
       runsAtProgress = fitness.runs();
+      DebugLog.log("%d goals are open after %d runs", all, runsAtProgress);
       int covered = (int) goals.targets().stream().filter(archive.tests()::containsKey).count();
       progress.changed(
           covered,

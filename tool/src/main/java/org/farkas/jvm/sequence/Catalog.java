@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.farkas.base.DebugLog;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.classes.ClassUnit;
 import org.farkas.jvm.classes.TypeIndex;
@@ -106,7 +107,8 @@ public final class Catalog {
     if (known == null) {
       try {
         known = find(type);
-      } catch (LinkageError | TypeNotPresentException _) {
+      } catch (LinkageError | TypeNotPresentException e) {
+        DebugLog.log("%s cannot be created: %s", type, e);
         known = List.of(); // a dependency of the type is missing
       }
       means.put(type, known);

@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.farkas.base.DebugLog;
 import org.farkas.jvm.agent.Messages;
 import org.jspecify.annotations.NullMarked;
 
@@ -50,7 +51,8 @@ public final class Operations {
     if (operations == null) {
       try {
         operations = visibility.allows(type) ? list(type) : List.of();
-      } catch (LinkageError _) {
+      } catch (LinkageError e) {
+        DebugLog.log("%s cannot be used: %s", type, e);
         operations = List.of(); // a dependency that this class needs is missing
       }
       byClass.put(type, operations);

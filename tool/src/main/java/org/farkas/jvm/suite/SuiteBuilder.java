@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.Budget;
+import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
 import org.farkas.evolve.Evaluation;
 import org.farkas.jvm.run.ChildJvm;
@@ -105,6 +106,7 @@ public final class SuiteBuilder {
                           each -> each.getValue().text(),
                           (a, _) -> a,
                           TreeMap::new)));
+      DebugLog.log("suite trial of %d tests; compile errors: %s", tests.size(), suite.problems());
       if (suite.problems().isEmpty() && suite.tests().stream().noneMatch(Suite.Test::failed)) {
         return suite;
       }
@@ -158,6 +160,9 @@ public final class SuiteBuilder {
             .findFirst()
             .flatMap(frame -> source.at(frame.line()))
             .map(TestClassSource.Origin::check);
+    DebugLog.log(
+        "%s %s: %s",
+        run.method(), check.isPresent() ? "loses an assertion" : "is left out", run.failure());
     replace(tests, test, check.map(test::without).orElse(null));
   }
 

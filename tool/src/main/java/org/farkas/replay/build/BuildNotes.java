@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.farkas.base.DebugLog;
 import org.farkas.source.SourceModel;
 
 /** What a kept build must remember beside its executable: one tab-separated line a fact. */
@@ -38,6 +39,7 @@ final class BuildNotes {
         unsupported.put(parts[1], parts[2]);
       }
     }
+    DebugLog.log("native build %s: stubs %s, unsupported %s", folder, stubs, unsupported);
     return new NativeProgram(source, folder.resolve(executable), stubs, unsupported);
   }
 }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import org.farkas.base.ChildProcess;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.OwnSession;
 import org.farkas.replay.build.NativeProgram;
@@ -82,7 +83,7 @@ final class ReplayServer implements AutoCloseable {
               .directory(folder.toFile())
               .redirectError(ProcessBuilder.Redirect.DISCARD);
       builder.environment().clear();
-      return new ReplayServer(builder.start(), folder, program, symbols, options);
+      return new ReplayServer(ChildProcess.start(builder), folder, program, symbols, options);
     } catch (IOException e) {
       throw DiagnosticException.resources(
           "replay-not-started",

@@ -2,8 +2,8 @@ package org.farkas.report.coverage;
 
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.List;
+import org.farkas.base.DecodedSource;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -19,14 +19,9 @@ public record SourceText(String hash, List<String> lines, Charset charset, Strin
     return new SourceText(hash, List.of(), StandardCharsets.UTF_8, problem);
   }
 
-  /** Decodes a file as UTF-8, or as Latin-1 if it is not valid UTF-8. */
   public static SourceText of(String hash, byte[] bytes) {
-    String text = new String(bytes, StandardCharsets.UTF_8);
-    Charset charset =
-        Arrays.equals(text.getBytes(StandardCharsets.UTF_8), bytes)
-            ? StandardCharsets.UTF_8
-            : StandardCharsets.ISO_8859_1;
-    return new SourceText(hash, new String(bytes, charset).lines().toList(), charset, "");
+    DecodedSource source = DecodedSource.of(bytes);
+    return new SourceText(hash, source.text().lines().toList(), source.charset(), "");
   }
 
   /** The text of a line, counted from 1; empty if there is no such line. */

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.farkas.base.DebugLog;
 import org.farkas.certificate.Certificate;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
@@ -74,6 +75,7 @@ public final class Portfolio {
   }
 
   StrategyResult run(Strategy.RandomUse use, BiConsumer<Confirmer, SolverStatistics> afterwards) {
+    DebugLog.log("searches of %s start", task.function().name());
     try (scheduler) {
       Set<Target> provedBefore = proved(_ -> true);
       task.seeds().forEach(confirmer::keep);
@@ -90,6 +92,7 @@ public final class Portfolio {
       }
       boolean complete =
           scheduler.run(use == Strategy.RandomUse.NEVER ? List.of() : List.of(random));
+      DebugLog.log("searches of %s end%s", task.function().name(), complete ? "" : " with work left");
       scheduler.finish("the search for faults and preconditions", Search::answerSideQuestions);
       if (complete) {
         continueWithoutSolvers();

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.function.BooleanSupplier;
+import org.farkas.base.DebugLog;
 import org.farkas.base.WorkLimit;
 import org.farkas.expr.Footprint;
 import org.farkas.expr.Footprint.FloatUse;
@@ -104,6 +105,7 @@ public final class CadicalSolver implements Solver {
     } catch (BitBlaster.NoCircuitException e) {
       return new Answer.Unknown(Answer.Reason.UNSUPPORTED, e.getMessage());
     } catch (IllegalStateException e) {
+      DebugLog.failure("CaDiCaL failed", e);
       begin();
       return new Answer.Unknown(Answer.Reason.SOLVER_FAILED, e.getMessage());
     }

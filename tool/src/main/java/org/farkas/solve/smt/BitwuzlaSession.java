@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.farkas.base.DebugLog;
 import org.farkas.base.WorkLimit;
 import org.farkas.expr.Footprints;
 import org.farkas.expr.Term;
@@ -121,6 +122,7 @@ final class BitwuzlaSession implements AutoCloseable, BackendModel.Backend {
       return new Answer.Unknown(Answer.Reason.UNSUPPORTED, e.getMessage());
     } catch (RuntimeException e) {
       // The binding turns native exceptions, among them std::bad_alloc, into various Java ones.
+      DebugLog.failure("Bitwuzla failed", e);
       broken = true;
       return new Answer.Unknown(Answer.Reason.SOLVER_FAILED, "Bitwuzla: " + e.getMessage());
     } finally {

@@ -1,5 +1,6 @@
 package org.farkas.solve.smt;
 
+import org.farkas.base.DebugLog;
 import org.farkas.base.WorkLimit;
 import org.farkas.solve.TextSolver;
 import org.sosy_lab.java_smt.solvers.bitwuzla.api.Bitwuzla;
@@ -45,6 +46,7 @@ public final class BitwuzlaTextSolver implements TextSolver {
       }
       return result == Result.UNSAT ? Answer.UNSAT : Answer.UNKNOWN;
     } catch (RuntimeException e) {
+      DebugLog.failure("Bitwuzla failed", e);
       return Answer.UNKNOWN; // the binding turns native exceptions into various Java ones
     } finally {
       // The binding has no finalizers. Each object must be freed before those that it uses.

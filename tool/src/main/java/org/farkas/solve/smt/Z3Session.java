@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import org.farkas.base.DebugLog;
 import org.farkas.base.WorkLimit;
 import org.farkas.expr.Footprints;
 import org.farkas.expr.Term;
@@ -102,6 +103,7 @@ final class Z3Session implements AutoCloseable {
     } catch (UnsupportedTermException e) {
       return new Answer.Unknown(Answer.Reason.UNSUPPORTED, e.getMessage());
     } catch (Z3Exception e) {
+      DebugLog.failure("Z3 failed", e);
       return new Answer.Unknown(Answer.Reason.SOLVER_FAILED, "Z3: " + e.getMessage());
     } finally {
       solver.pop();

@@ -29,6 +29,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bytedeco.javacpp.PointerScope;
 import org.bytedeco.llvm.clang.CXCursor;
+import org.farkas.base.DebugLog;
 import org.farkas.base.SourceSpan;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
@@ -175,6 +176,7 @@ public final class CppSource {
         entry = plan.plan(exceptions);
         obstacle = plan.obstacle();
       } catch (RuntimeException | StackOverflowError e) {
+        DebugLog.failure("the calls of " + name + " cannot be planned", e);
         obstacle = "Farkas failed to plan its calls (a fault of Farkas, not of the source): " + e;
       }
     }

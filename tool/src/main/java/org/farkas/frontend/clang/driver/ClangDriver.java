@@ -8,11 +8,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import org.farkas.base.ChildProcess;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.FullDisk;
-import org.farkas.base.OwnSession;
 
 /**
  * Runs clang as a child process, in the caller's working directory so that relative flags mean what
@@ -200,25 +199,21 @@ public final class ClangDriver {
   }
 
   private int status(List<String> command, Redirect output, Redirect errors) throws IOException {
-    ProcessBuilder builder = new ProcessBuilder(OwnSession.of(command));
+    ProcessBuilder builder =
+        ChildProcess.builder(command).redirectOutput(output).redirectError(errors);
     builder.environment().put("LC_ALL", "C");
-    builder.redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()));
-    builder.redirectOutput(output);
-    builder.redirectError(errors);
-    Process process = builder.start();
     try {
-      if (!process.waitFor(timeoutMillis, TimeUnit.MILLISECONDS)) {
-        throw DiagnosticException.resources(
-            "compiler-timeout",
-            "clang did not finish within " + timeoutMillis / 1000 + " s",
-            "use a smaller file, or run again when the machine is less busy");
-      }
-      return process.exitValue();
+      return ChildProcess.run(builder, timeoutMillis)
+          .orElseThrow(
+              () ->
+                  DiagnosticException.resources(
+                      "compiler-timeout",
+                      "clang did not finish within " + timeoutMillis / 1000 + " s",
+                      "use a smaller file, or run again when the machine is less busy"))
+          .exitValue();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw DiagnosticException.resources("interrupted", "interrupted while clang ran", "");
-    } finally {
-      process.destroyForcibly();
     }
   }
 
@@ -236,8 +231,7 @@ public final class ClangDriver {
           "compiler-killed", "clang was killed", "it may have run out of memory");
     }
     if (FullDisk.isNamedIn(standardError) || FullDisk.isFull(scratch)) {
-      return FullDisk.failure(
-          scratch, "free some disk space, or set TMPDIR to a folder on another disk");
+      return FullDisk.failure(scratch, FullDisk.SCRATCH_ADVICE);
     }
     if (signal != 0) {
       return DiagnosticException.user(

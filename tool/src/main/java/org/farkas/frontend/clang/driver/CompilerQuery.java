@@ -11,10 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import org.farkas.base.ChildProcess;
 import org.farkas.base.DiagnosticException;
-import org.farkas.base.OwnSession;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -24,7 +23,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 record CompilerQuery(Path program, Path folder) {
-  private static final long TIMEOUT_SECONDS = 30;
+  private static final long TIMEOUT_MILLIS = 30_000;
   private static final int MAX_BYTES = 1 << 20;
   private static final Pattern DEFINITION = Pattern.compile("(?m)^#define (\\w+) (.*)$");
   private static final Map<List<String>, Optional<String>> ANSWERS = new ConcurrentHashMap<>();
@@ -81,20 +80,13 @@ record CompilerQuery(Path program, Path folder) {
 
   private Optional<String> run(List<String> command, Path output)
       throws IOException, InterruptedException {
-    Process process =
-        new ProcessBuilder(OwnSession.of(command))
+    ProcessBuilder builder =
+        ChildProcess.builder(command)
             .directory(Files.isDirectory(folder) ? folder.toAbsolutePath().toFile() : null)
-            .redirectInput(Path.of("/dev/null").toFile())
             .redirectOutput(output.toFile())
-            .redirectError(Redirect.DISCARD)
-            .start();
-    try {
-      if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0) {
-        return Optional.empty();
-      }
-    } finally {
-      process.descendants().forEach(ProcessHandle::destroyForcibly);
-      process.destroyForcibly();
+            .redirectError(Redirect.DISCARD);
+    if (ChildProcess.run(builder, TIMEOUT_MILLIS).filter(it -> it.exitValue() == 0).isEmpty()) {
+      return Optional.empty();
     }
     try (var in = Files.newInputStream(output)) {
       return Optional.of(new String(in.readNBytes(MAX_BYTES), StandardCharsets.ISO_8859_1));
