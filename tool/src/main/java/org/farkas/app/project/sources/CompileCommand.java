@@ -33,21 +33,6 @@ record CompileCommand(List<String> words, Path directory) {
       Pattern.compile(
           "-W(?!p,).*|-w|-?-pedantic.*|-g.*|-pipe|-c|-M[A-Z]*|-M[FTQ].+|-o.+|-f(no-)?(color-diag|message-length).*|-f\\w+-prefix-map=.*|--");
 
-  private static final Set<String> IRRELEVANT_WITH_VALUE =
-      Set.of(
-          "-o",
-          "-MF",
-          "-MT",
-          "-MQ",
-          "-MJ",
-          "-aux-info",
-          "--serialize-diagnostics",
-          "-specs",
-          "--specs",
-          "-e",
-          "-dumpbase",
-          "-dumpdir");
-
   /** The flags that say what the source means, with those that the compiler implies. */
   List<String> flags(PrecompiledHeaders headers) {
     int start = compilerIndex();
@@ -57,7 +42,7 @@ record CompileCommand(List<String> words, Path directory) {
         FlagSpellings.shortened(ResponseFiles.expand(given, directory)).iterator();
     while (all.hasNext()) {
       String word = all.next();
-      if (IRRELEVANT_WITH_VALUE.contains(word) && all.hasNext()) {
+      if (BuildFlags.dropsWithValue(word) && all.hasNext()) {
         all.next();
       } else if (word.equals("-arch") && all.hasNext()) {
         flags.add("--target=" + all.next() + "-apple-darwin");

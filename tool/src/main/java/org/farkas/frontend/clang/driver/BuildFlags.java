@@ -6,7 +6,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -25,8 +24,10 @@ public final class BuildFlags {
 
   private static final Pattern FORTIFY = Pattern.compile("-[DU]_FORTIFY_SOURCE(=.*)?");
 
-  private static final Set<String> LINKER_WITH_VALUE =
-      Set.of("-T", "-L", "-l", "-u", "-z", "-e", "-Xlinker", "-specs", "--specs");
+  private static final Pattern DROPPED_WITH_VALUE =
+      Pattern.compile(
+          "-[TLluze]|-Xlinker|-?-specs|-o|-M[FTQJ]|-aux-info|-dump(base|dir)"
+              + "|--serialize-diagnostics");
 
   private static final Pattern LINKER =
       Pattern.compile(
@@ -69,7 +70,7 @@ public final class BuildFlags {
     Iterator<String> rest = FlagSpellings.shortened(ResponseFiles.expand(flags, folder)).iterator();
     while (rest.hasNext()) {
       String flag = rest.next();
-      if (LINKER_WITH_VALUE.contains(flag) && rest.hasNext()) {
+      if (dropsWithValue(flag) && rest.hasNext()) {
         rest.next();
       } else if (ClangFlags.takesValue(flag) && rest.hasNext()) {
         String value = rest.next();
@@ -89,6 +90,11 @@ public final class BuildFlags {
       }
     }
     return List.copyOf(result);
+  }
+
+  /** Whether a flag and the word after it are only for the linker, or name an output file. */
+  public static boolean dropsWithValue(String flag) {
+    return DROPPED_WITH_VALUE.matcher(flag).matches();
   }
 
   private static Optional<String> withoutDependencies(String flag) {

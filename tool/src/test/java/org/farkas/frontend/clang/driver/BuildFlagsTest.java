@@ -34,6 +34,7 @@ class BuildFlagsTest {
           -Wp,-MD,x.d -Wp,-MMD,y.d,-MT,y.o,-MP -DA                     | -DA
           -T link.ld -Tlink.ld -nostdlib -nostartfiles -static -DA     | -DA
           -lm -L lib -Xlinker --gc-sections --specs=nano.specs -u f -DA | -DA
+          -o a.o -MF a.d -aux-info a.X -dumpdir d -specs s -e go -DA   | -DA
           -I -lib -include -O2 -nostdinc -std=c99                      | -I -lib -include -O2 -nostdinc -std=c99
           """)
   void onlyFlagsThatSayWhatTheSourceMeansRemain(String given, String remaining) {
