@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.farkas.report.json.ResultReader;
 
 /**
@@ -28,17 +27,9 @@ public final class AllPaths {
   private AllPaths() {}
 
   public static void main(String[] arguments) throws Exception {
-    Path root = Path.of(arguments[0]).toAbsolutePath();
-    boolean write = false;
-    List<String> only = List.of();
-    for (int i = 1; i < arguments.length; i++) {
-      switch (arguments[i]) {
-        case "--write" -> write = true;
-        case "--only" -> only = Stream.of(arguments[++i].split(",")).toList();
-        default -> throw new IllegalArgumentException("unknown option " + arguments[i]);
-      }
-    }
-    List<String> prefixes = only;
+    Arguments given = new Arguments("allpaths --only=NAME,... --write", arguments);
+    Path root = Arguments.ROOT;
+    List<String> prefixes = given.list("--only");
     StringBuilder text = new StringBuilder();
     text.append(
         """
@@ -63,7 +54,7 @@ public final class AllPaths {
       }
     }
     System.out.println(text);
-    if (write) {
+    if (given.has("--write")) {
       Results.writeSection(root, "all paths", text.toString());
     }
     if (!right) {

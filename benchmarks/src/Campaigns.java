@@ -46,14 +46,15 @@ public final class Campaigns {
   }
 
   public static void main(String[] arguments) throws Exception {
-    Path root = Path.of(arguments[0]).toAbsolutePath();
-    List<String> given = List.of(arguments);
-    int modules = Integer.parseInt(option(given, "--modules").orElse("30"));
-    int classes = Integer.parseInt(option(given, "--classes").orElse("30"));
-    Optional<Path> keep = option(given, "--keep").map(Path::of);
+    Arguments given =
+        new Arguments("campaign --modules=N --classes=N --keep=FOLDER --write", arguments);
+    Path root = Arguments.ROOT;
+    int modules = given.number("--modules", 30);
+    int classes = given.number("--classes", 30);
+    Optional<Path> keep = given.path("--keep");
     Path scratch =
         keep.isPresent()
-            ? Files.createDirectories(keep.get()).toAbsolutePath()
+            ? Files.createDirectories(keep.get())
             : Files.createTempDirectory("farkas-campaign");
     Campaigns benchmark;
     String text;
@@ -63,17 +64,13 @@ public final class Campaigns {
       text = benchmark.measure(modules, classes);
     }
     System.out.println(text);
-    if (given.contains("--write")) {
+    if (given.has("--write")) {
       Results.writeSectionOf(root.resolve("docs/campaigns.md"), "figures", text);
     }
     if (keep.isEmpty() && !benchmark.failed) {
       new ProcessBuilder("rm", "-rf", scratch.toString()).start().waitFor();
     }
     System.exit(benchmark.failed ? 1 : 0);
-  }
-
-  private static Optional<String> option(List<String> arguments, String name) {
-    return arguments.stream().dropWhile(each -> !each.equals(name)).skip(1).findFirst();
   }
 
   private String measure(int modules, int classes) throws Exception {

@@ -58,11 +58,9 @@ public final class Constraints {
 
   public static void main(String[] arguments) throws Exception {
     Locale.setDefault(Locale.ROOT);
-    Constraints benchmark = new Constraints(Path.of(arguments[0]).toAbsolutePath());
-    List<String> parts = new ArrayList<>(List.of(arguments).subList(1, arguments.length));
-    boolean write = parts.remove("--write");
-    for (String part :
-        parts.isEmpty() ? List.of("data-flow", "paths", "solvers", "mutants") : parts) {
+    Arguments given = new Arguments("constraints PART --write", arguments);
+    Constraints benchmark = new Constraints(Arguments.ROOT);
+    for (String part : given.parts(List.of("data-flow", "paths", "solvers", "mutants"))) {
       StringBuilder text =
           new StringBuilder(
               "By `benchmarks/constraints %s` on %s, %d processors.%n%n"
@@ -72,7 +70,7 @@ public final class Constraints {
                       Runtime.getRuntime().availableProcessors()));
       String page = benchmark.run(part, text);
       System.out.println(text);
-      if (write) {
+      if (given.has("--write")) {
         Results.writeSectionOf(benchmark.root.resolve("docs/" + page), part, text.toString());
       }
     }

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -23,9 +22,9 @@ public final class CppFigures {
   private final Path root;
   private final Path scratch;
   private final StringBuilder text = new StringBuilder();
-  private List<String> only = List.of();
-  private int hierarchies = 200;
-  private boolean write;
+  private final List<String> only;
+  private final int hierarchies;
+  private final boolean write;
   private boolean missed;
 
   private record Generation(Path folder, JsonNode result, double seconds) {
@@ -45,24 +44,18 @@ public final class CppFigures {
     }
   }
 
-  private CppFigures(String[] arguments) throws IOException {
-    root = Path.of(arguments[0]).toAbsolutePath();
-    Iterator<String> rest = List.of(arguments).listIterator(1);
-    while (rest.hasNext()) {
-      String option = rest.next();
-      switch (option) {
-        case "--only" -> only = List.of(rest.next().split(",", -1));
-        case "--hierarchies" -> hierarchies = Integer.parseInt(rest.next());
-        case "--write" -> write = true;
-        default -> throw new IllegalArgumentException("unknown option " + option);
-      }
-    }
+  private CppFigures(Arguments given) throws IOException {
+    root = Arguments.ROOT;
+    only = given.list("--only");
+    hierarchies = given.number("--hierarchies", 200);
+    write = given.has("--write");
     scratch = Files.createTempDirectory("farkas-cpp");
   }
 
   public static void main(String[] arguments) throws Exception {
     Locale.setDefault(Locale.ROOT);
-    CppFigures figures = new CppFigures(arguments);
+    CppFigures figures =
+        new CppFigures(new Arguments("cpp --only=SUBJECT,... --hierarchies=N --write", arguments));
     figures.run();
     System.exit(figures.missed ? 1 : 0);
   }
@@ -162,7 +155,7 @@ public final class CppFigures {
             "-Dorg.bytedeco.javacpp.nopointergc=true",
             "-cp",
             System.getProperty("java.class.path"),
-            root.resolve("tool/src/test/java/org/farkas/oracle/CppDifferential.java").toString(),
+            System.getProperty("test.sources") + "/org/farkas/oracle/CppDifferential.java",
             Integer.toString(hierarchies),
             scratch.toString()));
     Measured run = Measured.timed(command, scratch).decided();

@@ -21,20 +21,13 @@ public final class Families {
   private Families() {}
 
   public static void main(String[] arguments) throws Exception {
-    Path root = Path.of(arguments[0]).toAbsolutePath();
-    String budget = "30s";
-    List<String> strategies = List.of("explore", "bounded", "portfolio");
-    List<Integer> copies = COPIES;
-    boolean write = false;
-    for (int i = 1; i < arguments.length; i++) {
-      switch (arguments[i]) {
-        case "--budget" -> budget = arguments[++i];
-        case "--strategy" -> strategies = List.of(arguments[++i].split(","));
-        case "--write" -> write = true;
-        case "--copies" -> copies = copies(arguments[++i]);
-        default -> throw new IllegalArgumentException("unknown option " + arguments[i]);
-      }
-    }
+    Arguments given =
+        new Arguments(
+            "families --budget=TIME --strategy=NAME,... --copies=K,... --write", arguments);
+    Path root = Arguments.ROOT;
+    String budget = given.text("--budget").orElse("30s");
+    List<String> strategies = given.list("--strategy", "explore", "bounded", "portfolio");
+    List<Integer> copies = copies(given);
     StringBuilder text =
         new StringBuilder(
             "By `benchmarks/families` on %s, at most %s of search each; seconds are those of the whole run.%n%n"
@@ -66,7 +59,7 @@ public final class Families {
       }
     }
     System.out.println(text);
-    if (write) {
+    if (given.has("--write")) {
       Results.writeSection(root, "families", "## Programs of k equal loops\n\n" + text);
     }
   }
@@ -83,8 +76,10 @@ public final class Families {
         Stream.concat(Stream.of("--criterion", "branch"), options.stream()).toList());
   }
 
-  static List<Integer> copies(String list) {
-    return Stream.of(list.split(",")).map(Integer::valueOf).toList();
+  static List<Integer> copies(Arguments given) {
+    return given.has("--copies")
+        ? given.list("--copies").stream().map(Integer::valueOf).toList()
+        : COPIES;
   }
 
   private static String program(String family, int k) {

@@ -48,26 +48,25 @@ record Generated(Path root, Path folder, JsonNode result, double seconds) {
         new ArrayList<>(
             List.of("generate", file.toString(), "--function", function, "--out", out.toString()));
     arguments.addAll(options);
-    Path log = scratch.resolve("log");
-    long start = System.nanoTime();
-    int code = farkas(root, arguments, javaOptions, log);
-    double seconds = (System.nanoTime() - start) / 1e9;
-    if (code > 1) {
-      throw new IOException(
-          "%s: exit code %d: %s".formatted(function, code, Files.readString(log)));
+    Measured run = farkas(root, arguments, javaOptions, scratch);
+    if (run.exit() > 1) {
+      throw new IOException("%s: exit code %d: %s".formatted(function, run.exit(), run.output()));
     }
     Path folder = out.resolve(function);
-    return new Generated(root, folder, ResultReader.tree(folder.resolve("result.json")), seconds);
+    return new Generated(
+        root, folder, ResultReader.tree(folder.resolve("result.json")), run.seconds());
   }
 
-  private static int farkas(Path root, List<String> arguments, String javaOptions, Path log)
+  private static Measured farkas(
+      Path root, List<String> arguments, String javaOptions, Path scratch)
       throws IOException, InterruptedException {
-    ProcessBuilder builder = new ProcessBuilder(root.resolve("farkas").toString());
-    builder.command().addAll(arguments);
+    List<String> command = new ArrayList<>();
     if (!javaOptions.isEmpty()) {
-      builder.environment().put("FARKAS_JAVA_OPTS", javaOptions);
+      command.addAll(List.of("env", "FARKAS_JAVA_OPTS=" + javaOptions));
     }
-    return builder.redirectErrorStream(true).redirectOutput(log.toFile()).start().waitFor();
+    command.add(root.resolve("farkas").toString());
+    command.addAll(arguments);
+    return Measured.timed(command, scratch);
   }
 
   /** How many are {@code covered}, {@code infeasible} or {@code open}, or the {@code total}. */
@@ -108,9 +107,7 @@ record Generated(Path root, Path folder, JsonNode result, double seconds) {
       }
     }
     kinds.retainAll(BOUNDS);
-    int code =
-        farkas(
-            root, List.of("certify", folder.toString()), "", folder.resolveSibling("certify.log"));
+    int code = farkas(root, List.of("certify", folder.toString()), "", folder.getParent()).exit();
     return (kinds.isEmpty() ? "none" : String.join(", ", kinds))
         + " | "
         + switch (code) {

@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,35 +23,33 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class JavaClasses {
   private final Path root;
-  private final Map<String, String> options;
+  private final Arguments options;
   private final Path folder;
   private final JsonNode manifest;
 
-  private JavaClasses(Path root, Map<String, String> options) throws Exception {
+  private JavaClasses(Path root, Arguments options) throws Exception {
     this.root = root;
     this.options = options;
     this.folder =
         Files.createDirectories(
-            Path.of(options.getOrDefault("--folder", root + "/target/java-benchmark"))
-                .toAbsolutePath());
+            options.path("--folder").orElse(root.resolve("target/java-benchmark")));
     this.manifest = new ObjectMapper().readTree(root.resolve("benchmarks/java.json").toFile());
   }
 
   public static void main(String[] arguments) throws Exception {
-    Map<String, String> options = new HashMap<>();
-    List<String> words = new ArrayList<>(List.of(arguments));
-    boolean write = words.remove("--write");
-    for (int i = 1; i + 1 < words.size(); i += 2) {
-      options.put(words.get(i), words.get(i + 1));
-    }
-    JavaClasses benchmark = new JavaClasses(Path.of(arguments[0]), options);
-    switch (options.getOrDefault("--table", "coverage")) {
+    Arguments given =
+        new Arguments(
+            "java --table=NAME --budget=TIME --jobs=N --only=NAME,... --folder=DIR --resume=yes"
+                + " --millis=N --seeds=N --write",
+            arguments);
+    JavaClasses benchmark = new JavaClasses(Arguments.ROOT, given);
+    switch (given.text("--table").orElse("coverage")) {
       case "coverage" -> benchmark.coverage();
       case "components" -> benchmark.components();
       case "hadoop" -> benchmark.hadoop();
       case "mutation" -> benchmark.mutation();
-      case "hybrids" -> benchmark.hybrids(write);
-      default -> System.err.println("--table is coverage, components, hadoop, mutation or hybrids");
+      case "hybrids" -> benchmark.hybrids(given.has("--write"));
+      default -> given.refuse("--table is coverage, components, hadoop, mutation or hybrids");
     }
   }
 
@@ -192,8 +189,8 @@ final class JavaClasses {
     String table =
         new JavaHybrids(
                 folder.resolve("hybrids"),
-                Long.parseLong(options.getOrDefault("--millis", "1000")),
-                Integer.parseInt(options.getOrDefault("--seeds", "3")))
+                options.number("--millis", 1000),
+                options.number("--seeds", 3))
             .table(classes);
     System.out.println(table);
     if (write) {
@@ -203,10 +200,7 @@ final class JavaClasses {
 
   /** The classes of a library that {@code --only} names, or else {@code names}; all for none. */
   private List<String> selected(JsonNode library, List<String> names) {
-    List<String> only =
-        options.containsKey("--only")
-            ? List.of(options.getOrDefault("--only", "").split(",", -1))
-            : names;
+    List<String> only = options.has("--only") ? options.list("--only") : names;
     return texts(library.get("classes")).stream()
         .filter(name -> only.isEmpty() || only.contains(name.substring(name.lastIndexOf('.') + 1)))
         .toList();
@@ -218,7 +212,7 @@ final class JavaClasses {
       throws Exception {
     List<String> arguments =
         Stream.concat(
-                Stream.of("--budget", options.getOrDefault("--budget", budget)), Stream.of(more))
+                Stream.of("--budget", options.text("--budget").orElse(budget)), Stream.of(more))
             .toList();
     List<Callable<JavaRun>> tasks = new ArrayList<>();
     for (JsonNode library : libraries) {
@@ -228,7 +222,7 @@ final class JavaClasses {
               name ->
                   tasks.add(
                       () ->
-                          options.containsKey("--resume")
+                          options.has("--resume")
                                   && Files.exists(
                                       folder.resolve(table + "/" + name + "/result.json"))
                               ? new JavaRun(
@@ -252,8 +246,7 @@ final class JavaClasses {
   }
 
   private <T> List<T> inParallel(List<Callable<T>> tasks) throws Exception {
-    try (ExecutorService pool =
-        Executors.newFixedThreadPool(Integer.parseInt(options.getOrDefault("--jobs", "2")))) {
+    try (ExecutorService pool = Executors.newFixedThreadPool(options.number("--jobs", 2))) {
       List<T> results = new ArrayList<>();
       for (Future<T> each : pool.invokeAll(tasks)) {
         results.add(each.get());

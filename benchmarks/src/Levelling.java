@@ -5,11 +5,8 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -18,44 +15,33 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class Levelling {
-  private static final String USAGE =
-      "benchmarks/levelling [--tables functions,suites,wide,portfolio] [--budget 3s] [--only"
-          + " NAME,...] [--folder DIR] [--write]";
   private static final List<String> TABLES = List.of("functions", "suites", "wide", "portfolio");
 
   private Levelling() {}
 
   public static void main(String[] arguments) throws IOException, InterruptedException {
-    Map<String, String> options = new HashMap<>();
-    List<String> words = new ArrayList<>(List.of(arguments));
-    boolean write = words.remove("--write");
-    for (int i = 1; i < words.size(); i += 2) {
-      if (i + 1 == words.size()
-          || !Set.of("--tables", "--budget", "--only", "--folder").contains(words.get(i))) {
-        usage();
-      }
-      options.put(words.get(i), words.get(i + 1));
-    }
-    List<String> tables = names(options.getOrDefault("--tables", "functions,suites,wide"));
-    if (!TABLES.containsAll(tables)) {
-      usage();
-    }
+    Arguments given =
+        new Arguments(
+            "levelling --tables=NAME,... --budget=TIME --only=NAME,... --folder=DIR --write",
+            arguments);
+    List<String> tables =
+        given.among(TABLES, given.list("--tables", "functions", "suites", "wide"));
     CountedRuns runs =
         new CountedRuns(
-            Path.of(arguments[0]).toAbsolutePath(),
+            Arguments.ROOT,
             Files.createTempDirectory("farkas-levelling"),
-            options.getOrDefault("--budget", "3s"),
-            names(options.getOrDefault("--only", "")));
+            given.text("--budget").orElse("3s"),
+            given.list("--only"));
     for (String table : tables) {
       String text =
           switch (table) {
             case "functions" -> TiwariTable.of(runs);
             case "suites" -> SuiteTables.sizes(runs);
             case "wide" -> SuiteTables.wideDecisions(runs);
-            default -> portfolio(runs, Optional.ofNullable(options.get("--folder")).map(Path::of));
+            default -> portfolio(runs, given.path("--folder"));
           };
       System.out.println(text);
-      if (write) {
+      if (given.has("--write")) {
         boolean ofSuites = table.equals("suites") || table.equals("wide");
         Results.writeSectionOf(
             runs.root()
@@ -68,15 +54,6 @@ public final class Levelling {
                     text));
       }
     }
-  }
-
-  private static List<String> names(String list) {
-    return list.isEmpty() ? List.of() : List.of(list.split(",", -1));
-  }
-
-  private static void usage() {
-    System.err.println("usage: " + USAGE);
-    System.exit(2);
   }
 
   /** The open targets of the portfolio, alone and with one more search, where it leaves any. */

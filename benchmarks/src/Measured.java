@@ -12,19 +12,20 @@ import java.util.stream.Stream;
 /** One finished process. */
 record Measured(int exit, double seconds, long peakKibibytes, String output) {
   /** Runs a command; the peak is that of the whole process tree, shared pages counted once. */
-  static Measured run(List<String> command, Path scratch) throws Exception {
+  static Measured run(List<String> command, Path scratch) throws IOException, InterruptedException {
     return run(command, scratch, true);
   }
 
   /**
    * Likewise without a peak: watching the memory slows a command that keeps all processors busy.
    */
-  static Measured timed(List<String> command, Path scratch) throws Exception {
+  static Measured timed(List<String> command, Path scratch)
+      throws IOException, InterruptedException {
     return run(command, scratch, false);
   }
 
   private static Measured run(List<String> command, Path scratch, boolean watched)
-      throws Exception {
+      throws IOException, InterruptedException {
     Path log = Files.createTempFile(scratch, "output", ".txt");
     long start = System.nanoTime();
     Process process =

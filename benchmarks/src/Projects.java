@@ -26,18 +26,14 @@ public final class Projects {
   }
 
   public static void main(String[] arguments) throws Exception {
-    Path root = Path.of(arguments[0]).toAbsolutePath();
-    List<String> given = List.of(arguments);
+    Arguments given = new Arguments("projects --baseline=LAUNCHER --write", arguments);
+    Path root = Arguments.ROOT;
     Path scratch = Files.createTempDirectory("farkas-projects");
-    String table = new Projects(root, scratch).table(option(given, "--baseline"));
+    String table = new Projects(root, scratch).table(given.text("--baseline"));
     System.out.println(table);
-    if (given.contains("--write")) {
+    if (given.has("--write")) {
       Results.writeSectionOf(root.resolve("docs/projects.md"), "figures", table);
     }
-  }
-
-  private static Optional<String> option(List<String> arguments, String name) {
-    return arguments.stream().dropWhile(each -> !each.equals(name)).skip(1).findFirst();
   }
 
   private String table(Optional<String> baseline) throws Exception {

@@ -3,7 +3,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -52,29 +51,25 @@ public final class Proofs {
   private final Path root;
   private final Path scratch;
   private final StringBuilder text = new StringBuilder();
-  private String budget = "30s";
-  private String strategy = "portfolio";
-  private List<Integer> copies = Families.COPIES;
-  private Set<String> only = Set.of();
-  private boolean write;
+  private final String budget;
+  private final String strategy;
+  private final List<Integer> copies;
+  private final List<String> only;
+  private final boolean write;
 
-  private Proofs(String[] arguments) throws IOException {
-    root = Path.of(arguments[0]).toAbsolutePath();
+  private Proofs(Arguments given) throws IOException {
+    root = Arguments.ROOT;
     scratch = Files.createTempDirectory("farkas-proofs");
-    for (int i = 1; i < arguments.length; i++) {
-      switch (arguments[i]) {
-        case "--budget" -> budget = arguments[++i];
-        case "--strategy" -> strategy = arguments[++i];
-        case "--copies" -> copies = Families.copies(arguments[++i]);
-        case "--only" -> only = Set.of(arguments[++i].split(","));
-        case "--write" -> write = true;
-        default -> throw new IllegalArgumentException("unknown option " + arguments[i]);
-      }
-    }
+    budget = given.text("--budget").orElse("30s");
+    strategy = given.text("--strategy").orElse("portfolio");
+    copies = Families.copies(given);
+    only = given.list("--only");
+    write = given.has("--write");
   }
 
   public static void main(String[] arguments) throws Exception {
-    new Proofs(arguments).run();
+    String usage = "proofs --budget=TIME --strategy=NAME --copies=K,... --only=NAME,... --write";
+    new Proofs(new Arguments(usage, arguments)).run();
   }
 
   private void run() throws IOException, InterruptedException {

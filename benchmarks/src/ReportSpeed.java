@@ -22,13 +22,12 @@ public final class ReportSpeed {
   private ReportSpeed() {}
 
   public static void main(String[] arguments) throws Exception {
-    Path root = Path.of(arguments[0]).toAbsolutePath();
-    List<String> given = List.of(arguments);
-    int keep = given.indexOf("--keep");
+    Arguments given = new Arguments("report --keep=FOLDER --write", arguments);
+    Path root = Arguments.ROOT;
     Path scratch =
-        keep < 0
-            ? Files.createTempDirectory("farkas-report")
-            : Files.createDirectories(Path.of(given.get(keep + 1))).toAbsolutePath();
+        given.has("--keep")
+            ? Files.createDirectories(given.path("--keep").orElseThrow())
+            : Files.createTempDirectory("farkas-report");
     String farkas = root.resolve("farkas").toString();
     Path out = scratch.resolve("out");
     Measured.timed(
@@ -38,7 +37,7 @@ public final class ReportSpeed {
             .decided();
     String table = table(out, written.seconds());
     System.out.println(table);
-    if (given.contains("--write")) {
+    if (given.has("--write")) {
       Results.writeSectionOf(root.resolve("docs/reports.md"), "figures", table);
     }
   }

@@ -6,13 +6,11 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -27,34 +25,8 @@ public final class Run {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final Path root;
-  private final Options options;
+  private final Arguments options;
   private final Path scratch;
-
-  private record Options(
-      String budget,
-      Set<String> only,
-      Optional<Path> publicFolder,
-      boolean figures,
-      boolean write) {
-    static Options parse(List<String> arguments) {
-      String budget = "30s";
-      Set<String> only = new TreeSet<>();
-      Optional<Path> folder = Optional.empty();
-      boolean figures = false;
-      boolean write = false;
-      for (int i = 0; i < arguments.size(); i++) {
-        switch (arguments.get(i)) {
-          case "--budget" -> budget = arguments.get(++i);
-          case "--only" -> only.addAll(List.of(arguments.get(++i).split(",")));
-          case "--public" -> folder = Optional.of(Path.of(arguments.get(++i)).toAbsolutePath());
-          case "--figures" -> figures = true;
-          case "--write" -> write = true;
-          default -> throw new IllegalArgumentException("unknown option " + arguments.get(i));
-        }
-      }
-      return new Options(budget, only, folder, figures, write);
-    }
-  }
 
   /** One row of the table. */
   private record Row(
@@ -73,16 +45,15 @@ public final class Run {
     }
   }
 
-  private Run(Path root, Options options) throws IOException {
+  private Run(Path root, Arguments options) throws IOException {
     this.root = root;
     this.options = options;
     this.scratch = Files.createTempDirectory("farkas-benchmarks");
   }
 
   public static void main(String[] arguments) throws Exception {
-    Path root = Path.of(arguments[0]).toAbsolutePath();
-    List<String> rest = Arrays.asList(arguments).subList(1, arguments.length);
-    System.exit(new Run(root, Options.parse(rest)).run() ? 0 : 1);
+    String usage = "run --budget=TIME --only=NAME,... --public=DIR --figures --write";
+    System.exit(new Run(Arguments.ROOT, new Arguments(usage, arguments)).run() ? 0 : 1);
   }
 
   private boolean run() throws Exception {
@@ -105,24 +76,24 @@ public final class Run {
         rows.add(subject(folder, expected, name));
       }
     }
-    if (options.publicFolder.isPresent()) {
+    if (options.path("--public").isPresent()) {
       JsonNode units = JSON.readTree(root.resolve("benchmarks/manifest.json").toFile());
       for (JsonNode unit : units.get("units")) {
         if (wanted(unit.get("function").asText())) {
-          rows.add(publicUnit(unit, options.publicFolder.get()));
+          rows.add(publicUnit(unit, options.path("--public").get()));
         }
       }
     }
     table(rows, text);
-    if (options.figures) {
+    if (options.has("--figures")) {
       new Figures(root, scratch).write(text);
     }
     System.out.println(text);
-    if (options.write) {
+    if (options.has("--write")) {
       Results.writeFirst(
           root,
           "# Results\n\nWritten by `benchmarks/run "
-              + (options.figures ? "--figures " : "")
+              + (options.has("--figures") ? "--figures " : "")
               + "--write`. Times are from one run on a shared machine, so compare ratios."
               + " [README.md](README.md) describes the benchmarks.\n\n"
               + text);
@@ -131,7 +102,7 @@ public final class Run {
   }
 
   private boolean wanted(String name) {
-    return options.only.isEmpty() || options.only.contains(name);
+    return options.list("--only").isEmpty() || options.list("--only").contains(name);
   }
 
   private static List<Path> folders(Path parent) throws IOException {
@@ -219,7 +190,7 @@ public final class Run {
                 "--criterion",
                 "mcdc",
                 "--budget",
-                options.budget,
+                options.text("--budget").orElse("30s"),
                 "--out",
                 out.toString()));
     unit.path("arguments").forEach(argument -> command.add(argument.asText()));

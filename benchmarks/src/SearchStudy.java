@@ -1,7 +1,6 @@
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -17,25 +16,13 @@ public final class SearchStudy {
 
   public static void main(String[] arguments) throws Exception {
     Locale.setDefault(Locale.ROOT);
-    Path root = Path.of(arguments[0]).toAbsolutePath();
-    List<String> parts = new ArrayList<>(List.of(arguments).subList(1, arguments.length));
-    boolean write = parts.remove("--write");
-    boolean all = parts.remove("--all");
-    Optional<Path> folder =
-        parts.stream()
-            .filter(each -> each.startsWith("--public="))
-            .findFirst()
-            .map(each -> Path.of(each.substring("--public=".length())));
-    parts.removeIf(each -> each.startsWith("--public="));
-    if (!PARTS.containsAll(parts)) {
-      System.err.println(
-          "usage: benchmarks/search [PART...] [--all] [--public=DIR] [--write]; the parts are "
-              + String.join(", ", PARTS));
-      System.exit(2);
-    }
+    Arguments given = new Arguments("search PART --all --public=DIR --write", arguments);
+    Path root = Arguments.ROOT;
+    boolean all = given.has("--all");
+    Optional<Path> folder = given.path("--public");
     SearchTables tables =
         all ? new SearchTables(SyntheticTargets.PER_SHAPE, 20) : new SearchTables(1, 3);
-    for (String part : parts.isEmpty() ? PARTS : parts) {
+    for (String part : given.parts(PARTS)) {
       StringBuilder text =
           new StringBuilder(
               "By `benchmarks/search %s%s` on %s.%n%n"
@@ -54,7 +41,7 @@ public final class SearchStudy {
         default -> throw new IllegalArgumentException("unknown part " + part);
       }
       System.out.println(text);
-      if (write) {
+      if (given.has("--write")) {
         Results.writeSectionOf(root.resolve(PAGE), part, text.toString());
       }
     }

@@ -68,28 +68,23 @@ public final class Solvers {
 
   private final Path root;
   private final Path folder;
-  private long limitMillis = 2_000;
-  private Set<String> only = Set.of();
-  private boolean record;
-  private boolean write;
+  private final long limitMillis;
+  private final List<String> only;
+  private final boolean write;
 
-  private Solvers(String[] arguments) {
-    root = Path.of(arguments[0]).toAbsolutePath();
+  private Solvers(Arguments given) {
+    root = Arguments.ROOT;
     folder = root.resolve("benchmarks/queries");
-    for (int i = 1; i < arguments.length; i++) {
-      switch (arguments[i]) {
-        case "--limit" -> limitMillis = Long.parseLong(arguments[++i]);
-        case "--only" -> only = Set.of(arguments[++i].split(","));
-        case "--record" -> record = true;
-        case "--write" -> write = true;
-        default -> throw new IllegalArgumentException("unknown option " + arguments[i]);
-      }
-    }
+    limitMillis = given.number("--limit", 2_000);
+    only = given.list("--only");
+    write = given.has("--write");
   }
 
   public static void main(String[] arguments) throws Exception {
-    Solvers solvers = new Solvers(arguments);
-    if (solvers.record) {
+    Arguments given =
+        new Arguments("solvers --limit=MILLIS --only=NAME,... --record --write", arguments);
+    Solvers solvers = new Solvers(given);
+    if (given.has("--record")) {
       solvers.record();
     } else {
       solvers.compare();

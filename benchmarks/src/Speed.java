@@ -41,24 +41,19 @@ public final class Speed {
   private final Path root;
   private final Path scratch;
   private final StringBuilder text = new StringBuilder();
-  private int runs = 3;
-  private boolean write;
+  private final int runs;
+  private final boolean write;
 
-  private Speed(String[] arguments) {
-    root = Path.of(arguments[0]);
-    scratch = Path.of(arguments[1]);
-    for (int i = 2; i < arguments.length; i++) {
-      switch (arguments[i]) {
-        case "--runs" -> runs = Integer.parseInt(arguments[++i]);
-        case "--write" -> write = true;
-        default -> throw new IllegalArgumentException("unknown option " + arguments[i]);
-      }
-    }
+  private Speed(Arguments given) {
+    root = Arguments.ROOT;
+    scratch = Path.of(System.getProperty("scratch"));
+    runs = given.number("--runs", 3);
+    write = given.has("--write");
   }
 
   public static void main(String[] arguments) throws Exception {
     Locale.setDefault(Locale.ROOT);
-    new Speed(arguments).run();
+    new Speed(new Arguments("speed --runs=N --write", arguments)).run();
   }
 
   private void run() throws Exception {

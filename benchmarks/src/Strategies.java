@@ -7,7 +7,6 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -62,12 +61,12 @@ public final class Strategies {
 
   private final Path root;
   private final Path scratch;
-  private String budget = "30s";
-  private int runs = 5;
-  private Set<String> only = Set.of();
-  private Path publicFolder;
-  private boolean write;
-  private Comparison comparison = Comparison.STRATEGIES;
+  private final String budget;
+  private final int runs;
+  private final List<String> only;
+  private final Path publicFolder;
+  private final boolean write;
+  private final Comparison comparison;
 
   private record Setting(String name, String strategy, int workers, String javaOptions) {}
 
@@ -76,24 +75,21 @@ public final class Strategies {
   /** Medians of one unit under one strategy. */
   private record Cell(double seconds, int undecided, long peakMebibytes) {}
 
-  private Strategies(String[] arguments) throws IOException {
-    root = Path.of(arguments[0]).toAbsolutePath();
+  private Strategies(Arguments given) throws IOException {
+    root = Arguments.ROOT;
     scratch = Files.createTempDirectory("farkas-strategies");
-    for (int i = 1; i < arguments.length; i++) {
-      switch (arguments[i]) {
-        case "--budget" -> budget = arguments[++i];
-        case "--runs" -> runs = Integer.parseInt(arguments[++i]);
-        case "--only" -> only = Set.of(arguments[++i].split(","));
-        case "--public" -> publicFolder = Path.of(arguments[++i]).toAbsolutePath();
-        case "--write" -> write = true;
-        case "--compilers" -> comparison = Comparison.COMPILERS;
-        default -> throw new IllegalArgumentException("unknown option " + arguments[i]);
-      }
-    }
+    budget = given.text("--budget").orElse("30s");
+    runs = given.number("--runs", 5);
+    only = given.list("--only");
+    publicFolder = given.path("--public").orElse(null);
+    write = given.has("--write");
+    comparison = given.has("--compilers") ? Comparison.COMPILERS : Comparison.STRATEGIES;
   }
 
   public static void main(String[] arguments) throws Exception {
-    new Strategies(arguments).run();
+    String usage =
+        "strategies --budget=TIME --runs=N --only=NAME,... --public=DIR --compilers --write";
+    new Strategies(new Arguments(usage, arguments)).run();
   }
 
   private void run() throws IOException, InterruptedException {

@@ -6,7 +6,6 @@ import org.farkas.evolve.fitness.Branch;
 import org.farkas.evolve.fitness.Breeder;
 import org.farkas.evolve.fitness.Gene;
 import org.farkas.evolve.fitness.Problem;
-import org.farkas.evolve.fitness.Relation;
 import org.jspecify.annotations.NullMarked;
 
 /** Nested comparisons of integer inputs from {@code -bound} to {@code bound}. */

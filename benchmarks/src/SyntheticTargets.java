@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
-import org.farkas.evolve.fitness.Relation;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -5,7 +5,6 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -31,9 +30,9 @@ public final class Trees {
 
   private final Path root;
   private final Path scratch;
-  private String budget = "10s";
-  private List<String> only = List.of();
-  private boolean write;
+  private final String budget;
+  private final List<String> only;
+  private final boolean write;
 
   /**
    * The runs of one program.
@@ -57,24 +56,17 @@ public final class Trees {
     }
   }
 
-  private Trees(String[] arguments) throws IOException {
-    root = Path.of(arguments[0]).toAbsolutePath();
-    Iterator<String> rest = List.of(arguments).listIterator(1);
-    while (rest.hasNext()) {
-      String option = rest.next();
-      switch (option) {
-        case "--budget" -> budget = rest.next();
-        case "--only" -> only = List.of(rest.next().split(",", -1));
-        case "--write" -> write = true;
-        default -> throw new IllegalArgumentException("unknown option " + option);
-      }
-    }
+  private Trees(Arguments given) throws IOException {
+    root = Arguments.ROOT;
+    budget = given.text("--budget").orElse("10s");
+    only = given.list("--only");
+    write = given.has("--write");
     scratch = Files.createTempDirectory("farkas-trees");
   }
 
   public static void main(String[] arguments) throws Exception {
     Locale.setDefault(Locale.ROOT);
-    new Trees(arguments).run();
+    new Trees(new Arguments("trees --budget=TIME --only=PROGRAM,... --write", arguments)).run();
   }
 
   private void run() throws Exception {

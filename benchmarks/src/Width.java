@@ -6,14 +6,11 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.farkas.report.json.ResultReader;
 
 /**
@@ -32,10 +29,10 @@ public final class Width {
 
   private final Path root;
   private final Path scratch;
-  private Path folder;
-  private String budget = "10s";
-  private final Set<String> only = new TreeSet<>();
-  private boolean write;
+  private final Path folder;
+  private final String budget;
+  private final List<String> only;
+  private final boolean write;
 
   /** One function's row; {@code trouble} says what went wrong, and is empty if nothing did. */
   private record Row(
@@ -76,29 +73,24 @@ public final class Width {
     }
   }
 
-  private Width(Path root, List<String> arguments) throws IOException {
-    this.root = root;
-    Path kept = null;
-    for (int i = 0; i < arguments.size(); i++) {
-      switch (arguments.get(i)) {
-        case "--folder" -> folder = Path.of(arguments.get(++i)).toAbsolutePath();
-        case "--budget" -> budget = arguments.get(++i);
-        case "--only" -> only.addAll(List.of(arguments.get(++i).split(",")));
-        case "--keep" -> kept = Files.createDirectories(Path.of(arguments.get(++i)));
-        case "--write" -> write = true;
-        default -> throw new IllegalArgumentException("unknown option " + arguments.get(i));
-      }
+  private Width(Arguments given) throws IOException {
+    if (!given.has("--folder")) {
+      given.refuse("--folder DIR must name the folder with the copies of the repositories");
     }
-    if (folder == null) {
-      throw new IllegalArgumentException("--folder DIR: where the repositories' copies are");
-    }
-    scratch = kept == null ? Files.createTempDirectory("farkas-width") : kept.toAbsolutePath();
+    root = Arguments.ROOT;
+    folder = given.path("--folder").orElseThrow();
+    budget = given.text("--budget").orElse("10s");
+    only = given.list("--only");
+    write = given.has("--write");
+    scratch =
+        given.has("--keep")
+            ? Files.createDirectories(given.path("--keep").orElseThrow())
+            : Files.createTempDirectory("farkas-width");
   }
 
   public static void main(String[] arguments) throws Exception {
-    Path root = Path.of(arguments[0]).toAbsolutePath();
-    List<String> rest = Arrays.asList(arguments).subList(1, arguments.length);
-    System.exit(new Width(root, rest).run() ? 0 : 1);
+    String usage = "width --folder=DIR --budget=TIME --only=NAME,... --keep=DIR --write";
+    System.exit(new Width(new Arguments(usage, arguments)).run() ? 0 : 1);
   }
 
   private boolean run() throws Exception {

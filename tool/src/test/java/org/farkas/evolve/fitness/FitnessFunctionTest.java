@@ -14,12 +14,11 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The worked examples of Sakti (2014): the nest {@code y == z}, {@code y > 0}, {@code x == 10}. */
 class FitnessFunctionTest {
-  private static final List<Gene> GENES = Collections.nCopies(3, Gene.integer(-99, 100));
   private static final List<Branch> NEST =
       List.of(
-          Relation.EQUAL.ofGenes(GENES, 1, 2),
-          Relation.GREATER.ofGeneAndConstant(GENES, 1, 0),
-          Relation.EQUAL.ofGeneAndConstant(GENES, 0, 10));
+          new Branch(Set.of(1, 2), 2, 1 / 200.0),
+          new Branch(Set.of(1), 1, 0.5),
+          new Branch(Set.of(0), 1, 1 / 200.0));
 
   private static double[] distances(int x, int y, int z) {
     return new double[] {Math.abs(y - z), Math.max(0, 1 - y), Math.abs(x - 10)};

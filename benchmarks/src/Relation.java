@@ -1,8 +1,8 @@
-package org.farkas.evolve.fitness;
-
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Set;
+import org.farkas.evolve.fitness.Branch;
+import org.farkas.evolve.fitness.Gene;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -11,7 +11,7 @@ import org.jspecify.annotations.NullMarked;
  * condition. Floating-point domains count their representable numbers.
  */
 @NullMarked
-public enum Relation {
+enum Relation {
   EQUAL,
   NOT_EQUAL,
   LESS,
@@ -20,7 +20,7 @@ public enum Relation {
   GREATER_OR_EQUAL;
 
   /** The relation that holds exactly when this one does not. */
-  public Relation negated() {
+  Relation negated() {
     return switch (this) {
       case EQUAL -> NOT_EQUAL;
       case NOT_EQUAL -> EQUAL;
@@ -32,24 +32,24 @@ public enum Relation {
   }
 
   /** The branch that compares two genes, given by their indices. */
-  public Branch ofGenes(List<Gene> genes, int left, int right) {
+  Branch ofGenes(List<Gene> genes, int left, int right) {
     return left == right
         ? new Branch(Set.of(left), 1, tightness(Gene.integer(0, 0), 0))
         : new Branch(Set.of(left, right), 2, tightness(genes.get(left), genes.get(right)));
   }
 
   /** The branch that compares a gene with a constant, which has the form of the gene's values. */
-  public Branch ofGeneAndConstant(List<Gene> genes, int left, long constant) {
+  Branch ofGeneAndConstant(List<Gene> genes, int left, long constant) {
     return new Branch(Set.of(left), 1, tightness(genes.get(left), constant));
   }
 
   /** The tightness of {@code variable OP constant}; the constant has the form of a value. */
-  public double tightness(Gene variable, long constant) {
+  double tightness(Gene variable, long constant) {
     return tightness(variable, new Gene(variable.kind(), constant, constant));
   }
 
   /** The tightness of {@code left OP right}. Operands of different kinds count as doubles. */
-  public double tightness(Gene left, Gene right) {
+  double tightness(Gene left, Gene right) {
     if (left.kind() != right.kind()) {
       return tightness(asDouble(left), asDouble(right));
     }
