@@ -30,4 +30,9 @@ public record SourceSpan(String file, int line, int column) implements Comparabl
     }
     return column == 0 ? file + ":" + line : file + ":" + line + ":" + column;
   }
+
+  /** The place in parentheses, to follow a message; empty if it is unknown. */
+  public String remark(String prefix) {
+    return equals(UNKNOWN) ? "" : " (" + prefix + this + ")";
+  }
 }

@@ -11,7 +11,6 @@ import org.farkas.app.certify.CertifyResult;
 import org.farkas.certificate.Certificate;
 import org.farkas.job.ExitStatus;
 import org.farkas.model.Assumption;
-import org.farkas.report.AssumptionText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -147,14 +146,12 @@ final class CertifyCommand implements Callable<ExitStatus> {
         proofs.add(confirmed.assumptions());
       }
     }
-    return AssumptionText.shared(proofs);
+    return Assumption.shared(proofs);
   }
 
   private String assumptionLines(String prefix, List<Assumption> assumptions) {
     return assumptions.stream()
-        .map(
-            each ->
-                session.console().style().wrap(prefix + AssumptionText.of(each), "  ", "      "))
+        .map(each -> session.console().style().wrap(prefix + each.shown(), "  ", "      "))
         .distinct()
         .collect(Collectors.joining());
   }

@@ -50,9 +50,7 @@ final class ExplainCommand implements Callable<ExitStatus> {
         results
             .job(session)
             .explain(
-                FileArguments.path(parts.group(1)).toString(),
-                Integer.parseInt(parts.group(2)),
-                results.certify(session));
+                FileArguments.path(parts.group(1)).toString(), Integer.parseInt(parts.group(2)));
     session.console().print(LineText.of(line, session.console().style()));
     return session.budget().cancelled() ? ExitStatus.INTERRUPTED : ExitStatus.DECIDED;
   }

@@ -66,7 +66,12 @@ final class FormatArguments {
       return status;
     }
     try {
-      ReportJob job = new ReportJob(settings.get(Options.OUT), Optional.empty(), console);
+      ReportJob job =
+          new ReportJob(
+              settings.get(Options.OUT),
+              Optional.empty(),
+              ResultArguments.languages(_ -> Optional.empty()),
+              console);
       print(job.update(formats), console);
       return status;
     } catch (DiagnosticException e) {

@@ -11,7 +11,7 @@ import org.farkas.app.project.CProject;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.base.DiagnosticException;
-import org.farkas.emit.syntax.CharacterText;
+import org.farkas.base.Shell;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.GenerateJob;
 import org.farkas.job.ResultWriter;
@@ -123,7 +123,7 @@ final class ProjectCommand {
     if (outcome.report().modules().isEmpty()) {
       return outcome.status();
     }
-    String tests = CharacterText.shellWord(project.out().resolve(ProjectLayout.TESTS).toString());
+    String tests = Shell.word(project.out().resolve(ProjectLayout.TESTS).toString());
     boolean anySuite = outcome.report().modules().stream().anyMatch(it -> !it.suite().isEmpty());
     console.print(
         "\n%sAll results: %s\n"

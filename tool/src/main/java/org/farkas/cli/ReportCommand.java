@@ -38,8 +38,7 @@ final class ReportCommand implements Callable<ExitStatus> {
       throw DiagnosticException.user("bad-option", "--format none is for generate", "leave it out");
     }
     FormatArguments.print(
-        results.job(session).write(FormatArguments.formats(given), results.certify(session)),
-        session.console());
+        results.job(session).write(FormatArguments.formats(given)), session.console());
     return session.budget().cancelled() ? ExitStatus.INTERRUPTED : ExitStatus.DECIDED;
   }
 }

@@ -4,10 +4,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Function;
+import org.farkas.app.c.CResult;
 import org.farkas.app.certify.CertifyJob;
 import org.farkas.app.certify.CertifyOptions;
 import org.farkas.app.certify.CertifyResult;
+import org.farkas.app.jvm.JavaResult;
 import org.farkas.app.report.ReportJob;
+import org.farkas.app.report.ResultLanguage;
 import org.farkas.base.DiagnosticException;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Option;
@@ -42,11 +45,17 @@ final class ResultArguments {
       throw DiagnosticException.user(
           "file-missing", "there is no folder " + sources.get(), "correct --source-root");
     }
-    return new ReportJob(FileArguments.path(folder), sources, session.console());
+    return new ReportJob(
+        FileArguments.path(folder), sources, languages(certify(session)), session.console());
+  }
+
+  static ResultLanguage.Choice languages(Function<Path, Optional<CertifyResult>> certify) {
+    return (language, folder, result) ->
+        language.equals("java") ? new JavaResult(folder) : new CResult(folder, result, certify);
   }
 
   /** Runs {@code certify} with its defaults on the folder of one result. */
-  Function<Path, Optional<CertifyResult>> certify(Session session) {
+  private Function<Path, Optional<CertifyResult>> certify(Session session) {
     return unit -> {
       if (noCertify || session.budget().cancelled()) {
         return Optional.empty();

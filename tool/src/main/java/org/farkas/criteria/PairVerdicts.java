@@ -85,8 +85,7 @@ public final class PairVerdicts {
     boolean first = one instanceof Verdict.Open;
     Verdict.Open open = (Verdict.Open) (first ? one : other);
     String row = (first ? pair.whenTrue() : pair.whenFalse()).pattern();
-    String text = "row " + row + (open.text().isEmpty() ? "" : ": " + open.text());
-    return new Verdict.Open(open.reason().withText(text), open.where());
+    return new Verdict.Open(open.reason().about("row " + row), open.where());
   }
 
   private static Verdict.Open notListed(Ledger ledger, PairTarget target) {

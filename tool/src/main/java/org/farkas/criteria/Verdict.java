@@ -8,6 +8,11 @@ import org.farkas.model.OpenReason;
 
 /** What is known of a target. */
 public sealed interface Verdict {
+  /** Whether it is open because of an unsupported construct. */
+  default boolean unsupported() {
+    return this instanceof Open open && open.kind() == OpenReason.Kind.UNSUPPORTED;
+  }
+
   /**
    * Native runs of these tests satisfied it.
    *
@@ -38,6 +43,11 @@ public sealed interface Verdict {
 
     public String text() {
       return reason.text();
+    }
+
+    /** Kind, text and place: {@code bound: p points to at most 8 elements (pump.c:12:5)}. */
+    public String summary() {
+      return kind().label() + (text().isEmpty() ? "" : ": " + text()) + where.remark("");
     }
 
     /** Whether no search has found a more specific reason than a lack of time. */

@@ -27,27 +27,25 @@ public final class VerdictExplanation implements MissingRowExplanation {
   }
 
   @Override
-  public String explain(DecisionRow missing) {
+  public Cause explain(DecisionRow missing) {
     Decision decision = ledger.source().decisions().get(missing.decision());
-    String open = "";
+    Cause cause = NOT_REQUIRED.explain(missing);
     for (Label label : labels(decision, missing)) {
       Target target = targets.get(label);
       if (target == null) {
         continue;
       }
+      String needs = "needs `%s` %s ".formatted(target.text(), target.outcome());
       switch (ledger.verdict(target)) {
-        case Verdict.Infeasible infeasible -> {
-          return "infeasible: needs `%s` %s (certificate %s)"
-              .formatted(target.text(), target.outcome(), infeasible.certificate());
+        case Verdict.Infeasible proof -> {
+          return new Cause(Kind.INFEASIBLE, needs + "(certificate " + proof.certificate() + ")");
         }
-        case Verdict.Open reason ->
-            open =
-                "open: needs `%s` %s (%s)"
-                    .formatted(target.text(), target.outcome(), reason.kind().label());
+        case Verdict.Open open ->
+            cause = new Cause(Kind.OPEN, needs + "(" + open.kind().label() + ")");
         case Verdict.Covered _ -> {}
       }
     }
-    return open.isEmpty() ? NOT_REQUIRED.explain(missing) : open;
+    return cause;
   }
 
   private static List<Label> labels(Decision decision, DecisionRow row) {

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.farkas.emit.syntax.CharacterText;
+import org.farkas.base.Shell;
 import org.farkas.emit.syntax.Helper;
 import org.farkas.emit.syntax.HelperText;
 import org.farkas.emit.syntax.OwnNames;
@@ -18,7 +18,7 @@ final class ProgramUsage {
   private ProgramUsage() {}
 
   static List<String> of(SuiteTests suite) {
-    String name = CharacterText.shellWord(suite.name());
+    String name = Shell.word(suite.name());
     List<String> lines =
         new ArrayList<>(suite.request().compilers().introduction("Build and run in this folder"));
     SuiteHeader.preparations(suite.request()).forEach(each -> lines.add("    " + each));

@@ -2,6 +2,7 @@ package org.farkas.emit;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.farkas.base.Shell;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.request.EmittedFile;
 import org.farkas.emit.request.OtherFile;
@@ -63,9 +64,7 @@ public final class SuiteHeader {
   public static String others(EmissionRequest request) {
     StringBuilder files = new StringBuilder();
     for (OtherFile each : request.others()) {
-      files
-          .append(' ')
-          .append(CharacterText.shellWord(each.ownFlags().isEmpty() ? each.path() : each.object()));
+      files.append(' ').append(Shell.word(each.ownFlags().isEmpty() ? each.path() : each.object()));
     }
     return files.toString();
   }
@@ -75,16 +74,14 @@ public final class SuiteHeader {
     StringBuilder files = new StringBuilder();
     request.others().stream()
         .filter(each -> each.ownFlags().isEmpty())
-        .forEach(each -> files.append(' ').append(CharacterText.shellWord(each.path())));
+        .forEach(each -> files.append(' ').append(Shell.word(each.path())));
     return files.toString();
   }
 
   /** The objects that a compiler with {@code -c} makes of them, likewise. */
   public static String otherObjects(EmissionRequest request) {
     StringBuilder files = new StringBuilder();
-    request
-        .others()
-        .forEach(each -> files.append(' ').append(CharacterText.shellWord(each.object())));
+    request.others().forEach(each -> files.append(' ').append(Shell.word(each.object())));
     return files.toString();
   }
 
@@ -98,14 +95,14 @@ public final class SuiteHeader {
                     .formatted(
                         compiler(request),
                         String.join(" ", each.ownFlags()),
-                        CharacterText.shellWord(each.path())))
+                        Shell.word(each.path())))
         .toList();
   }
 
   /** The C compiler with the flags that the source needs. */
   public static String compiler(EmissionRequest request) {
     List<String> words = new ArrayList<>(List.of(request.compilers().command()));
-    request.compilerFlags().forEach(flag -> words.add(CharacterText.shellWord(flag)));
+    request.compilerFlags().forEach(flag -> words.add(Shell.word(flag)));
     return String.join(" ", words);
   }
 

@@ -22,6 +22,7 @@ import java.util.regex.Pattern;
  * @param bytesBefore of {@link Kind#OBJECT_START}: how far before the object's start something
  *     would have to lie, if that is known
  * @param size the upper limit that the detail states, if it states one
+ * @param form present if it is shown in other words than it is stored
  */
 public record Assumption(
     Kind kind,
@@ -29,7 +30,8 @@ public record Assumption(
     String detail,
     boolean fixedByUser,
     OptionalLong bytesBefore,
-    Optional<Size> size) {
+    Optional<Size> size,
+    Optional<AssumptionTemplate.Form> form) {
   private static final String FIXED = " (fixed by the user)";
   private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?");
 
@@ -38,7 +40,14 @@ public record Assumption(
       new Assumption(Kind.NO_SHARING, "", "input pointers do not alias", false);
 
   public Assumption(Kind kind, String subject, String detail, boolean fixedByUser) {
-    this(kind, subject, detail, fixedByUser, OptionalLong.empty(), Optional.empty());
+    this(
+        kind,
+        subject,
+        detail,
+        fixedByUser,
+        OptionalLong.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   /**
@@ -51,13 +60,15 @@ public record Assumption(
 
   /** The assumption that an object has at most this size. */
   public static Assumption atMost(Kind kind, String object, Size size, boolean fixedByUser) {
+    String detail = "at most " + size.amount();
     return new Assumption(
         kind,
         object,
-        "at most " + size.amount(),
+        detail,
         fixedByUser,
         OptionalLong.empty(),
-        Optional.of(size));
+        Optional.of(size),
+        Optional.empty());
   }
 
   /** The guess that nothing lies before an object to which a pointer leads. */
@@ -68,8 +79,18 @@ public record Assumption(
   /** The same where it is known how far before the start something would have to lie. */
   public static Assumption objectStart(String object, long bytesBefore) {
     String detail = "no element exists %d bytes before it".formatted(bytesBefore);
+    OptionalLong before = OptionalLong.of(bytesBefore);
     return new Assumption(
-        Kind.OBJECT_START, object, detail, false, OptionalLong.of(bytesBefore), Optional.empty());
+        Kind.OBJECT_START, object, detail, false, before, Optional.empty(), Optional.empty());
+  }
+
+  /** The assumptions that every one of the proofs makes, in the order of the first proof. */
+  public static List<Assumption> shared(List<List<Assumption>> proofs) {
+    return proofs.stream()
+        .limit(1)
+        .flatMap(List::stream)
+        .filter(assumption -> proofs.stream().allMatch(proof -> proof.contains(assumption)))
+        .toList();
   }
 
   /** Kinds of assumptions. */
@@ -177,6 +198,23 @@ public record Assumption(
     return kind.text() + (subject.isEmpty() ? "" : " of " + subject);
   }
 
+  /** The pointer to the object that it is about, as options name it. */
+  public String pointer() {
+    return subject.startsWith("*") ? subject.substring(1) : subject;
+  }
+
+  /** The same with a stored form, unless that says something else. */
+  public Assumption in(Optional<AssumptionTemplate.Form> stored) {
+    Optional<AssumptionTemplate.Form> agreeing = stored.filter(each -> each.gives(toString()));
+    return new Assumption(kind, subject, detail, fixedByUser, bytesBefore, size, agreeing);
+  }
+
+  /** The display text. */
+  public String shown() {
+    return form.map(AssumptionTemplate.Form::shown).orElseGet(this::toString);
+  }
+
+  /** The text that results store and {@code certify} compares. */
   @Override
   public String toString() {
     return heading() + (detail.isEmpty() ? "" : ": " + detail) + (fixedByUser ? FIXED : "");

@@ -1,5 +1,9 @@
 package org.farkas.model;
 
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
 /**
  * Why a target is neither covered nor known to be infeasible. Code decides by the record and its
  * components; {@link #text} is only for display.
@@ -20,12 +24,49 @@ public sealed interface OpenReason {
       case Approximation _ -> Kind.APPROXIMATION;
       case NotTried _ -> Kind.NOT_TRIED;
       case Reworded reworded -> reworded.cause().kind();
+      case Stored stored -> stored.kind();
     };
   }
 
-  /** The same reason with another sentence for the user. */
-  default OpenReason withText(String other) {
-    return new Reworded(this instanceof Reworded reworded ? reworded.cause() : this, other);
+  /** What may cover the target. */
+  default Remedy remedy() {
+    return Remedy.of(Remedy.Kind.GENERAL);
+  }
+
+  default OpenReason withRemedy(Remedy remedy) {
+    Reworded old = reworded();
+    return new Reworded(old.cause(), old.sentence(), old.options(), old.context(), remedy);
+  }
+
+  default OpenReason withRemedy(Remedy.Kind kind) {
+    return withRemedy(Remedy.of(kind));
+  }
+
+  /** The same with one more option to try, before the others. */
+  default OpenReason withOption(String option) {
+    Reworded old = reworded();
+    List<String> all = Stream.concat(Stream.of(option), old.options().stream()).distinct().toList();
+    return new Reworded(old.cause(), old.sentence(), all, old.context(), remedy());
+  }
+
+  /** The same about a part of the target or of its search: {@code row TF: ...}. */
+  default OpenReason about(String part) {
+    Reworded old = reworded();
+    String sentence = part + (text().isEmpty() ? "" : ": " + old.sentence());
+    return new Reworded(old.cause(), sentence, old.options(), old.context(), remedy());
+  }
+
+  /** The same with a remark in parentheses at its end, such as {@code within 3 calls}. */
+  default OpenReason withContext(String remark) {
+    Reworded old = reworded();
+    String end = " (" + remark + ")";
+    return old.options().isEmpty()
+        ? new Reworded(old.cause(), (text() + end).strip(), List.of(), "", remedy())
+        : new Reworded(old.cause(), old.sentence(), old.options(), old.context() + end, remedy());
+  }
+
+  private Reworded reworded() {
+    return this instanceof Reworded reworded ? reworded : Reworded.of(this, text());
   }
 
   /** The budget ended while there was something left to try. */
@@ -36,6 +77,17 @@ public sealed interface OpenReason {
     @Override
     public String text() {
       return assumption.toString();
+    }
+
+    @Override
+    public Remedy remedy() {
+      return Remedy.of(
+          switch (assumption.kind()) {
+            case CAPACITY, STRING_CAPACITY -> Remedy.Kind.LARGER_INPUT;
+            case NO_SHARING, SHARING, STUB_EFFECTS -> Remedy.Kind.ALIAS;
+            case INITIAL_STATE -> Remedy.Kind.CALLS;
+            default -> Remedy.Kind.GENERAL;
+          });
     }
   }
 
@@ -84,8 +136,24 @@ public sealed interface OpenReason {
   /** No strategy searched for it. */
   record NotTried(String text) implements OpenReason {}
 
-  /** A reason whose sentence has advice or context added; see {@link #withText}. */
-  record Reworded(OpenReason cause, String text) implements OpenReason {}
+  /** A reason that an earlier run found. */
+  record Stored(Kind kind, String text, Remedy remedy) implements OpenReason {}
+
+  /** A reason with other words, options to try, or a context that follows those options. */
+  record Reworded(
+      OpenReason cause, String sentence, List<String> options, String context, Remedy remedy)
+      implements OpenReason {
+    public static Reworded of(OpenReason cause, String sentence) {
+      return new Reworded(cause, sentence, List.of(), "", cause.remedy());
+    }
+
+    @Override
+    public String text() {
+      return sentence
+          + (options.isEmpty() ? "" : ": try " + String.join(" or ", options))
+          + context;
+    }
+  }
 
   /** Categories of reasons. Their labels are the values of {@code reasonKind} in results. */
   enum Kind {
@@ -102,6 +170,10 @@ public sealed interface OpenReason {
 
     Kind(String label) {
       this.label = label;
+    }
+
+    public static Optional<Kind> labelled(String label) {
+      return Stream.of(values()).filter(each -> each.label.equals(label)).findFirst();
     }
 
     /** As results and summaries write it. */

@@ -27,6 +27,8 @@ public record ModuleReport(
     List<Change> changes,
     String dataModel,
     int coveredOnlyDirectly) {
+  /** The file in which a module's report is kept, with what else its language needs for reuse. */
+  public static final String FILE_NAME = "module.json";
 
   /**
    * A function and its own targets.
@@ -56,6 +58,7 @@ public record ModuleReport(
    * A target that the suite does not cover.
    *
    * @param detail the reason, the tests or the certificates, depending on the kind
+   * @param unsupported whether it is open because of an unsupported construct
    */
   public record Gap(
       String key,
@@ -65,7 +68,8 @@ public record ModuleReport(
       String outcome,
       List<String> criteria,
       GapKind kind,
-      String detail) {}
+      String detail,
+      boolean unsupported) {}
 
   /** What a finding needs besides a call. The first is the most likely to be a real fault. */
   public enum Rank {

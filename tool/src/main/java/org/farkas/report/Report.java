@@ -6,12 +6,15 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
 import org.farkas.base.SourceSpan;
+import org.farkas.criteria.MissingRowExplanation;
 import org.farkas.criteria.Verdict;
 import org.farkas.criteria.pairs.Coupling;
 import org.farkas.model.Assumption;
 import org.farkas.model.OracleVerdict;
+import org.farkas.model.PreconditionKind;
 import org.farkas.model.Probe;
 import org.farkas.model.RunEnd;
+import org.farkas.model.RunFault;
 import org.farkas.schedule.RefinementCounts;
 
 /**
@@ -242,7 +245,7 @@ public record Report(
   public record Row(String values, boolean outcome, List<String> tests) {}
 
   /** A row that short circuit allows and that nobody saw. */
-  public record MissingRow(String values, boolean outcome, String reason) {}
+  public record MissingRow(String values, boolean outcome, MissingRowExplanation.Cause cause) {}
 
   /**
    * A test of the suite.
@@ -265,7 +268,7 @@ public record Report(
       RunEnd.Kind outcome,
       List<String> covers,
       boolean clean,
-      Optional<String> fault,
+      Optional<RunFault> fault,
       Optional<Remark> remark,
       Optional<OracleVerdict> oracle) {
     public TestEntry {
@@ -292,7 +295,7 @@ public record Report(
         RunEnd.Kind outcome,
         List<String> covers,
         boolean clean,
-        Optional<String> fault,
+        Optional<RunFault> fault,
         Optional<Remark> remark) {
       this(id, calls, inputs, outcome, covers, clean, fault, remark, Optional.empty());
     }
@@ -454,7 +457,8 @@ public record Report(
   public record FindingEntry(String kind, SourceSpan where, String message, String test) {}
 
   /** What callers must ensure, where only a guess about the inputs allows a fault. */
-  public record PreconditionEntry(String parameter, SourceSpan where, String message) {}
+  public record PreconditionEntry(
+      String parameter, SourceSpan where, String message, PreconditionKind kind) {}
 
   /** A run in which the real program did not do what the search predicted. */
   public record MismatchEntry(String message, SequencedMap<String, InputValue> inputs) {}

@@ -17,6 +17,7 @@ import org.farkas.criteria.SuitePlan;
 import org.farkas.model.Decision;
 import org.farkas.model.DecisionModel;
 import org.farkas.model.RunEnd;
+import org.farkas.model.RunFault;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -68,9 +69,9 @@ public record SearchResult(
    * @param abnormal whether its call does not return, or an allocation fails in it
    */
   public record Test(
-      int number, Run run, Optional<String> fault, long cost, boolean stored, boolean abnormal) {
+      int number, Run run, Optional<RunFault> fault, long cost, boolean stored, boolean abnormal) {
     /** A test that returns. */
-    public Test(int number, Run run, Optional<String> fault, long cost, boolean stored) {
+    public Test(int number, Run run, Optional<RunFault> fault, long cost, boolean stored) {
       this(number, run, fault, cost, stored, false);
     }
   }

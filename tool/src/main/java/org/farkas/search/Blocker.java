@@ -9,6 +9,7 @@ import org.farkas.exec.machine.PathConstraint;
 import org.farkas.ir.CodePoint;
 import org.farkas.model.Assumption;
 import org.farkas.model.OpenReason;
+import org.farkas.model.Remedy;
 import org.farkas.trace.ConditionOutcome;
 
 /**
@@ -52,14 +53,15 @@ public record Blocker(
         .flatMap(constraint -> constraint.assumption().stream())
         .filter(Assumption::isApproximation)
         .findFirst()
-        .map(
-            assumption ->
-                new Blocker(
-                    List.of(),
-                    new OpenReason.Approximation(assumption.detail()),
-                    SourceSpan.UNKNOWN,
-                    Optional.empty()))
+        .map(each -> everywhere(approximation(each)))
         .orElse(UNCONFIRMED);
+  }
+
+  private static OpenReason approximation(Assumption assumption) {
+    OpenReason reason = new OpenReason.Approximation(assumption.detail());
+    return assumption.kind() == Assumption.Kind.ADDRESS
+        ? reason.withRemedy(Remedy.Kind.NONE)
+        : reason;
   }
 
   public String text() {

@@ -1,6 +1,7 @@
 package org.farkas.search;
 
 import java.util.Optional;
+import org.farkas.model.RunFault;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
 import org.farkas.trace.Trace;
@@ -22,7 +23,7 @@ public record Candidate(
     NativeRun run,
     UnknownBytes unknown,
     Trace usable,
-    Optional<String> fault) {
+    Optional<RunFault> fault) {
   /** Whether nothing goes wrong in the run. */
   public boolean clean() {
     return fault.isEmpty();

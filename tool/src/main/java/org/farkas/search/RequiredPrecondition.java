@@ -1,6 +1,7 @@
 package org.farkas.search;
 
 import org.farkas.base.SourceSpan;
+import org.farkas.model.PreconditionKind;
 
 /**
  * What must hold of an input for the unit to behave, where only our guess about the input's shape
@@ -10,4 +11,5 @@ import org.farkas.base.SourceSpan;
  * @param message what is required
  * @param where the first place that relies on it
  */
-public record RequiredPrecondition(String subject, String message, SourceSpan where) {}
+public record RequiredPrecondition(
+    String subject, String message, SourceSpan where, PreconditionKind kind) {}

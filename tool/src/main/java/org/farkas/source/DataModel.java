@@ -3,6 +3,7 @@ package org.farkas.source;
 import java.util.List;
 import java.util.Optional;
 import org.farkas.model.Assumption;
+import org.farkas.model.AssumptionTemplate;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -55,9 +56,10 @@ public record DataModel(
     String model =
         "32-bit int, %d-bit long, %s char"
                 .formatted(Byte.SIZE * pointerBytes, signedChar ? "signed" : "unsigned")
-            + (shortEnums ? ", short enums" : "")
-            + (target.isEmpty() ? "" : ", for " + target)
-            + proofObstacle.map(" (no proofs, because %s)"::formatted).orElse("");
-    return new Assumption(Assumption.Kind.DATA_MODEL, model, "", false);
+            + (shortEnums ? ", short enums" : "");
+    String obstacle = proofObstacle.map(" (no proofs, because %s)"::formatted).orElse("");
+    return target.isEmpty()
+        ? AssumptionTemplate.DATA_MODEL.of(model + obstacle)
+        : AssumptionTemplate.EMBEDDED_DATA_MODEL.of(model, target + obstacle);
   }
 }

@@ -3,6 +3,7 @@ package org.farkas.testcase;
 import java.util.Collection;
 import java.util.Optional;
 import org.farkas.model.Assumption;
+import org.farkas.model.AssumptionTemplate;
 import org.farkas.source.CallSequence;
 import org.farkas.source.PreparedEntry;
 import org.farkas.source.VariableInfo;
@@ -40,19 +41,11 @@ public final class SequenceState {
    * start.
    */
   public static Optional<Assumption> assumption(String function, ShapeOptions options) {
+    String state =
+        "static locals" + (options.globalsAreInputs() ? "" : " and file-scope variables");
     return CallSequence.named(function)
         .map(
-            sequence ->
-                new Assumption(
-                    Assumption.Kind.CALLS,
-                    "",
-                    "at most %d calls of %s with nothing in between, all arguments made before the"
-                            .formatted(sequence.calls(), sequence.function())
-                        + " first, which begins with %s as initialised"
-                            .formatted(
-                                options.globalsAreInputs()
-                                    ? "static locals"
-                                    : "static locals and file-scope variables"),
-                    true));
+            each ->
+                AssumptionTemplate.CALLS.of(String.valueOf(each.calls()), each.function(), state));
   }
 }

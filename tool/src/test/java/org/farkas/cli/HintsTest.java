@@ -167,7 +167,8 @@ class HintsTest extends ProjectFixture {
           ((ObjectNode) item)
               .put("verdict", "open")
               .put("reasonKind", kind.label())
-              .put("reason", reason);
+              .put("reason", reason)
+              .remove("remedy");
         }
         Files.writeString(file, result.toString());
       }

@@ -10,7 +10,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.farkas.app.generate.CheckpointJson;
-import org.farkas.report.AssumptionText;
+import org.farkas.base.json.RecordJson;
+import org.farkas.model.AssumptionTemplate;
 import org.farkas.strategy.allpaths.Checkpoint;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
@@ -200,7 +201,13 @@ class PathsCommandTest extends CommandLineFixture {
     assertThat(named).isEqualTo(infeasible);
     assertThat(out.toString().replaceAll("\\s+", " "))
         .contains("there are no other paths. Assumes: (1) no undefined behaviour")
-        .contains(infeasible.stream().map(AssumptionText::of).toList());
+        .contains(
+            result("unit")
+                .at("/paths/assumptionForms")
+                .valueStream()
+                .flatMap(each -> RecordJson.read(each, AssumptionTemplate.Form.class).stream())
+                .map(AssumptionTemplate.Form::shown)
+                .toList());
   }
 
   @Test

@@ -50,7 +50,7 @@ class PairVerdictsTest {
     assertThat(verdict(1))
         .isEqualTo(
             new Verdict.Open(
-                new OpenReason.SolverUnknown("slow").withText("row TF: slow"), SourceSpan.UNKNOWN));
+                new OpenReason.SolverUnknown("slow").about("row TF"), SourceSpan.UNKNOWN));
   }
 
   @Test

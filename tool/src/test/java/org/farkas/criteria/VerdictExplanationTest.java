@@ -26,7 +26,8 @@ class VerdictExplanationTest {
         .filter(row -> row.pattern().equals(pattern))
         .map(new VerdictExplanation(ledger)::explain)
         .findFirst()
-        .orElseThrow();
+        .orElseThrow()
+        .text();
   }
 
   @Test

@@ -20,6 +20,7 @@ import org.farkas.criteria.SuitePlan;
 import org.farkas.criteria.Target;
 import org.farkas.model.Assumption;
 import org.farkas.model.OpenReason;
+import org.farkas.model.PreconditionKind;
 import org.farkas.model.RunEnd;
 import org.farkas.search.Candidate;
 import org.farkas.search.Effort;
@@ -99,8 +100,9 @@ public final class ReportSketch {
     return this;
   }
 
-  public ReportSketch precondition(String subject, String message, SourceSpan where) {
-    preconditions.add(new RequiredPrecondition(subject, message, where));
+  public ReportSketch precondition(
+      String subject, String message, SourceSpan where, PreconditionKind kind) {
+    preconditions.add(new RequiredPrecondition(subject, message, where, kind));
     return this;
   }
 

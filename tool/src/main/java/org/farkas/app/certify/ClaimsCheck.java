@@ -75,7 +75,7 @@ final class ClaimsCheck {
   private Unit withNamedRanges() {
     boolean named =
         certificate.assumptions().stream()
-            .anyMatch(each -> each.toString().contains(MathRanges.SUBJECT));
+            .anyMatch(each -> each.subject().equals(MathRanges.SUBJECT));
     return named
         ? new Unit(
             MathRanges.applied(unit.module()),

@@ -9,9 +9,9 @@ import org.farkas.base.DiagnosticException;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
-import org.farkas.emit.syntax.CharacterText;
 import org.farkas.model.Assumption;
 import org.farkas.model.OpenReason;
+import org.farkas.model.Remedy;
 import org.farkas.source.SourceModel;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.ShapeOptions;
@@ -26,7 +26,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class InputHints {
-  private static final String TRY = ": try ";
 
   /** Larger than any array, so that one with a declared size gets no hint. */
   private static final long ANY_SIZE = Integer.MAX_VALUE;
@@ -49,23 +48,18 @@ public final class InputHints {
           && reason.cause() instanceof OpenReason.InputBound bound
           && !bound.assumption().fixedByUser()) {
         hint(bound.assumption())
-            .filter(hint -> !reason.text().contains(hint))
-            .map(hint -> reason.withText(advised(reason.text(), hint)))
+            .map(remedy -> reason.withRemedy(remedy).withOption(remedy.option()))
             .ifPresent(advised -> ledger.markOpen(target, advised, open.where()));
       }
     }
   }
 
-  private static String advised(String text, String hint) {
-    return text.contains(TRY) ? text.replace(TRY, TRY + hint + " or ") : text + TRY + hint;
-  }
-
-  private Optional<String> hint(Assumption guess) {
+  private Optional<Remedy> hint(Assumption guess) {
     if (guess.equals(Assumption.NO_SHARING)) {
-      return Optional.of(isProject() ? inSection("alias: [\"P,Q\"]") : "--alias P,Q");
+      return Optional.of(remedy(Remedy.Kind.ALIAS, ""));
     }
     boolean text = guess.kind() == Assumption.Kind.STRING_CAPACITY;
-    String path = guess.subject().replaceFirst("^\\*", "");
+    String path = guess.pointer();
     ShapeOptions given = options.shapes();
     if ((!text && guess.kind() != Assumption.Kind.CAPACITY)
         || InputLayout.stubPath(path).isPresent()
@@ -76,9 +70,11 @@ public final class InputHints {
     Map<String, Long> size = Map.of(path, ANY_SIZE);
     boolean stream = guess.size().filter(Assumption.Size::stream).isPresent();
     if (text && !stream && !given.bufferAt(path) && accepts(Map.of(), size)) {
-      return Optional.of(sized("string", path));
+      return Optional.of(remedy(Remedy.Kind.STRING, path));
     }
-    return accepts(size, Map.of()) ? Optional.of(sized("length", path)) : Optional.empty();
+    return accepts(size, Map.of())
+        ? Optional.of(remedy(Remedy.Kind.LENGTH, path))
+        : Optional.empty();
   }
 
   private boolean accepts(Map<String, Long> lengths, Map<String, Long> strings) {
@@ -91,18 +87,8 @@ public final class InputHints {
     }
   }
 
-  private String sized(String option, String path) {
-    return isProject()
-        ? inSection("%s: {\"%s\": N}".formatted(option, path))
-        : "--%s %s".formatted(option, CharacterText.shellWord(path + "=N"));
-  }
-
-  private String inSection(String entry) {
-    return "`%s` for function %s in farkas.yaml".formatted(entry, function);
-  }
-
-  /** Also true if only {@code farkas.yaml} names the function, where the same entry is valid. */
-  private boolean isProject() {
-    return options.functions().isEmpty() && !options.all();
+  /** The entry of {@code farkas.yaml} is also valid if only that file names the function. */
+  private Remedy remedy(Remedy.Kind kind, String input) {
+    return new Remedy(kind, input, options.functions().isEmpty() && !options.all() ? function : "");
   }
 }

@@ -3,7 +3,7 @@ package org.farkas.app.config;
 import java.math.BigInteger;
 import java.util.List;
 import org.farkas.base.DiagnosticException;
-import org.farkas.emit.syntax.CharacterText;
+import org.farkas.base.Shell;
 import org.farkas.source.CType;
 import org.farkas.source.SourceModel;
 import org.farkas.testcase.Aliases;
@@ -146,9 +146,7 @@ final class ShapeCheck {
       throw DiagnosticException.user(
           NOT_APPLICABLE,
           "--range '%s' excludes the terminating NUL of the string".formatted(text),
-          "include 0, or use --buffer "
-              + CharacterText.shellWord(text)
-              + ", or give its length with --string");
+          "include 0, or use --buffer " + Shell.word(text) + ", or give its length with --string");
     }
   }
 
@@ -219,8 +217,7 @@ final class ShapeCheck {
           throw DiagnosticException.user(
               NOT_APPLICABLE,
               option + ": they point to different types",
-              "use %s to let them alias"
-                  .formatted(CharacterText.shellWord(alias.one() + "," + alias.other())));
+              "use %s to let them alias".formatted(Shell.word(alias.one() + "," + alias.other())));
         }
       }
     }

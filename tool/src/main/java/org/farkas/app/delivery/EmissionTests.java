@@ -11,6 +11,7 @@ import org.farkas.app.UnitEngine;
 import org.farkas.criteria.SuitePlan;
 import org.farkas.criteria.Target;
 import org.farkas.emit.request.EmissionTest;
+import org.farkas.model.RunFault;
 import org.farkas.search.Candidate;
 import org.farkas.search.Finding;
 import org.farkas.search.StrategyResult;
@@ -52,7 +53,7 @@ final class EmissionTests {
           EmissionTest.of(id(planned.name()), title, candidate.inputs(), candidate.run(), List.of())
               .skipping(Masks.of(candidate.unknown()));
       tests.add(
-          candidate.fault().map(EmissionTests::withoutPlaces).map(test::showing).orElse(test));
+          candidate.fault().map(fault -> test.showing(withoutPlaces(fault.text()))).orElse(test));
     }
     for (int i = 0; i < result.findings().size(); i++) {
       Finding finding = result.findings().get(i);
@@ -85,7 +86,7 @@ final class EmissionTests {
               id(planned.name()),
               candidate
                   .fault()
-                  .map(what -> title(planned) + ", then: " + what)
+                  .map(what -> title(planned) + ", then: " + what.text())
                   .orElseGet(() -> path.map(UnitEngine.PathTest::title).orElse(title(planned))),
               candidate.inputs(),
               candidate.run(),
@@ -93,7 +94,7 @@ final class EmissionTests {
       EmissionTest judged =
           path.flatMap(UnitEngine.PathTest::conclusive).map(test::judged).orElse(test);
       EmissionTest masked = judged.skipping(Masks.of(candidate.unknown()));
-      tests.add(candidate.fault().map(masked::showing).orElse(masked));
+      tests.add(candidate.fault().map(RunFault::text).map(masked::showing).orElse(masked));
     }
     for (int i = 0; i < delivery.result().findings().size(); i++) {
       Finding finding = delivery.result().findings().get(i);

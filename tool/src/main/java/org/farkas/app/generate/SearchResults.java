@@ -37,7 +37,10 @@ public final class SearchResults {
         found.candidates().stream().map(each -> test(each, stored)).toList(),
         found.findings().stream().map(SearchResults::fault).toList(),
         found.requiredPreconditions().stream()
-            .map(each -> new Report.PreconditionEntry(each.subject(), each.where(), each.message()))
+            .map(
+                each ->
+                    new Report.PreconditionEntry(
+                        each.subject(), each.where(), each.message(), each.kind()))
             .toList(),
         found.mismatches().stream()
             .map(each -> new Report.MismatchEntry(each.message(), InputListing.of(each.inputs())))

@@ -16,10 +16,10 @@ import org.farkas.criteria.SuitePlan;
 import org.farkas.job.Delivered;
 import org.farkas.job.UnitOutcome;
 import org.farkas.job.output.OutputFile;
-import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.search.Findings;
 import org.farkas.jvm.suite.Suite;
 import org.farkas.model.RunEnd;
+import org.farkas.model.RunFault;
 import org.farkas.report.InputValue;
 import org.farkas.report.Report;
 import org.farkas.report.SearchResult;
@@ -66,10 +66,10 @@ final class ClassOutcome implements UnitOutcome {
               test.disabled() ? RunEnd.Kind.CRASHED : RunEnd.Kind.RETURNED);
       Trace trace = subject.model().trace(test.covered());
       if (!test.showsFault() || !ledger.preview(trace).newlyCovered().isEmpty()) {
-        Optional<String> fault =
+        Optional<RunFault> fault =
             Optional.ofNullable(test.result().thrown())
                 .filter(_ -> test.showsFault())
-                .map(Messages.Thrown::type);
+                .map(thrown -> RunFault.of(thrown.type()));
         planned.add(
             new SuitePlan.PlannedTest(
                 tests.size(),

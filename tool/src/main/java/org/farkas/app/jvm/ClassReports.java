@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 import org.farkas.base.SourceSpan;
 import org.farkas.criteria.Verdict;
 import org.farkas.report.ModuleReport;
-import org.farkas.report.Reasons;
 import org.farkas.report.Report;
 import org.farkas.report.Totals;
 import org.jspecify.annotations.NullMarked;
@@ -58,8 +57,9 @@ final class ClassReports {
                             ? ModuleReport.GapKind.NOT_IN_SUITE
                             : ModuleReport.GapKind.OPEN,
                         item.verdict() instanceof Verdict.Open open
-                            ? Reasons.text(open)
-                            : "only a test that faults reaches it"))
+                            ? open.summary()
+                            : "only a test that faults reaches it",
+                        item.verdict().unsupported()))
             .toList();
     List<ModuleReport.RankedFinding> findings =
         report.findings().stream()

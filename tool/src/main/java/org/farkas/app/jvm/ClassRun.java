@@ -17,12 +17,13 @@ import org.farkas.jvm.suite.Suite;
 import org.farkas.model.SourceFunction;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.Report;
+import org.farkas.report.json.LegacyResults;
 import org.jspecify.annotations.NullMarked;
 
 /** Searches one class of a project run, and writes its folder. */
 @NullMarked
 final class ClassRun {
-  static final String STATE_FILE = "module.json";
+  static final String STATE_FILE = ModuleReport.FILE_NAME;
 
   /** What minimising and trying a suite usually takes; a total budget must pay for it too. */
   static final long DELIVERY_MILLIS = 4_000;
@@ -59,7 +60,7 @@ final class ClassRun {
   }
 
   Optional<State> stored() {
-    return RecordJson.read(folder.resolve(STATE_FILE), State.class);
+    return LegacyResults.read(folder.resolve(STATE_FILE), State.class);
   }
 
   OpenClass open() {

@@ -33,6 +33,7 @@ import org.farkas.jvm.suite.Suite;
 import org.farkas.jvm.suite.SuiteBuilder;
 import org.farkas.model.DecisionModel;
 import org.farkas.model.OpenReason;
+import org.farkas.model.Remedy;
 import org.farkas.proof.query.Unit;
 import org.farkas.report.Report;
 import org.jspecify.annotations.NullMarked;
@@ -80,7 +81,9 @@ final class ClassSubject implements Subject, JobOptions {
       return outcome(
           unit,
           kept.get(),
-          _ -> new OpenReason.NotTried("the stored suite is kept; --accept searches again"),
+          _ ->
+              new OpenReason.NotTried("the stored suite is kept; --accept searches again")
+                  .withRemedy(Remedy.Kind.ACCEPT),
           List.of());
     }
     Launcher launcher = subject.launcher();

@@ -17,8 +17,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.SourceSpan;
+import org.farkas.base.json.RecordJson;
 import org.farkas.job.Version;
-import org.farkas.report.PreconditionText;
+import org.farkas.model.PreconditionKind;
 import org.farkas.report.coverage.Coverage;
 import org.farkas.report.coverage.FileCoverage;
 import org.farkas.report.coverage.Omission;
@@ -116,9 +117,11 @@ final class CoverageReader {
             : new SourceSpan(
                 sources.name(sources.find(unit, entry.path("file").asText())), line, 0);
     String message = entry.path("message").asText();
+    PreconditionKind kind =
+        RecordJson.read(entry.path("kind"), PreconditionKind.class).orElse(PreconditionKind.FAULT);
     preconditions.putIfAbsent(
         List.of(sources.name(sources.find(unit, unit.file())), function, parameter, message),
-        function + ": " + PreconditionText.of(parameter, message, where).replace("`", ""));
+        function + ": " + kind.text(parameter, message, where).replace("`", ""));
   }
 
   /** Returns the decisions by their own ids and by those of their conditions. */

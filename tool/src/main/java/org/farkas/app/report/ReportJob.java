@@ -6,9 +6,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.farkas.app.certify.CertifyResult;
 import org.farkas.job.UserInterface;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.output.OutputFolder;
@@ -35,9 +34,11 @@ public final class ReportJob {
    * Creates a job.
    *
    * @param sourceRoot where to look for source files first
+   * @param languages for the results that the folder may hold
    */
-  public ReportJob(Path out, Optional<Path> sourceRoot, UserInterface user) {
-    this.results = new ResultFolder(out);
+  public ReportJob(
+      Path out, Optional<Path> sourceRoot, ResultLanguage.Choice languages, UserInterface user) {
+    this.results = new ResultFolder(out, languages);
     this.sourceRoot = sourceRoot;
     this.user = user;
   }
@@ -45,13 +46,15 @@ public final class ReportJob {
   /**
    * Writes the HTML report, the formats that are asked for, and those that the folder has already.
    *
-   * @param certify checks the certificates of a result's folder; empty if it does not
    * @return the main file of each format
    */
-  public List<Path> write(
-      Set<ReportFormat> asked, Function<Path, Optional<CertifyResult>> certify) {
+  public List<Path> write(Set<ReportFormat> asked) {
+    return write(asked, true);
+  }
+
+  private List<Path> write(Set<ReportFormat> asked, boolean checked) {
     String fingerprint = results.fingerprint();
-    Coverage coverage = read(certify);
+    Coverage coverage = read(_ -> checked);
     coverage.warnings().forEach(each -> user.note(Printable.line(each)));
     OutputFolder folder = new OutputFolder(results.path().resolve(FOLDER), "", true);
     List<ReportFormat> formats = formats(asked);
@@ -88,13 +91,12 @@ public final class ReportJob {
             && Files.exists(file(ReportFormat.HTML))
             && ResultFolder.text(results.path().resolve(FOLDER).resolve(STAMP))
                 .equals(results.fingerprint());
-    return current ? List.of(file(ReportFormat.HTML)) : write(asked, _ -> Optional.empty());
+    return current ? List.of(file(ReportFormat.HTML)) : write(asked, false);
   }
 
   /** What the results say of one line. Only the certificates that it may need are checked. */
-  public LineExplanation explain(
-      String file, int line, Function<Path, Optional<CertifyResult>> certify) {
-    LineExplanation unchecked = LineQuery.find(read(_ -> Optional.empty()), file, line);
+  public LineExplanation explain(String file, int line) {
+    LineExplanation unchecked = LineQuery.find(read(_ -> false), file, line);
     List<Path> certificates =
         unchecked.sites().stream()
             .flatMap(site -> site.targets().stream())
@@ -104,18 +106,12 @@ public final class ReportJob {
     if (certificates.isEmpty()) {
       return unchecked;
     }
-    return LineQuery.find(
-        read(
-            unit ->
-                certificates.stream().anyMatch(each -> each.startsWith(unit))
-                    ? certify.apply(unit)
-                    : Optional.empty()),
-        file,
-        line);
+    Predicate<Path> needed = unit -> certificates.stream().anyMatch(each -> each.startsWith(unit));
+    return LineQuery.find(read(needed), file, line);
   }
 
-  private Coverage read(Function<Path, Optional<CertifyResult>> certify) {
-    return CoverageReader.read(results, sourceRoot, new Proofs(results.path(), certify));
+  private Coverage read(Predicate<Path> checked) {
+    return CoverageReader.read(results, sourceRoot, new Proofs(results.path(), checked));
   }
 
   private List<ReportFormat> formats(Set<ReportFormat> asked) {

@@ -1,7 +1,6 @@
 package org.farkas.app.report;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -11,12 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.farkas.app.project.store.ModuleState;
 import org.farkas.base.ContentHash;
 import org.farkas.base.DiagnosticException;
+import org.farkas.base.json.RecordJson;
 import org.farkas.job.Version;
 import org.farkas.job.output.ResultFolders;
-import org.farkas.replay.store.StoredJson;
+import org.farkas.report.ModuleReport;
 import org.farkas.report.Outline;
 import org.farkas.report.json.ProjectJson;
 import org.farkas.report.json.ResultJson;
@@ -25,13 +24,13 @@ import org.jspecify.annotations.NullMarked;
 /** An output folder: that of a project, of several functions or classes, or of one. */
 @NullMarked
 final class ResultFolder {
-  /** Keeps no table of member names, because inputs are members and may be very many. */
-  private static final ObjectMapper JSON = StoredJson.mapper();
 
   private final Path path;
   private final List<Path> units;
+  private final ResultLanguage.Choice languages;
 
-  ResultFolder(Path path) {
+  ResultFolder(Path path, ResultLanguage.Choice languages) {
+    this.languages = languages;
     this.path = path;
     this.units = ResultFolders.holding(path, ResultJson.FILE_NAME);
   }
@@ -54,7 +53,7 @@ final class ResultFolder {
       return MissingNode.getInstance();
     }
     Path file = path.resolve(ProjectJson.FILE_NAME);
-    JsonNode project = optionalJson(file);
+    JsonNode project = RecordJson.tree(file);
     if (!project.path("files").isArray() || project.path("format").asInt() != 1) {
       throw DiagnosticException.user(
           "suite-damaged",
@@ -81,9 +80,9 @@ final class ResultFolder {
     List<StoredUnit> all = new ArrayList<>();
     int tests = 0;
     for (Path folder : units) {
-      StoredUnit unit = new StoredUnit(folder, tests + 1);
+      StoredUnit unit = new StoredUnit(folder, tests + 1, languages);
       if (!isProject()
-          || !Files.exists(folder.resolve(ModuleState.FILE_NAME))
+          || !Files.exists(folder.resolve(ModuleReport.FILE_NAME))
           || modules.contains(unit.file())) {
         all.add(unit);
         tests += unit.tests().size();
@@ -110,15 +109,6 @@ final class ResultFolder {
       return Files.readString(file, StandardCharsets.ISO_8859_1);
     } catch (IOException _) {
       return "";
-    }
-  }
-
-  /** A JSON file that a report can do without; a missing node if it cannot be read. */
-  static JsonNode optionalJson(Path file) {
-    try {
-      return JSON.readTree(file.toFile());
-    } catch (IOException _) {
-      return MissingNode.getInstance();
     }
   }
 }

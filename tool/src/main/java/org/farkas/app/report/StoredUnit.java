@@ -15,13 +15,9 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.farkas.app.GeneratedFrom;
-import org.farkas.app.delivery.InputsFile;
-import org.farkas.app.jvm.StoredClass;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.json.RecordJson;
-import org.farkas.emit.syntax.CharacterText;
-import org.farkas.job.output.ResultFolders;
+import org.farkas.model.RunFault;
 import org.farkas.report.Outline;
 import org.farkas.report.coverage.Coverage;
 import org.farkas.report.coverage.TestCase;
@@ -36,10 +32,8 @@ final class StoredUnit {
   private final JsonNode result;
   private final Optional<Outline> outline;
 
-  /** For C, {@code inputs.json} of the unit or of one of the module's functions. */
-  private final Path inputsFolder;
-
-  private final JsonNode inputs;
+  private final ResultLanguage language;
+  private final ResultLanguage.Origin origin;
   private final SequencedMap<String, TestCase> tests = new LinkedHashMap<>();
   private final Map<String, Set<String>> criteria = new HashMap<>();
 
@@ -48,7 +42,7 @@ final class StoredUnit {
    *
    * @param firstTest the number of its first test in the report
    */
-  StoredUnit(Path folder, int firstTest) {
+  StoredUnit(Path folder, int firstTest, ResultLanguage.Choice languages) {
     this.folder = folder;
     this.result = ResultReader.tree(folder.resolve(ResultJson.FILE_NAME));
     for (String member : List.of("items", "decisions")) {
@@ -61,9 +55,8 @@ final class StoredUnit {
     this.outline =
         RecordJson.read(folder.resolve(Outline.FILE_NAME), Outline.class)
             .filter(each -> each.format() == Outline.FORMAT);
-    this.inputsFolder =
-        ResultFolders.holding(folder, InputsFile.PATH).stream().findFirst().orElse(folder);
-    this.inputs = ResultFolder.optionalJson(inputsFolder.resolve(InputsFile.PATH));
+    this.language = languages.of(get("language").asText(), folder, result);
+    this.origin = language.origin();
     for (JsonNode test : result.path("tests")) {
       tests.put(test.path("id").asText(), test(test, firstTest + tests.size()));
     }
@@ -77,10 +70,11 @@ final class StoredUnit {
   }
 
   private TestCase test(JsonNode test, int number) {
+    Optional<String> source = language.source(test);
     List<TestCase.Input> values =
         test.path("inputs")
             .propertyStream()
-            .filter(_ -> !isJava())
+            .filter(_ -> source.isEmpty())
             .map(each -> new TestCase.Input(each.getKey(), each.getValue().asText()))
             .toList();
     String program = test.path("program").asText();
@@ -95,9 +89,10 @@ final class StoredUnit {
         test.path("id").asText(),
         name(),
         InputDisplay.of(values),
-        isJava() ? test.at("/inputs/source").asText() : "",
+        source.orElse(""),
         !test.hasNonNull("fault") && program.endsWith("compared"),
-        note);
+        note,
+        RecordJson.read(test.path("faultKind"), RunFault.Kind.class).orElse(RunFault.Kind.FAULT));
   }
 
   Path folder() {
@@ -109,8 +104,8 @@ final class StoredUnit {
     return result.path(member);
   }
 
-  boolean isJava() {
-    return get("language").asText().equals("java");
+  ResultLanguage language() {
+    return language;
   }
 
   /** The tested file, as the result names it. */
@@ -139,27 +134,17 @@ final class StoredUnit {
         .toList();
   }
 
-  /** By file, the hash of what was tested. A Java result's own hash is that of class files. */
+  /** By file, the hash of what was tested. */
   Map<String, String> hashes() {
     Map<String, String> hashes = new HashMap<>(outline.map(Outline::sources).orElse(Map.of()));
-    Stream.of(get("sourceHash"), inputs.path("sourceHash"))
-        .filter(hash -> hash.isTextual() && !isJava())
-        .findFirst()
-        .ifPresent(hash -> hashes.put(file(), hash.asText()));
+    origin.sourceHash().ifPresent(hash -> hashes.put(file(), hash));
     return hashes;
   }
 
   /** The folders from which the result's relative paths may start, the most likely first. */
   List<Path> roots() {
-    Path here = Path.of("");
-    return Stream.of(
-            outline.map(each -> ProjectFiles.real(folder).resolve(each.root())),
-            Optional.ofNullable(inputs.at("/settings/folder").textValue())
-                .map(stored -> GeneratedFrom.of(stored, inputsFolder).folder()),
-            Optional.of(here),
-            Optional.of(here.resolve("src/main/java")).filter(_ -> isJava()))
-        .flatMap(Optional::stream)
-        .toList();
+    Optional<Path> own = outline.map(each -> ProjectFiles.real(folder).resolve(each.root()));
+    return Stream.concat(own.stream(), origin.roots().stream()).toList();
   }
 
   Collection<TestCase> tests() {
@@ -188,24 +173,11 @@ final class StoredUnit {
       option(options, member, get(member));
     }
     option(options, "volatile-reads", get("volatileReads"));
-    if (!function().isEmpty()) {
-      option(options, "scope", inputs.at("/settings/scope"));
-    }
-    inputs
-        .at("/settings/others")
-        .asText()
-        .lines()
-        .forEach(each -> options.add("--with " + CharacterText.shellWord(each)));
-    if (inputs.at("/settings/wrap").asBoolean()) {
-      options.add("--wrap");
-    }
+    options.addAll(origin.options());
     if (get("missingProtection").isArray()) {
       options.add("--allow-uncontained");
     }
-    JsonNode flags =
-        isJava()
-            ? ResultFolder.optionalJson(folder.resolve(StoredClass.FILE_NAME)).path("classPath")
-            : inputs.path("flags");
+    JsonNode flags = origin.flags();
     return new Coverage.Run(
         function(),
         file,

@@ -9,6 +9,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.farkas.base.json.RecordJson;
+import org.farkas.criteria.MissingRowExplanation.Cause;
+import org.farkas.criteria.MissingRowExplanation.Kind;
 import org.farkas.report.coverage.Status;
 import org.farkas.report.coverage.TestList;
 import org.farkas.report.coverage.TruthTable;
@@ -24,12 +27,13 @@ final class TableMerge {
 
   /** A row of one result. */
   private record Sighting(StoredUnit unit, JsonNode row) {
-    String reason() {
-      return row.path("reason").asText();
+    Cause cause() {
+      return RecordJson.read(row.path("cause"), Cause.class)
+          .orElse(new Cause(Kind.NOT_REQUIRED, row.path("reason").asText()));
     }
 
     boolean infeasible() {
-      return reason().startsWith("infeasible");
+      return cause().kind() == Kind.INFEASIBLE;
     }
   }
 
@@ -87,14 +91,14 @@ final class TableMerge {
             .findFirst()
             .or(() -> all.stream().filter(each -> !each.infeasible()).findFirst())
             .orElse(all.getFirst());
+    Cause cause = decisive.cause();
     Status status =
-        decisive.infeasible()
-            ? Status.INFEASIBLE
-            : !decisive.reason().startsWith("open")
-                ? Status.NOT_REQUIRED
-                : justified ? Status.JUSTIFIED : Status.OPEN;
-    String reason = decisive.reason().replaceFirst("^(infeasible|open): ", "");
-    return new TruthTable.Row(number, values, outcome, status, tests, reason);
+        switch (cause.kind()) {
+          case INFEASIBLE -> Status.INFEASIBLE;
+          case OPEN -> justified ? Status.JUSTIFIED : Status.OPEN;
+          case NOT_REQUIRED -> Status.NOT_REQUIRED;
+        };
+    return new TruthTable.Row(number, values, outcome, status, tests, cause.detail());
   }
 
   private TruthTable.Column column(int position, List<String> order) {

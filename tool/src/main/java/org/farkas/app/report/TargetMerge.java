@@ -4,10 +4,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.farkas.report.AssumptionText;
+import org.farkas.base.json.RecordJson;
+import org.farkas.model.AssumptionTemplate;
+import org.farkas.model.OpenReason;
+import org.farkas.model.Remedy;
+import org.farkas.model.RunFault;
 import org.farkas.report.coverage.Explanation;
 import org.farkas.report.coverage.Status;
 import org.farkas.report.coverage.TargetResult;
@@ -34,6 +40,28 @@ final class TargetMerge {
 
     Stream<TestCase> tests() {
       return unit.tests(item.path("tests"));
+    }
+
+    Stream<String> assumptions() {
+      return IntStream.range(0, item.path("assumptions").size()).mapToObj(this::assumption);
+    }
+
+    /** The stored text stands in for a form that is unknown, or that says something else. */
+    private String assumption(int index) {
+      String stored = item.path("assumptions").path(index).asText();
+      return RecordJson.read(
+              item.path("assumptionForms").path(index), AssumptionTemplate.Form.class)
+          .filter(form -> form.gives(stored))
+          .map(AssumptionTemplate.Form::shown)
+          .orElse(stored);
+    }
+
+    String advice() {
+      Remedy remedy =
+          RecordJson.read(item.path("remedy"), Remedy.class).orElse(Remedy.of(Remedy.Kind.GENERAL));
+      return OpenReason.Kind.labelled(item.path("reasonKind").asText())
+          .map(kind -> unit.language().advice(kind, remedy))
+          .orElse(ResultLanguage.JUSTIFY);
     }
 
     /** Release 0.1.0 wrote no {@code notInSuite}, but its tests tell. */
@@ -117,25 +145,19 @@ final class TargetMerge {
         "",
         "",
         proved.stream().flatMap(each -> proofs.of(each.unit(), each.item())).toList(),
-        proved.stream()
-            .flatMap(each -> each.item().path("assumptions").valueStream())
-            .map(JsonNode::asText)
-            .map(AssumptionText::of)
-            .distinct()
-            .toList());
+        proved.stream().flatMap(Entry::assumptions).distinct().toList());
   }
 
   private Explanation notInSuite(TestList tests, String justification) {
+    Optional<TestCase> test = tests.all().stream().filter(each -> !each.inSuite()).findFirst();
     String reason =
-        tests.all().stream()
-            .filter(each -> !each.inSuite())
-            .map(
-                each ->
+        test.map(
+                it ->
                     "only tests outside the suite reach it (%s: %s)"
-                        .formatted(each.name(), each.note()))
-            .findFirst()
+                        .formatted(it.name(), it.note()))
             .orElse("no test of the suite shows it");
-    String advice = OpenAdvice.notInSuite(entries.getFirst().unit(), reason);
+    RunFault.Kind fault = test.map(TestCase::fault).orElse(RunFault.Kind.FAULT);
+    String advice = entries.getFirst().unit().language().advice(fault);
     return new Explanation(
         reason, justification.isEmpty() ? advice : "", justification, List.of(), List.of());
   }
@@ -144,7 +166,7 @@ final class TargetMerge {
     Entry open = entries.stream().filter(each -> !each.is("infeasible")).findFirst().orElseThrow();
     return new Explanation(
         open.item().path("reason").asText("no reason was recorded"),
-        justification.isEmpty() ? OpenAdvice.of(open.unit(), open.item()) : "",
+        justification.isEmpty() ? open.advice() : "",
         justification,
         List.of(),
         List.of());

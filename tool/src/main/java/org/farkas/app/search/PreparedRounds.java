@@ -122,7 +122,7 @@ final class PreparedRounds {
     gathered.addTests(
         withoutFaultsOfPreparation(found),
         own,
-        reason -> reason.withText((reason.text() + " (" + after(entry) + ")").strip()),
+        reason -> reason.withContext(after(entry)),
         new OpenReason.OtherBound(
             "not reached %s; other calls may reach it".formatted(after(entry))));
     return found.complete();
@@ -153,17 +153,14 @@ final class PreparedRounds {
             .filter(each -> inUnit(each.where()))
             .filter(each -> !each.subject().contains(Preparation.SEPARATOR))
             .toList();
-    List<String> places =
+    List<SourceSpan> places =
         Stream.concat(
                 findings.stream().map(Finding::where),
                 preconditions.stream().map(RequiredPrecondition::where))
-            .map(SourceSpan::toString)
             .toList();
     return found.with(
         found.candidates().stream()
-            .filter(
-                each ->
-                    each.fault().map(text -> places.stream().anyMatch(text::contains)).orElse(true))
+            .filter(each -> each.fault().map(fault -> places.contains(fault.where())).orElse(true))
             .toList(),
         findings,
         preconditions,

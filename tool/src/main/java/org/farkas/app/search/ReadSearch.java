@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.farkas.base.Budget;
 import org.farkas.criteria.Ledger;
+import org.farkas.expr.Simplifier;
 import org.farkas.model.OpenReason;
 import org.farkas.search.StrategyResult;
 import org.farkas.search.UnitCode;
@@ -60,8 +61,8 @@ public final class ReadSearch implements Route {
       return gathered.result(false);
     }
     StrategyResult second = next.search(changing);
-    String note = " (with values for %s of volatile objects)".formatted(howMany());
-    gathered.addTestsAndProofs(second, own, reason -> reason.withText(reason.text() + note));
+    String note = "with values for %s of volatile objects".formatted(howMany());
+    gathered.addTestsAndProofs(second, own, reason -> reason.withContext(note));
     return gathered.result(second.complete());
   }
 

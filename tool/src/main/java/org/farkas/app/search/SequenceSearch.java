@@ -14,7 +14,9 @@ import org.farkas.certificate.Certificate;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
+import org.farkas.expr.Simplifier;
 import org.farkas.model.OpenReason;
+import org.farkas.model.Remedy;
 import org.farkas.search.StrategyResult;
 import org.farkas.search.UnitTask;
 import org.farkas.search.confirm.Confirmer;
@@ -80,10 +82,9 @@ final class SequenceSearch implements Route {
           next.search(withCalls(task, calls).with(own, slice(budget, calls), seeds));
       complete = found.complete();
       gathered.add(found);
-      String note = within(calls);
+      String note = "within " + calls + " calls";
       gathered.addReasons(
-          own,
-          calls == 1 ? UnaryOperator.identity() : reason -> reason.withText(reason.text() + note));
+          own, calls == 1 ? UnaryOperator.identity() : reason -> reason.withContext(note));
       settle(task.ledger(), own, calls, found.certificates()).forEach(gathered::add);
     }
     return gathered.result(complete);
@@ -129,8 +130,9 @@ final class SequenceSearch implements Route {
             ledger.markOpen(
                 target,
                 new OpenReason.OtherBound(
-                    "%s (certificate %s); more calls, or other code between the calls, may reach it"
-                        .formatted(notReachedBy(calls), id)),
+                        "%s (certificate %s); more calls, or other code between the calls, may reach it"
+                            .formatted(notReachedBy(calls), id))
+                    .withRemedy(Remedy.Kind.CALLS),
                 SourceSpan.UNKNOWN);
           } else {
             ledger.markOpen(
@@ -150,10 +152,6 @@ final class SequenceSearch implements Route {
     return calls == 1
         ? "one call does not reach it"
         : "no sequence of at most %d calls reaches it".formatted(calls);
-  }
-
-  private static String within(int calls) {
-    return " (within %d calls)".formatted(calls);
   }
 
   private static String id(String certificate, int calls) {

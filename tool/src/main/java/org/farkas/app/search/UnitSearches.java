@@ -9,6 +9,7 @@ import org.farkas.app.UnitEngine;
 import org.farkas.base.Budget;
 import org.farkas.criteria.cover.Minimisation;
 import org.farkas.model.OpenReason;
+import org.farkas.model.Remedy;
 import org.farkas.report.Report;
 import org.farkas.schedule.OptionalStep;
 import org.farkas.search.SolverFactory;
@@ -104,7 +105,7 @@ public final class UnitSearches {
     return unit.source()
         .proofObstacle(unit.functions())
         .map(why -> new OpenReason.Approximation("unreachable on this machine, but " + why))
-        .map(reason -> found.withoutProofs(unit.ledger(), reason))
+        .map(reason -> found.withoutProofs(unit.ledger(), reason.withRemedy(Remedy.Kind.TARGET)))
         .orElse(found);
   }
 

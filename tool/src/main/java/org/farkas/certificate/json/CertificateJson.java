@@ -9,6 +9,7 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import org.farkas.base.SourceSpan;
 import org.farkas.base.json.JsonText;
+import org.farkas.base.json.RecordJson;
 import org.farkas.certificate.Certificate;
 import org.farkas.certificate.CertificateBasis;
 import org.farkas.certificate.ExplorationTree;
@@ -70,6 +71,9 @@ public final class CertificateJson {
             json.writeStringField("subject", assumption.subject());
             json.writeStringField("detail", assumption.detail());
             json.writeBooleanField("fixedByUser", assumption.fixedByUser());
+            if (assumption.form().isPresent()) {
+              RecordJson.write(json, "form", assumption.form().get());
+            }
             json.writeEndObject();
           }
           json.writeEndArray();

@@ -16,10 +16,12 @@ import java.util.stream.Stream;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.SourceSpan;
 import org.farkas.base.json.JsonMembers;
+import org.farkas.base.json.RecordJson;
 import org.farkas.certificate.Certificate;
 import org.farkas.certificate.CertificateBasis;
 import org.farkas.certificate.ExplorationTree;
 import org.farkas.model.Assumption;
+import org.farkas.model.AssumptionTemplate;
 import org.farkas.model.Decision;
 import org.farkas.model.OpenReason;
 import org.farkas.model.RunEnd;
@@ -256,11 +258,13 @@ public final class CertificateReader {
   }
 
   private static Assumption assumption(JsonNode node) {
-    return new Assumption(
-        Assumption.Kind.valueOf(JsonMembers.string(node, "kind")),
-        JsonMembers.string(node, "subject"),
-        JsonMembers.string(node, "detail"),
-        JsonMembers.flag(node, "fixedByUser"));
+    Assumption stated =
+        new Assumption(
+            Assumption.Kind.valueOf(JsonMembers.string(node, "kind")),
+            JsonMembers.string(node, "subject"),
+            JsonMembers.string(node, "detail"),
+            JsonMembers.flag(node, "fixedByUser"));
+    return stated.in(RecordJson.read(node.path("form"), AssumptionTemplate.Form.class));
   }
 
   private static ExplorationTree.Node<String> node(JsonNode node) {

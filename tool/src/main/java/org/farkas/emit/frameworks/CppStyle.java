@@ -1,10 +1,10 @@
 package org.farkas.emit.frameworks;
 
 import java.util.List;
+import org.farkas.base.Shell;
 import org.farkas.emit.SuiteHeader;
 import org.farkas.emit.SuiteTests;
 import org.farkas.emit.request.EmittedFile;
-import org.farkas.emit.syntax.CharacterText;
 import org.farkas.emit.syntax.CodeText;
 
 /** A framework for C++: the tests' bodies are C beside a C++ file, since the unit is C. */
@@ -40,7 +40,7 @@ abstract sealed class CppStyle extends TestFramework permits GoogleTest, CppUTes
 
   /** How to build the two files. */
   final Usage twoFiles(SuiteTests suite) {
-    String name = CharacterText.shellWord(suite.name());
+    String name = Shell.word(suite.name());
     String found = packageName().orElseThrow();
     String width = suite.request().source().pointerBytes() == Integer.BYTES ? " -m32" : "";
     return new Usage(this, suite, name)

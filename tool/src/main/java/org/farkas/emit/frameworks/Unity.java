@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.farkas.base.Shell;
 import org.farkas.emit.SuiteHeader;
 import org.farkas.emit.SuiteTests;
 import org.farkas.emit.request.EmittedFile;
@@ -52,7 +53,7 @@ final class Unity extends TestFramework {
   @Override
   public List<String> usage(SuiteTests suite) {
     String compiler = SuiteHeader.compiler(suite.request());
-    String name = CharacterText.shellWord(suite.name());
+    String name = Shell.word(suite.name());
     return new Usage(this, suite, name)
         .preparing(suite)
         .building(

@@ -2,9 +2,9 @@ package org.farkas.emit.frameworks;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.farkas.base.Shell;
 import org.farkas.emit.SuiteHeader;
 import org.farkas.emit.SuiteTests;
-import org.farkas.emit.syntax.CharacterText;
 
 /** What the header of a suite says of building and running it. */
 final class Usage {
@@ -20,7 +20,7 @@ final class Usage {
   /** For a suite that is one C file. */
   static Usage ofOneFile(TestFramework framework, SuiteTests suite) {
     String found = framework.packageName().orElseThrow();
-    String name = CharacterText.shellWord(suite.name());
+    String name = Shell.word(suite.name());
     return new Usage(framework, suite, name)
         .preparing(suite)
         .building(

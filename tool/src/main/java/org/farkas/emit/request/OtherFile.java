@@ -2,7 +2,7 @@ package org.farkas.emit.request;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.farkas.emit.syntax.CharacterText;
+import org.farkas.base.Shell;
 
 /**
  * A C file that an emitted program is linked with.
@@ -36,7 +36,7 @@ public record OtherFile(String path, String object, List<String> renamings) {
   public List<String> ownFlags() {
     List<String> flags = new ArrayList<>(renamings);
     if (!object.equals(usualObject(path))) {
-      flags.addAll(List.of("-o", CharacterText.shellWord(object)));
+      flags.addAll(List.of("-o", Shell.word(object)));
     }
     return flags;
   }

@@ -11,11 +11,6 @@ public final class CharacterText {
 
   private CharacterText() {}
 
-  /** A word of a shell command. */
-  public static String shellWord(String word) {
-    return word.matches("[A-Za-z0-9_./=+,:@%-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
-  }
-
   /**
    * A string literal of these bytes. Escapes are octal with three digits, which end by themselves,
    * and no trigraph arises.

@@ -344,11 +344,7 @@ public final class GuardedExecution {
               Optional.empty());
       case PathEnd.Approximate approximate ->
           note(
-              ends,
-              GuardedEnd.Kind.APPROXIMATE,
-              state,
-              new OpenReason.Approximation(approximate.reason()),
-              Optional.empty());
+              ends, GuardedEnd.Kind.APPROXIMATE, state, approximate.openReason(), Optional.empty());
       case PathEnd.Cut cut ->
           note(ends, GuardedEnd.Kind.LIMIT, state, cut.openReason(), Optional.empty());
     }

@@ -3,6 +3,7 @@ package org.farkas.exec.library;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import org.farkas.model.AssumptionTemplate;
 
 /**
  * What C leaves open about functions with models, which do what glibc does: not where a model says
@@ -45,21 +46,21 @@ public final class LeftOpen {
   /** A result of which C says less than that it is this number. */
   public enum Result {
     /** C says only how it compares to 0. */
-    SIGN("gives the difference of the characters that differ, of which C says only the sign"),
+    SIGN(AssumptionTemplate.CHARACTER_DIFFERENCE),
     /** C says not which zero it is. */
-    ZERO_SIGN("gives the second of two zeros of different signs, of which C says nothing"),
+    ZERO_SIGN(AssumptionTemplate.SIGN_OF_ZERO),
     /** C says only whether it is 0. */
-    TRUTH("gives the number that glibc's gives, of which C says only whether it is 0");
+    TRUTH(AssumptionTemplate.TRUTH_VALUE);
 
-    private final String text;
+    private final AssumptionTemplate template;
 
-    Result(String text) {
-      this.text = text;
+    Result(AssumptionTemplate template) {
+      this.template = template;
     }
 
-    /** What the model does, for a reader. */
-    public String text() {
-      return text;
+    /** What a proof assumes if it relies on the model's result. */
+    public AssumptionTemplate template() {
+      return template;
     }
   }
 

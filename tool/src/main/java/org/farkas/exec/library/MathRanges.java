@@ -18,6 +18,7 @@ import org.farkas.ir.Module;
 import org.farkas.ir.Type;
 import org.farkas.ir.Value;
 import org.farkas.model.Assumption;
+import org.farkas.model.AssumptionTemplate;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -28,7 +29,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class MathRanges {
   /** The subject of the assumption that a proof names. */
-  public static final String SUBJECT = "the ranges of math.h";
+  public static final String SUBJECT = AssumptionTemplate.MATH_RANGES.of().subject();
 
   private static final double INFINITY = Double.POSITIVE_INFINITY;
 
@@ -81,8 +82,7 @@ public final class MathRanges {
                                     .formatted(name, each.low(), each.high())))
             .map(text -> text.replaceAll("\\.0+\\b", ""))
             .collect(Collectors.joining("; "));
-    return Optional.of(new Assumption(Assumption.Kind.IMPLEMENTATION, SUBJECT, ranges, false))
-        .filter(_ -> !ranges.isEmpty());
+    return Optional.of(AssumptionTemplate.MATH_RANGES.of(ranges)).filter(_ -> !ranges.isEmpty());
   }
 
   /** The functions that have a range. */

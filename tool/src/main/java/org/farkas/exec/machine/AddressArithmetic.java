@@ -215,11 +215,7 @@ final class AddressArithmetic {
     Optional<String> pointer = pointee(one).or(() -> pointee(other));
     return pointer.isEmpty()
         ? x.undefined(kind)
-        : x.undefined(
-            kind,
-            "must point into the same object as the pointer that it is compared with or subtracted"
-                + " from",
-            pointer);
+        : x.undefined(kind, PathEnd.Undefined.SAME_OBJECT, pointer);
   }
 
   private static Optional<String> pointee(MemoryObject object) {

@@ -5,6 +5,7 @@ import org.farkas.base.SourceSpan;
 import org.farkas.exec.semantics.UndefinedKind;
 import org.farkas.model.Assumption;
 import org.farkas.model.OpenReason;
+import org.farkas.model.Remedy;
 
 /** How a path ends, with the reason. */
 public sealed interface PathEnd {
@@ -41,7 +42,17 @@ public sealed interface PathEnd {
    */
   record Undefined(
       UndefinedKind kind, SourceSpan where, String message, Optional<String> guessedSubject)
-      implements PathEnd {}
+      implements PathEnd {
+    /** The message for two input pointers that the unit relates. */
+    public static final String SAME_OBJECT =
+        "must point into the same object as the pointer that it is compared with or subtracted"
+            + " from";
+
+    /** The message for an input pointer that is NULL. */
+    public static String nullMessage(String path) {
+      return path + " is NULL";
+    }
+  }
 
   /** A construct that Farkas does not support. */
   record Unsupported(String reason, SourceSpan where) implements PathEnd {
@@ -60,6 +71,11 @@ public sealed interface PathEnd {
   record Approximate(String reason, SourceSpan where) implements PathEnd {
     /** The reason of a run on given inputs in which an address decides a branch or an access. */
     public static final String ADDRESS = "the run depends on the numeric address of an object";
+
+    /** Why targets after this place stay open. */
+    public OpenReason openReason() {
+      return new OpenReason.Approximation(reason).withRemedy(Remedy.Kind.NONE);
+    }
   }
 
   /** A limit of the machine's own was reached. */

@@ -306,7 +306,7 @@ final class Pointers {
         guess = guess.or(object(option.reference())::guess);
       }
     }
-    String message = guess.map(path -> path + " is NULL").orElse("the pointer is NULL");
+    String message = guess.map(PathEnd.Undefined::nullMessage).orElse("the pointer is NULL");
     x.decisions.require(x.terms.not(isNull), UndefinedKind.PROMISED_NOT_NULL, message, guess);
   }
 
@@ -317,7 +317,11 @@ final class Pointers {
   static String nullMessage(MemoryObject object) {
     return object
         .guess()
-        .map(path -> path + (object.holdsNumber() ? " holds no pointer" : " is NULL"))
+        .map(
+            path ->
+                object.holdsNumber()
+                    ? path + " holds no pointer"
+                    : PathEnd.Undefined.nullMessage(path))
         .orElse("null pointer dereference");
   }
 }

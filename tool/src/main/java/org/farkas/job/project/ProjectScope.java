@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.farkas.model.OpenReason;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.Untested;
 import org.jspecify.annotations.NullMarked;
@@ -57,7 +56,7 @@ final class ProjectScope {
       List<ModuleReport.Gap> own = byFunction.getOrDefault(function.name(), List.of());
       if (own.isEmpty()
           || function.targets().covered() > 0
-          || !own.stream().allMatch(ProjectScope::isUnsupported)) {
+          || !own.stream().allMatch(ModuleReport.Gap::unsupported)) {
         continue;
       }
       ModuleReport.Gap first = own.getFirst();
@@ -68,11 +67,6 @@ final class ProjectScope {
         excused.put(code, justified.getOrDefault(first.key(), ""));
       }
     }
-  }
-
-  private static boolean isUnsupported(ModuleReport.Gap gap) {
-    return gap.kind() == ModuleReport.GapKind.OPEN
-        && gap.detail().startsWith(OpenReason.Kind.UNSUPPORTED.label());
   }
 
   /** In the order of files and lines. */

@@ -1,8 +1,9 @@
 package org.farkas.report.console;
 
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.farkas.model.Assumption;
-import org.farkas.report.AssumptionText;
 
 /** Words that several parts of a summary use. */
 final class Phrases {
@@ -13,7 +14,17 @@ final class Phrases {
   }
 
   static String assuming(List<Assumption> assumptions) {
-    return "Assumes: " + AssumptionText.numbered(assumptions) + ".";
+    return "Assumes: " + numbered(assumptions) + ".";
+  }
+
+  /** One assumption as it is, or several as {@code (1) first; (2) second}. */
+  static String numbered(List<Assumption> assumptions) {
+    List<String> texts = assumptions.stream().map(Assumption::shown).distinct().toList();
+    return texts.size() == 1
+        ? texts.getFirst()
+        : IntStream.range(0, texts.size())
+            .mapToObj(i -> "(%d) %s".formatted(i + 1, texts.get(i)))
+            .collect(Collectors.joining("; "));
   }
 
   static String count(long number, String one, String several) {

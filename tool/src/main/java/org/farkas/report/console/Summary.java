@@ -4,13 +4,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.farkas.criteria.ProbeCriterion;
 import org.farkas.criteria.Verdict;
 import org.farkas.model.Assumption;
-import org.farkas.report.AssumptionText;
-import org.farkas.report.PreconditionText;
-import org.farkas.report.Reasons;
 import org.farkas.report.Remark;
 import org.farkas.report.Report;
 import org.farkas.report.Totals;
@@ -34,7 +32,7 @@ public final class Summary {
         proofs.add(infeasible.assumptions());
       }
     }
-    this.sharedAssumptions = AssumptionText.shared(proofs);
+    this.sharedAssumptions = Assumption.shared(proofs);
   }
 
   /** The summary's text, with a line end behind its last line. */
@@ -78,9 +76,7 @@ public final class Summary {
     if (!sharedAssumptions.isEmpty()) {
       out.append(
           style.wrap(
-              "All proofs assume: " + AssumptionText.numbered(sharedAssumptions) + ".",
-              "  ",
-              "      "));
+              "All proofs assume: " + Phrases.numbered(sharedAssumptions) + ".", "  ", "      "));
     }
     findings();
     preconditions();
@@ -218,18 +214,27 @@ public final class Summary {
                 ? ": for MC/DC, a condition counts only where it determines the outcome"
                 : ""));
     List<PlaceLines.Line> lines = PlaceLines.of(items, report.criteria(), this::why);
-    int listed = listed(lines.size());
-    for (int i = 0; i < listed; i++) {
-      PlaceLines.Line each = lines.get(i);
-      line("  " + each.text());
-      // A reason shared by neighbours is told once, behind the last of them.
-      if (i + 1 == listed || !lines.get(i + 1).reason().equals(each.reason())) {
-        out.append(style.wrap(each.reason(), "      ", "      "));
-      }
-    }
+    int listed = withReasons(lines, PlaceLines.Line::text, PlaceLines.Line::reason);
     more(
         lines.subList(listed, lines.size()).stream().mapToInt(PlaceLines.Line::items).sum(),
         "items");
+  }
+
+  /**
+   * Lists entries. A reason that neighbours share follows the last of them.
+   *
+   * @return how many were listed
+   */
+  private <T> int withReasons(List<T> all, Function<T, String> text, Function<T, String> reason) {
+    int listed = listed(all.size());
+    for (int i = 0; i < listed; i++) {
+      line("  " + text.apply(all.get(i)));
+      String why = reason.apply(all.get(i));
+      if (i + 1 == listed || !reason.apply(all.get(i + 1)).equals(why)) {
+        out.append(style.wrap(why, "      ", "      "));
+      }
+    }
+    return listed;
   }
 
   /** A list that is only a little too long is listed whole. */
@@ -247,7 +252,7 @@ public final class Summary {
     return switch (item.verdict()) {
       case Verdict.Covered _ -> "reached by " + String.join(", ", item.tests());
       case Verdict.Infeasible infeasible -> proof(infeasible);
-      case Verdict.Open open -> Reasons.text(open);
+      case Verdict.Open open -> open.summary();
     };
   }
 
@@ -262,7 +267,7 @@ public final class Summary {
         .formatted(
             argument == null ? "" : " " + argument,
             infeasible.certificate(),
-            own.isEmpty() ? "" : ". Also assumes: " + AssumptionText.numbered(own) + ".");
+            own.isEmpty() ? "" : ". Also assumes: " + Phrases.numbered(own) + ".");
   }
 
   private void findings() {
@@ -300,7 +305,7 @@ public final class Summary {
     line(style.bold("Required preconditions") + " (callers must ensure these)");
     int listed = listed(report.requiredPreconditions().size());
     for (Report.PreconditionEntry each : report.requiredPreconditions().subList(0, listed)) {
-      String text = PreconditionText.of(each.parameter(), each.message(), each.where());
+      String text = each.kind().text(each.parameter(), each.message(), each.where());
       out.append(style.wrap(text, "  ", "      "));
     }
     more(report.requiredPreconditions().size() - listed, "requiredPreconditions");
@@ -317,45 +322,28 @@ public final class Summary {
     line(
         style.bold("Tests that fault after reaching their target")
             + " (no fault-free test was found)");
-    int listed = listed(faulty.size());
-    for (int i = 0; i < listed; i++) {
-      String fault = faulty.get(i).fault().orElseThrow();
-      line("  " + faulty.get(i).id());
-      // What neighbours share is told once, behind the last of them.
-      if (i + 1 == listed || !faulty.get(i + 1).fault().orElseThrow().equals(fault)) {
-        out.append(style.wrap(fault, "      ", "      "));
-      }
-    }
+    int listed = withReasons(faulty, Report.TestEntry::id, test -> test.fault().get().text());
     more(faulty.size() - listed, "tests");
   }
 
   private void remarks() {
-    List<Report.TestEntry> told = new ArrayList<>();
-    report.tests().stream()
-        .filter(test -> test.remark().isPresent() && !test.instrumented())
-        .sorted(Comparator.comparing(test -> test.remark().get() instanceof Remark.NotCompared))
-        .forEach(told::add);
+    List<Report.TestEntry> told =
+        report.tests().stream()
+            .filter(test -> test.remark().isPresent() && !test.instrumented())
+            .sorted(Comparator.comparing(test -> test.remark().get() instanceof Remark.NotCompared))
+            .toList();
     if (told.isEmpty()) {
       return;
     }
     line("");
     line(style.attention("Tests that are left out or not fully checked"));
-    int listed = listed(told.size());
-    for (int i = 0; i < listed; i++) {
-      Remark remark = told.get(i).remark().get();
-      String what =
-          switch (remark) {
-            case Remark.LeftOut _ -> "left out";
-            case Remark.NotCompared _ -> "results not compared";
-            case Remark.Instrumented _ -> "only in instrumented replay";
-          };
-      line("  %s: %s".formatted(told.get(i).id(), what));
-      // A reason shared by neighbours is told once, behind the last of them.
-      if (i + 1 == listed || !told.get(i + 1).remark().get().equals(remark)) {
-        out.append(style.wrap(remark.reason(), "      ", "      "));
-      }
-    }
+    int listed = withReasons(told, Summary::remark, test -> test.remark().get().reason());
     more(told.size() - listed, "tests");
+  }
+
+  private static String remark(Report.TestEntry test) {
+    boolean leftOut = test.remark().get() instanceof Remark.LeftOut;
+    return test.id() + (leftOut ? ": left out" : ": results not compared");
   }
 
   private static String sentence(String text) {

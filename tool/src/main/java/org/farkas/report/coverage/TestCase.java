@@ -1,6 +1,7 @@
 package org.farkas.report.coverage;
 
 import java.util.List;
+import org.farkas.model.RunFault;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -10,6 +11,7 @@ import org.jspecify.annotations.NullMarked;
  * @param unit the function, file or class for which it was generated
  * @param source its body, for a Java test; empty for C, which has {@code inputs}
  * @param note how it faults, or why it is left out; usually empty
+ * @param fault the kind of that fault; {@code FAULT} if it has none
  */
 @NullMarked
 public record TestCase(
@@ -19,7 +21,8 @@ public record TestCase(
     List<Input> inputs,
     String source,
     boolean inSuite,
-    String note) {
+    String note,
+    RunFault.Kind fault) {
   /** The value of a parameter, of a variable, or of what a stub returns. */
   public record Input(String path, String value) {}
 }

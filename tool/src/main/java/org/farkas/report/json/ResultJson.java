@@ -3,18 +3,19 @@ package org.farkas.report.json;
 import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.IOException;
 import java.util.Collection;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import org.farkas.base.SourceSpan;
 import org.farkas.base.json.JsonText;
+import org.farkas.base.json.RecordJson;
 import org.farkas.criteria.Verdict;
 import org.farkas.criteria.pairs.Coupling;
 import org.farkas.model.Assumption;
 import org.farkas.model.OracleVerdict;
 import org.farkas.report.InputValue;
-import org.farkas.report.Reasons;
 import org.farkas.report.Remark;
 import org.farkas.report.Report;
 import org.farkas.report.Totals;
@@ -146,15 +147,20 @@ public final class ResultJson {
       json.writeBooleanField("notInSuite", true);
     }
     json.writeStringField("certificate", infeasible == null ? null : infeasible.certificate());
-    json.writeArrayFieldStart("assumptions");
-    if (infeasible != null) {
-      for (Assumption assumption : infeasible.assumptions()) {
-        json.writeString(assumption.toString());
-      }
-    }
-    json.writeEndArray();
-    json.writeStringField("reason", open == null ? null : Reasons.text(open));
+    assumptions(infeasible == null ? List.of() : infeasible.assumptions());
+    json.writeStringField("reason", open == null ? null : open.summary());
     json.writeStringField("reasonKind", open == null ? null : open.kind().label());
+    if (open != null) {
+      RecordJson.write(json, "remedy", open.reason().remedy());
+    }
+  }
+
+  private void assumptions(List<Assumption> all) throws IOException {
+    strings("assumptions", all.stream().map(Assumption::toString).toList());
+    if (!all.isEmpty()) {
+      RecordJson.write(
+          json, "assumptionForms", all.stream().map(each -> each.form().orElse(null)).toList());
+    }
   }
 
   private void condition(Report.ConditionEntry condition) throws IOException {
@@ -210,7 +216,8 @@ public final class ResultJson {
         row -> {
           json.writeStringField("values", row.values());
           json.writeBooleanField("outcome", row.outcome());
-          json.writeStringField("reason", row.reason());
+          json.writeStringField("reason", row.cause().text());
+          RecordJson.write(json, "cause", row.cause());
         });
     json.writeNumberField("missingCount", decision.missingCount());
   }
@@ -238,7 +245,8 @@ public final class ResultJson {
       program = "finding";
     }
     if (test.fault().isPresent()) {
-      json.writeStringField("fault", test.fault().get());
+      json.writeStringField("fault", test.fault().get().text());
+      RecordJson.write(json, "faultKind", test.fault().get().kind());
     }
     json.writeStringField("program", program);
     json.writeStringField("reason", reason);
@@ -291,7 +299,7 @@ public final class ResultJson {
 
   private void enumeration(Report.Enumeration found) throws IOException {
     strings("incompleteBecause", found.incompleteBecause());
-    strings("assumptions", found.assumptions().stream().map(Assumption::toString).toList());
+    assumptions(found.assumptions());
     json.writeStringField("aliases", found.aliases());
     json.writeNumberField("tests", found.tests());
     json.writeNumberField("confirmed", found.confirmed());
@@ -334,6 +342,7 @@ public final class ResultJson {
     json.writeStringField("parameter", precondition.parameter());
     place(precondition.where());
     json.writeStringField("message", precondition.message());
+    RecordJson.write(json, "kind", precondition.kind());
   }
 
   private void effort(Report.Effort effort) throws IOException {

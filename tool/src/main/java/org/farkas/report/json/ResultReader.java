@@ -9,8 +9,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.farkas.base.DiagnosticException;
 import org.farkas.model.OpenReason;
 import org.jspecify.annotations.NullMarked;
@@ -35,8 +33,8 @@ public final class ResultReader {
   }
 
   /**
-   * Reads all members of a result. A file without {@code format} gets format 0 and the members that
-   * follow from its other ones: {@code language} and each item's {@code reasonKind}.
+   * Reads all members of a result. An older one gets the members that it lacks from {@link
+   * LegacyResults}.
    *
    * @throws DiagnosticException if it is unreadable, damaged, or of a newer format
    */
@@ -46,7 +44,7 @@ public final class ResultReader {
     }
     JsonNode format = root.path("format");
     if (format.isMissingNode()) {
-      upgrade(root);
+      root.put("format", 0).put("language", "c");
     } else if (!format.isInt() || format.intValue() < 1) {
       throw damaged(file);
     } else if (format.intValue() > ResultJson.FORMAT) {
@@ -59,7 +57,7 @@ public final class ResultReader {
     if (!root.path("items").isArray()) {
       throw damaged(file);
     }
-    return root;
+    return LegacyResults.upgrade(root);
   }
 
   private static JsonNode parse(Path file) {
@@ -69,18 +67,6 @@ public final class ResultReader {
       throw damaged(file);
     } catch (IOException _) {
       throw DiagnosticException.user("file-unreadable", "can't read " + file, "");
-    }
-  }
-
-  /** In the unversioned format, a reason starts with the label of its kind. */
-  private static void upgrade(ObjectNode root) {
-    root.put("format", 0);
-    root.put("language", "c");
-    for (JsonNode each : root.path("items")) {
-      if (each instanceof ObjectNode item) {
-        String reason = item.path("reason").asText();
-        item.put("reasonKind", kind(reason::startsWith).map(OpenReason.Kind::label).orElse(null));
-      }
     }
   }
 
@@ -103,11 +89,7 @@ public final class ResultReader {
         item.path("verdict").asText().equals("infeasible"),
         item.path("tests").valueStream().map(JsonNode::asText).toList(),
         item.path("assumptions").valueStream().map(JsonNode::asText).toList(),
-        kind(item.path("reasonKind").asText()::equals));
-  }
-
-  private static Optional<OpenReason.Kind> kind(Predicate<String> label) {
-    return Stream.of(OpenReason.Kind.values()).filter(each -> label.test(each.label())).findFirst();
+        OpenReason.Kind.labelled(item.path("reasonKind").asText()));
   }
 
   private static Optional<String> text(JsonNode node) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.farkas.model.Assumption;
+import org.farkas.model.AssumptionTemplate;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppCall;
 import org.farkas.source.CppFunction;
@@ -63,11 +64,8 @@ final class CppAssumptions {
                             .formatted(instance.type())
                         : "class " + each.type())
             .collect(Collectors.joining(", or of "));
-    return new Assumption(
-        Assumption.Kind.OBJECTS,
+    return AssumptionTemplate.OBJECT_CLASSES.of(
         instance.name(),
-        "%sone separate object of %s"
-            .formatted(instance.passing().nullable() ? "null, or " : "", classes),
-        false);
+        (instance.passing().nullable() ? "null, or " : "") + "one separate object of " + classes);
   }
 }

@@ -21,6 +21,7 @@ import org.farkas.ir.Literals;
 import org.farkas.ir.Operands;
 import org.farkas.ir.Value;
 import org.farkas.model.Assumption;
+import org.farkas.model.AssumptionTemplate;
 import org.farkas.search.UnitCode;
 import org.farkas.source.ConsoleInput;
 import org.farkas.source.Language.Trait;
@@ -51,12 +52,8 @@ final class LibraryAssumptions {
       }
     }
     List<Assumption> result = new ArrayList<>();
-    found.name(
-        found.orders,
-        "compares elements in the order in which glibc does, and those that compare equal end up"
-            + " where it leaves them",
-        result);
-    found.results.forEach((what, names) -> found.name(names, what.text(), result));
+    VerdictAssumptions.name(found.orders, AssumptionTemplate.ELEMENT_ORDER, result);
+    found.results.forEach((what, names) -> VerdictAssumptions.name(names, what.template(), result));
 
     MathRanges.assumption(unit.module(), unit.functions()).ifPresent(result::add);
     if (unit.functions().stream().anyMatch(each -> each.contains(ConsoleInput.NAMESPACE))) {
@@ -67,18 +64,8 @@ final class LibraryAssumptions {
               "has its initial state and format at the call, and no read error",
               false));
     }
-    if (!found.locale.isEmpty()) {
-      String subject = String.join(", ", found.locale);
-      result.add(new Assumption(Assumption.Kind.LOCALE, subject, "the locale is C's", false));
-    }
+    VerdictAssumptions.name(found.locale, AssumptionTemplate.C_LOCALE, result);
     return result;
-  }
-
-  private void name(Set<String> functions, String text, List<Assumption> result) {
-    if (!functions.isEmpty()) {
-      String subject = String.join(", ", functions);
-      result.add(new Assumption(Assumption.Kind.IMPLEMENTATION, subject, text, false));
-    }
   }
 
   private boolean userDefines(String function) {

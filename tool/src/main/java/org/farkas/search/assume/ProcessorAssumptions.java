@@ -8,6 +8,7 @@ import org.farkas.ir.Operands;
 import org.farkas.ir.Type;
 import org.farkas.ir.Value;
 import org.farkas.model.Assumption;
+import org.farkas.model.AssumptionTemplate;
 import org.farkas.search.UnitCode;
 
 /** What verdicts rest on where a processor can do more than the machine does. */
@@ -21,29 +22,18 @@ final class ProcessorAssumptions {
             .toList();
     List<Assumption> result = new ArrayList<>();
     if (ExtendedInputs.mayOccurIn(unit)) {
-      result.add(
-          about(
-              "long double",
-              "inputs of this type hold values of it: the leading bit of the significand is set"
-                  + " exactly if the exponent is not zero"));
+      result.add(AssumptionTemplate.VALID_LONG_DOUBLES.of());
     }
     if (unit.module().pointerBytes() == Integer.BYTES
         && blocks.stream()
             .flatMap(block -> block.instructions().stream())
             .anyMatch(ProcessorAssumptions::returnsThroughX87)) {
-      result.add(
-          about(
-              "floating results",
-              "no function returns a signalling NaN, which 32-bit x86 may make a quiet one"));
+      result.add(AssumptionTemplate.QUIET_NANS.of());
     }
     if (blocks.stream().anyMatch(ProcessorAssumptions::comparesAndExchanges)) {
-      result.add(about("compare-exchange", "a weak one does not fail spuriously (C11 7.17.7.4)"));
+      result.add(AssumptionTemplate.NO_SPURIOUS_FAILURE.of());
     }
     return result;
-  }
-
-  private static Assumption about(String subject, String detail) {
-    return new Assumption(Assumption.Kind.IMPLEMENTATION, subject, detail, false);
   }
 
   /** Loading a narrower number into the x87 converts it; one of its own format stays as it is. */

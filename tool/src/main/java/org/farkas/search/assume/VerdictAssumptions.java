@@ -18,6 +18,7 @@ import org.farkas.ir.Operands;
 import org.farkas.ir.Type;
 import org.farkas.ir.Value;
 import org.farkas.model.Assumption;
+import org.farkas.model.AssumptionTemplate;
 import org.farkas.search.Precondition;
 import org.farkas.search.UnitCode;
 import org.farkas.search.UnitTask;
@@ -38,7 +39,6 @@ import org.farkas.testcase.UntypedOverlaps;
 
 /** What every verdict of a unit takes for granted: what the user fixed, and what C leaves open. */
 public final class VerdictAssumptions {
-  private static final String POINTED_TO = "functions that the inputs' pointers lead to";
 
   private VerdictAssumptions() {}
 
@@ -49,109 +49,38 @@ public final class VerdictAssumptions {
   /** The same of a unit that nothing is searched for in. */
   public static List<Assumption> of(UnitCode unit) {
     List<Assumption> result = new ArrayList<>();
-    result.add(
-        new Assumption(
-            Assumption.Kind.NO_UNDEFINED_BEHAVIOUR, "", "before the target is reached", false));
+    result.add(AssumptionTemplate.NO_UNDEFINED_BEHAVIOUR.of());
     result.add(unit.source().dataModel().assumption());
     Set<String> stubs = stubs(unit);
-    if (!stubs.isEmpty()) {
-      result.add(
-          new Assumption(
-              Assumption.Kind.STUB_EFFECTS,
-              String.join(", ", stubs),
-              "a call changes at most one element behind each pointer to a complete non-const type,"
-                  + " or as many as it is declared with, or as a number says that follows it as a"
-                  + " length, what holds no value yet, errno, and anything behind variable"
-                  + " arguments, void pointers without a length, parameters that are or lead to"
-                  + " arrays of run-time length, and pointers given to functions of system"
-                  + " headers; but nothing behind pointers found in what it gets, unless it"
-                  + " is such a function; it returns no pointers but NULL and to new objects; it"
-                  + " calls none of the program's functions and changes none of its variables"
-                  + " otherwise, nor what the C library keeps (streams that it is not given, the"
-                  + " environment, strtok's text, static results)",
-              false));
-    }
+    name(stubs, AssumptionTemplate.STUB_EFFECTS, result);
     result.addAll(CppAssumptions.of(unit.function(), stubs));
     declaredArrays(unit, result);
     if (looksAtAddresses(unit)) {
-      result.add(
-          new Assumption(
-              Assumption.Kind.POINTER_VALUES,
-              "",
-              "pointers of the inputs are NULL or lead to objects or functions, none of which lies"
-                  + " within the first or last 4096 bytes of the address space",
-              false));
+      result.add(AssumptionTemplate.POINTER_VALUES.of());
     }
     if (instructions(unit).anyMatch(VerdictAssumptions::readsVolatile)) {
-      result.add(new Assumption(Assumption.Kind.VOLATILE, "", volatileObjects(unit), false));
+      result.add(volatileObjects(unit));
     }
     if (keptApartByTypes(unit)) {
-      result.add(
-          new Assumption(
-              Assumption.Kind.EFFECTIVE_TYPES,
-              "",
-              "memory is accessed only through its own type (C11 6.5p7), so inputs of different"
-                  + " types lie apart",
-              false));
+      result.add(AssumptionTemplate.EFFECTIVE_TYPES.of());
     }
     CompilerChoices choices = unit.source().compilerChoices();
     if (unit.functions().stream().anyMatch(choices.evaluationOrder()::contains)) {
-      result.add(
-          new Assumption(
-              Assumption.Kind.EVALUATION_ORDER,
-              "",
-              "where C leaves open which operand or argument is evaluated first, and a call changes"
-                  + " what another one looks at, it is the one that clang takes",
-              false));
+      result.add(AssumptionTemplate.EVALUATION_ORDER.of());
     }
     if (unit.functions().stream().anyMatch(choices.wideEnumerators()::contains)) {
-      result.add(
-          new Assumption(
-              Assumption.Kind.ENUMERATORS,
-              "",
-              "constants of an enumeration that int is too small for have the enumeration's type,"
-                  + " as clang 20 and C23 have it; gcc takes int for those that fit",
-              false));
+      result.add(AssumptionTemplate.ENUMERATORS.of());
     }
     if (unit.functions().stream().anyMatch(choices.padding()::contains)) {
-      result.add(
-          new Assumption(
-              Assumption.Kind.PADDING,
-              "",
-              "where an initialiser leaves bytes or bits of a structure or union alone, they are"
-                  + " what clang makes them, mostly zero",
-              false));
+      result.add(AssumptionTemplate.PADDING.of());
     }
     if (unit.functions().stream().anyMatch(choices.wideBitFields()::contains)) {
-      result.add(
-          new Assumption(
-              Assumption.Kind.BIT_FIELDS,
-              "",
-              "those wider than int have their declared type in expressions, as clang has it; gcc"
-                  + " takes one of their width",
-              false));
+      result.add(AssumptionTemplate.BIT_FIELDS.of());
     }
     result.addAll(ProcessorAssumptions.of(unit));
-    Set<String> weak = weakDefinitions(unit);
-    if (!weak.isEmpty()) {
-      result.add(
-          new Assumption(
-              Assumption.Kind.WEAK_DEFINITIONS,
-              String.join(", ", weak),
-              "no other file of the program replaces them",
-              false));
-    }
+    name(weakDefinitions(unit), AssumptionTemplate.WEAK_DEFINITIONS, result);
     result.addAll(LibraryAssumptions.of(unit));
-    Set<String> merged = BrokenPromises.in(unit);
-    if (!merged.isEmpty()) {
-      result.add(
-          new Assumption(
-              Assumption.Kind.IMPLEMENTATION,
-              String.join(", ", merged),
-              "is called wherever the source calls it, although its declaration (const, pure) lets"
-                  + " compilers leave out calls",
-              false));
-    }
+    name(BrokenPromises.in(unit), AssumptionTemplate.NO_REMOVED_CALLS, result);
     result.addAll(
         fixedByUser(unit.source(), unit.function().name(), unit.options(), unit.precondition()));
     return result;
@@ -225,15 +154,19 @@ public final class VerdictAssumptions {
             .isEmpty();
   }
 
+  /** Adds an assumption about these functions or variables, if there are any. */
+  static void name(Set<String> names, AssumptionTemplate template, List<Assumption> result) {
+    if (!names.isEmpty()) {
+      result.add(template.of(String.join(", ", names)));
+    }
+  }
+
   private static void declaredArrays(UnitCode unit, List<Assumption> result) {
     for (FunctionInfo.Parameter parameter : unit.function().parameters()) {
       if (parameter.declaredType() instanceof CType.Array array && array.count() > 0) {
         Assumption declared =
-            new Assumption(
-                Assumption.Kind.DECLARED_ARRAY,
-                CallSequence.withoutNumbers(parameter.name()),
-                "leads to %d elements and is not NULL".formatted(array.count()),
-                false);
+            AssumptionTemplate.DECLARED_ARRAY.of(
+                CallSequence.withoutNumbers(parameter.name()), String.valueOf(array.count()));
         if (!result.contains(declared)) { // it is said once of all calls of a sequence
           result.add(declared);
         }
@@ -288,16 +221,11 @@ public final class VerdictAssumptions {
     };
   }
 
-  private static String volatileObjects(UnitCode unit) {
-    String kept =
-        "volatile objects keep what they hold until the program writes to them (atomic ones, too)";
+  private static Assumption volatileObjects(UnitCode unit) {
     int reads = VolatileReads.of(unit.function().name(), unit.source());
     return reads == 0
-        ? kept
-        : "behind the first %s of volatile numbers in a run, %s; reads of anything but integers and"
-                .formatted(reads == 1 ? "read" : reads + " reads", kept)
-            + " floating numbers of at most 64 bits, of the functions' own variables, in assembly"
-            + " and in functions of system headers see that always";
+        ? AssumptionTemplate.CONSTANT_VOLATILES.of()
+        : AssumptionTemplate.VOLATILE_READS.of(reads == 1 ? "read" : reads + " reads");
   }
 
   private static boolean readsVolatile(Instruction instruction) {
@@ -321,7 +249,7 @@ public final class VerdictAssumptions {
             i ->
                 i instanceof Instruction.Call call
                     && !(call.callee() instanceof Value.FunctionAddress))) {
-      stubs.add(POINTED_TO);
+      stubs.add(AssumptionTemplate.POINTED_TO);
     }
     instructions(unit)
         .flatMap(instruction -> Operands.of(instruction).stream())

@@ -7,6 +7,7 @@ import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
 import org.farkas.exec.machine.PathEnd;
 import org.farkas.model.OpenReason;
+import org.farkas.model.Remedy;
 import org.farkas.trace.Trace;
 import org.jspecify.annotations.NullMarked;
 
@@ -47,7 +48,8 @@ public final class AddressRuns {
             ledger.markOpen(
                 target,
                 new OpenReason.Approximation(
-                    "reached only by runs that depend on the numeric address of an object"),
+                        "reached only by runs that depend on the numeric address of an object")
+                    .withRemedy(Remedy.Kind.NONE),
                 end.where());
           }
         });

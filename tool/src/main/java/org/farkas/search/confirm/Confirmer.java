@@ -15,6 +15,7 @@ import org.farkas.expr.simplify.Simplifications;
 import org.farkas.ir.Function;
 import org.farkas.ir.Terminator;
 import org.farkas.model.RunEnd;
+import org.farkas.model.RunFault;
 import org.farkas.search.Candidate;
 import org.farkas.search.Effort;
 import org.farkas.search.Precondition;
@@ -234,7 +235,7 @@ public final class Confirmer {
     }
     UnknownBytes unknown = UnknownBytes.of(concrete);
     if (!clean) {
-      Optional<String> fault = Optional.of(RunComparison.fault(end, run.end()));
+      Optional<RunFault> fault = Optional.of(RunComparison.fault(end, run.end()));
       boolean stopped = run.end().kind() == RunEnd.Kind.TIMEOUT && !shownToHang(run, concrete);
       boolean first = !reserve.holdsAll(usable);
       reserve.hold(new Candidate(-1, inputs, run, unknown, usable, fault), concrete.end(), stopped);

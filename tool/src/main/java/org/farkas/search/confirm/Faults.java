@@ -14,6 +14,7 @@ import org.farkas.base.SourceSpan;
 import org.farkas.exec.machine.PathEnd;
 import org.farkas.exec.semantics.UndefinedKind;
 import org.farkas.model.Assumption;
+import org.farkas.model.PreconditionKind;
 import org.farkas.model.RunEnd;
 import org.farkas.schedule.OptionalStep;
 import org.farkas.search.Finding;
@@ -76,7 +77,7 @@ public final class Faults {
             && undefined.kind() == UndefinedKind.NULL_DEREFERENCE
             && registerAccesses.computeIfAbsent(
                 undefined.where(), where -> RegisterAccess.isAt(task.module(), where))) {
-          require("base address", "must be the address of device registers", undefined.where());
+          demand("base address", "must be the address of device registers", undefined.where());
         } else if (undefined.guessedSubject().isEmpty()) {
           find(undefined.kind().label(), undefined.where(), undefined.message(), inputs, run);
         } else if (!mayMisname(undefined.guessedSubject().get(), inputs)) {
@@ -124,7 +125,8 @@ public final class Faults {
       // unit.
       String input = CallSequence.withoutNumbers(shared.get());
       String what = SHARED + ": " + CallSequence.withoutNumbers(message);
-      apart.putIfAbsent(fault, new RequiredPrecondition(input, what, where));
+      apart.putIfAbsent(
+          fault, new RequiredPrecondition(input, what, where, PreconditionKind.REQUIREMENT));
       return;
     }
     if (kind.equals(UndefinedKind.TRUTH_VALUE.label())) {
@@ -135,7 +137,7 @@ public final class Faults {
     Optional<String> union =
         relevance.firstUsed(SuspectPointers.ofUnion(kind, inputs), fault, inputs);
     if (union.isPresent()) {
-      require(
+      demand(
           union.get(),
           "must be a union whose active member is the one that is read: " + message,
           where);
@@ -144,7 +146,7 @@ public final class Faults {
     Optional<String> severalTypes =
         relevance.firstUsed(SuspectPointers.ofSeveralTypes(kind, inputs), fault, inputs);
     if (severalTypes.isPresent()) {
-      require(
+      demand(
           severalTypes.get(),
           "must point to an object of the type that is accessed: " + message,
           where);
@@ -154,11 +156,27 @@ public final class Faults {
         fault, new Finding(kind, where, CallSequence.withoutNumbers(message), inputs, run));
   }
 
-  /** Notes a required precondition, once per input. */
-  public synchronized void require(String subject, String message, SourceSpan where) {
+  /** Notes that callers must avoid a fault, once per input. */
+  public synchronized void require(String subject, String fault, SourceSpan where) {
+    note(subject, fault, where, kind(subject, fault));
+  }
+
+  static PreconditionKind kind(String subject, String fault) {
+    if (fault.equals(PathEnd.Undefined.SAME_OBJECT)) {
+      return PreconditionKind.REQUIREMENT;
+    }
+    boolean isNull = fault.equals(PathEnd.Undefined.nullMessage(subject));
+    return isNull ? PreconditionKind.NOT_NULL : PreconditionKind.FAULT;
+  }
+
+  private void demand(String subject, String requirement, SourceSpan where) {
+    note(subject, requirement, where, PreconditionKind.REQUIREMENT);
+  }
+
+  private void note(String subject, String message, SourceSpan where, PreconditionKind kind) {
     String input = CallSequence.withoutNumbers(subject); // whichever call it is about
     preconditions.putIfAbsent(
-        input, new RequiredPrecondition(input, CallSequence.withoutNumbers(message), where));
+        input, new RequiredPrecondition(input, CallSequence.withoutNumbers(message), where, kind));
   }
 
   /**
@@ -182,7 +200,8 @@ public final class Faults {
       return false; // no caller passes it
     }
     String pointer = object.startsWith("*") ? object.substring(1) : object;
-    preconditions.putIfAbsent(object, new RequiredPrecondition(pointer, message, where));
+    preconditions.putIfAbsent(
+        object, new RequiredPrecondition(pointer, message, where, PreconditionKind.REQUIREMENT));
     return true;
   }
 

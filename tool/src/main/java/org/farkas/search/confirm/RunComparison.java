@@ -3,7 +3,9 @@ package org.farkas.search.confirm;
 import java.util.Set;
 import org.farkas.base.SourceSpan;
 import org.farkas.exec.machine.PathEnd;
+import org.farkas.model.PreconditionKind;
 import org.farkas.model.RunEnd;
+import org.farkas.model.RunFault;
 import org.farkas.source.Postcondition;
 
 /** How the ends of a run in the machine and of one of the real program relate. */
@@ -44,33 +46,46 @@ public final class RunComparison {
   }
 
   /** How a run that is not clean goes wrong, for a reader. */
-  static String fault(PathEnd end, RunEnd run) {
+  static RunFault fault(PathEnd end, RunEnd run) {
     return switch (end) {
-      case PathEnd.Undefined undefined -> undefined.message() + at(undefined.where());
+      case PathEnd.Undefined undefined ->
+          at(kind(undefined), undefined.message(), undefined.where());
       case PathEnd.Aborted aborted when aborted.failedAssertion() ->
-          Postcondition.violatedIn(aborted.message())
-                  .map(name -> Postcondition.VIOLATED + ": " + name)
-                  .orElse(Faults.FAILING_ASSERTION + ": " + aborted.message())
-              + at(aborted.where());
+          at(RunFault.Kind.FAULT, assertion(aborted.message()), aborted.where());
       case PathEnd.Bound bound ->
-          "an access beyond the assumed size of the inputs: " + bound.assumption();
-      case PathEnd.Unsupported unsupported ->
-          "an unsupported construct: " + unsupported.reason() + at(unsupported.where());
-      case PathEnd.Approximate approximate -> approximate.reason() + at(approximate.where());
+          RunFault.of("an access beyond the assumed size of the inputs: " + bound.assumption());
+      case PathEnd.Unsupported(String reason, SourceSpan where) ->
+          at(RunFault.Kind.UNSUPPORTED, "an unsupported construct: " + reason, where);
+      case PathEnd.Approximate(String reason, SourceSpan where) ->
+          at(RunFault.Kind.ADDRESS, reason, where);
       case PathEnd.Cut cut
           when cut.limit() == PathEnd.Limit.CALL_DEPTH && run.kind() == RunEnd.Kind.CRASHED ->
-          Faults.EXHAUSTED_STACK.formatted(run.code());
-      case PathEnd.Cut _ when run.kind() == RunEnd.Kind.TIMEOUT -> "it times out";
+          RunFault.of(Faults.EXHAUSTED_STACK.formatted(run.code()));
+      case PathEnd.Cut _ when run.kind() == RunEnd.Kind.TIMEOUT -> RunFault.of("it times out");
       case PathEnd.Cut cut when run.kind() == RunEnd.Kind.CRASHED ->
-          "the program is killed by signal %d after the last point that Farkas can analyse: %s"
-              .formatted(run.code(), cut.reason());
-      case PathEnd.Cut cut -> "its run is too long to analyse: " + cut.reason();
+          RunFault.of(
+              "the program is killed by signal %d after the last point that Farkas can analyse: %s"
+                  .formatted(run.code(), cut.reason()));
+      case PathEnd.Cut cut -> RunFault.of("its run is too long to analyse: " + cut.reason());
       case PathEnd.Returned _, PathEnd.Exited _, PathEnd.Aborted _ ->
-          "the real program behaves differently from the prediction";
+          RunFault.of("the real program behaves differently from the prediction");
     };
   }
 
-  private static String at(SourceSpan where) {
-    return where.equals(SourceSpan.UNKNOWN) ? "" : " (" + where + ")";
+  private static RunFault.Kind kind(PathEnd.Undefined end) {
+    String input = end.guessedSubject().orElse("");
+    return input.endsWith("()") && Faults.kind(input, end.message()) == PreconditionKind.NOT_NULL
+        ? RunFault.Kind.NULL_FROM_STUB
+        : RunFault.Kind.FAULT;
+  }
+
+  private static String assertion(String message) {
+    return Postcondition.violatedIn(message)
+        .map(name -> Postcondition.VIOLATED + ": " + name)
+        .orElse(Faults.FAILING_ASSERTION + ": " + message);
+  }
+
+  private static RunFault at(RunFault.Kind kind, String message, SourceSpan where) {
+    return new RunFault(kind, message + where.remark(""), where);
   }
 }

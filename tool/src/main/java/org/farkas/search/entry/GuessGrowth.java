@@ -40,7 +40,7 @@ public final class GuessGrowth {
     for (Assumption assumption : distinct) {
       switch (assumption.kind()) {
         case CAPACITY, STRING_CAPACITY -> {
-          String path = pointer(assumption);
+          String path = assumption.pointer();
           path = InputLayout.stubPath(path).orElse(path);
           long current = capacity(layout, path) - elementsBefore(guess, layout, path);
           if (current < 0 && baseAddress(layout, path) && !guess.grown().containsKey(path)) {
@@ -55,7 +55,7 @@ public final class GuessGrowth {
           }
         }
         case OBJECT_START -> {
-          String path = pointer(assumption);
+          String path = assumption.pointer();
           long needed = bytesBefore(guess, assumption, path);
           next =
               needed > guess.lead(path)
@@ -91,12 +91,6 @@ public final class GuessGrowth {
       }
     }
     return next.equals(guess) ? Optional.empty() : Optional.of(next);
-  }
-
-  /** The pointer that leads to the object of which something is assumed. */
-  private static String pointer(Assumption assumption) {
-    String subject = assumption.subject();
-    return subject.startsWith("*") ? subject.substring(1) : subject;
   }
 
   /**

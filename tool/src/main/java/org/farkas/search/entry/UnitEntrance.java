@@ -92,7 +92,7 @@ public final class UnitEntrance {
     if (obstacle.isPresent()) {
       throw DiagnosticException.user(
           "precondition-not-merged",
-          notMerged(obstacle.get()),
+          notMerged(obstacle.get()).text(),
           "bound its loops, and make its result depend only on the inputs of the tested function");
     }
   }
@@ -101,14 +101,14 @@ public final class UnitEntrance {
     return !(obstacle instanceof OpenReason.OutOfBudget);
   }
 
-  private String notMerged(OpenReason why) {
-    return "'%s' could not be converted to a single formula: %s"
-        .formatted(task.precondition().orElseThrow().givenName(), why.text());
+  private OpenReason notMerged(OpenReason why) {
+    String name = task.precondition().orElseThrow().givenName();
+    return why.about("'" + name + "' could not be converted to a single formula");
   }
 
   /** Why the precondition could not be turned into a formula, if that is so. */
   public Optional<String> obstacle() {
-    return precondition.flatMap(MergedPrecondition::obstacle).map(this::notMerged);
+    return precondition.flatMap(MergedPrecondition::obstacle).map(why -> notMerged(why).text());
   }
 
   /** What keeps everything that is not reached from being infeasible. */
@@ -122,10 +122,7 @@ public final class UnitEntrance {
                   why ->
                       result.add(
                           new Blocker(
-                              List.of(),
-                              why.withText(notMerged(why)),
-                              SourceSpan.UNKNOWN,
-                              Optional.empty())));
+                              List.of(), notMerged(why), SourceSpan.UNKNOWN, Optional.empty())));
         });
     return result;
   }

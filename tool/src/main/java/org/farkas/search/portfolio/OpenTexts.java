@@ -27,34 +27,38 @@ final class OpenTexts {
     for (Target target : ledger.undecided()) {
       if (ledger.verdict(target) instanceof Verdict.Open open
           && open.kind() == OpenReason.Kind.BOUND) {
-        ledger.markOpen(target, open.reason().withText(text(open.reason(), cut)), open.where());
+        ledger.markOpen(target, clarified(open.reason(), cut), open.where());
       }
     }
   }
 
-  /** The text for a reader; as it is if it is no bound's that is known here. */
-  static String text(OpenReason reason, boolean cut) {
-    String time = cut ? ": try a larger --budget" : "";
+  /** The reason for a reader; as it is if it is no bound's that is known here. */
+  static OpenReason clarified(OpenReason reason, boolean cut) {
+    boolean needsTime = cut && !(reason instanceof OpenReason.EndlessRun);
+    return sentence(reason)
+        .<OpenReason>map(sentence -> OpenReason.Reworded.of(reason, sentence))
+        .map(each -> needsTime ? each.withOption("a larger --budget") : each)
+        .orElse(reason);
+  }
+
+  private static Optional<String> sentence(OpenReason reason) {
     return switch (reason) {
-      case OpenReason.LoopBound _ -> "may need more loop iterations" + time;
-      case OpenReason.RecursionBound _ -> "may need deeper recursion" + time;
+      case OpenReason.LoopBound _ -> Optional.of("may need more loop iterations");
+      case OpenReason.RecursionBound _ -> Optional.of("may need deeper recursion");
       case OpenReason.EndlessRun _ ->
-          "a path to it does not terminate: the run repeats an earlier state";
-      case OpenReason.InputBound bound ->
-          sentence(bound.assumption()).map(text -> text + time).orElse(bound.text());
-      default -> reason.text();
+          Optional.of("a path to it does not terminate: " + reason.text());
+      case OpenReason.InputBound(Assumption guess) when !guess.fixedByUser() -> sentence(guess);
+      default -> Optional.empty();
     };
   }
 
   private static Optional<String> sentence(Assumption guess) {
-    if (guess.fixedByUser()) {
-      return Optional.empty();
-    }
+
     return switch (guess.kind()) {
-      case CAPACITY -> Optional.of("may need a larger buffer for '%s'".formatted(pointer(guess)));
+      case CAPACITY -> Optional.of("may need a larger buffer for '%s'".formatted(guess.pointer()));
       case STRING_CAPACITY -> {
         boolean opened = guess.subject().equals(InputLayout.OPENED);
-        String subject = opened ? guess.subject() : "'" + pointer(guess) + "'";
+        String subject = opened ? guess.subject() : "'" + guess.pointer() + "'";
         yield Optional.of("may need more characters in " + subject);
       }
       case POINTER_DEPTH ->
@@ -62,44 +66,10 @@ final class OpenTexts {
               "may need the data that '%s' points to, which is nested deeper than was explored"
                   .formatted(guess.subject()));
       case OBJECT_START ->
-          Optional.of("may need '%s' to point further into an array".formatted(pointer(guess)));
+          Optional.of("may need '%s' to point further into an array".formatted(guess.pointer()));
       case NO_SHARING ->
-          guess.equals(Assumption.NO_SHARING)
-              ? Optional.of("may need aliased inputs")
-              : Optional.empty();
-      case UNION_MEMBER,
-          SHARING,
-          RANGE,
-          NOT_NULL,
-          INITIAL_STATE,
-          VARIABLE_ARGUMENTS,
-          CALLS,
-          EFFECTIVE_TYPES,
-          BIT_FIELDS,
-          ENUMERATORS,
-          EVALUATION_ORDER,
-          PADDING,
-          WEAK_DEFINITIONS,
-          STUB_EFFECTS,
-          DECLARED_ARRAY,
-          POINTER_VALUES,
-          VOLATILE,
-          ENVIRONMENT,
-          OBJECTS,
-          PRECONDITION,
-          IMPLEMENTATION,
-          LOCALE,
-          DATA_MODEL,
-          NO_UNDEFINED_BEHAVIOUR,
-          APPROXIMATION,
-          ADDRESS ->
-          Optional.empty();
+          Optional.of("may need aliased inputs").filter(_ -> guess.equals(Assumption.NO_SHARING));
+      default -> Optional.empty();
     };
-  }
-
-  /** The pointer behind which the object lies, as options call it. */
-  private static String pointer(Assumption guess) {
-    String subject = guess.subject();
-    return subject.startsWith("*") ? subject.substring(1) : subject;
   }
 }

@@ -17,6 +17,7 @@ import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.SharingPlace;
 import org.farkas.model.Assumption;
 import org.farkas.model.OpenReason;
+import org.farkas.model.Remedy;
 import org.farkas.search.Blocker;
 import org.farkas.search.UnitTask;
 import org.farkas.search.assume.SharingSensitivity;
@@ -232,7 +233,8 @@ public final class ProofObstacles {
       case SharingPlace.Unlisted _ -> new OpenReason.InputBound(NO_CONSTANT);
       case SharingPlace.Unrelated _ -> new OpenReason.InputBound(UNRELATED);
       case SharingPlace.Returned _ -> new OpenReason.InputBound(RETURNED);
-      case SharingPlace.Untyped _ -> new OpenReason.OtherBound(UNTYPED);
+      case SharingPlace.Untyped _ ->
+          new OpenReason.OtherBound(UNTYPED).withRemedy(Remedy.Kind.ALIAS);
     };
   }
 

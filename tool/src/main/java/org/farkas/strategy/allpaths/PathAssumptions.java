@@ -3,6 +3,7 @@ package org.farkas.strategy.allpaths;
 import java.util.ArrayList;
 import java.util.List;
 import org.farkas.model.Assumption;
+import org.farkas.model.AssumptionTemplate;
 import org.farkas.search.UnitTask;
 import org.farkas.search.assume.VerdictAssumptions;
 
@@ -14,12 +15,7 @@ final class PathAssumptions {
   static List<Assumption> of(UnitTask task, AllPathsOptions options) {
     List<Assumption> result = new ArrayList<>(VerdictAssumptions.of(task));
     if (options.sharing() == AllPathsOptions.Sharing.FORBIDDEN) {
-      result.add(
-          new Assumption(
-              Assumption.Kind.NO_SHARING,
-              "",
-              "pointers of the inputs lead to different memory",
-              true));
+      result.add(AssumptionTemplate.NO_ALIASES.of());
     }
     return result;
   }

@@ -482,11 +482,7 @@ final class Exploration {
       case PathEnd.Bound bound ->
           record.blocked(node, guessBlocker(state.stack(), bound.assumption(), state.where()));
       case PathEnd.Approximate approximate ->
-          block(
-              node,
-              state.stack(),
-              new OpenReason.Approximation(approximate.reason()),
-              approximate.where());
+          block(node, state.stack(), approximate.openReason(), approximate.where());
       case PathEnd.Cut cut -> block(node, state.stack(), cut.openReason(), cut.where());
     }
   }

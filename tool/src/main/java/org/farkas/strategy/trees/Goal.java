@@ -83,7 +83,7 @@ final class Goal {
     bounds.addAll(node.bounds);
     switch (node.end.orElse(null)) {
       case PathEnd.Unsupported end -> note(new OpenReason.Unsupported(end.reason()), end.where());
-      case PathEnd.Approximate end -> note(new OpenReason.Approximation(end.reason()), end.where());
+      case PathEnd.Approximate end -> note(end.openReason(), end.where());
       case PathEnd.Cut end when end.limit() != PathEnd.Limit.REPEATED_STATE ->
           note(end.openReason(), end.where());
       case null, default -> {}

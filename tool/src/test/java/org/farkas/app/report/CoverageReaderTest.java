@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.farkas.app.c.CResult;
 import org.farkas.report.coverage.Coverage;
 import org.farkas.report.coverage.Status;
 import org.farkas.report.coverage.TargetResult;
@@ -33,8 +34,10 @@ class CoverageReaderTest {
   }
 
   private Coverage read() {
+    ResultLanguage.Choice c =
+        (_, folder, result) -> new CResult(folder, result, _ -> Optional.empty());
     return CoverageReader.read(
-        new ResultFolder(out), Optional.empty(), new Proofs(out, _ -> Optional.empty()));
+        new ResultFolder(out, c), Optional.empty(), new Proofs(out, _ -> false));
   }
 
   private TargetResult target() {
@@ -71,18 +74,68 @@ class CoverageReaderTest {
       value = {
         "bound | bound: capacity of *p: at most 8 elements | --length p=N",
         "bound | bound: string capacity of *name: at most 8 | --string name=N",
+        "bound | bound: may need a larger buffer for 'p': try --length p=N or a larger --budget |"
+            + " --length p=N, with",
+        "bound | bound: x: try `string: {\\\"s->t\\\": N}` for function g in farkas.yaml | `string:"
+            + " {\"s->t\": N}` for function g in",
+        "bound | bound: may need aliased inputs | --alias P,Q",
+        "approximation | approximation: an unknown value | --with FILE",
         "bound | bound: initial state of n: one call | --calls N",
         "bound | bound: capacity of *argument 1 of fill->at: at most 8 | a longer --budget",
         "budget | budget: time ran out | a longer --budget",
         "newer kind | something | a justification"
       })
-  void anOpenTargetNamesAnOption(String kind, String reason, String advice) throws IOException {
+  void anOpenTargetOfAnOlderResultNamesAnOption(String kind, String reason, String advice)
+      throws IOException {
     result(
         "f",
         "case",
         "open",
         ", \"reasonKind\": \"%s\", \"reason\": \"%s\"".formatted(kind, reason));
     assertThat(target().explanation().advice()).contains(advice);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "LENGTH | p->next | --length 'p->next=N', with",
+        "CALLS | '' | --calls N",
+        "GENERAL | '' | to limit loops",
+        "NEWER | '' | to limit loops"
+      })
+  void theRemedyDecidesTheAdviceAndNotTheReason(String kind, String input, String advice)
+      throws IOException {
+    result(
+        "f",
+        "case",
+        "open",
+        """
+        , "reasonKind": "bound", "reason": "bound: may need deeper data in 'alias'",
+        "remedy": {"kind": "%s", "input": "%s", "function": ""}
+        """
+            .formatted(kind, input));
+    assertThat(target().explanation().advice()).contains(advice);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "C_LOCALE, atoi, 'the locale is \"C\" for atoi'",
+    "C_LOCALE, atol, 'locale of atoi: the locale is C''s'",
+    "NEWER, atoi, 'locale of atoi: the locale is C''s'"
+  })
+  void aFormIsShownOnlyIfItGivesTheStoredAssumption(String template, String argument, String shown)
+      throws IOException {
+    result(
+        "f",
+        "case",
+        "infeasible",
+        """
+        , "assumptions": ["locale of atoi: the locale is C's"],
+        "assumptionForms": [{"template": "%s", "arguments": ["%s"]}]
+        """
+            .formatted(template, argument));
+    assertThat(target().explanation().assumptions()).containsExactly(shown);
   }
 
   @ParameterizedTest

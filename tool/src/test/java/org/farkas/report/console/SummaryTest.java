@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.farkas.base.SourceSpan;
 import org.farkas.model.Assumption;
+import org.farkas.model.AssumptionTemplate;
 import org.farkas.model.OpenReason;
+import org.farkas.model.PreconditionKind;
 import org.farkas.report.Remark;
 import org.farkas.report.ReportSketch;
 import org.farkas.trace.SourceSketch;
@@ -22,7 +24,7 @@ class SummaryTest {
         .infeasible(
             "c2.true", "exhaustion-1", new Assumption(Assumption.Kind.RANGE, "x", "0..100", true))
         .finding("signed overflow", WHERE, "x + 1 overflows int", Integer.MAX_VALUE)
-        .precondition("p", "must not be NULL", WHERE);
+        .precondition("p", "must not be NULL", WHERE, PreconditionKind.REQUIREMENT);
   }
 
   @Test
@@ -166,10 +168,8 @@ class SummaryTest {
 
   @Test
   void assumptionsThatAllProofsShareArePrintedOnce() {
-    Assumption defined =
-        new Assumption(
-            Assumption.Kind.NO_UNDEFINED_BEHAVIOUR, "", "before the target is reached", false);
-    Assumption types = new Assumption(Assumption.Kind.EFFECTIVE_TYPES, "", "any wording", false);
+    Assumption defined = AssumptionTemplate.NO_UNDEFINED_BEHAVIOUR.of();
+    Assumption types = AssumptionTemplate.EFFECTIVE_TYPES.of();
     Assumption range = new Assumption(Assumption.Kind.RANGE, "x", "0..9", true);
     String text =
         Summary.of(

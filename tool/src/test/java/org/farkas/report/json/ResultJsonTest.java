@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import org.farkas.base.SourceSpan;
 import org.farkas.model.Assumption;
 import org.farkas.model.OpenReason;
+import org.farkas.model.PreconditionKind;
 import org.farkas.report.Remark;
 import org.farkas.report.Report;
 import org.farkas.report.ReportSketch;
@@ -27,7 +28,7 @@ class ResultJsonTest {
         .infeasible(
             "c2.true", "exhaustion-1", new Assumption(Assumption.Kind.RANGE, "x", "0..100", true))
         .finding("signed overflow", WHERE, "x + 1 overflows", Integer.MAX_VALUE)
-        .precondition("p", "p must not be NULL", WHERE);
+        .precondition("p", "p is NULL", WHERE, PreconditionKind.NOT_NULL);
   }
 
   private static JsonNode json(Report report) throws IOException {

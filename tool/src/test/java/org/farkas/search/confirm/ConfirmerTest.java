@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.farkas.criteria.BranchCriterion;
 import org.farkas.model.RunEnd;
+import org.farkas.model.RunFault;
 import org.farkas.search.Effort;
 import org.farkas.search.SearchedUnit;
 import org.farkas.search.StrategyResult;
@@ -229,7 +230,7 @@ class ConfirmerTest {
         .isNotEmpty()
         .allSatisfy(
             each ->
-                assertThat(each.fault())
+                assertThat(each.fault().map(RunFault::text))
                     .hasValue("its run is too long to analyse: more than 20000000 instructions"))
         .allSatisfy(each -> assertThat(each.run().end()).isEqualTo(RunEnd.RETURNED));
   }

@@ -9,6 +9,7 @@ import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
 import org.farkas.model.Assumption;
 import org.farkas.model.OpenReason;
+import org.farkas.model.Remedy;
 import org.farkas.search.SearchedUnit;
 import org.farkas.strategy.bounded.BoundedSearch;
 import org.farkas.strategy.explore.ExploreSearch;
@@ -23,14 +24,17 @@ import org.junit.jupiter.params.provider.EnumSource;
 class OpenTextsTest {
   @TempDir Path scratch;
 
+  private static String text(OpenReason reason, boolean cut) {
+    return OpenTexts.clarified(reason, cut).text();
+  }
+
   private static String guess(Assumption.Kind kind, String subject, String detail, boolean cut) {
-    return OpenTexts.text(
-        new OpenReason.InputBound(new Assumption(kind, subject, detail, false)), cut);
+    return text(new OpenReason.InputBound(new Assumption(kind, subject, detail, false)), cut);
   }
 
   private static String stream(String subject) {
     Assumption.Size size = new Assumption.Size("16 characters", true);
-    return OpenTexts.text(
+    return text(
         new OpenReason.InputBound(
             Assumption.atMost(Assumption.Kind.STRING_CAPACITY, subject, size, false)),
         false);
@@ -48,9 +52,9 @@ class OpenTextsTest {
 
   @Test
   void loopsNameNoNumberOfARoundThatTakesFewOnPurpose() {
-    assertThat(OpenTexts.text(new OpenReason.LoopBound(1), true))
+    assertThat(text(new OpenReason.LoopBound(1), true))
         .isEqualTo("may need more loop iterations: try a larger --budget");
-    assertThat(OpenTexts.text(new OpenReason.RecursionBound(3), false))
+    assertThat(text(new OpenReason.RecursionBound(3), false))
         .isEqualTo("may need deeper recursion");
   }
 
@@ -59,21 +63,34 @@ class OpenTextsTest {
     assertThat(
             guess(Assumption.Kind.OBJECT_START, "*p", "it starts where the pointer points", false))
         .isEqualTo("may need 'p' to point further into an array");
-    assertThat(OpenTexts.text(new OpenReason.EndlessRun(), false))
+    assertThat(text(new OpenReason.EndlessRun(), false))
         .startsWith("a path to it does not terminate");
-    assertThat(OpenTexts.text(new OpenReason.InputBound(Assumption.NO_SHARING), false))
+    assertThat(text(new OpenReason.InputBound(Assumption.NO_SHARING), false))
         .isEqualTo("may need aliased inputs");
-    assertThat(
-            OpenTexts.text(
-                new OpenReason.OtherBound("no sequence of at most 3 calls reaches it"), true))
+    assertThat(text(new OpenReason.OtherBound("no sequence of at most 3 calls reaches it"), true))
         .isEqualTo("no sequence of at most 3 calls reaches it");
+  }
+
+  @Test
+  void aLaterOptionJoinsTheOthersBeforeTheContext() {
+    OpenReason bound = new OpenReason.InputBound(Assumption.NO_SHARING);
+    OpenReason cut = OpenTexts.clarified(bound, true).withContext("within 2 calls");
+    OpenReason hinted = cut.withOption("--alias P,Q").withOption("--alias P,Q").about("row TF");
+    assertThat(hinted.text())
+        .isEqualTo(
+            "row TF: may need aliased inputs: try --alias P,Q or a larger --budget (within 2"
+                + " calls)");
+    assertThat(hinted.remedy().kind()).isEqualTo(Remedy.Kind.ALIAS);
+    assertThat(
+            OpenTexts.clarified(bound, false).withContext("within 2 calls").withOption("-x").text())
+        .isEqualTo("may need aliased inputs (within 2 calls): try -x");
   }
 
   @ParameterizedTest
   @EnumSource(Assumption.Kind.class)
   void theRecordDecidesTheAdviceAndNotItsText(Assumption.Kind kind) {
     String text = new Assumption(kind, "*p->next", "at most 8 elements", false).toString();
-    assertThat(OpenTexts.text(new OpenReason.OtherBound(text), true)).isEqualTo(text);
+    assertThat(text(new OpenReason.OtherBound(text), true)).isEqualTo(text);
   }
 
   @Test

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.farkas.app.delivery.SuiteBuild;
-import org.farkas.emit.syntax.CharacterText;
+import org.farkas.base.Shell;
 import org.jspecify.annotations.NullMarked;
 
 /** The Makefile of a project's suites, for GNU make. */
@@ -130,6 +130,6 @@ public final class Makefile {
 
   /** One word for the shell, within a recipe. */
   private static String word(String text) {
-    return CharacterText.shellWord(text.replace('\n', ' ')).replace("$", "$$");
+    return Shell.word(text.replace('\n', ' ')).replace("$", "$$");
   }
 }

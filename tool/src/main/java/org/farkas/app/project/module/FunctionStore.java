@@ -212,7 +212,8 @@ final class FunctionStore {
                     new RequiredPrecondition(
                         each.subject(),
                         each.message(),
-                        sameSource ? each.where() : SourceSpan.UNKNOWN))
+                        sameSource ? each.where() : SourceSpan.UNKNOWN,
+                        each.kind()))
             .toList();
     return new FunctionResult(
         tests.tests(),
@@ -311,7 +312,8 @@ final class FunctionStore {
                 case Verdict.Open why ->
                     open.put(
                         module.key(target),
-                        new FunctionState.Open(why.kind(), why.text(), why.where()));
+                        new FunctionState.Open(
+                            why.kind(), why.text(), why.where(), why.reason().remedy()));
                 case Verdict.Covered _ -> {}
               }
             });

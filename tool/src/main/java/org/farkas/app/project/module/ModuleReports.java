@@ -14,9 +14,8 @@ import java.util.stream.Stream;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.base.SourceSpan;
 import org.farkas.criteria.Verdict;
-import org.farkas.exec.machine.PathEnd;
+import org.farkas.model.RunFault;
 import org.farkas.report.ModuleReport;
-import org.farkas.report.Reasons;
 import org.farkas.report.Report;
 import org.farkas.report.Totals;
 import org.farkas.search.Candidate;
@@ -122,9 +121,10 @@ final class ModuleReports {
                     item.outcome(),
                     item.criteria(),
                     kind,
-                    layout.portable(detail)));
+                    layout.portable(detail),
+                    item.verdict().unsupported()));
     return switch (item.verdict()) {
-      case Verdict.Open open -> gap.apply(ModuleReport.GapKind.OPEN, Reasons.text(open));
+      case Verdict.Open open -> gap.apply(ModuleReport.GapKind.OPEN, open.summary());
       case Verdict.Infeasible proof -> {
         boolean direct =
             Stream.of(proof.certificate().split(", "))
@@ -140,11 +140,12 @@ final class ModuleReports {
     };
   }
 
-  private static String introduction(String fault) {
-    if (fault.startsWith(PathEnd.Approximate.ADDRESS)) {
-      return "its test is left out: ";
-    }
-    return fault.startsWith("an unsupported") ? "its test meets " : "its test faults: ";
+  private static String whyNot(RunFault fault) {
+    return switch (fault.kind()) {
+      case ADDRESS -> "its test is left out: " + fault.text();
+      case UNSUPPORTED -> "its test meets " + fault.text();
+      case FAULT, NULL_FROM_STUB -> "its test faults: " + fault.text();
+    };
   }
 
   private static String whyNot(Report.Item item, Map<String, Report.TestEntry> tests) {
@@ -155,7 +156,7 @@ final class ModuleReports {
             test ->
                 test
                     .fault()
-                    .map(fault -> introduction(fault) + fault)
+                    .map(ModuleReports::whyNot)
                     .or(
                         () ->
                             test.remark().map(remark -> "its test is left out: " + remark.reason()))

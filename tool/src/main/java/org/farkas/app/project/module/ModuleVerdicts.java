@@ -143,7 +143,10 @@ final class ModuleVerdicts {
                   each ->
                       preconditions.add(
                           new RequiredPrecondition(
-                              function + ": " + each.subject(), each.message(), each.where())));
+                              function + ": " + each.subject(),
+                              each.message(),
+                              each.where(),
+                              each.kind())));
           search
               .result()
               .certificates()

@@ -19,6 +19,8 @@ import org.farkas.certificate.StateVariable;
 import org.farkas.certificate.json.CertificateDigest;
 import org.farkas.certificate.json.CertificateReader;
 import org.farkas.criteria.Target;
+import org.farkas.model.Assumption;
+import org.farkas.report.json.LegacyResults;
 import org.jspecify.annotations.NullMarked;
 
 /** Carries a function's certificates over to a source in which only other code has changed. */
@@ -79,7 +81,8 @@ final class StoredProofs {
             .flatMap(claim -> Stream.ofNullable(byOldId.get(claim.target())))
             .map(Certificate.Claim::of)
             .toList();
+    List<Assumption> assumptions = LegacyResults.withForms(old.assumptions());
     return new Certificate(
-        old.id(), old.file(), old.function(), claims, old.argument(), old.assumptions());
+        old.id(), old.file(), old.function(), claims, old.argument(), assumptions);
   }
 }

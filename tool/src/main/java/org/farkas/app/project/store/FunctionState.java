@@ -5,9 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.farkas.base.SourceSpan;
-import org.farkas.base.json.RecordJson;
 import org.farkas.criteria.Verdict;
 import org.farkas.model.OpenReason;
+import org.farkas.model.Remedy;
+import org.farkas.report.json.LegacyResults;
 import org.farkas.search.RequiredPrecondition;
 import org.jspecify.annotations.NullMarked;
 
@@ -43,26 +44,16 @@ public record FunctionState(
   public record Proof(String certificate, String claim) {}
 
   /** A target that was searched for in vain. */
-  public record Open(OpenReason.Kind kind, String text, SourceSpan where) {
+  public record Open(OpenReason.Kind kind, String text, SourceSpan where, Remedy remedy) {
     /** The verdict again; a place that may have moved is left out. */
     public Verdict.Open verdict(boolean sameSource) {
-      OpenReason reason =
-          switch (kind) {
-            case BUDGET -> new OpenReason.OutOfBudget(text);
-            case BOUND -> new OpenReason.OtherBound(text);
-            case SOLVER_UNKNOWN -> new OpenReason.SolverUnknown(text);
-            case UNSUPPORTED -> new OpenReason.Unsupported(text);
-            case REPLAY_MISMATCH -> new OpenReason.NativeMismatch(text);
-            case UNDEFINED_BEHAVIOUR -> new OpenReason.UndefinedBehaviour(text);
-            case APPROXIMATION -> new OpenReason.Approximation(text);
-            case NOT_TRIED -> new OpenReason.NotTried(text);
-          };
+      OpenReason reason = new OpenReason.Stored(kind, text, remedy);
       return new Verdict.Open(reason, sameSource ? where : SourceSpan.UNKNOWN);
     }
   }
 
   public static Optional<FunctionState> read(Path folder) {
-    return RecordJson.read(folder.resolve(FILE_NAME), FunctionState.class)
+    return LegacyResults.read(folder.resolve(FILE_NAME), FunctionState.class)
         .filter(each -> each.format() == FORMAT);
   }
 }

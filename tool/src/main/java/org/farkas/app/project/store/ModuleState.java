@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.farkas.app.delivery.SuiteBuild;
 import org.farkas.base.ContentHash;
-import org.farkas.base.json.RecordJson;
 import org.farkas.report.ModuleReport;
+import org.farkas.report.json.LegacyResults;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -33,10 +33,10 @@ public record ModuleState(
     List<SuiteBuild> build,
     ModuleReport report) {
   public static final int FORMAT = 1;
-  public static final String FILE_NAME = "module.json";
+  public static final String FILE_NAME = ModuleReport.FILE_NAME;
 
   public static Optional<ModuleState> read(Path folder) {
-    return RecordJson.read(folder.resolve(FILE_NAME), ModuleState.class)
+    return LegacyResults.read(folder.resolve(FILE_NAME), ModuleState.class)
         .filter(each -> each.format() == FORMAT);
   }
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.NullMarked;
  * no proofs. The marks are flags, so results record them; clang never gets them.
  */
 @NullMarked
-final class NotModelled {
+public final class NotModelled {
   private static final String COMPILER = "--unknown-compiler=";
   private static final String FLAG = "--unknown-flag=";
 
@@ -58,21 +58,20 @@ final class NotModelled {
         && CompilerQuery.ofBuiltInClang().accepts(flags);
   }
 
-  /** Why the marks allow no proofs. A later {@code --target} says what a compiler is for. */
+  /** Why the marks allow no proofs. */
   static Optional<String> proofObstacle(List<String> flags) {
-    Optional<String> compiler = Optional.empty();
-    Optional<String> unknown = Optional.empty();
-    for (String flag : flags) {
-      if (flag.startsWith(COMPILER)) {
-        compiler = Optional.of(flag.substring(COMPILER.length()));
-      } else if (flag.matches("-target|--?target=.*")) {
-        compiler = Optional.empty();
-      } else if (flag.startsWith(FLAG) && unknown.isEmpty()) {
-        unknown = Optional.of(flag.substring(FLAG.length()) + " is not modelled");
-      }
-    }
-    return compiler.isPresent()
-        ? compiler.map("the target of the compiler '%s' is unknown"::formatted)
-        : unknown;
+    Optional<String> flag = flags.stream().filter(each -> each.startsWith(FLAG)).findFirst();
+    return unknownCompiler(flags)
+        .map("the target of the compiler '%s' is unknown"::formatted)
+        .or(() -> flag.map(each -> each.substring(FLAG.length()) + " is not modelled"));
+  }
+
+  /** The marked compiler, unless a later {@code --target} says what it is for. */
+  public static Optional<String> unknownCompiler(List<String> flags) {
+    return flags.reversed().stream()
+        .takeWhile(flag -> !flag.matches("-target|--?target=.*"))
+        .filter(flag -> flag.startsWith(COMPILER))
+        .map(flag -> flag.substring(COMPILER.length()))
+        .findFirst();
   }
 }

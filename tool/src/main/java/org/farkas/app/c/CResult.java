@@ -1,0 +1,182 @@
+package org.farkas.app.c;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.farkas.app.GeneratedFrom;
+import org.farkas.app.certify.CertifyResult;
+import org.farkas.app.delivery.InputsFile;
+import org.farkas.app.report.ResultLanguage;
+import org.farkas.base.DiagnosticException;
+import org.farkas.base.Shell;
+import org.farkas.base.json.RecordJson;
+import org.farkas.certificate.json.CertificateReader;
+import org.farkas.frontend.clang.driver.NotModelled;
+import org.farkas.job.output.ResultFolders;
+import org.farkas.model.OpenReason;
+import org.farkas.model.Remedy;
+import org.farkas.model.RunFault;
+import org.farkas.report.coverage.Proof;
+import org.jspecify.annotations.NullMarked;
+
+/** The stored result of a function or a module of C or C++, for reports. */
+@NullMarked
+public final class CResult implements ResultLanguage {
+  private final Path folder;
+  private final JsonNode result;
+  private final Function<Path, Optional<CertifyResult>> certify;
+
+  /** Holds {@code inputs.json} of the unit or of one of the module's functions. */
+  private final Path inputsFolder;
+
+  private final JsonNode inputs;
+  private final boolean module;
+
+  /** Whether the run accepts the options that only C has: to link files, and to repeat calls. */
+  private final boolean plainC;
+
+  private boolean certifyHasRun;
+  private Optional<CertifyResult> certified = Optional.empty();
+  private Proof.Check unchecked = Proof.Check.NOT_RUN;
+
+  /**
+   * Reads the files beside a result.
+   *
+   * @param certify checks the certificates of a result's folder; empty if it does not
+   */
+  public CResult(Path folder, JsonNode result, Function<Path, Optional<CertifyResult>> certify) {
+    this.folder = folder;
+    this.result = result;
+    this.certify = certify;
+    this.inputsFolder =
+        ResultFolders.holding(folder, InputsFile.PATH).stream().findFirst().orElse(folder);
+    this.inputs = RecordJson.tree(inputsFolder.resolve(InputsFile.PATH));
+    this.module = result.at("/unit/function").asText().isEmpty();
+    this.plainC = !result.path("language").asText().equals("c++");
+  }
+
+  @Override
+  public Origin origin() {
+    JsonNode settings = inputs.path("settings");
+    List<String> options = new ArrayList<>();
+    if (!module && !settings.path("scope").asText("").isEmpty()) {
+      options.add("--scope " + settings.path("scope").asText());
+    }
+    settings.path("others").asText().lines().forEach(it -> options.add("--with " + Shell.word(it)));
+    if (settings.path("wrap").asBoolean()) {
+      options.add("--wrap");
+    }
+    Stream<Path> generatedIn =
+        Stream.ofNullable(settings.path("folder").textValue())
+            .map(stored -> GeneratedFrom.of(stored, inputsFolder).folder());
+    return new Origin(
+        Optional.ofNullable(
+            result.path("sourceHash").asText(inputs.path("sourceHash").textValue())),
+        Stream.concat(generatedIn, Stream.of(Path.of(""))).toList(),
+        options,
+        inputs.path("flags"));
+  }
+
+  @Override
+  public String advice(OpenReason.Kind kind, Remedy remedy) {
+    String narrow = ofFunction("--range X=LOW..HIGH", "'range'") + " to narrow the inputs";
+    return switch (kind) {
+      case BUDGET -> "a longer --budget, such as --budget 2m; or " + narrow;
+      case BOUND -> forBound(remedy);
+      case SOLVER_UNKNOWN -> narrow + ", or a longer --budget";
+      case UNSUPPORTED -> link("if a function's source is missing");
+      case REPLAY_MISMATCH -> "another --seed; please also report the mismatch with the input";
+      case UNDEFINED_BEHAVIOUR ->
+          "fixing the findings before it; or --wrap if signed overflow is meant to wrap around";
+      case APPROXIMATION ->
+          switch (remedy.kind()) {
+            case TARGET ->
+                hasUnknownCompiler()
+                    ? "-- --target=TRIPLE to name the compiler's target; else " + JUSTIFY
+                    : JUSTIFY;
+            case NONE -> JUSTIFY;
+            default -> link("to link the real function");
+          };
+      case NOT_TRIED -> "--strategy portfolio, which searches and proves";
+    };
+  }
+
+  @Override
+  public String advice(RunFault.Kind fault) {
+    String options =
+        ofFunction("--range, --length or --not-null", "'range', 'length' or 'not-null'");
+    return fault == RunFault.Kind.NULL_FROM_STUB
+        ? link("if the real function never returns NULL")
+        : OTHER_TEST + ", or exclude its inputs with " + options;
+  }
+
+  private String forBound(Remedy remedy) {
+    boolean main = result.at("/unit/function").asText().equals("main");
+    return switch (remedy.kind()) {
+      case LENGTH, STRING ->
+          (remedy.input().isEmpty() ? inSection("'" + remedy.key() + "'") : remedy.option())
+              + ", with the largest size that callers pass";
+      case ALIAS ->
+          ofFunction("--alias P,Q", "'alias'")
+              + " for pointers that may point into the same object";
+      case CALLS ->
+          plainC && !main && !result.path("paths").isObject()
+              ? ofFunction("--calls N", "'calls'")
+                  + ", so that a test can call the function several times"
+              : JUSTIFY;
+      case LARGER_INPUT -> "a longer --budget; else " + JUSTIFY;
+      case GENERAL, TARGET, ACCEPT, NONE ->
+          ofFunction("--range X=LOW..HIGH or --length P=N", "'range' or 'length'")
+              + " to limit loops and inputs, or a longer --budget";
+    };
+  }
+
+  private boolean hasUnknownCompiler() {
+    List<String> flags = inputs.path("flags").valueStream().map(JsonNode::asText).toList();
+    return NotModelled.unknownCompiler(flags).isPresent();
+  }
+
+  private String link(String when) {
+    String option = module ? "--callees real" : "--with FILE";
+    return plainC ? "%s %s; else %s".formatted(option, when, JUSTIFY) : JUSTIFY;
+  }
+
+  /** In a project run, an option of the command line would apply to every function. */
+  private String ofFunction(String options, String keys) {
+    return module ? inSection(keys) : options;
+  }
+
+  private static String inSection(String keys) {
+    return keys + " for the function in farkas.yaml";
+  }
+
+  @Override
+  public Optional<String> argument(Path certificate) {
+    try {
+      return Optional.of(ProofWording.of(CertificateReader.read(Files.readString(certificate))));
+    } catch (IOException | DiagnosticException | IllegalArgumentException _) {
+      return Optional.empty();
+    }
+  }
+
+  @Override
+  public Proof.Check check(Path function, String id, String target) {
+    if (!certifyHasRun) {
+      certifyHasRun = true;
+      try {
+        certified = certify.apply(folder);
+      } catch (DiagnosticException e) {
+        unchecked = Proof.Check.failed("could not run: " + e.diagnostic().message());
+      }
+    }
+    return certified
+        .map(each -> ProofWording.check(each, folder, function, id, target))
+        .orElse(unchecked);
+  }
+}
