@@ -34,7 +34,7 @@ public final class Profile {
     COMPILING("suites: compiling with gcc and clang", "replay.trial.TrialSource.compile"),
     LINKING("suites: linking", "replay.trial.SuiteTrial.link"),
     RUNNING("suites: running", "replay.trial.SuiteTrial.run"),
-    WRITING("suites and reports: writing", "job.UnitJob.run");
+    WRITING("suites and reports: writing", "job.UnitFolder.run");
 
     final String title;
     private final List<String> methods;

@@ -39,6 +39,11 @@ public record SourceRequest(
     return new SourceRequest(file, others, clangFlags, other, entries, wrap, allowUncontained);
   }
 
+  /** Returns the same request for other files. */
+  public SourceRequest withFiles(Path tested, List<Path> linked) {
+    return new SourceRequest(tested, linked, clangFlags, marks, entries, wrap, allowUncontained);
+  }
+
   /** Returns the same request with other compiler flags. */
   public SourceRequest withFlags(List<String> flags) {
     return new SourceRequest(file, others, flags, marks, entries, wrap, allowUncontained);

@@ -29,8 +29,9 @@ public final class IterationOrder {
     this.loopRank = new int[loops.loops().size()];
   }
 
+  /** The order of a graph whose entry is node 0. */
   public static IterationOrder of(DirectedGraph graph) {
-    Loops loops = Loops.of(graph, FunctionGraph.ENTRY);
+    Loops loops = Loops.of(graph, 0);
     IterationOrder order = new IterationOrder(loops, graph.size());
     for (int block = 0; block < graph.size(); block++) {
       order.chains.add(order.chain(block));

@@ -1,7 +1,5 @@
 package org.farkas.cli;
 
-import org.farkas.source.EntryRequest;
-import org.farkas.source.MarkRequest;
 import static org.farkas.job.options.Values.bad;
 
 import java.nio.file.Files;
@@ -11,12 +9,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.farkas.app.FlagPaths;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.SourceRequest;
@@ -27,14 +23,13 @@ import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.sources.ProjectSources;
 import org.farkas.base.ProjectFiles;
 import org.farkas.frontend.clang.driver.BuildFlags;
-import org.farkas.job.options.Option;
 import org.farkas.job.options.Options;
 import org.farkas.job.options.Settings;
-import org.farkas.job.project.Cluster;
-import org.farkas.job.project.ProjectOptions;
 import org.farkas.model.Decision;
 import org.farkas.source.CallCounts;
+import org.farkas.source.EntryRequest;
 import org.farkas.source.FurtherArguments;
+import org.farkas.source.MarkRequest;
 import org.farkas.source.Preparations;
 import org.jspecify.annotations.NullMarked;
 
@@ -72,13 +67,16 @@ record CRunOptions(
     return !configuration.given().get(Options.CONFIG).isEmpty();
   }
 
-  CRunOptions ignoring(List<Option<?>> options) {
-    return new CRunOptions(configuration.ignoring(options), path, clangFlags, notes);
+  /** The options of a run that {@linkplain #choosesFunctions chooses functions}. */
+  CRunOptions ofFunctions() {
+    return Files.isDirectory(path) || ProjectSources.isDatabase(path)
+        ? this
+        : new CRunOptions(configuration.ofOneFile(), path, clangFlags, notes);
   }
 
-  ProjectOptions project(Optional<Supplier<Cluster>> cluster) {
-    return configuration.projectOptions(
-        configuration.settings().convert(CriterionArgument::parse).name(), cluster);
+  /** The names of the criteria, with the required ones. */
+  String criterion() {
+    return configuration.settings().convert(CriterionArgument::parse).name();
   }
 
   CProject.Selection selection() {
@@ -182,7 +180,7 @@ record CRunOptions(
         file,
         general.all(Options.WITH),
         flags(file),
-        new MarkRequest(marks, postcondition),
+        new MarkRequest(marks, GenerateArguments.postcondition(tested, functions)),
         new EntryRequest(
             Set.copyOf(functions),
             new CallCounts(general.get(Options.CALLS), calls),

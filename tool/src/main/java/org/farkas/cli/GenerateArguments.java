@@ -18,12 +18,12 @@ import org.farkas.criteria.Scope;
 import org.farkas.emit.frameworks.PlainCpp;
 import org.farkas.emit.frameworks.SuiteFormat;
 import org.farkas.emit.frameworks.TestComp;
-import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.job.options.Options;
 import org.farkas.job.options.RunOptions;
 import org.farkas.job.options.Settings;
 import org.farkas.job.options.Values;
 import org.farkas.model.Decision;
+import org.farkas.source.Language;
 import org.farkas.source.Postcondition;
 import org.farkas.testcase.Aliases;
 import org.farkas.testcase.ShapeOptions;
@@ -123,7 +123,7 @@ final class GenerateArguments {
           SuiteFormat.all().stream().map(SuiteFormat::name).collect(Collectors.joining(", "));
       throw bad("there is no framework '" + framework + "'", "the choices are plain, " + known);
     }
-    return framework.equals("plain") && ClangFrontEnd.isCpp(file)
+    return framework.equals("plain") && Language.of(file).has(Language.Trait.DEFAULT_FRAMEWORK)
         ? Optional.of(new PlainCpp())
         : found;
   }

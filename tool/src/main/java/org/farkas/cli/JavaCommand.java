@@ -9,11 +9,12 @@ import org.farkas.app.jvm.JavaInput;
 import org.farkas.app.jvm.JavaOptions;
 import org.farkas.app.jvm.JavaProject;
 import org.farkas.app.jvm.JavaSettings;
-import org.farkas.app.project.sources.FileFilter;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.options.Options;
 import org.farkas.job.options.Settings;
+import org.farkas.job.project.FileFilter;
 import org.farkas.job.project.ProjectJob;
+import org.farkas.job.project.ProjectOptions;
 import org.farkas.report.console.ProjectSummary;
 import org.farkas.report.json.ProjectJson;
 import org.jspecify.annotations.NullMarked;
@@ -39,9 +40,17 @@ final class JavaCommand {
   }
 
   private ExitStatus oneClass() {
-    ProjectCommand.refuseProjectOptions(configuration.given(), "see docs/java.md");
-    JavaOptions options = JavaSettings.options(configuration.settings());
-    return ClassJobs.generate(input, options, session.console(), session.budget());
+    RunConfiguration own = configuration.ofOneFile();
+    JavaOptions options = JavaSettings.options(own.settings());
+    ProjectOptions project = own.unitOptions(options.criterion().name());
+    TerminalConsole console = session.console();
+    return console.unitsDone(
+        ClassJobs.generate(
+            input, filter(own.settings()), options, project, console, session.budget()));
+  }
+
+  private static FileFilter filter(Settings settings) {
+    return new FileFilter(settings.all(Options.INCLUDE), settings.all(Options.EXCLUDE));
   }
 
   private ExitStatus project() {
@@ -54,7 +63,7 @@ final class JavaCommand {
     ProjectJob.Outcome outcome =
         JavaProject.run(
             input,
-            new FileFilter(settings.all(Options.INCLUDE), settings.all(Options.EXCLUDE)),
+            filter(settings),
             options,
             configuration.projectOptions(
                 options.criterion().name(), SparkArguments.cluster(forTasks, console)),

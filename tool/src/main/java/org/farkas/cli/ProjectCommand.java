@@ -4,18 +4,14 @@ import static org.farkas.job.options.Values.bad;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.farkas.app.config.RunConfiguration;
-import org.farkas.app.generate.CSubject;
 import org.farkas.app.project.CProject;
+import org.farkas.app.project.FunctionRun;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.Shell;
 import org.farkas.job.ExitStatus;
-import org.farkas.job.GenerateJob;
-import org.farkas.job.ResultWriter;
-import org.farkas.job.options.Option;
 import org.farkas.job.options.Options;
 import org.farkas.job.options.Settings;
 import org.farkas.job.project.ProjectJob;
@@ -27,17 +23,6 @@ import org.jspecify.annotations.NullMarked;
 /** {@code farkas generate} for C and C++: runs a project or single functions. */
 @NullMarked
 final class ProjectCommand {
-  private static final List<Option<?>> FOR_PROJECTS =
-      List.of(
-          Options.INCLUDE,
-          Options.EXCLUDE,
-          Options.CALLEES,
-          Options.TOTAL_BUDGET,
-          Options.REQUIRE,
-          Options.ACCEPT,
-          Options.SPARK,
-          Options.SPARK_CONF);
-
   private final Session session;
   private final CRunOptions options;
 
@@ -51,26 +36,13 @@ final class ProjectCommand {
   }
 
   private ExitStatus functions() {
-    refuseProjectOptions(
-        options.configuration().given(),
-        "remove --function, --all and the function names in farkas.yaml");
-    ModuleOptions module = options.ignoring(FOR_PROJECTS).module(options.path());
-    TerminalConsole console = session.console();
-    return new GenerateJob(
-            module.general(),
-            () -> new CSubject(session.engines(), module.general(), module.sections(), console),
-            ResultWriter.STANDARD,
-            console,
-            session.budget())
-        .run();
-  }
-
-  static void refuseProjectOptions(Settings given, String advice) {
-    for (Option<?> option : FOR_PROJECTS) {
-      if (given.has(option)) {
-        throw bad(option + " is for project runs", advice);
-      }
-    }
+    CRunOptions own = options.ofFunctions();
+    ProjectOptions project = own.configuration().unitOptions(own.criterion());
+    return new FunctionRun(
+            own.selection(), project, own::module, session.engines(), session.console())
+        .run(session.budget())
+        .map(session.console()::unitsDone)
+        .orElse(ExitStatus.INTERRUPTED);
   }
 
   private static void refuseFunctionOptions(Settings settings) {
@@ -79,8 +51,8 @@ final class ProjectCommand {
       refused = "paths are counted";
     } else if (GenerateArguments.testComp(settings)) {
       refused = "test-comp suites are written";
-    } else if (!settings.get(Options.SEEDS).isEmpty()) {
-      refused = "--seeds is read";
+    } else if (settings.has(Options.SEEDS) && settings.has(Options.SPARK)) {
+      throw bad("--seeds cannot be used with --spark", "take the seeds over in a local run first");
     } else if (settings.has(Options.EXPORT_LP)) {
       // Functions of the same name would share a folder, and reused ones would write nothing.
       refused = "--export-lp is written";
@@ -109,7 +81,9 @@ final class ProjectCommand {
     RunConfiguration configuration = options.configuration();
     refuseFunctionOptions(configuration.settings());
     TerminalConsole console = session.console();
-    ProjectOptions project = options.project(SparkArguments.cluster(configuration, console));
+    ProjectOptions project =
+        configuration.projectOptions(
+            options.criterion(), SparkArguments.cluster(configuration, console));
     ProjectJob.Outcome outcome =
         new CProject(options.selection(), project, this::module, console).run(session.budget());
     console.print(

@@ -66,6 +66,9 @@ public final class TaskMain {
         new CRunOptions(
             RunConfiguration.of(Option.Language.C, given, file), Path.of(""), List.of(), _ -> {});
     return RecordJson.parse(order.work(), ModuleTask.class)
-        .run(place, options.project(Optional.empty()), options::module);
+        .run(
+            place,
+            options.configuration().projectOptions(options.criterion(), Optional.empty()),
+            options::module);
   }
 }

@@ -13,8 +13,10 @@ import org.farkas.base.SourceSpan;
 import org.farkas.job.CrashReport;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.UserInterface;
+import org.farkas.job.project.ProjectJob;
 import org.farkas.report.Report;
 import org.farkas.report.console.ProgressDisplay;
+import org.farkas.report.console.ProjectSummary;
 import org.farkas.report.console.Style;
 import org.farkas.report.console.Summary;
 import org.farkas.schedule.Progress;
@@ -70,6 +72,12 @@ final class TerminalConsole implements UserInterface {
       written.forEach(file -> out.println("  " + file));
     }
     out.flush();
+  }
+
+  /** Ends a run whose units have had their summaries. */
+  ExitStatus unitsDone(ProjectJob.Outcome outcome) {
+    print(ProjectSummary.ofRequirements(outcome.report(), style));
+    return outcome.status();
   }
 
   @Override

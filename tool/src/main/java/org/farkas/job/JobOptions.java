@@ -1,7 +1,6 @@
 package org.farkas.job;
 
 import java.nio.file.Path;
-import java.util.List;
 import org.farkas.base.ProjectFiles;
 import org.farkas.criteria.Criterion;
 import org.farkas.criteria.Scope;
@@ -19,12 +18,6 @@ public interface JobOptions {
   default String origin(Path folder) {
     return ProjectFiles.real(folder).relativize(ProjectFiles.real(file())).toString();
   }
-
-  /** The names of the chosen functions; empty with {@link #all}. */
-  List<String> functions();
-
-  /** Whether every function of the file is chosen. */
-  boolean all();
 
   Scope scope();
 

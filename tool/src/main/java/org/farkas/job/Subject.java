@@ -9,14 +9,17 @@ import org.farkas.criteria.Ledger;
 import org.farkas.job.output.OutputFolder;
 import org.farkas.model.Decision;
 import org.farkas.model.DecisionModel;
+import org.farkas.report.Gaps;
+import org.farkas.report.ModuleReport;
+import org.farkas.report.Report;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The code under test, opened by the front end of its language. This is all that {@link
- * GenerateJob} needs from a language. Several threads may search different units at the same time.
+ * The code under test, opened by the front end of its language. This is all that {@link UnitFolder}
+ * needs from a language. Several threads may search different units at the same time.
  */
 @NullMarked
-public interface Subject extends AutoCloseable {
+public interface Subject {
   DecisionModel model();
 
   /** The folder from which the model's relative paths start. */
@@ -30,13 +33,6 @@ public interface Subject extends AutoCloseable {
   /** The options of a function, which may differ from those of the job. */
   JobOptions options(String function);
 
-  /**
-   * Checks the options against the chosen functions, before any of them is searched.
-   *
-   * @throws org.farkas.base.DiagnosticException if they do not fit
-   */
-  default void check(List<String> functions) {}
-
   /** What the user should know about a function's suite before the search starts. */
   default Optional<String> remark(String function) {
     return Optional.empty();
@@ -48,19 +44,28 @@ public interface Subject extends AutoCloseable {
    */
   UnitOutcome search(Unit unit);
 
-  @Override
-  void close();
+  /** Condenses the report of a unit, for the requirements and the exit code of the run. */
+  default ModuleReport summary(Report report) {
+    return Gaps.summary(report);
+  }
 
   /**
    * A function to search.
    *
    * @param decisions the decisions in its scope
    * @param whole the budget of the whole run; see {@link Work#budget}
+   * @param mostMillis its share of a total budget
    */
   record Unit(
       String function,
       Ledger ledger,
       List<Decision> decisions,
       OutputFolder folder,
-      Budget whole) {}
+      Budget whole,
+      long mostMillis) {
+    /** The work that the user asks for, as far as the total budget allows. */
+    public Work allowed(Work asked) {
+      return asked.withBudget(Math.min(asked.budgetMillis(), mostMillis));
+    }
+  }
 }

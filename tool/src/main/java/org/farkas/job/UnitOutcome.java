@@ -13,15 +13,16 @@ import org.jspecify.annotations.NullMarked;
 /** A unit after its search. It keeps the tests in the form of their language until delivery. */
 @NullMarked
 public interface UnitOutcome {
+  /** The unit, whose ledger holds the verdicts. */
+  Subject.Unit unit();
+
   /** What was run, and on what. */
   Report.Header header();
 
   SearchResult found();
 
-  /** The suite, if it was chosen already so that its tests could be simplified. */
-  default Optional<SuitePlan> planned() {
-    return Optional.empty();
-  }
+  /** Chooses and names the tests of the suite. */
+  SuitePlan plan();
 
   /** Messages about the search that stop nothing. */
   default List<String> notes() {
@@ -38,10 +39,11 @@ public interface UnitOutcome {
   /**
    * Searches for tests to replace those that delivery left out, while the budget lasts.
    *
-   * @param leftOut their numbers in the ledger
-   * @return this outcome with any new tests; empty if tests cannot be replaced
+   * @param leftOut their numbers in this outcome's ledger
+   * @param report of the suite without them
+   * @return an outcome whose plan avoids them and all earlier ones; empty if nothing would change
    */
-  default Optional<UnitOutcome> replacing(Set<Integer> leftOut) {
+  default Optional<UnitOutcome> replacing(Set<Integer> leftOut, Report report) {
     return Optional.empty();
   }
 

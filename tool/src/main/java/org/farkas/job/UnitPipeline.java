@@ -7,26 +7,26 @@ import java.util.concurrent.Semaphore;
  * suite while the next unit is searched. A unit keeps its place in the search until it has one in
  * the delivery: results do not pile up in memory, and with one job they keep their order.
  */
-final class UnitPipeline {
+public final class UnitPipeline {
   private final Semaphore searches;
   private final Semaphore deliveries;
 
   /**
    * @param jobs how many units each stage holds
    */
-  UnitPipeline(int jobs) {
+  public UnitPipeline(int jobs) {
     searches = new Semaphore(jobs);
     deliveries = new Semaphore(jobs, true);
   }
 
   /** Waits until another unit may be searched. */
-  Passage enter() {
+  public Passage enter() {
     searches.acquireUninterruptibly();
     return new Passage();
   }
 
   /** One unit's way through the stages; for one thread at a time. */
-  final class Passage implements AutoCloseable {
+  public final class Passage implements AutoCloseable {
     private boolean searching = true;
     private boolean delivering;
 

@@ -15,18 +15,12 @@ public final class UnitSelection {
   /**
    * The names of the functions to generate tests for, in the order of the request.
    *
-   * @param all whether every function of the file is meant, whatever the names
+   * @param names empty for every function of the file
    */
-  public static List<String> select(DecisionModel source, List<String> names, boolean all) {
+  public static List<String> select(DecisionModel source, List<String> names) {
     List<String> own = ownFunctions(source);
-    if (all) {
-      return own.stream().filter(name -> !source.function(name).orElseThrow().helper()).toList();
-    }
     if (names.isEmpty()) {
-      throw DiagnosticException.user(
-          "no-function-chosen",
-          "no function chosen; %s defines %s".formatted(source.file(), Suggestions.listing(own)),
-          "use --function NAME or --all");
+      return own.stream().filter(name -> !source.function(name).orElseThrow().helper()).toList();
     }
     List<String> resolved = names.stream().map(name -> resolved(source, name)).toList();
     for (String name : resolved) {
@@ -60,6 +54,11 @@ public final class UnitSelection {
               + String.join("; ", matches.stream().map(SourceFunction::signature).toList()));
     }
     return uniqueName(source, text);
+  }
+
+  /** Whether a text names a function with a body, or several. */
+  public static boolean defines(DecisionModel source, String text) {
+    return named(source, text).stream().anyMatch(f -> f.defined() && !f.fromSystemHeader());
   }
 
   /** The same without an error: the text itself if it names several functions. */

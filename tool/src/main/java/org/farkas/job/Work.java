@@ -38,6 +38,11 @@ public record Work(
     return new Work(budgetMillis, deterministic, otherSeed, 1, 1, otherMinimisation);
   }
 
+  /** The same with another budget. */
+  public Work withBudget(long millis) {
+    return new Work(millis, deterministic, seed, jobs, workers, minimisation);
+  }
+
   /** The budget of a unit, starting now, as a part of the budget of the whole run. */
   public Budget budget(Budget whole) {
     return deterministic ? whole.ofWork(budgetMillis) : whole.slice(budgetMillis);

@@ -1,6 +1,7 @@
 /**
- * The pipeline of {@code generate} for every language: search, plan, deliver, report, write. A
- * language implements {@link org.farkas.job.Subject}; a report format implements {@link
- * org.farkas.job.ResultWriter}. Start at {@link org.farkas.job.UnitJob}.
+ * The pipeline of one suite in any language. A language implements {@link org.farkas.job.Subject},
+ * whose search returns a {@link org.farkas.job.UnitOutcome}. {@link org.farkas.job.UnitJob} plans,
+ * tries and reports its suite, and {@link org.farkas.job.UnitFolder} gives a unit a folder of its
+ * own.
  */
 package org.farkas.job;

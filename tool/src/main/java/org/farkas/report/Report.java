@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.farkas.base.SourceSpan;
 import org.farkas.criteria.MissingRowExplanation;
@@ -493,5 +495,15 @@ public record Report(
   /** The same for what is about one of several criteria. */
   public Totals totalsOf(String criterion) {
     return Totals.of(itemsOf(criterion));
+  }
+
+  public SortedMap<String, Totals> totalsByCriterion() {
+    SortedMap<String, Totals> all = new TreeMap<>();
+    criteria().forEach(name -> all.put(name, totalsOf(name)));
+    return all;
+  }
+
+  public int testsInSuite() {
+    return (int) tests.stream().filter(TestEntry::inSuite).count();
   }
 }

@@ -106,11 +106,6 @@ public record SourceModel(
     return Language.of(file);
   }
 
-  /** Whether the file is C++. */
-  public boolean isCpp() {
-    return language() == Language.CPP;
-  }
-
   @Override
   public boolean testsAbnormalRuns() {
     return language().has(Trait.ABNORMAL_RUNS);

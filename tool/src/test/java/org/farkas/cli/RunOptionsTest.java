@@ -134,7 +134,7 @@ class RunOptionsTest {
         .isEqualTo(
             Map.of(
                 "p[*].x", new ShapeOptions.Range("0", "3"), "y", new ShapeOptions.Range("0", "9")));
-    assertThat(options.project(Optional.empty()).requirements())
+    assertThat(options.configuration().projectOptions("", Optional.empty()).requirements())
         .extracting(ProjectReport.Requirement::criterion)
         .containsExactly("branch");
     assertThat(f.criterion().name()).isEqualTo("mcdc,branch");

@@ -10,12 +10,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.farkas.base.Budget;
 import org.farkas.criteria.BranchCriterion;
 import org.farkas.criteria.Criterion;
 import org.farkas.criteria.Scope;
 import org.farkas.criteria.SuitePlan;
 import org.farkas.job.output.OutputFile;
+import org.farkas.job.project.UnitProject;
 import org.farkas.model.Decision;
 import org.farkas.model.DecisionModel;
 import org.farkas.model.RunEnd;
@@ -26,7 +28,7 @@ import org.farkas.trace.SourceSketch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Another language and another report format need only {@link Subject} and a writer. */
+/** Another language needs only a {@link Subject}. */
 class SubjectTest {
   @TempDir Path out;
 
@@ -34,16 +36,6 @@ class SubjectTest {
     @Override
     public Path file() {
       return Path.of("Account.toy");
-    }
-
-    @Override
-    public List<String> functions() {
-      return List.of("f");
-    }
-
-    @Override
-    public boolean all() {
-      return false;
     }
 
     @Override
@@ -90,6 +82,7 @@ class SubjectTest {
         tests.add(new SearchResult.Test(number, run, Optional.empty(), 10 - number, false));
       }
       return new ToyOutcome(
+          unit,
           new SearchResult(
               tests,
               List.of(),
@@ -99,12 +92,14 @@ class SubjectTest {
               Optional.empty(),
               new Report.Effort(0, 0, 0, 0, 0, 0)));
     }
-
-    @Override
-    public void close() {}
   }
 
-  private record ToyOutcome(SearchResult found) implements UnitOutcome {
+  private record ToyOutcome(Subject.Unit unit, SearchResult found) implements UnitOutcome {
+    @Override
+    public SuitePlan plan() {
+      return found.plan(unit.ledger(), unit.decisions(), Set.of(), Optional.empty());
+    }
+
     @Override
     public Report.Header header() {
       return new Report.Header(
@@ -138,27 +133,19 @@ class SubjectTest {
             .function("f", "Account.toy", false, false)
             .decision("a", "f", Decision.Kind.IF, false)
             .build();
-    List<ResultWriter> writers = new ArrayList<>(ResultWriter.STANDARD);
-    writers.add(
-        result ->
-            List.of(OutputFile.text("covered.txt", "" + result.report().totals().covered(), true)));
     RecordingUser user = new RecordingUser();
 
+    UnitFolder unit = new UnitFolder(new ToySubject(model, options), "f", user);
     ExitStatus status =
-        new GenerateJob(
-                options,
-                () -> new ToySubject(model, options),
-                writers,
-                user,
-                Budget.ofMillis(60_000))
-            .run();
+        UnitProject.run(List.of(unit), UnitRuns.options(out, 1), user, Budget.ofMillis(60_000))
+            .status();
 
     assertThat(status).isEqualTo(ExitStatus.DECIDED);
     assertThat(out.resolve("f/suite.toy")).hasContent("[1, 2]");
-    assertThat(out.resolve("f/covered.txt")).hasContent("2");
+    assertThat(user.reports.getFirst().totals().covered()).isEqualTo(2);
     assertThat(ResultReader.read(out.resolve("f")).orElseThrow().language()).isEqualTo("toy");
     assertThat(user.written)
         .map(path -> path.getFileName().toString())
-        .containsExactly("suite.toy", "result.json", "covered.txt");
+        .containsExactly("suite.toy", "result.json");
   }
 }

@@ -17,30 +17,30 @@ class UnitSelectionTest {
           .function("isdigit", "ctype.h", false, true)
           .build();
 
-  private static List<String> select(boolean all, String... functions) {
-    return UnitSelection.select(SOURCE, List.of(functions), all);
+  private static List<String> select(String... functions) {
+    return UnitSelection.select(SOURCE, List.of(functions));
   }
 
   @Test
   void allMeansTheFunctionsOfTheFileItself() {
-    assertThat(select(true)).containsExactly("pump_step", "clamp");
+    assertThat(select()).containsExactly("pump_step", "clamp");
   }
 
   @Test
   void aFunctionNamedTwiceIsDoneOnce() {
-    assertThat(select(false, "clamp", "inlined", "clamp")).containsExactly("clamp", "inlined");
+    assertThat(select("clamp", "inlined", "clamp")).containsExactly("clamp", "inlined");
   }
 
   @Test
   void aMisspeltFunctionGetsASuggestion() {
-    assertThatThrownBy(() -> select(false, "pump_stp"))
+    assertThatThrownBy(() -> select("pump_stp"))
         .hasMessageContaining("sketch.c has no function 'pump_stp'")
         .hasMessageContaining("did you mean 'pump_step'?");
   }
 
   @Test
   void anUnknownFunctionGetsTheListOfThoseThatExist() {
-    assertThatThrownBy(() -> select(false, "x")).hasMessageContaining("there are pump_step, clamp");
+    assertThatThrownBy(() -> select("x")).hasMessageContaining("there are pump_step, clamp");
   }
 
   @Test
@@ -50,13 +50,6 @@ class UnitSelectionTest {
 
   @Test
   void aFunctionOfASystemHeaderIsNotTheUsers() {
-    assertThatThrownBy(() -> select(false, "isdigit")).hasMessageContaining("has no function");
-  }
-
-  @Test
-  void withoutAChoiceTheUserIsAsked() {
-    assertThatThrownBy(() -> select(false))
-        .hasMessageContaining("no function chosen; sketch.c defines pump_step, clamp")
-        .hasMessageContaining("--all");
+    assertThatThrownBy(() -> select("isdigit")).hasMessageContaining("has no function");
   }
 }

@@ -26,7 +26,7 @@ public final class ListJob {
       Consumer<String> notes) {
     try (UnitEngine engine = engines.open(source)) {
       engine.notes().forEach(notes);
-      List<String> chosen = UnitSelection.select(engine.source(), functions, functions.isEmpty());
+      List<String> chosen = UnitSelection.select(engine.source(), functions);
       return SourceListing.of(engine.source(), chosen, style);
     }
   }

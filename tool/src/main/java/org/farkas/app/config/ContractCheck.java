@@ -82,7 +82,7 @@ public final class ContractCheck {
   }
 
   private void function(String name, SourceSpan where) {
-    at(where, () -> UnitSelection.select(source, List.of(name), false));
+    at(where, () -> UnitSelection.select(source, List.of(name)));
   }
 
   /** What no configuration says. */

@@ -18,6 +18,7 @@ import org.farkas.job.options.Setting;
 import org.farkas.job.options.Settings;
 import org.farkas.job.options.Values;
 import org.farkas.job.project.Cluster;
+import org.farkas.job.project.Justification;
 import org.farkas.job.project.ProjectOptions;
 import org.jspecify.annotations.NullMarked;
 
@@ -92,6 +93,19 @@ public record RunConfiguration(Settings given, Settings top, Optional<Configurat
     return top.overriddenBy(given);
   }
 
+  /**
+   * For a run of one file's functions or classes, the keys about the whole project do not apply.
+   */
+  public RunConfiguration ofOneFile() {
+    return ignoring(
+        List.of(
+            Options.INCLUDE,
+            Options.EXCLUDE,
+            Options.CALLEES,
+            Options.TOTAL_BUDGET,
+            Options.REQUIRE));
+  }
+
   /** The same as if the top level of the file did not have these options. */
   public RunConfiguration ignoring(Collection<Option<?>> options) {
     return new RunConfiguration(given, top.filter(each -> !options.contains(each.option())), file);
@@ -103,6 +117,35 @@ public record RunConfiguration(Settings given, Settings top, Optional<Configurat
    * @param criterion the names of the criteria, with the required ones
    */
   public ProjectOptions projectOptions(String criterion, Optional<Supplier<Cluster>> cluster) {
+    return options(
+        criterion, Runtime.getRuntime().availableProcessors(), justifications(), cluster);
+  }
+
+  /**
+   * The same for a run of named functions or classes. They take turns unless {@code --jobs} is
+   * given, and justifications count only towards a requirement.
+   */
+  public ProjectOptions unitOptions(String criterion) {
+    for (Option<?> option : List.of(Options.SPARK, Options.SPARK_CONF)) {
+      if (given.has(option)) {
+        throw Values.bad(
+            option + " is for project runs, whose files are its tasks",
+            "name a folder, without --function, --all or --class");
+      }
+    }
+    boolean required = settings().has(Options.REQUIRE);
+    return options(criterion, 1, required ? justifications() : List.of(), Optional.empty());
+  }
+
+  private List<Justification> justifications() {
+    return file.map(ConfigurationFile::justifications).orElse(List.of());
+  }
+
+  private ProjectOptions options(
+      String criterion,
+      int defaultJobs,
+      List<Justification> justifications,
+      Optional<Supplier<Cluster>> cluster) {
     return settings()
         .convert(
             all ->
@@ -112,12 +155,12 @@ public record RunConfiguration(Settings given, Settings top, Optional<Configurat
                     all.find(Options.TOTAL_BUDGET)
                         .map(OptionalLong::of)
                         .orElse(OptionalLong.empty()),
-                    RunOptions.jobs(all, Runtime.getRuntime().availableProcessors()),
+                    RunOptions.jobs(all, defaultJobs),
                     all.get(Options.DETERMINISTIC),
                     all.get(Options.ACCEPT),
                     all.get(Options.FORCE),
                     RunOptions.requirements(all),
-                    file.map(ConfigurationFile::justifications).orElse(List.of()),
+                    justifications,
                     cluster));
   }
 }

@@ -11,10 +11,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.farkas.base.DiagnosticException;
 import org.farkas.job.output.Manifest;
+import org.farkas.job.output.ResultFolders;
 import org.farkas.replay.store.StoredSuite;
 import org.farkas.replay.store.StoredTest;
 import org.farkas.replay.store.SuiteStore;
 import org.farkas.report.Outline;
+import org.farkas.report.json.ProjectJson;
 import org.farkas.report.json.ResultJson;
 import org.farkas.search.Candidate;
 import org.farkas.search.Finding;
@@ -101,9 +103,6 @@ public record StoredSeeds(List<Seed> tests, List<String> messages) {
         messages.add(e.diagnostic().message());
       }
     }
-    if (tests.isEmpty() && messages.isEmpty()) {
-      messages.add("no stored tests of '%s' in %s".formatted(function, folder));
-    }
     return new StoredSeeds(tests, messages);
   }
 
@@ -111,6 +110,9 @@ public record StoredSeeds(List<Seed> tests, List<String> messages) {
     Set<Path> files = new LinkedHashSet<>();
     files.add(folder.resolve(function).resolve(InputsFile.PATH));
     files.add(folder.resolve(InputsFile.PATH));
+    for (Path module : ResultFolders.in(folder.resolve(ResultFolders.MODULES))) {
+      files.add(module.resolve(function).resolve(InputsFile.PATH));
+    }
     try (Stream<Path> all = Files.list(folder)) {
       all.filter(file -> file.toString().endsWith(".json")).sorted().forEach(files::add);
     } catch (IOException e) {
@@ -122,6 +124,7 @@ public record StoredSeeds(List<Seed> tests, List<String> messages) {
             !Files.isRegularFile(file)
                 || file.endsWith(ResultJson.FILE_NAME)
                 || file.endsWith(Outline.FILE_NAME)
+                || file.endsWith(ProjectJson.FILE_NAME)
                 || file.endsWith(Manifest.FILE_NAME));
     return files;
   }

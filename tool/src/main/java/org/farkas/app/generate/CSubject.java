@@ -14,16 +14,20 @@ import org.farkas.app.config.SetupCheck;
 import org.farkas.base.DiagnosticException;
 import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.job.Subject;
+import org.farkas.job.Suggestions;
 import org.farkas.job.UnitOutcome;
+import org.farkas.job.UnitSelection;
 import org.farkas.job.UserInterface;
 import org.farkas.model.Decision;
 import org.farkas.model.DecisionModel;
+import org.farkas.model.SourceFunction;
+import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /** A C file with the user's options, as the job pipeline takes it. */
 @NullMarked
-public final class CSubject implements Subject {
+public final class CSubject implements Subject, AutoCloseable {
   private final UnitEngine engine;
   private final GenerateOptions options;
   private final FunctionSections sections;
@@ -43,7 +47,6 @@ public final class CSubject implements Subject {
     this.engine = engines.open(this.options.source());
     this.sections = sections.in(engine.source());
     this.user = user;
-    engine.notes().forEach(user::note);
   }
 
   @Override
@@ -58,16 +61,46 @@ public final class CSubject implements Subject {
 
   @Override
   public GenerateOptions options(String function) {
-    return sections.of(function, options);
+    return sections.of(function, options).withSource(options.source());
   }
 
-  @Override
-  public void check(List<String> functions) {
+  /** Whether the file has a body for a function that the user names. */
+  public boolean defines(String name) {
+    return UnitSelection.defines(engine.source(), name);
+  }
+
+  /**
+   * Returns the unique names of the chosen functions, and checks the options against them.
+   *
+   * @param names empty for all functions of the file
+   */
+  public List<String> choose(List<String> names) {
+    engine.notes().forEach(user::note);
+    List<String> functions = UnitSelection.select(engine.source(), names);
     new ContractCheck(engine.source(), options, sections).check(functions);
     Optional<DiagnosticException> problem =
         SetupCheck.problem(engine.source(), options.source().entries().preparations(), functions);
     if (problem.isPresent()) {
       throw problem.get();
+    }
+    if (names.isEmpty()) {
+      noteHeaderFunctions(functions);
+    }
+    return functions;
+  }
+
+  private void noteHeaderFunctions(List<String> chosen) {
+    List<String> skipped =
+        model().functions().stream()
+            .filter(each -> each.defined() && !each.fromSystemHeader() && !each.helper())
+            .filter(each -> !chosen.contains(each.name()))
+            .map(SourceFunction::qualifiedName)
+            .toList();
+    if (!skipped.isEmpty()) {
+      user.note(
+          ("--all skips functions defined in headers (%s); name them"
+                  + " with --function, or remove --all for a project run")
+              .formatted(Suggestions.listing(skipped)));
     }
   }
 
@@ -80,9 +113,10 @@ public final class CSubject implements Subject {
   public UnitOutcome search(Unit unit) {
     user.status(unit.function(), unit.function() + ": building the native program");
     engine.uncontainedNote().ifPresent(note -> user.note(unit.function() + ": " + note));
-    GenerateOptions own = options(unit.function());
+    GenerateOptions asked = options(unit.function());
+    GenerateOptions own = asked.withWork(unit.allowed(asked.work()));
     if (own.paths().isPresent()) {
-      if (engine.source().isCpp()) {
+      if (!engine.source().language().has(Language.Trait.PATH_CRITERIA)) {
         throw ClangFlags.notForCpp(
             "paths are not supported for C++", "use another criterion, such as branch or mcdc");
       }

@@ -139,6 +139,16 @@ final class PathsUnit implements UnitOutcome {
   }
 
   @Override
+  public Subject.Unit unit() {
+    return unit;
+  }
+
+  @Override
+  public SuitePlan plan() {
+    return found.planPaths();
+  }
+
+  @Override
   public SearchResult found() {
     return found;
   }

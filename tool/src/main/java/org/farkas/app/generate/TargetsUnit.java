@@ -30,6 +30,7 @@ import org.farkas.model.Decision;
 import org.farkas.report.Report;
 import org.farkas.report.SearchResult;
 import org.farkas.search.StrategyResult;
+import org.farkas.source.Language;
 import org.farkas.testcase.NativeRunner;
 import org.jspecify.annotations.NullMarked;
 
@@ -53,6 +54,9 @@ final class TargetsUnit implements UnitOutcome {
 
   /** The suite whose tests were simplified. */
   private final Optional<SuitePlan> planned;
+
+  /** The tests that earlier trials left out. */
+  private final Set<Integer> leftOut = new HashSet<>();
 
   private TargetsUnit(
       GenerateOptions options,
@@ -82,6 +86,14 @@ final class TargetsUnit implements UnitOutcome {
             .seeds()
             .map(each -> StoredSeeds.of(each, engine.source(), function))
             .orElseGet(() -> new StoredSeeds(List.of(), List.of()));
+    if (seeds.tests().isEmpty() && seeds.messages().isEmpty()) {
+      options
+          .contract()
+          .seeds()
+          .ifPresent(
+              folder ->
+                  user.note("%s: no stored tests of '%1$s' in %s".formatted(function, folder)));
+    }
     seeds.messages().forEach(message -> user.note(function + ": " + message));
     noteChanges(seeds, engine, message -> user.note(function + ": " + message));
     Budget budget = options.work().budget(unit.whole());
@@ -168,8 +180,19 @@ final class TargetsUnit implements UnitOutcome {
   }
 
   @Override
-  public Optional<SuitePlan> planned() {
-    return planned;
+  public Subject.Unit unit() {
+    return unit;
+  }
+
+  @Override
+  public SuitePlan plan() {
+    return planned.orElseGet(
+        () ->
+            found.plan(
+                unit.ledger(),
+                unit.decisions(),
+                leftOut,
+                options.work().coverBudget(unit.whole())));
   }
 
   @Override
@@ -184,17 +207,16 @@ final class TargetsUnit implements UnitOutcome {
   }
 
   @Override
-  public Optional<UnitOutcome> replacing(Set<Integer> leftOut) {
-    StrategyResult more = ReplacementSearch.run(engine, task, result, leftOut);
-    return Optional.of(
-        new TargetsUnit(
-            options,
-            engine,
-            unit,
-            seeds,
-            task,
-            new UnitEngine.Outcome(more, found.paths()),
-            Optional.empty()));
+  public Optional<UnitOutcome> replacing(Set<Integer> tests, Report report) {
+    Set<Integer> all = new HashSet<>(leftOut);
+    if (!all.addAll(tests)) {
+      return Optional.empty();
+    }
+    UnitEngine.Outcome more =
+        new UnitEngine.Outcome(ReplacementSearch.run(engine, task, result, all), found.paths());
+    TargetsUnit next = new TargetsUnit(options, engine, unit, seeds, task, more, Optional.empty());
+    next.leftOut.addAll(all);
+    return Optional.of(next);
   }
 
   @Override
@@ -236,7 +258,7 @@ final class TargetsUnit implements UnitOutcome {
   public Optional<String> advice(Report report) {
     boolean fits =
         options.source().entries().volatileReads() == 0
-            && !engine.source().isCpp()
+            && engine.source().language().has(Language.Trait.VOLATILE_READS)
             && VolatileAdvice.fits(report)
             && engine.readsVolatile(unit.function());
     return fits ? Optional.of(VolatileAdvice.of(unit.function())) : Optional.empty();

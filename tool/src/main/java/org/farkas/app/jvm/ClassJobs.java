@@ -6,9 +6,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import org.farkas.base.Budget;
-import org.farkas.job.ExitStatus;
-import org.farkas.job.ResultWriter;
+import org.farkas.job.UnitFolder;
 import org.farkas.job.UserInterface;
+import org.farkas.job.project.FileFilter;
+import org.farkas.job.project.ProjectJob;
+import org.farkas.job.project.ProjectOptions;
+import org.farkas.job.project.UnitProject;
 import org.farkas.jvm.classes.ClassUnit;
 import org.farkas.jvm.classes.Goal;
 import org.jspecify.annotations.NullMarked;
@@ -18,20 +21,23 @@ import org.jspecify.annotations.NullMarked;
 public final class ClassJobs {
   private ClassJobs() {}
 
-  /** Generates a suite for each class, one after the other. */
-  public static ExitStatus generate(
-      JavaInput input, JavaOptions options, UserInterface user, Budget whole) {
+  /** Generates a suite for each class, in a folder of its own. */
+  public static ProjectJob.Outcome generate(
+      JavaInput input,
+      FileFilter filter,
+      JavaOptions options,
+      ProjectOptions project,
+      UserInterface user,
+      Budget whole) {
     try (JavaCode code = new JavaCode(input)) {
-      ExitStatus status = ExitStatus.DECIDED;
-      for (JavaCode.Entry each : code.classes()) {
+      List<UnitFolder> units = new ArrayList<>();
+      for (JavaCode.Entry each : new JavaProject(code, filter, options, project, user).chosen) {
+        user.status("", "reading " + each.source());
         OpenClass subject =
             OpenClass.of(code, each, options.criterion(), options.allowUncontained());
-        status =
-            status.and(
-                new ClassSubject(code, subject, options, user, Optional.empty())
-                    .run(ResultWriter.STANDARD, whole));
+        units.add(new ClassSubject(code, subject, options, user, Optional.empty()).folder());
       }
-      return status;
+      return UnitProject.run(units, project, user, whole);
     }
   }
 

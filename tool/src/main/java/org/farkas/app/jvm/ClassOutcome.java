@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.SuitePlan;
 import org.farkas.job.Delivered;
+import org.farkas.job.Subject;
 import org.farkas.job.UnitOutcome;
 import org.farkas.job.output.OutputFile;
 import org.farkas.jvm.search.Findings;
@@ -34,6 +35,7 @@ final class ClassOutcome implements UnitOutcome {
 
   private final OpenClass subject;
   private final Suite suite;
+  private final Subject.Unit unit;
   private final Report.Header header;
   private final OutputFile stored;
   private final List<String> notes;
@@ -45,10 +47,12 @@ final class ClassOutcome implements UnitOutcome {
   ClassOutcome(
       OpenClass subject,
       Suite suite,
-      Ledger ledger,
+      Subject.Unit unit,
       Report.Header header,
       OutputFile stored,
       List<String> notes) {
+    Ledger ledger = unit.ledger();
+    this.unit = unit;
     this.subject = subject;
     this.suite = suite;
     this.header = header;
@@ -154,9 +158,13 @@ final class ClassOutcome implements UnitOutcome {
   }
 
   @Override
-  public Optional<SuitePlan> planned() {
-    return Optional.of(
-        new SuitePlan(planned, ranked().stream().map(Map.Entry::getKey).toList(), false));
+  public Subject.Unit unit() {
+    return unit;
+  }
+
+  @Override
+  public SuitePlan plan() {
+    return new SuitePlan(planned, ranked().stream().map(Map.Entry::getKey).toList(), false);
   }
 
   @Override

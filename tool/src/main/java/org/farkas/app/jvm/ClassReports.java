@@ -82,16 +82,7 @@ final class ClassReports {
         Totals.of(
             report.items().stream().filter(item -> item.kind() != Report.Kind.EXCEPTION).toList()));
     return new ModuleReport(
-        file,
-        suite,
-        (int) report.tests().stream().filter(Report.TestEntry::inSuite).count(),
-        functions,
-        byCriterion,
-        gaps,
-        findings,
-        changes,
-        "",
-        0);
+        file, suite, report.testsInSuite(), functions, byCriterion, gaps, findings, changes, "", 0);
   }
 
   private static List<String> criteria(Report.Item item) {

@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.farkas.base.ContentHash;
 import org.farkas.base.json.RecordJson;
 import org.farkas.job.ExitStatus;
-import org.farkas.job.ResultWriter;
+import org.farkas.job.UnitPipeline;
 import org.farkas.job.UserInterface;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.output.OutputFolder;
@@ -14,7 +14,6 @@ import org.farkas.job.project.Project;
 import org.farkas.job.project.ProjectOptions;
 import org.farkas.job.project.SearchTime;
 import org.farkas.jvm.suite.Suite;
-import org.farkas.model.SourceFunction;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.Report;
 import org.farkas.report.json.LegacyResults;
@@ -87,15 +86,17 @@ final class ClassRun {
     long share =
         time.take(entry.methods(), entry.methods())
             - (project.totalMillis().isPresent() ? DELIVERY_MILLIS : 0);
-    JavaOptions own =
-        options.withBudget(
-            Math.min(options.work().budgetMillis(), Math.max(MIN_SEARCH_MILLIS, share)));
-    QuietUser quiet = new QuietUser(user);
-    new ClassSubject(code, subject, own, quiet, Optional.of(stored).filter(_ -> keep))
-        .run(ResultWriter.STANDARD, time.whole());
-    Report report = quiet.report();
-    if (report == null) {
+    if (time.whole().cancelled()) {
       return new Project.Done(Optional.empty(), ExitStatus.INTERRUPTED);
+    }
+    ClassSubject searched =
+        new ClassSubject(code, subject, options, user, Optional.of(stored).filter(_ -> keep));
+    Report report;
+    try (UnitPipeline.Passage alone = new UnitPipeline(1).enter()) {
+      report =
+          searched.folder().run(alone, time.whole(), Math.max(MIN_SEARCH_MILLIS, share)).report();
+    } finally {
+      user.finished(entry.name());
     }
     String suite =
         StoredClass.tests(folder).keySet().stream()
@@ -103,13 +104,7 @@ final class ClassRun {
             .findFirst()
             .map(each -> entry.name() + "/tests/" + each)
             .orElse("");
-    ModuleReport module =
-        ClassReports.of(
-            report,
-            subject.model().functions().stream().skip(1).map(SourceFunction::name).toList(),
-            entry.source().toString(),
-            suite,
-            keep ? changes : List.of());
+    ModuleReport module = searched.summary(report, suite, keep ? changes : List.of());
     if (module.changes().isEmpty() && !time.whole().cancelled()) {
       new OutputFolder(folder, "", true)
           .store(

@@ -14,11 +14,9 @@ import org.farkas.base.json.RecordJson;
 import org.farkas.criteria.Criterion;
 import org.farkas.criteria.Scope;
 import org.farkas.evolve.Evaluation;
-import org.farkas.job.ExitStatus;
-import org.farkas.job.GenerateJob;
 import org.farkas.job.JobOptions;
-import org.farkas.job.ResultWriter;
 import org.farkas.job.Subject;
+import org.farkas.job.UnitFolder;
 import org.farkas.job.UnitOutcome;
 import org.farkas.job.UserInterface;
 import org.farkas.job.Version;
@@ -34,7 +32,9 @@ import org.farkas.jvm.suite.SuiteBuilder;
 import org.farkas.model.DecisionModel;
 import org.farkas.model.OpenReason;
 import org.farkas.model.Remedy;
+import org.farkas.model.SourceFunction;
 import org.farkas.proof.query.Unit;
+import org.farkas.report.ModuleReport;
 import org.farkas.report.Report;
 import org.jspecify.annotations.NullMarked;
 
@@ -70,9 +70,19 @@ final class ClassSubject implements Subject, JobOptions {
     this.kept = kept;
   }
 
-  /** Searches, writes the class's folder and shows the result. */
-  ExitStatus run(List<ResultWriter> writers, Budget whole) {
-    return new GenerateJob(this, () -> this, writers, user, whole).run();
+  UnitFolder folder() {
+    return new UnitFolder(this, subject.unit().name(), user);
+  }
+
+  @Override
+  public ModuleReport summary(Report report) {
+    return summary(report, "", List.of());
+  }
+
+  ModuleReport summary(Report report, String suite, List<ModuleReport.Change> changes) {
+    List<String> methods =
+        subject.model().functions().stream().skip(1).map(SourceFunction::name).toList();
+    return ClassReports.of(report, methods, file().toString(), suite, changes);
   }
 
   @Override
@@ -89,7 +99,8 @@ final class ClassSubject implements Subject, JobOptions {
     Launcher launcher = subject.launcher();
     try (ChildJvm jvm = launcher.forCandidates(Environment.SEARCH)) {
       jvm.initialisation(); // like building a C file, this comes before the budget
-      Budget budget = work().budget(unit.whole());
+      Work work = unit.allowed(work());
+      Budget budget = work.budget(unit.whole());
       ClassSearch search =
           new ClassSearch(
               subject.catalog(),
@@ -102,13 +113,10 @@ final class ClassSubject implements Subject, JobOptions {
       user.status(
           unit.function(), "%s: minimising and checking the suite".formatted(unit.function()));
       SuiteBuilder builder = new SuiteBuilder(subject.catalog(), subject.goals(), launcher);
-      long millis = Math.max(MIN_SHRINK_MILLIS, work().budgetMillis() / SHRINK_SHARE);
+      long millis = Math.max(MIN_SHRINK_MILLIS, work.budgetMillis() / SHRINK_SHARE);
       Suite suite =
           builder.build(
-              archive,
-              search.fitness(),
-              jvm,
-              options.withBudget(millis).work().budget(unit.whole()));
+              archive, search.fitness(), jvm, work.withBudget(millis).budget(unit.whole()));
       List<String> notes = new ArrayList<>(builder.notes());
       if (Files.exists(code.ownTests(file()))) {
         user.note(
@@ -150,7 +158,7 @@ final class ClassSubject implements Subject, JobOptions {
         new ClassOutcome(
             subject,
             suite,
-            unit.ledger(),
+            unit,
             header,
             OutputFile.text(StoredClass.FILE_NAME, stored, false),
             notes);
@@ -185,9 +193,6 @@ final class ClassSubject implements Subject, JobOptions {
   }
 
   @Override
-  public void close() {}
-
-  @Override
   public Path file() {
     return subject.model().file();
   }
@@ -195,16 +200,6 @@ final class ClassSubject implements Subject, JobOptions {
   @Override
   public String origin(Path folder) {
     return "class";
-  }
-
-  @Override
-  public List<String> functions() {
-    return List.of(subject.unit().name());
-  }
-
-  @Override
-  public boolean all() {
-    return false;
   }
 
   @Override

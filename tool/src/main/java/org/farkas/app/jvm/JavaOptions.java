@@ -30,14 +30,4 @@ public record JavaOptions(
                 ? new ExceptionsCriterion()
                 : new BranchCriterion());
   }
-
-  JavaOptions withBudget(long millis) {
-    return new JavaOptions(
-        criterion,
-        strategy,
-        new Work(millis, work.deterministic(), work.seed(), 1, 1),
-        out,
-        force,
-        allowUncontained);
-  }
 }

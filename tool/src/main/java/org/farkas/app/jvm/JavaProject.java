@@ -5,13 +5,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.farkas.app.project.sources.FileFilter;
 import org.farkas.base.Budget;
 import org.farkas.base.DiagnosticException;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.UserInterface;
 import org.farkas.job.Version;
 import org.farkas.job.output.OutputFolder;
+import org.farkas.job.project.FileFilter;
 import org.farkas.job.project.Parcel;
 import org.farkas.job.project.Project;
 import org.farkas.job.project.ProjectJob;
@@ -29,9 +29,13 @@ public final class JavaProject implements Project {
   private final JavaOptions options;
   private final ProjectOptions project;
   private final UserInterface user;
+
+  /** The classes that the filter takes. */
+  final List<JavaCode.Entry> chosen;
+
   private final ClassFingerprint fingerprints = new ClassFingerprint();
 
-  private JavaProject(
+  JavaProject(
       JavaCode code,
       FileFilter filter,
       JavaOptions options,
@@ -42,6 +46,7 @@ public final class JavaProject implements Project {
     this.options = options;
     this.project = project;
     this.user = user;
+    this.chosen = choose();
   }
 
   public static ProjectJob.Outcome run(
@@ -56,19 +61,7 @@ public final class JavaProject implements Project {
     try (JavaCode code = new JavaCode(input)) {
       user.finished("");
       JavaProject all = new JavaProject(code, filter, options, project, user);
-      if (all.modules().isEmpty()) {
-        throw DiagnosticException.user(
-            "no-sources",
-            "--include and --exclude leave no class to test",
-            "they match source files and class names, such as com/acme/** or com.acme.A*");
-      }
-      filter
-          .unusedIncludes(
-              code.classes().stream()
-                  .flatMap(each -> names(all.fromRoot(each.source()), each.name()).stream())
-                  .toList())
-          .forEach(user::note);
-      long least = all.modules().size() * ClassRun.DELIVERY_MILLIS / project.cores();
+      long least = all.chosen.size() * ClassRun.DELIVERY_MILLIS / project.cores();
       if (project.totalMillis().orElse(least) < least) {
         user.note(
             "--total-budget will be exceeded: compiling and trying the suites alone takes about %d s"
@@ -78,17 +71,34 @@ public final class JavaProject implements Project {
     }
   }
 
+  private List<JavaCode.Entry> choose() {
+    List<JavaCode.Entry> taken =
+        code.classes().stream()
+            .filter(each -> isChosen(fromRoot(each.source()), each.name()))
+            .toList();
+    if (taken.isEmpty()) {
+      throw DiagnosticException.user(
+          "no-sources",
+          "--include and --exclude leave no class to test",
+          "they match source files and class names, such as com/acme/** or com.acme.A*");
+    }
+    filter
+        .unusedIncludes(
+            code.classes().stream()
+                .flatMap(each -> names(fromRoot(each.source()), each.name()).stream())
+                .toList())
+        .forEach(user::note);
+    return taken;
+  }
+
   @Override
   public List<Source> modules() {
-    List<Source> modules = new ArrayList<>();
-    for (JavaCode.Entry each : code.classes()) {
-      Path file = fromRoot(each.source());
-      if (isChosen(file, each.name())) {
-        modules.add(
-            new Module(new JavaCode.Entry(each.name(), each.classPath(), file, each.methods())));
-      }
-    }
-    return modules;
+    return chosen.stream()
+        .map(
+            it ->
+                new JavaCode.Entry(it.name(), it.classPath(), fromRoot(it.source()), it.methods()))
+        .<Source>map(Module::new)
+        .toList();
   }
 
   @Override
@@ -126,11 +136,6 @@ public final class JavaProject implements Project {
   private boolean isChosen(Path file, String className) {
     List<Path> names = names(file, className);
     return names.stream().anyMatch(filter::takes) && names.stream().noneMatch(filter::excludes);
-  }
-
-  @Override
-  public ExitStatus finish() {
-    return ExitStatus.DECIDED;
   }
 
   @Override

@@ -1,5 +1,8 @@
 package org.farkas.app.project;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -10,7 +13,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.farkas.app.FlagPaths;
 import org.farkas.app.SourceRequest;
 import org.farkas.app.c.ClangEngine;
 import org.farkas.app.config.ContractCheck;
@@ -29,7 +35,6 @@ import org.farkas.base.DiagnosticException;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.json.RecordJson;
 import org.farkas.emit.frameworks.SuiteFormat;
-import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.project.Parcel;
@@ -38,6 +43,7 @@ import org.farkas.job.project.SearchTime;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.Outline;
 import org.farkas.report.json.ResultJson;
+import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -84,18 +90,78 @@ final class CModule implements Project.Source {
     return scope;
   }
 
-  @Override
-  public Project.Opened open() {
-    ModuleOptions options = project.optionsOf.apply(layout.root().resolve(source.file()));
+  ModuleOptions options() {
+    return project.optionsOf.apply(layout.root().resolve(source.file()));
+  }
+
+  /** Whether the text of the file has a match; false if it cannot be read. */
+  boolean mentions(Pattern pattern) {
+    try {
+      Path file = layout.root().resolve(source.file());
+      return pattern.matcher(Files.readString(file, StandardCharsets.ISO_8859_1)).find();
+    } catch (IOException _) {
+      return false;
+    }
+  }
+
+  /** The program, with the paths and flags that a user would type in the working folder. */
+  SourceRequest requestFromHere(ModuleOptions options) {
+    Path here = ProjectFiles.real(Path.of(""));
+    UnaryOperator<Path> typed = file -> here.relativize(layout.root().resolve(file));
+    Linked linked = linked(withFlags(options), options);
+    return options
+        .general()
+        .source()
+        .withFiles(typed.apply(source.file()), linked.others().stream().map(typed).toList())
+        .withFlags(FlagPaths.rebased(linked.source().flags(), layout.root(), here));
+  }
+
+  private ModuleSource withFlags(ModuleOptions options) {
     List<String> flags = new ArrayList<>(source.flags());
     flags.addAll(
         ProjectSources.portable(
-            options.general().source().clangFlags().stream().filter(this::suits).toList(),
+            options.general().source().clangFlags().stream()
+                .filter(Language.of(source.file())::takesFlag)
+                .toList(),
             ProjectFiles.real(Path.of("")),
             layout.root()));
-    ModuleSource complete = new ModuleSource(source.name(), source.file(), flags);
+    return new ModuleSource(source.name(), source.file(), flags);
+  }
+
+  /** The module with all its flags, and the other files of its program, from the root. */
+  private record Linked(ModuleSource source, List<Path> others) {}
+
+  private Linked linked(ModuleSource own, ModuleOptions options) {
+    if (!Language.of(own.file()).has(Language.Trait.LINKED_FILES)) {
+      return new Linked(own, List.of());
+    }
+    List<String> flags = new ArrayList<>(own.flags());
+    List<Path> others = new ArrayList<>();
+    options
+        .general()
+        .source()
+        .others()
+        .forEach(it -> others.add(layout.relative(ProjectFiles.real(it))));
+    project
+        .linked
+        .map(files -> files.of(own))
+        .ifPresent(
+            link -> {
+              flags.addAll(link.flags());
+              others.addAll(link.files());
+            });
+    return new Linked(
+        new ModuleSource(own.name(), own.file(), flags),
+        others.stream().filter(each -> !each.equals(own.file())).distinct().toList());
+  }
+
+  @Override
+  public Project.Opened open() {
+    ModuleOptions options = options();
+    ModuleSource complete = withFlags(options);
     String settings = settings(complete, options);
-    Optional<ModuleState> reusable = stored.filter(state -> isReusable(state, settings));
+    Optional<ModuleState> reusable =
+        stored.filter(state -> !options.hasSeeds() && isReusable(state, settings));
     Optional<ModuleScope> storedScope =
         reusable.flatMap(
             _ -> ModuleScope.read(layout.resolve(ProjectLayout.module(source.name()))));
@@ -111,15 +177,6 @@ final class CModule implements Project.Source {
       time.take(weight(), 0);
       return done(reusable.get().report().reused(), ExitStatus.DECIDED);
     };
-  }
-
-  private boolean isCpp() {
-    return ClangFrontEnd.isCpp(source.file());
-  }
-
-  /** A standard on the command line is for the files of its language. */
-  private boolean suits(String flag) {
-    return !flag.matches("-?-std=.*") || flag.contains("++") == isCpp();
   }
 
   private static Project.Done done(ModuleReport report, ExitStatus status) {
@@ -145,23 +202,10 @@ final class CModule implements Project.Source {
   }
 
   private Project.Opened compile(ModuleSource own, ModuleOptions given, String settings) {
-    Optional<LinkedFiles.Link> link =
-        project.linked.filter(_ -> !isCpp()).map(linked -> linked.of(own));
-    ModuleSource complete =
-        new ModuleSource(
-            own.name(),
-            own.file(),
-            Stream.concat(
-                    own.flags().stream(), link.stream().flatMap(each -> each.flags().stream()))
-                .toList());
+    Linked linked = linked(own, given);
+    ModuleSource complete = linked.source();
+    List<Path> others = linked.others();
     SourceRequest asked = given.general().source();
-    List<Path> others =
-        Stream.concat(
-                asked.others().stream().map(each -> layout.relative(ProjectFiles.real(each))),
-                link.stream().flatMap(each -> each.files().stream()))
-            .filter(each -> !each.equals(own.file()) && !isCpp())
-            .distinct()
-            .toList();
     SourceRequest request = ModuleTask.request(layout.root(), complete, others, asked);
     // Hashed first, so that an edit during the run is noticed by the next one.
     Map<String, String> inputs = new HashMap<>(ModuleState.hashes(List.of(file()), layout.root()));

@@ -16,7 +16,6 @@ import org.farkas.app.project.build.Makefile;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.scope.ModuleScope;
 import org.farkas.app.project.scope.UnreachedHeaders;
-import org.farkas.app.project.sources.FileFilter;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.sources.ProjectSources;
 import org.farkas.app.project.store.ModuleState;
@@ -25,7 +24,6 @@ import org.farkas.base.Budget;
 import org.farkas.base.Category;
 import org.farkas.base.DiagnosticException;
 import org.farkas.emit.SharedRuntimeStyle;
-import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.Suggestions;
 import org.farkas.job.UserInterface;
@@ -33,10 +31,13 @@ import org.farkas.job.output.EditableFiles;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.output.OutputFolder;
 import org.farkas.job.output.ResultFolders;
+import org.farkas.job.project.FileFilter;
 import org.farkas.job.project.Project;
 import org.farkas.job.project.ProjectJob;
 import org.farkas.job.project.ProjectOptions;
+import org.farkas.report.ProjectReport;
 import org.farkas.report.Untested;
+import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
 
 /** A C or C++ code base with the user's options, as {@link ProjectJob} takes it. */
@@ -74,7 +75,15 @@ public final class CProject implements Project {
    * @param realCallees whether a module is linked with the files that define what it calls
    */
   public record Selection(
-      Path path, List<String> includes, List<String> excludes, boolean realCallees) {}
+      Path path, List<String> includes, List<String> excludes, boolean realCallees) {
+    /** Whether it is a source file, and nothing remains to be chosen. */
+    public boolean isOneFile() {
+      return !Files.isDirectory(path)
+          && !ProjectSources.isDatabase(path)
+          && includes.isEmpty()
+          && excludes.isEmpty();
+    }
+  }
 
   /**
    * Finds the project's files.
@@ -117,7 +126,8 @@ public final class CProject implements Project {
         LinkedFiles.of(
             layout,
             found.files().stream()
-                .filter(each -> !filter.excludes(each.file()) && !ClangFrontEnd.isCpp(each.file()))
+                .filter(each -> !filter.excludes(each.file()))
+                .filter(each -> Language.of(each.file()).has(Language.Trait.LINKED_FILES))
                 .toList(),
             selection.realCallees(),
             user);
@@ -159,6 +169,10 @@ public final class CProject implements Project {
         write(List.of(text(SharedRuntimeStyle.HEADER, SharedRuntimeStyle.header())));
     ProjectJob.Outcome outcome = new ProjectJob(this, options, user, whole).run();
     return new ProjectJob.Outcome(outcome.report(), outcome.status().and(header));
+  }
+
+  List<CModule> chosen() {
+    return modules;
   }
 
   @Override
@@ -204,7 +218,7 @@ public final class CProject implements Project {
   }
 
   @Override
-  public ExitStatus finish() {
+  public ExitStatus finish(ProjectReport report) {
     removeModulesWithoutSource();
     List<SuiteBuild> builds = modules.stream().flatMap(each -> each.build().stream()).toList();
     return write(
@@ -266,6 +280,6 @@ public final class CProject implements Project {
     return !named.test(module)
         && modules.stream()
             .map(each -> Path.of(each.file()))
-            .anyMatch(named.and(ClangFrontEnd::isCpp));
+            .anyMatch(named.and(file -> Language.of(file).has(Language.Trait.OWNED_HEADERS)));
   }
 }

@@ -18,6 +18,7 @@ import org.farkas.frontend.clang.Program;
 import org.farkas.report.Untested;
 import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.Language;
 import org.farkas.source.UnmarkedCode;
 import org.jspecify.annotations.NullMarked;
 
@@ -115,7 +116,7 @@ final class ModuleFunctions {
 
   /** In C++, a module cannot test all the functions of headers that it sees. */
   private boolean canTest(FunctionInfo function) {
-    return !program.source().isCpp()
+    return !program.source().language().has(Language.Trait.OWNED_HEADERS)
         || (function.helper()
             ? helpers.isHelper(function.name())
             : !project.belongsToOther(Path.of(function.where().file()), source.file()));

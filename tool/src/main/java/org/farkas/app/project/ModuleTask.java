@@ -131,7 +131,7 @@ public record ModuleTask(
         functions.size() + (long) engine.source().decisions().size(),
         sent,
         required,
-        List.of(engine.source().isCpp() ? "g++" : "gcc"),
+        List.of(engine.source().language().gnuCompiler()),
         json -> write.apply(RecordJson.parse(json, Result.class).asRun()));
   }
 

@@ -93,7 +93,7 @@ public final class ReplayJob {
             wrap,
             allowUncontained);
     UnitEngine engine = engines.open(request);
-    UnitSelection.select(engine.source(), List.of(suite.function()), false);
+    UnitSelection.select(engine.source(), List.of(suite.function()));
     requirePreparations(suite, engine.source());
     engine.uncontainedNote().ifPresent(user::note);
     String others = suite.settings().get(InputsFile.OTHERS_HASH);

@@ -264,11 +264,6 @@ public final class ClangFrontEnd {
     }
   }
 
-  /** Whether a file's name says that it is C++. */
-  public static boolean isCpp(Path file) {
-    return Language.of(file) == Language.CPP;
-  }
-
   static void requireFunctions(Path file, SourceModel model) {
     boolean any =
         model.functions().stream()

@@ -11,6 +11,9 @@ import org.jspecify.annotations.NullMarked;
 /** Finds stored results in an output folder. */
 @NullMarked
 public final class ResultFolders {
+  /** Holds a folder for each module of a C project, and in that a folder for each function. */
+  public static final String MODULES = "modules";
+
   /** A project's output holds {@code modules/MODULE/FUNCTION}. */
   private static final int MAX_DEPTH = 3;
 

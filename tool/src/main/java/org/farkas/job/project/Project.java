@@ -4,12 +4,25 @@ import java.util.List;
 import java.util.Optional;
 import org.farkas.job.ExitStatus;
 import org.farkas.report.ModuleReport;
+import org.farkas.report.ProjectReport;
 import org.farkas.report.Untested;
 import org.jspecify.annotations.NullMarked;
 
 /** A code base as its language presents it to {@link ProjectJob}. */
 @NullMarked
 public interface Project {
+  /** What the sources are, and so how the output is laid out. */
+  enum Layout {
+    /** All files or classes in scope, with one summary and {@code project.json}. */
+    MODULES,
+    /** The functions or classes that the user names, each with its own summary. */
+    UNITS
+  }
+
+  default Layout layout() {
+    return Layout.MODULES;
+  }
+
   /** The modules in a fixed order. */
   List<Source> modules();
 
@@ -17,17 +30,23 @@ public interface Project {
    * The code in scope that no module has targets for. Call it after the modules have run. The job
    * itself accounts for modules that fail or do not finish.
    */
-  List<Untested> untested();
+  default List<Untested> untested() {
+    return List.of();
+  }
 
   /** Writes what belongs to all modules together, such as build files. */
-  ExitStatus finish();
+  default ExitStatus finish(ProjectReport report) {
+    return ExitStatus.DECIDED;
+  }
 
   /** A message without paths that depend on where the project lies. */
-  String portable(String message);
+  default String portable(String message) {
+    return message;
+  }
 
-  /** A source file or class, which gets one suite. */
+  /** A source file, class or function, which gets one suite. */
   interface Source {
-    /** Its path from the project's root. */
+    /** Its path from the project's root, or the name of a unit. */
     String file();
 
     /** Its share of a total budget, in any unit. */

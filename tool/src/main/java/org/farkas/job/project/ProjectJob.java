@@ -14,6 +14,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.farkas.base.Budget;
+import org.farkas.base.DebugLog;
 import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.FullDisk;
@@ -30,7 +31,7 @@ import org.farkas.report.json.ProjectJson;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** {@code farkas generate PATH}: runs every module, and reports them together. */
+/** {@code farkas generate}: runs every source of a project, and judges them together. */
 @NullMarked
 public final class ProjectJob {
   /**
@@ -60,13 +61,13 @@ public final class ProjectJob {
   /** What a run found, and how the command ends. */
   public record Outcome(ProjectReport report, ExitStatus status) {}
 
-  /** Runs the project and writes {@code project.json}. A module that fails stops no other one. */
+  /** Runs the project. A source that fails stops no other one. */
   public Outcome run() {
     List<Project.Done> done = options.cluster().map(this::modulesOn).orElseGet(this::modules);
     List<ModuleReport> modules = done.stream().flatMap(each -> each.report().stream()).toList();
     failures.sort(Comparator.comparing(ProjectReport.Failure::file));
     ProjectScope scope = new ProjectScope(modules, untested(done), options.justifications());
-    if (!whole.cancelled()) {
+    if (isComplete() && !whole.cancelled()) {
       for (Justification each : scope.unused()) {
         user.note(
             "%s: warning: the justification for %s matches no open target of this run"
@@ -87,20 +88,29 @@ public final class ProjectJob {
     ExitStatus status =
         done.stream().map(Project.Done::status).reduce(verdict(report), ExitStatus::and);
     try {
-      new OutputFolder(options.out(), "", true)
-          .store(OutputFile.text(ProjectJson.FILE_NAME, ProjectJson.write(report), true));
-      status = status.and(project.finish());
+      if (isComplete()) {
+        new OutputFolder(options.out(), "", true)
+            .store(OutputFile.text(ProjectJson.FILE_NAME, ProjectJson.write(report), true));
+      }
+      status = status.and(project.finish(report));
     } catch (DiagnosticException e) {
       status = status.and(told("", e));
     }
     return new Outcome(report, whole.cancelled() ? ExitStatus.INTERRUPTED : status);
   }
 
+  /** Whether the run tests all code in scope, and not only the units that the user names. */
+  private boolean isComplete() {
+    return project.layout() == Project.Layout.MODULES;
+  }
+
   private List<Project.Done> modules() {
     List<Project.Source> sources = project.modules();
     SearchTime time =
         new SearchTime(options, whole, sources.stream().mapToLong(Project.Source::weight).sum());
-    Semaphore slots = new Semaphore(Math.min(options.cores() + 1, MAX_OPEN_MODULES));
+    Semaphore slots =
+        new Semaphore(
+            isComplete() ? Math.min(options.cores() + 1, MAX_OPEN_MODULES) : sources.size());
     List<CompletableFuture<Project.Done>> running = new ArrayList<>();
     try (ExecutorService threads = Executors.newCachedThreadPool()) {
       for (Project.Source source : sources) {
@@ -108,9 +118,11 @@ public final class ProjectJob {
         if (whole.cancelled()) {
           break;
         }
-        user.status(
-            source.file(),
-            "file %d of %d: %s".formatted(running.size() + 1, sources.size(), source.file()));
+        if (isComplete()) {
+          user.status(
+              source.file(),
+              "file %d of %d: %s".formatted(running.size() + 1, sources.size(), source.file()));
+        }
         Project.Opened opened = open(source, time);
         running.add(
             CompletableFuture.supplyAsync(() -> finish(source, opened, time), threads)
@@ -161,6 +173,7 @@ public final class ProjectJob {
       if (full != null) {
         throw full;
       }
+      DebugLog.log("opening %s", source.file());
       return time.onCore(source::open);
     } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
       Project.Done failed = failed(source, e);

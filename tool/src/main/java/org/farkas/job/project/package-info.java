@@ -1,5 +1,6 @@
 /**
- * Project runs in any language: the order of modules, the shared time, justifications and the exit
- * code. Start at {@code ProjectJob}.
+ * Every run of {@code generate}, in any language: the order of its sources, their shared time,
+ * failures, justifications, requirements and the exit code. Start at {@code ProjectJob}. A run of
+ * named functions or classes is a {@code UnitProject}.
  */
 package org.farkas.job.project;

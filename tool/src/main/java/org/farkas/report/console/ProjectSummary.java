@@ -50,6 +50,13 @@ public final class ProjectSummary {
     return new ProjectSummary(report, true, style).write(millis);
   }
 
+  /** Only the lines that say whether the requirements are met. */
+  public static String ofRequirements(ProjectReport report, Style style) {
+    ProjectSummary summary = new ProjectSummary(report, false, style);
+    summary.requirements();
+    return summary.out.toString();
+  }
+
   private String write(long millis) {
     table();
     total(millis);

@@ -8,21 +8,24 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.farkas.app.FunctionSections;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.ScriptedEngine;
 import org.farkas.app.SourceRequest;
+import org.farkas.app.project.CProject;
+import org.farkas.app.project.FunctionRun;
+import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.search.Strategies;
 import org.farkas.base.Budget;
 import org.farkas.base.DiagnosticException;
 import org.farkas.criteria.MaskingMcdcCriterion;
 import org.farkas.criteria.Scope;
 import org.farkas.job.ExitStatus;
-import org.farkas.job.GenerateJob;
 import org.farkas.job.RecordingUser;
-import org.farkas.job.ResultWriter;
+import org.farkas.job.UnitRuns;
 import org.farkas.job.Work;
 import org.farkas.model.Decision;
 import org.farkas.report.Report;
@@ -67,17 +70,20 @@ class GenerateJobTest {
   }
 
   private ExitStatus generate(String... functions) {
-    return generate(options(false, 1, functions), ResultWriter.STANDARD);
+    return generate(options(false, 1, functions));
   }
 
-  private ExitStatus generate(GenerateOptions options, List<ResultWriter> writers) {
-    return new GenerateJob(
-            options,
-            () -> new CSubject(_ -> engine, options, FunctionSections.NONE, user),
-            writers,
-            user,
-            budget)
-        .run();
+  private ExitStatus generate(GenerateOptions options) {
+    ModuleOptions module = new ModuleOptions(options, FunctionSections.NONE, Map.of(), Map.of());
+    return new FunctionRun(
+            new CProject.Selection(options.file(), List.of(), List.of(), false),
+            UnitRuns.options(options.out(), options.work().jobs()),
+            _ -> module,
+            _ -> engine,
+            user)
+        .run(budget)
+        .orElseThrow()
+        .status();
   }
 
   private List<String> files() throws IOException {
@@ -144,7 +150,7 @@ class GenerateJobTest {
   @Test
   void unitsCanBeSearchedSideBySide() {
     engine.runs("f", "c0+", "c0-").runs("g", "c1+", "c1-").runs("h", "c2+", "c2-");
-    ExitStatus status = generate(options(false, 3), ResultWriter.STANDARD);
+    ExitStatus status = generate(options(false, 3));
     assertThat(status).isEqualTo(ExitStatus.DECIDED);
     assertThat(user.reports).hasSize(3);
   }
@@ -197,7 +203,7 @@ class GenerateJobTest {
     generate("f");
     Path test = folder.resolve("out/f/tests/test_f.c");
     Files.writeString(test, "/* mine */\n");
-    generate(options(true, 1, "f"), ResultWriter.STANDARD);
+    generate(options(true, 1, "f"));
     assertThat(test).hasContent("test_01_a_true\ntest_02_a_false");
   }
 }

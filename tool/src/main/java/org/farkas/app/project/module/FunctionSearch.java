@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.UnitEngine;
+import org.farkas.app.search.ReplacementSearch;
 import org.farkas.base.Budget;
 import org.farkas.base.Category;
 import org.farkas.base.DiagnosticException;
@@ -55,15 +56,12 @@ final class FunctionSearch implements SearchPasses.Unit {
       SearchTime time,
       boolean accept,
       Predicate<Target> provedFromCallers) {
-    Set<String> functions = new HashSet<>(module.helpers.calledBy(name));
-    functions.add(name);
-    functions.retainAll(module.functions);
     this.module = module;
     this.name = name;
     this.options = module.options.of(name);
     this.time = time;
     this.provedFromCallers = provedFromCallers;
-    this.scope = module.ledger(functions);
+    this.scope = module.ledger(module.scopeOf(name));
     this.store = new FunctionStore(module, name, options, scope, accept);
     this.undecided = scope.undecided();
   }
@@ -146,24 +144,26 @@ final class FunctionSearch implements SearchPasses.Unit {
     guarded(() -> pass(wantedTargets(), budget));
   }
 
-  /**
-   * Searches once more for the targets of tests that delivery left out; returns whether it found
-   * others.
-   */
+  /** Searches for tests to replace those that delivery left out; returns whether it found any. */
   boolean replace(Set<InputVector> leftOut, Budget budget) {
-    List<Candidate> before = result.tests();
+    FunctionResult before = result;
     refused.addAll(leftOut);
-    Ledger without =
-        credited(before.stream().filter(test -> !refused.contains(test.inputs())).toList());
-    Ledger with = credited(before);
-    List<Target> wanted = without.undecided().stream().filter(with::covered).toList();
-    if (!wanted.isEmpty()) {
-      guarded(() -> pass(wanted, budget));
-    }
-    return !before.stream()
-        .map(Candidate::inputs)
-        .toList()
-        .containsAll(result.tests().stream().map(Candidate::inputs).toList());
+    guarded(
+        () -> {
+          UnitEngine.Task task =
+              new UnitEngine.Task(
+                  name,
+                  credited(before.tests()),
+                  options.withWork(workOfPass(budget)),
+                  budget,
+                  module.user.warningOfFailures(name, Progress.NONE));
+          StrategyResult more =
+              ReplacementSearch.run(
+                  module.engine, task, before.asStrategyResult(), refusedAmong(before.tests()));
+          adopt(PassMerge.of(before, more, scope.only(List.of()), chosen(more.candidates()), true));
+          store.write(result);
+        });
+    return !result.equals(before);
   }
 
   /** Notes that the run has ended in order, so that the next one does not go on with it. */
@@ -182,7 +182,7 @@ final class FunctionSearch implements SearchPasses.Unit {
     Ledger ledger = scope.only(wanted);
     if (!ledger.pairs().isEmpty()) {
       before.tests().stream()
-          .filter(test -> test.clean() && !refused.contains(test.inputs()))
+          .filter(Candidate::clean)
           .forEach(test -> ledger.credit(-1 - test.number(), test.usable()));
     }
     long simplifying = Math.min(MAX_SIMPLIFICATION_MILLIS, budget.remainingMillis());
@@ -193,13 +193,12 @@ final class FunctionSearch implements SearchPasses.Unit {
             options.withWork(workOfPass(budget)),
             budget,
             new UnitEngine.Simplification(
-                found -> refused.isEmpty() ? chosenAmong(found.candidates()) : Set.of(),
+                found -> chosenAmong(found.candidates()),
                 options.work().deterministic()
                     ? time.whole().ofWork(simplifying)
                     : time.whole().slice(budget.remainingMillis() + simplifying)),
             module.user.warningOfFailures(name, Progress.NONE));
-    StrategyResult found =
-        module.engine.search(task.refusing(refused)).result().withoutDoubtfulProofs(ledger);
+    StrategyResult found = module.engine.search(task).result().withoutDoubtfulProofs(ledger);
     found.mismatches().stream()
         .limit(1)
         .forEach(each -> module.user.note(name + ": replay mismatch: " + each.message()));
@@ -234,17 +233,19 @@ final class FunctionSearch implements SearchPasses.Unit {
   }
 
   private List<Candidate> chosen(List<Candidate> tests) {
-    Set<Integer> leftOut =
-        tests.stream()
-            .filter(test -> refused.contains(test.inputs()))
-            .map(Candidate::number)
-            .collect(Collectors.toSet());
     return SuiteSelection.plan(
-            module, tests, credited(tests), leftOut, time.whole(), options.work())
+            module, tests, credited(tests), refusedAmong(tests), time.whole(), options.work())
         .tests()
         .stream()
         .map(planned -> tests.get(planned.test()))
         .toList();
+  }
+
+  private Set<Integer> refusedAmong(List<Candidate> tests) {
+    return tests.stream()
+        .filter(test -> refused.contains(test.inputs()))
+        .map(Candidate::number)
+        .collect(Collectors.toSet());
   }
 
   private Ledger credited(List<Candidate> tests) {

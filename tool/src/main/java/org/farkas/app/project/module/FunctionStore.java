@@ -15,6 +15,7 @@ import org.farkas.app.GenerateOptions;
 import org.farkas.app.UnitEngine;
 import org.farkas.app.delivery.CertificateFiles;
 import org.farkas.app.delivery.InputsFile;
+import org.farkas.app.delivery.StoredSeeds;
 import org.farkas.app.project.store.Fingerprint;
 import org.farkas.app.project.store.FunctionState;
 import org.farkas.app.project.store.ProjectLayout;
@@ -43,6 +44,7 @@ import org.farkas.search.StrategyResult;
 import org.farkas.search.UnitCode;
 import org.farkas.search.portfolio.Strategy;
 import org.farkas.source.CppFunction;
+import org.farkas.source.Language;
 import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
 
@@ -111,8 +113,14 @@ final class FunctionStore {
                 + ": tests now build its inputs differently, so old results are not compared");
       }
     }
+    Stream<InputVector> stored =
+        suite.stream()
+            .flatMap(each -> each.tests().stream())
+            .flatMap(
+                test -> ChangedBehaviour.fitted(test, module.engine.source()).inputs().stream());
+    List<InputVector> inputs = Stream.concat(stored, seeds().stream()).distinct().toList();
     StrategyResult confirmed =
-        suite.map(each -> confirm(each, whole)).orElse(FunctionResult.NONE.asStrategyResult());
+        inputs.isEmpty() ? FunctionResult.NONE.asStrategyResult() : confirm(inputs, whole);
     FunctionResult tests =
         new FunctionResult(
             FunctionResult.numbered(confirmed.candidates()),
@@ -165,12 +173,19 @@ final class FunctionStore {
     }
   }
 
-  private StrategyResult confirm(StoredSuite suite, Budget whole) {
-    List<InputVector> seeds =
-        suite.tests().stream()
-            .flatMap(
-                test -> ChangedBehaviour.fitted(test, module.engine.source()).inputs().stream())
-            .toList();
+  private List<InputVector> seeds() {
+    Optional<StoredSeeds> seeds =
+        options
+            .contract()
+            .seeds()
+            .map(each -> StoredSeeds.of(each, module.engine.source(), function));
+    seeds.ifPresent(each -> each.messages().forEach(it -> module.user.note(function + ": " + it)));
+    List<InputVector> inputs = seeds.map(StoredSeeds::inputs).orElse(List.of());
+    module.kept.addAll(inputs);
+    return inputs;
+  }
+
+  private StrategyResult confirm(List<InputVector> seeds, Budget whole) {
     UnitEngine.Task task =
         new UnitEngine.Task(
             function,
@@ -265,7 +280,7 @@ final class FunctionStore {
     OutputFile file = InputsFile.of(delivery, module.engine, Map.of(), module.paths);
     module.layout.out().store(new OutputFile(folder + "/" + file.path(), file.content(), false));
     writtenCalls = new HashMap<>();
-    if (module.engine.source().isCpp()) {
+    if (module.engine.source().language().has(Language.Trait.GENERATED_ENTRIES)) {
       writtenCalls.put(ENTRY_PLAN, entryPlan());
     }
     for (SuitePlan.PlannedTest planned : plan.tests()) {

@@ -2,6 +2,7 @@ package org.farkas.app.project.module;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.farkas.app.FunctionSections;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.SourceRequest;
@@ -28,6 +29,17 @@ public record ModuleOptions(
     GenerateOptions own = sections.of(function, general);
     return own.with(Scope.FUNCTION, general.criterion(), own.strategy())
         .withSource(general.source());
+  }
+
+  /** Whose targets the search of a function aims at. */
+  Scope scopeOf(String function) {
+    return sections.of(function, general).scope();
+  }
+
+  /** Whether tests of another run are to be kept. They may have changed since the last run. */
+  public boolean hasSeeds() {
+    return Stream.concat(Stream.of(general), sections.options().values().stream())
+        .anyMatch(each -> each.contract().seeds().isPresent());
   }
 
   List<String> settingsOf(String function) {

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.farkas.app.c.ClangEngine;
 import org.farkas.app.delivery.SuiteBuild;
@@ -15,6 +16,7 @@ import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.base.json.RecordJson;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.Suggestions;
+import org.farkas.job.UnitJob;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.project.ProjectOptions;
 import org.farkas.job.project.SearchPasses;
@@ -29,7 +31,7 @@ import org.jspecify.annotations.NullMarked;
 /** Takes an open module from its stored results to its suite. */
 @NullMarked
 public final class ModuleRun {
-  private static final long REPLACEMENT_MILLIS = 1_000;
+  private static final long REPLACEMENT_MILLIS = 2_000;
 
   private final OpenModule module;
   private final ProjectOptions options;
@@ -98,30 +100,31 @@ public final class ModuleRun {
     }
     module.user.status(
         module.paths.file().toString(), module.paths.file() + ": checking the suite");
-    ModuleSuite suite = time.onCore(this::suite);
+    UnitJob.Suite suite =
+        time.onCore(
+            () ->
+                UnitJob.run(
+                    new ModuleSuite(module, verdicts, Set.of(), this::replace, time.whole()),
+                    UnaryOperator.identity()));
     boolean complete = all.stream().noneMatch(FunctionSearch::untried);
     time.forEach(all, each -> each.finish(complete));
     return time.whole().cancelled() ? Optional.empty() : Optional.of(result(suite, complete));
   }
 
-  /**
-   * Tests that were left out are replaced once: by other confirmed tests, and by new ones of the
-   * functions that were searched in this run.
-   */
-  private ModuleSuite suite() {
-    ModuleSuite first = ModuleSuite.of(module, verdicts, Set.of(), time.whole());
-    Set<InputVector> leftOut = first.leftOut(module);
-    boolean replaced = !leftOut.isEmpty() && first.hasSpareTests(module, leftOut);
+  /** Only the functions that this run has searched look for other tests. */
+  private boolean replace(Set<InputVector> leftOut) {
+    boolean replaced = false;
     for (FunctionSearch search : searches.values()) {
       if (search.searched()
           && search.result().tests().stream().map(Candidate::inputs).anyMatch(leftOut::contains)) {
         replaced |= search.replace(leftOut, time.search(REPLACEMENT_MILLIS));
       }
     }
-    return replaced ? ModuleSuite.of(module, verdicts, leftOut, time.whole()) : first;
+    return replaced;
   }
 
-  private Result result(ModuleSuite suite, boolean complete) {
+  private Result result(UnitJob.Suite suite, boolean complete) {
+    ModuleSuite outcome = (ModuleSuite) suite.outcome();
     List<ModuleReport.Change> changes =
         searches.values().stream().flatMap(each -> each.store().changes().stream()).toList();
     boolean blocked = !changes.isEmpty() && !options.accept();
@@ -136,17 +139,12 @@ public final class ModuleRun {
     ExitStatus status =
         searches.values().stream()
             .map(FunctionSearch::status)
-            .reduce(
-                suite
-                    .delivered()
-                    .problem()
-                    .map(e -> module.user.failed(module.paths.file().toString(), e))
-                    .orElse(ExitStatus.DECIDED),
-                ExitStatus::and);
+            .reduce(suite.tellProblem(module.user), ExitStatus::and);
     return new Result(
-        ModuleReports.of(module, suite, verdicts, this::reused, blocked ? changes : List.of()),
+        ModuleReports.of(
+            module, suite, outcome, verdicts, this::reused, blocked ? changes : List.of()),
         blocked ? Optional.empty() : Optional.of(suite.delivered().files()),
-        suite.build(),
+        outcome.build(),
         module.layout.portableJson(ResultJson.write(suite.report())),
         module.layout.portableJson(RecordJson.write(outline())),
         complete && status == ExitStatus.DECIDED,

@@ -1,9 +1,11 @@
 package org.farkas.app.project.module;
 
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.GenerateOptions;
@@ -14,18 +16,16 @@ import org.farkas.app.generate.SearchResults;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.app.search.ReadSearch;
 import org.farkas.base.Budget;
-import org.farkas.base.DiagnosticException;
-import org.farkas.base.FullDisk;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.SuitePlan;
 import org.farkas.criteria.Verdict;
-import org.farkas.criteria.VerdictExplanation;
 import org.farkas.job.Delivered;
+import org.farkas.job.Subject;
+import org.farkas.job.UnitOutcome;
 import org.farkas.job.Version;
+import org.farkas.job.Work;
 import org.farkas.model.RunEnd;
-import org.farkas.report.Remark;
 import org.farkas.report.Report;
-import org.farkas.report.ReportBuilder;
 import org.farkas.report.SearchResult;
 import org.farkas.search.Candidate;
 import org.farkas.search.StrategyResult;
@@ -33,29 +33,69 @@ import org.farkas.testcase.CppObstacles;
 import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
 
-/**
- * The suite of a module, chosen from the tests of all its functions and tried with the compilers.
- *
- * @param build empty if no test program was written
- */
+/** The suite of a module, chosen from the tests of all its functions. */
 @NullMarked
-record ModuleSuite(
-    StrategyResult found,
-    SuitePlan plan,
-    Delivered delivered,
-    Optional<SuiteBuild> build,
-    Report report) {
+final class ModuleSuite implements UnitOutcome {
+  private final OpenModule module;
+  private final ModuleVerdicts verdicts;
+  private final Set<InputVector> leftOut;
+  private final Predicate<Set<InputVector>> replace;
+  private final StrategyResult result;
+  private final SearchResult found;
+  private final Subject.Unit unit;
+  private Optional<SuiteBuild> build = Optional.empty();
 
   /**
-   * Plans, writes and tries the suite.
+   * Gathers what the functions have found so far.
    *
-   * @param leftOut inputs of tests that an earlier trial left out
+   * @param leftOut inputs of the tests that earlier trials left out
+   * @param replace searches for tests to replace some, and returns whether it found any
    */
-  static ModuleSuite of(
-      OpenModule module, ModuleVerdicts verdicts, Set<InputVector> leftOut, Budget whole) {
-    StrategyResult found = verdicts.found();
-    List<Candidate> tests = found.candidates();
-    Ledger ledger = verdicts.ledger(tests);
+  ModuleSuite(
+      OpenModule module,
+      ModuleVerdicts verdicts,
+      Set<InputVector> leftOut,
+      Predicate<Set<InputVector>> replace,
+      Budget whole) {
+    this.module = module;
+    this.verdicts = verdicts;
+    this.leftOut = leftOut;
+    this.replace = replace;
+    this.result = verdicts.found();
+    this.found = SearchResults.of(result, Set.of(), Optional.empty());
+    Ledger ledger = verdicts.ledger(result.candidates());
+    this.unit =
+        new Subject.Unit(
+            module.paths.file().toString(),
+            ledger,
+            SuiteSelection.decisions(ledger),
+            module.layout.out(),
+            whole,
+            Long.MAX_VALUE);
+  }
+
+  StrategyResult result() {
+    return result;
+  }
+
+  /** How the delivered suite is built; empty if no test program was written. */
+  Optional<SuiteBuild> build() {
+    return build;
+  }
+
+  @Override
+  public Subject.Unit unit() {
+    return unit;
+  }
+
+  @Override
+  public SearchResult found() {
+    return found;
+  }
+
+  @Override
+  public SuitePlan plan() {
+    List<Candidate> tests = result.candidates();
     Set<Integer> lastResort =
         tests.stream()
             .filter(
@@ -64,46 +104,63 @@ record ModuleSuite(
                         || test.run().end().kind() == RunEnd.Kind.TIMEOUT)
             .map(Candidate::number)
             .collect(Collectors.toSet());
-    GenerateOptions options = module.options.general();
+    Work work = module.options.general().work();
     List<Integer> chosen =
-        SuiteSelection.plan(module, tests, ledger, lastResort, whole, options.work())
+        SuiteSelection.plan(module, tests, unit.ledger(), lastResort, unit.whole(), work)
             .tests()
             .stream()
             .map(SuitePlan.PlannedTest::test)
             .toList();
-    SuitePlan plan = SuiteSelection.named(chosen, tests, found.findings(), ledger);
-    Path folder = module.layout.resolve(ProjectLayout.TESTS);
-    Delivered delivered;
-    Optional<SuiteBuild> build = Optional.empty();
-    try {
-      SuiteOrder order =
-          SuiteOrder.ofModule(
-              module.name, folder, found, plan, module.engine.program(), module.layout.root());
-      TriedSuite written = module.engine.suite(order, options);
-      delivered = written.delivered();
-      build = written.build();
-    } catch (DiagnosticException e) {
-      if (e.diagnostic().code().equals(FullDisk.CODE)) {
-        throw e;
-      }
-      delivered = Delivered.withoutPrograms(plan, List.of(), e);
-    }
-    SearchResult searched = SearchResults.of(found, Set.of(), Optional.empty());
-    Report report =
-        ReportBuilder.build(
-            header(module),
-            false,
-            ledger,
-            searched,
-            plan,
-            delivered.remarks(),
-            SuiteSelection.decisions(ledger),
-            new VerdictExplanation(ledger),
-            searched.effort());
-    return new ModuleSuite(found, plan, delivered, build, report);
+    return SuiteSelection.named(chosen, tests, result.findings(), unit.ledger());
   }
 
-  private static Report.Header header(OpenModule module) {
+  @Override
+  public Delivered deliver(SuitePlan plan) {
+    Path folder = module.layout.resolve(ProjectLayout.TESTS);
+    SuiteOrder order =
+        SuiteOrder.ofModule(
+            module.name, folder, result, plan, module.engine.program(), module.layout.root());
+    TriedSuite written = module.engine.suite(order, module.options.general());
+    build = written.build();
+    return written.delivered();
+  }
+
+  /**
+   * Another trial is worth its time only with a new test, or with a spare one for a lost target.
+   */
+  @Override
+  public Optional<UnitOutcome> replacing(Set<Integer> tests, Report report) {
+    Set<InputVector> all = new HashSet<>(leftOut);
+    List<Candidate> lost =
+        tests.stream().map(result.candidates()::get).filter(this::isWritable).toList();
+    if (!all.addAll(lost.stream().map(Candidate::inputs).toList())) {
+      return Optional.empty();
+    }
+    boolean spare =
+        report.items().stream()
+            .filter(Report.Item::notInSuite)
+            .flatMap(
+                item ->
+                    item.verdict() instanceof Verdict.Covered covered
+                        ? covered.tests().stream()
+                        : Stream.empty())
+            .map(result.candidates()::get)
+            .anyMatch(test -> isWritable(test) && !all.contains(test.inputs()));
+    return replace.test(all) || spare
+        ? Optional.of(new ModuleSuite(module, verdicts, all, replace, unit.whole()))
+        : Optional.empty();
+  }
+
+  private boolean isWritable(Candidate test) {
+    return test.clean()
+        && test.run().end().kind() != RunEnd.Kind.TIMEOUT
+        && (module.engine.source().testsAbnormalRuns()
+            || CppObstacles.of(test.inputs(), test.run()).isEmpty())
+        && !ReadSearch.needsValues(test.inputs());
+  }
+
+  @Override
+  public Report.Header header() {
     GenerateOptions options = module.options.general();
     return new Report.Header(
         Version.text(),
@@ -120,38 +177,5 @@ record ModuleSuite(
         module.engine.missingProtection(),
         Optional.empty(),
         module.engine.source().shownNames(module.functions));
-  }
-
-  /** Whether a test that was not chosen covers a target that the suite lacks. */
-  boolean hasSpareTests(OpenModule module, Set<InputVector> leftOut) {
-    return report.items().stream()
-        .filter(Report.Item::notInSuite)
-        .flatMap(
-            item ->
-                item.verdict() instanceof Verdict.Covered covered
-                    ? covered.tests().stream()
-                    : Stream.empty())
-        .map(found.candidates()::get)
-        .anyMatch(test -> isWritable(module, test) && !leftOut.contains(test.inputs()));
-  }
-
-  private static boolean isWritable(OpenModule module, Candidate test) {
-    return test.clean()
-        && test.run().end().kind() != RunEnd.Kind.TIMEOUT
-        && (!module.engine.source().isCpp() || CppObstacles.of(test.inputs(), test.run()).isEmpty())
-        && !ReadSearch.needsValues(test.inputs());
-  }
-
-  /** The inputs of the tests that the trial left out, and that others might replace. */
-  Set<InputVector> leftOut(OpenModule module) {
-    return plan.tests().stream()
-        .filter(
-            test ->
-                delivered.problem().isEmpty()
-                    && delivered.remarks().get(test.name()) instanceof Remark.LeftOut)
-        .map(test -> found.candidates().get(test.test()))
-        .filter(test -> isWritable(module, test))
-        .map(Candidate::inputs)
-        .collect(Collectors.toSet());
   }
 }

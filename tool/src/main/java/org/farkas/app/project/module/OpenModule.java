@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.farkas.app.StoredPaths;
@@ -12,11 +13,13 @@ import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.app.search.StaticHelpers;
 import org.farkas.criteria.Ledger;
+import org.farkas.criteria.Scope;
 import org.farkas.criteria.Target;
 import org.farkas.job.UserInterface;
 import org.farkas.model.RunEnd;
 import org.farkas.report.TargetKeys;
 import org.farkas.search.Candidate;
+import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +41,9 @@ public final class OpenModule {
 
   /** How the results in a function's folder name the program. */
   final StoredPaths paths;
+
+  /** The inputs of the tests from {@code --seeds}, which stay in the suite. */
+  final Set<InputVector> kept = ConcurrentHashMap.newKeySet();
 
   /** The targets of the helpers, credited with the clean tests of all functions. */
   private final Ledger helperLedger;
@@ -80,6 +86,22 @@ public final class OpenModule {
   /** Whether a function has a search of its own; in C++, only its callers may be able to run it. */
   boolean isCallable(String function) {
     return engine.source().function(function).orElseThrow().callable();
+  }
+
+  /** The functions whose targets a function is searched for, itself included. */
+  Set<String> scopeOf(String function) {
+    Scope scope = options.scopeOf(function);
+    Set<String> searched = new HashSet<>(helpers.calledBy(function));
+    searched.retainAll(functions);
+    if (scope == Scope.FUNCTION) {
+      searched.removeIf(this::isCallable);
+    } else if (scope == Scope.ALL) {
+      scope.functions(engine.source(), function, engine::callees).stream()
+          .filter(functions::contains)
+          .forEach(searched::add);
+    }
+    searched.add(function);
+    return searched;
   }
 
   Ledger ledger(Set<String> scope) {

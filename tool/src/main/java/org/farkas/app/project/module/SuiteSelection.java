@@ -56,7 +56,12 @@ final class SuiteSelection {
             Optional.empty(),
             false,
             new Effort(0, 0, 0, 0, 0));
-    return SearchResults.of(result, Set.of(), Optional.empty())
+    Set<Integer> kept =
+        tests.stream()
+            .filter(test -> test.clean() && module.kept.contains(test.inputs()))
+            .map(Candidate::number)
+            .collect(Collectors.toSet());
+    return SearchResults.of(result, kept, Optional.empty())
         .plan(ledger, decisions(ledger), leftOut, work.coverBudget(whole));
   }
 

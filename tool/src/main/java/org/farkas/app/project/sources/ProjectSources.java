@@ -20,6 +20,7 @@ import org.farkas.app.config.ConfigurationFile;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.ProjectFiles;
 import org.farkas.job.output.OutputFolder;
+import org.farkas.job.project.FileFilter;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -6,6 +6,7 @@ import org.farkas.base.ProjectFiles;
 import org.farkas.base.SourceSpan;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.output.OutputFolder;
+import org.farkas.job.output.ResultFolders;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -17,8 +18,7 @@ import org.jspecify.annotations.NullMarked;
 public record ProjectLayout(Path root, OutputFolder out) {
   public static final String TESTS = "tests";
 
-  /** Holds a folder per module, and in that a folder per function. */
-  public static final String MODULES = "modules";
+  public static final String MODULES = ResultFolders.MODULES;
 
   public static String module(String module) {
     return MODULES + "/" + module;

@@ -1,4 +1,4 @@
-package org.farkas.app.project.sources;
+package org.farkas.job.project;
 
 import java.nio.file.FileSystems;
 import java.nio.file.Path;

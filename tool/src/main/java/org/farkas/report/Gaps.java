@@ -1,0 +1,112 @@
+package org.farkas.report;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.farkas.base.SourceSpan;
+import org.farkas.criteria.Verdict;
+import org.farkas.model.RunFault;
+import org.jspecify.annotations.NullMarked;
+
+/** Finds the targets that a suite does not cover, and why. */
+@NullMarked
+public final class Gaps {
+  private Gaps() {}
+
+  /**
+   * The gaps of a suite, in the order of its targets.
+   *
+   * @param place makes a place independent of where the project lies, and {@code text} a message
+   */
+  public static List<ModuleReport.Gap> of(
+      Report report, UnaryOperator<SourceSpan> place, UnaryOperator<String> text) {
+    Map<String, Report.TestEntry> tests =
+        report.tests().stream().collect(Collectors.toMap(Report.TestEntry::id, test -> test));
+    return report.items().stream()
+        .flatMap(
+            item -> gap(item, report.header().shown(item.function()), tests, place, text).stream())
+        .toList();
+  }
+
+  /** What requirements and justifications need to know of a function's own suite. */
+  public static ModuleReport summary(Report report) {
+    String file = report.header().file();
+    String function = report.header().shown(report.header().function());
+    return new ModuleReport(
+        file,
+        "",
+        report.testsInSuite(),
+        List.of(new ModuleReport.FunctionEntry(function, file, report.totals(), false)),
+        report.totalsByCriterion(),
+        of(report, UnaryOperator.identity(), UnaryOperator.identity()),
+        List.of(),
+        List.of(),
+        "",
+        0);
+  }
+
+  private static Optional<ModuleReport.Gap> gap(
+      Report.Item item,
+      String function,
+      Map<String, Report.TestEntry> tests,
+      UnaryOperator<SourceSpan> place,
+      UnaryOperator<String> text) {
+    BiFunction<ModuleReport.GapKind, String, Optional<ModuleReport.Gap>> gap =
+        (kind, detail) ->
+            Optional.of(
+                new ModuleReport.Gap(
+                    item.key(),
+                    function,
+                    place.apply(item.where()),
+                    item.text(),
+                    item.outcome(),
+                    item.criteria(),
+                    kind,
+                    text.apply(detail),
+                    item.verdict().unsupported()));
+    return switch (item.verdict()) {
+      case Verdict.Open open -> gap.apply(ModuleReport.GapKind.OPEN, open.summary());
+      case Verdict.Infeasible proof -> {
+        boolean direct =
+            Stream.of(proof.certificate().split(", "))
+                .allMatch(each -> !each.contains("/") || each.startsWith(item.function() + "/"));
+        yield gap.apply(
+            direct ? ModuleReport.GapKind.INFEASIBLE : ModuleReport.GapKind.INFEASIBLE_FROM_CALLERS,
+            proof.certificate());
+      }
+      case Verdict.Covered _ ->
+          item.notInSuite()
+              ? gap.apply(ModuleReport.GapKind.NOT_IN_SUITE, whyNot(item, tests))
+              : Optional.empty();
+    };
+  }
+
+  private static String whyNot(RunFault fault) {
+    return switch (fault.kind()) {
+      case ADDRESS -> "its test is left out: " + fault.text();
+      case UNSUPPORTED -> "its test meets " + fault.text();
+      case FAULT, NULL_FROM_STUB -> "its test faults: " + fault.text();
+    };
+  }
+
+  private static String whyNot(Report.Item item, Map<String, Report.TestEntry> tests) {
+    return item.tests().stream()
+        .flatMap(name -> Stream.ofNullable(tests.get(name)))
+        .filter(test -> !test.inSuite())
+        .flatMap(
+            test ->
+                test
+                    .fault()
+                    .map(Gaps::whyNot)
+                    .or(
+                        () ->
+                            test.remark().map(remark -> "its test is left out: " + remark.reason()))
+                    .stream())
+        .findFirst()
+        .orElse("no test of the suite shows it");
+  }
+}
