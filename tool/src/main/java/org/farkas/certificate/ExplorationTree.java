@@ -96,15 +96,6 @@ public record ExplorationTree<C>(List<Node<C>> nodes) {
     return !nodes.isEmpty();
   }
 
-  /** All constraints on the way from the root to a node, in order. */
-  public List<C> pathCondition(int node) {
-    List<List<C>> parts = new ArrayList<>();
-    for (int i = node; i >= 0; i = nodes.get(i).parent()) {
-      parts.add(nodes.get(i).constraints());
-    }
-    return parts.reversed().stream().flatMap(List::stream).toList();
-  }
-
   /** The same tree with its constraints given in another way. */
   public <D> ExplorationTree<D> map(Function<? super C, ? extends D> translation) {
     List<Node<D>> result = new ArrayList<>(nodes.size());

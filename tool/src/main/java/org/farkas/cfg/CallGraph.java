@@ -155,34 +155,4 @@ public final class CallGraph {
     }
     return Collections.unmodifiableSet(reached);
   }
-
-  /** The graph over the module's functions in their order, for the analyses of this package. */
-  public DirectedGraph graph() {
-    List<String> names = functions();
-    Map<String, Integer> index = new LinkedHashMap<>();
-    names.forEach(name -> index.put(name, index.size()));
-    return DirectedGraph.of(
-        names.stream()
-            .map(name -> callees(name).stream().filter(index::containsKey).map(index::get).toList())
-            .toList());
-  }
-
-  /** The functions' names; a name's position is its node in {@link #graph}. */
-  public List<String> functions() {
-    return List.copyOf(direct.keySet());
-  }
-
-  /** Functions that may call themselves, directly or through others. */
-  public Set<String> recursive() {
-    DirectedGraph graph = graph();
-    List<String> names = functions();
-    Set<String> recursive = new LinkedHashSet<>();
-    for (List<Integer> component : StronglyConnectedComponents.of(graph).components()) {
-      int first = component.getFirst();
-      if (component.size() > 1 || graph.successors(first).contains(first)) {
-        component.forEach(node -> recursive.add(names.get(node)));
-      }
-    }
-    return recursive;
-  }
 }

@@ -1,8 +1,6 @@
 package org.farkas.cfg;
 
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.OptionalInt;
 
 /**
@@ -100,19 +98,5 @@ public final class Dominators {
   /** Number of strict dominators. */
   public int depth(int node) {
     return depth[node];
-  }
-
-  /** A node's dominators from itself up to the root. */
-  public List<Integer> chain(int node) {
-    List<Integer> chain = new ArrayList<>();
-    if (reached(node)) {
-      int next = node;
-      chain.add(next);
-      while (next != root) {
-        next = immediate[next];
-        chain.add(next);
-      }
-    }
-    return chain;
   }
 }

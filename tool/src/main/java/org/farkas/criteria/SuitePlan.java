@@ -65,7 +65,13 @@ public record SuitePlan(List<PlannedTest> tests, List<String> findings, boolean 
       List<Decision> decisions,
       IntToLongFunction cost,
       List<String> findingKinds) {
-    return of(ledger, new Sets(unclean, Set.of(), Set.of()), decisions, cost, findingKinds);
+    return of(
+        ledger,
+        new Sets(unclean, Set.of(), Set.of()),
+        decisions,
+        cost,
+        findingKinds,
+        Optional.empty());
   }
 
   /**
@@ -76,16 +82,6 @@ public record SuitePlan(List<PlannedTest> tests, List<String> findings, boolean 
    * @param kept they stay, whatever they do; all of them clean
    */
   public record Sets(Set<Integer> unclean, Set<Integer> instrumented, Set<Integer> kept) {}
-
-  /** Plans a suite of tests of different kinds, by a greedy cover. */
-  public static SuitePlan of(
-      Ledger ledger,
-      Sets sets,
-      List<Decision> decisions,
-      IntToLongFunction cost,
-      List<String> findingKinds) {
-    return of(ledger, sets, decisions, cost, findingKinds, Optional.empty());
-  }
 
   /**
    * Plans a suite of tests of different kinds.

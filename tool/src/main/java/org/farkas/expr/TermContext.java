@@ -2,7 +2,6 @@ package org.farkas.expr;
 
 import java.math.BigInteger;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -121,11 +120,6 @@ public final class TermContext {
   /** The variable (an array perhaps) of that name, if there is one. */
   public Optional<Term> variable(String name) {
     return Optional.ofNullable(variables.get(name));
-  }
-
-  /** All variables in the order they were made, arrays included. */
-  public Collection<Term> variables() {
-    return Collections.unmodifiableCollection(variables.values());
   }
 
   /** Any operator that needs no parameter and whose width follows from its operands. */

@@ -6,9 +6,7 @@ import java.util.List;
 public sealed interface Type {
   Type BOOL = new Int(1);
   Type I8 = new Int(8);
-  Type I16 = new Int(16);
   Type I32 = new Int(32);
-  Type I64 = new Int(64);
   Type POINTER = new Pointer();
   Type VOID = new Void();
 

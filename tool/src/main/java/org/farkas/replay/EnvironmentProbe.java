@@ -10,13 +10,13 @@ import java.util.TreeSet;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.Executables;
 import org.farkas.base.SourceSpan;
+import org.farkas.base.ToolRun;
 import org.farkas.emit.frameworks.TestFramework;
 import org.farkas.frontend.clang.driver.ClangTools;
 import org.farkas.model.RunEnd;
 import org.farkas.replay.build.NativeBuild;
 import org.farkas.replay.build.NativeProgram;
 import org.farkas.replay.build.ReplaySource;
-import org.farkas.replay.build.ToolProcess;
 import org.farkas.replay.run.ContainerReport;
 import org.farkas.replay.run.NativeReplay;
 import org.farkas.replay.run.ReplayOptions;
@@ -96,7 +96,7 @@ public final class EnvironmentProbe {
     String name = "built-in clang";
     try {
       Path clang = ClangTools.unpacked().clang();
-      ToolProcess process = tool(List.of(clang.toString(), "--version"));
+      ToolRun process = tool(List.of(clang.toString(), "--version"));
       String first = process.output().lines().findFirst().orElse("");
       if (process.succeeded()) {
         checks.add(EnvironmentCheck.ok(name, first));
@@ -117,7 +117,7 @@ public final class EnvironmentProbe {
       Path file = scratch.resolve("probe-headers.c");
       Files.writeString(
           file, "#include <stdio.h>\n#include <stdlib.h>\n#include <linux/seccomp.h>\n");
-      ToolProcess process = tool(List.of(clang.toString(), "-fsyntax-only", file.toString()));
+      ToolRun process = tool(List.of(clang.toString(), "-fsyntax-only", file.toString()));
       if (process.succeeded()) {
         checks.add(EnvironmentCheck.ok(name, "found"));
         return true;
@@ -192,7 +192,7 @@ public final class EnvironmentProbe {
     String path = System.getenv().getOrDefault("PATH", "");
     try {
       String command = compilerIn(path, compiler).map(Path::toString).orElse(compiler);
-      ToolProcess process = tool(List.of(command, "--version"));
+      ToolRun process = tool(List.of(command, "--version"));
       String first = process.output().lines().findFirst().orElse("");
       if (process.succeeded()) {
         checks.add(EnvironmentCheck.ok(name, first));
@@ -219,8 +219,8 @@ public final class EnvironmentProbe {
     return Executables.find(names, path);
   }
 
-  private ToolProcess tool(List<String> command) {
-    return ToolProcess.run(command, scratch.resolve("probe-output.txt"), TIMEOUT_MILLIS);
+  private ToolRun tool(List<String> command) {
+    return ToolRun.run(command, scratch.resolve("probe-output.txt"), TIMEOUT_MILLIS);
   }
 
   private static EnvironmentCheck failed(String name, DiagnosticException e) {

@@ -97,6 +97,22 @@ public record InputObject(
     return elementType.equals(CType.Int.INPUT) && origin instanceof Pointee;
   }
 
+  /** The IR name of the variable with static storage that it is. */
+  public Optional<String> variable() {
+    return switch (origin) {
+      case Global global -> Optional.of(global.irName());
+      case InitialVariable variable -> Optional.of(variable.irName());
+      case Parameter _,
+          Pointee _,
+          Fixed _,
+          StandardInput _,
+          EnvironmentVariable _,
+          StubResult _,
+          StubOutput _ ->
+          Optional.empty();
+    };
+  }
+
   /**
    * The same object with more or fewer elements.
    *

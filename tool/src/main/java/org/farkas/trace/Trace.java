@@ -39,12 +39,6 @@ public final class Trace {
     return length >= words.length ? this : new Trace(Arrays.copyOf(words, length), false);
   }
 
-  /** Whether this trace's words start with all words of {@code prefix}. */
-  public boolean startsWith(Trace prefix) {
-    return words.length >= prefix.words.length
-        && Arrays.equals(words, 0, prefix.words.length, prefix.words, 0, prefix.words.length);
-  }
-
   /** Length of the longest common prefix. */
   public int commonPrefix(Trace other) {
     int mismatch = Arrays.mismatch(words, other.words);

@@ -24,8 +24,9 @@ class ExplorationTreeTest {
     builder.set(below, new ExplorationTree.Ended(RunEnd.Kind.RETURNED, WHERE));
     ExplorationTree<String> tree = builder.build();
     assertThat(tree.closed()).isTrue();
-    assertThat(tree.pathCondition(above)).containsExactly("x <= 9", "x > 10");
-    assertThat(tree.map(String::length).pathCondition(below)).containsExactly(6, 9);
+    assertThat(tree.nodes().get(above).parent()).isEqualTo(root);
+    assertThat(tree.nodes().get(above).constraints()).containsExactly("x > 10");
+    assertThat(tree.map(String::length).nodes().get(below).constraints()).containsExactly(9);
   }
 
   @Test

@@ -58,11 +58,6 @@ class CallGraphTest {
     assertThat(GRAPH.reachableFrom(List.of("even"))).containsExactly("even", "odd", "outside");
   }
 
-  @Test
-  void recursionIsSeenDirectlyAndInARing() {
-    assertThat(GRAPH.recursive()).containsExactlyInAnyOrder("passed", "even", "odd");
-  }
-
   /** To call any other is undefined. */
   @Test
   void aCallThroughAPointerReachesOnlyWhatTakesItsArguments() {

@@ -39,7 +39,11 @@ class GraphAnalysesTest {
       }
     }
     for (int node : reached) {
-      List<Integer> chain = dominators.chain(node);
+      List<Integer> chain =
+          reached.stream()
+              .filter(each -> dominators.dominates(each, node))
+              .sorted((a, b) -> dominators.depth(b) - dominators.depth(a))
+              .toList();
       assertThat(dominators.depth(node)).isEqualTo(chain.size() - 1);
       assertThat(dominators.immediateDominator(node))
           .isEqualTo(chain.size() > 1 ? OptionalInt.of(chain.get(1)) : OptionalInt.empty());

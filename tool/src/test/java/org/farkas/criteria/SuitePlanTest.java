@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.farkas.trace.TraceSketch.trace;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.farkas.criteria.SuitePlan.PlannedTest;
 import org.farkas.source.SourceModel;
@@ -64,7 +65,9 @@ class SuitePlanTest {
     ledger.credit(3, trace("c0- c0+ c1- b2 c2+ c3+ e2+")); // would do alone for much
     ledger.credit(4, trace("c0- c0+ c1+"));
     SuitePlan.Sets sets = new SuitePlan.Sets(Set.of(), Set.of(3, 4), Set.of());
-    SuitePlan plan = SuitePlan.of(ledger, sets, ledger.source().decisions(), _ -> 1, List.of());
+    SuitePlan plan =
+        SuitePlan.of(
+            ledger, sets, ledger.source().decisions(), _ -> 1, List.of(), Optional.empty());
     assertThat(plan.tests()).extracting(PlannedTest::test).containsExactly(1, 2, 3);
     assertThat(plan.tests().getLast().name()).startsWith("reads_01_");
     assertThat(plan.tests().getLast().clean()).isTrue();

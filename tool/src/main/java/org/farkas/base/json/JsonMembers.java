@@ -47,6 +47,32 @@ public final class JsonMembers {
     return wholeNumber(member(node, name), name).intValue();
   }
 
+  public static long longNumber(JsonNode node, String name) {
+    JsonNode value = wholeNumber(member(node, name), name);
+    if (!value.canConvertToLong()) {
+      throw new Damaged("'" + name + "' is not an integer");
+    }
+    return value.longValue();
+  }
+
+  /** An integer that must fit an {@code int}. */
+  public static int index(JsonNode node, String name) {
+    long number = longNumber(node, name);
+    if (number != (int) number) {
+      throw new Damaged("'" + name + "' is too large");
+    }
+    return (int) number;
+  }
+
+  public static <E extends Enum<E>> E constant(JsonNode node, String name, Class<E> type) {
+    String text = string(node, name);
+    try {
+      return Enum.valueOf(type, text);
+    } catch (IllegalArgumentException _) {
+      throw new Damaged("'" + name + "' can't be " + text);
+    }
+  }
+
   public static JsonNode wholeNumber(JsonNode value, String name) {
     if (!value.isIntegralNumber()) {
       throw new Damaged("'" + name + "' is not an integer");

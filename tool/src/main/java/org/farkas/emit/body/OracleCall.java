@@ -103,7 +103,7 @@ final class OracleCall {
 
   private String variable(String irName) {
     for (int id : objects.variables()) {
-      if (TestObjects.irName(inputs.object(id)).equals(Optional.of(irName))) {
+      if (inputs.object(id).variable().equals(Optional.of(irName))) {
         return copied(id).substring(1);
       }
     }

@@ -108,7 +108,9 @@ final class StateChecks {
       return;
     }
     SkippedBytes.Mask skipped =
-        TestObjects.irName(test.inputs().object(id))
+        test.inputs()
+            .object(id)
+            .variable()
             .filter(_ -> id >= test.run().after().size())
             .map(test.skipped()::ofVariable)
             .orElse(test.skipped().ofObject(id));
@@ -128,7 +130,7 @@ final class StateChecks {
     Optional<ObjectValue> after =
         id < test.run().after().size()
             ? Optional.of(test.run().after().get(id))
-            : TestObjects.irName(object).map(variables::get);
+            : object.variable().map(variables::get);
     return after.filter(
         value ->
             value.sizeBytes() > 0

@@ -56,7 +56,7 @@ final class TestObjects {
         objects.variables.add(id);
         continue;
       }
-      Optional<VariableInfo> variable = irName(inputs.object(id)).map(fileScope::get);
+      Optional<VariableInfo> variable = inputs.object(id).variable().map(fileScope::get);
       if (variable.isPresent()) {
         objects.places.put(id, Addresses.placeOf(variable.get()));
         objects.variables.add(id);
@@ -101,22 +101,6 @@ final class TestObjects {
             .orElseThrow(() -> new IllegalStateException("the front end names its type"));
     String name = "(*(%s)0x%x)".formatted(pointer, fixed.address());
     return new Place(name, object.elementType(), object.count(), array);
-  }
-
-  /** The file-scope variable that an object is. */
-  static Optional<String> irName(InputObject object) {
-    return switch (object.origin()) {
-      case InputObject.Global global -> Optional.of(global.irName());
-      case InputObject.InitialVariable variable -> Optional.of(variable.irName());
-      case InputObject.Parameter _,
-          InputObject.Pointee _,
-          InputObject.Fixed _,
-          InputObject.StandardInput _,
-          InputObject.EnvironmentVariable _,
-          InputObject.StubResult _,
-          InputObject.StubOutput _ ->
-          Optional.empty();
-    };
   }
 
   /** By object id, the objects with a name. */
@@ -172,7 +156,7 @@ final class TestObjects {
                             type -> type instanceof CType.Pointer));
     Optional<String> base =
         Optional.ofNullable(places.get(owner.id()))
-            .filter(_ -> irName(owner).isPresent())
+            .filter(_ -> owner.variable().isPresent())
             .map(place -> place.elementAt(0))
             .or(() -> Declarators.spellPointerTo(element, false).map(p -> "(*(" + p + ")0)"));
     return path.flatMap(p -> base.map(b -> "*" + b + p));
@@ -206,7 +190,7 @@ final class TestObjects {
   /** Whether an object belongs to the C library, which makes it and is asked for its address. */
   static boolean isStream(InputObject object) {
     return object.isStream()
-        || CType.Opaque.isStream(object.elementType()) && irName(object).isEmpty();
+        || CType.Opaque.isStream(object.elementType()) && object.variable().isEmpty();
   }
 
   /** Whether only the library knows what an object's contents mean: a stream, or {@code stderr}. */

@@ -1,20 +1,16 @@
 package org.farkas.emit.cpp;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.base.Resources;
 import org.farkas.emit.request.EmittedFile;
 import org.farkas.emit.request.SuiteParts;
 import org.farkas.emit.request.Workarounds;
@@ -72,7 +68,8 @@ public record CppSuite(
   /** The program without a framework. */
   public EmittedFile plain() {
     Map<String, String> parts = new HashMap<>();
-    StringBuilder out = head("", "#include <sys/wait.h>\n", resource("plain.cpp"), parts);
+    StringBuilder out =
+        head("", "#include <sys/wait.h>\n", Resources.text(CppSuite.class, "plain.cpp"), parts);
     StringBuilder runs = new StringBuilder();
     int number = 1;
     for (CppTestBody test : tests) {
@@ -94,7 +91,7 @@ public record CppSuite(
         head(
             " -lgtest_main -lgtest -pthread",
             "#include <gtest/gtest.h>\n",
-            alone ? resource("googletest.cpp") : "",
+            alone ? Resources.text(CppSuite.class, "googletest.cpp") : "",
             parts);
     for (CppTestBody test : tests) {
       String start = "TEST(%s, %s) {".formatted(test.function().name(), name(test));
@@ -127,7 +124,7 @@ public record CppSuite(
     tests.forEach(each -> used.addAll(each.doubles()));
     List<CppStub> stubs = doubles.stubs().stream().filter(it -> used.contains(it.owner())).toList();
     StringBuilder out = new StringBuilder(usage(libraries));
-    String own = helpers + resource("stubs.cpp");
+    String own = helpers + Resources.text(CppSuite.class, "stubs.cpp");
     List<String> renamed = new ArrayList<>(build.renamed());
     renamed.removeAll(WordsOfText.of(own));
     renamed.forEach(name -> out.append("#define %s farkas_system_%1$s\n".formatted(name)));
@@ -138,7 +135,7 @@ public record CppSuite(
     }
     out.append("\n#include <unistd.h>\n").append(includes);
     renamed.forEach(name -> out.append("#undef ").append(name).append('\n'));
-    Stream.of(helpers, stubs.isEmpty() ? "" : resource("stubs.cpp"))
+    Stream.of(helpers, stubs.isEmpty() ? "" : Resources.text(CppSuite.class, "stubs.cpp"))
         .filter(each -> !each.isEmpty())
         .forEach(each -> out.append('\n').append(each));
     out.append('\n').append(source());
@@ -207,13 +204,5 @@ public record CppSuite(
     return "// "
         + text.replaceAll("\\p{Cntrl}", " ").replaceAll("(\\\\|\\?\\?/)\\s*$", "$1.")
         + "\n";
-  }
-
-  private static String resource(String name) {
-    try (InputStream in = Objects.requireNonNull(CppSuite.class.getResourceAsStream(name))) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

@@ -1,14 +1,11 @@
 package org.farkas.emit.syntax;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.farkas.base.DiagnosticException;
+import org.farkas.base.Resources;
 
 /**
  * C text that emitted files carry along: files among the resources, in which our own names come out
@@ -21,13 +18,7 @@ public final class HelperText {
 
   /** A file beside a class, if there is one. */
   public static Optional<String> find(Class<?> beside, String resource) {
-    try (InputStream in = beside.getResourceAsStream(resource)) {
-      return in == null
-          ? Optional.empty()
-          : Optional.of(OwnNames.markAll(new String(in.readAllBytes(), StandardCharsets.UTF_8)));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Resources.find(beside, resource).map(OwnNames::markAll);
   }
 
   /** A file beside a class that must be there. */

@@ -3,11 +3,6 @@ package org.farkas.evolve.algorithms;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.random.RandomGenerator;
-import org.farkas.evolve.fitness.BranchFitness;
-import org.farkas.evolve.fitness.Breeder;
-import org.farkas.evolve.fitness.Optimiser;
-import org.farkas.evolve.fitness.Problem;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -15,18 +10,12 @@ import org.jspecify.annotations.NullMarked;
  * restarts. Each attempt is a {@link Descent} to a local optimum.
  */
 @NullMarked
-final class AlternatingVariableMethod implements Optimiser {
+final class AlternatingVariableMethod extends Metaheuristic {
   /** The candidates among which a start is chosen. */
   private static final int STARTS = 32;
 
   @Override
-  public Result search(
-      Problem problem,
-      BranchFitness fitness,
-      Breeder breeder,
-      long maxEvaluations,
-      RandomGenerator random) {
-    SearchRun run = new SearchRun(problem, fitness, breeder, maxEvaluations, random);
+  Result search(SearchRun run) {
     return run.repeat(() -> new Descent(run).from(start(run)));
   }
 

@@ -17,11 +17,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
-import java.util.random.RandomGenerator;
-import org.farkas.evolve.fitness.BranchFitness;
-import org.farkas.evolve.fitness.Breeder;
-import org.farkas.evolve.fitness.Optimiser;
-import org.farkas.evolve.fitness.Problem;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -30,7 +25,7 @@ import org.jspecify.annotations.NullMarked;
  * inputs cost one object.
  */
 @NullMarked
-public final class EvolutionaryAlgorithm implements Optimiser {
+public final class EvolutionaryAlgorithm extends Metaheuristic {
   private static final int POPULATION = 100;
   private static final double CROSSOVER_RATE = 0.95;
   private static final int IDLE_GENERATIONS = 100;
@@ -42,13 +37,7 @@ public final class EvolutionaryAlgorithm implements Optimiser {
   }
 
   @Override
-  public Result search(
-      Problem problem,
-      BranchFitness fitness,
-      Breeder breeder,
-      long maxEvaluations,
-      RandomGenerator random) {
-    SearchRun run = new SearchRun(problem, fitness, breeder, maxEvaluations, random);
+  Result search(SearchRun run) {
     Engine<AnyGene<long[]>, Individual> engine =
         new Engine.Builder<AnyGene<long[]>, Individual>(
                 population -> evaluated(population, run),
@@ -62,7 +51,7 @@ public final class EvolutionaryAlgorithm implements Optimiser {
             .alterers((parents, generation) -> offspring(parents, generation, run))
             .executor(Runnable::run)
             .build();
-    return RandomRegistry.with(random).call(() -> run.repeat(() -> evolve(engine, run)));
+    return RandomRegistry.with(run.random()).call(() -> run.repeat(() -> evolve(engine, run)));
   }
 
   private static void evolve(Engine<AnyGene<long[]>, Individual> engine, SearchRun run) {

@@ -6,10 +6,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.random.RandomGenerator;
-import org.farkas.evolve.fitness.BranchFitness;
-import org.farkas.evolve.fitness.Breeder;
-import org.farkas.evolve.fitness.Optimiser;
-import org.farkas.evolve.fitness.Problem;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -17,7 +13,7 @@ import org.jspecify.annotations.NullMarked;
  * (Wegener, Baresel and Sthamer, 2001), and with all of them EGAF (Sakti, 2014, chapter 7).
  */
 @NullMarked
-public final class IslandAlgorithm implements Optimiser {
+public final class IslandAlgorithm extends Metaheuristic {
   static final int ISLANDS = 6;
   private static final int ISLAND_SIZE = 50;
   private static final int MIN_ISLAND_SIZE = 10;
@@ -39,13 +35,7 @@ public final class IslandAlgorithm implements Optimiser {
   }
 
   @Override
-  public Result search(
-      Problem problem,
-      BranchFitness fitness,
-      Breeder breeder,
-      long maxEvaluations,
-      RandomGenerator random) {
-    SearchRun run = new SearchRun(problem, fitness, breeder, maxEvaluations, random);
+  Result search(SearchRun run) {
     return run.repeat(() -> evolve(run));
   }
 

@@ -3,11 +3,6 @@ package org.farkas.evolve.algorithms;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.random.RandomGenerator;
-import org.farkas.evolve.fitness.BranchFitness;
-import org.farkas.evolve.fitness.Breeder;
-import org.farkas.evolve.fitness.Optimiser;
-import org.farkas.evolve.fitness.Problem;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -15,7 +10,7 @@ import org.jspecify.annotations.NullMarked;
  * current candidate at once, and applies the Metropolis rule to one after the other.
  */
 @NullMarked
-public final class SimulatedAnnealing implements Optimiser {
+public final class SimulatedAnnealing extends Metaheuristic {
   private static final int BATCH = 20;
   private static final int COOLING_BATCHES = 1_000;
   private static final double FIRST_TEMPERATURE = 1;
@@ -34,13 +29,7 @@ public final class SimulatedAnnealing implements Optimiser {
   }
 
   @Override
-  public Result search(
-      Problem problem,
-      BranchFitness fitness,
-      Breeder breeder,
-      long maxEvaluations,
-      RandomGenerator random) {
-    SearchRun run = new SearchRun(problem, fitness, breeder, maxEvaluations, random);
+  Result search(SearchRun run) {
     return run.repeat(() -> anneal(run));
   }
 

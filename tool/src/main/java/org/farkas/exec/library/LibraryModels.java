@@ -1,9 +1,5 @@
 package org.farkas.exec.library;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Collections;
@@ -21,6 +17,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.farkas.base.Resources;
 
 /**
  * The models of C library functions: freestanding C11 in resources beside this class.
@@ -206,7 +203,9 @@ public final class LibraryModels {
   /** Read on first use. */
   private static final class Content {
     static final List<ModelFile> FILES =
-        LibraryModels.FILES.stream().map(name -> new ModelFile(name, read(name))).toList();
+        LibraryModels.FILES.stream()
+            .map(name -> new ModelFile(name, Resources.text(LibraryModels.class, name)))
+            .toList();
 
     /** The file that defines a function. */
     static final SequencedMap<String, String> FILE_OF = definitions();
@@ -218,7 +217,7 @@ public final class LibraryModels {
     private static SequencedMap<String, String> definitions() {
       SequencedMap<String, String> result = new LinkedHashMap<>();
       String file = "";
-      Matcher matcher = DECLARATION.matcher(read(HEADER));
+      Matcher matcher = DECLARATION.matcher(Resources.text(LibraryModels.class, HEADER));
       while (matcher.find()) {
         if (matcher.group("file") != null) {
           file = matcher.group("file");
@@ -230,23 +229,13 @@ public final class LibraryModels {
     }
 
     private static Set<String> mentioned(String text) {
-      String withIncluded = text.contains(TEMPLATE) ? text + read(TEMPLATE) : text;
+      String withIncluded =
+          text.contains(TEMPLATE) ? text + Resources.text(LibraryModels.class, TEMPLATE) : text;
       return WORD.matcher(withIncluded)
           .results()
           .map(MatchResult::group)
           .filter(FILE_OF::containsKey)
           .collect(Collectors.toSet());
-    }
-
-    private static String read(String name) {
-      try (InputStream content = LibraryModels.class.getResourceAsStream(name)) {
-        if (content == null) {
-          throw new IllegalStateException("this build lacks the library model " + name);
-        }
-        return new String(content.readAllBytes(), StandardCharsets.UTF_8);
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
     }
   }
 }

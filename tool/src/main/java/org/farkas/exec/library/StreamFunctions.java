@@ -1,6 +1,5 @@
 package org.farkas.exec.library;
 
-import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -140,10 +139,5 @@ public final class StreamFunctions {
   /** Whether the argument is a descriptor, of which 0 is standard input. */
   public static boolean takesDescriptor(String function) {
     return function.equals("read");
-  }
-
-  /** All of them. */
-  public static Set<String> names() {
-    return Collections.unmodifiableSet(ARGUMENTS.keySet());
   }
 }

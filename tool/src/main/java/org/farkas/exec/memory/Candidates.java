@@ -1,6 +1,5 @@
 package org.farkas.exec.memory;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.farkas.expr.Operator;
@@ -166,14 +165,5 @@ final class Candidates {
         terms.extract(index, bit, 1),
         choose(leaves, split, to, bit - 1),
         choose(leaves, from, split, bit - 1));
-  }
-
-  /** All guards in order. */
-  List<Term> guards() {
-    List<Term> guards = new ArrayList<>(count());
-    for (int i = 0; i < count(); i++) {
-      guards.add(guard(i));
-    }
-    return guards;
   }
 }

@@ -19,7 +19,6 @@ public final class Memory {
   private Map<MemoryObject, AccessLog> logs = Map.of();
   private int nextSerial;
   private int freshVariables;
-  private long allocatedBytes;
   private long heapBytes;
 
   /** Empty memory. */
@@ -36,7 +35,6 @@ public final class Memory {
     this.logs = source.logs;
     this.nextSerial = source.nextSerial;
     this.freshVariables = source.freshVariables;
-    this.allocatedBytes = source.allocatedBytes;
     this.heapBytes = source.heapBytes;
   }
 
@@ -78,11 +76,6 @@ public final class Memory {
     return freshVariables++;
   }
 
-  /** Bytes allocated so far, dead ones included. */
-  public long allocatedBytes() {
-    return allocatedBytes;
-  }
-
   /** Bytes of the heap objects that are not freed. */
   public long heapBytes() {
     return heapBytes;
@@ -104,7 +97,6 @@ public final class Memory {
 
   private MemoryObject place(MemoryObject.Builder builder) {
     MemoryObject probe = builder.serial(nextSerial++).build();
-    allocatedBytes += probe.sizeBytes();
     heapBytes += probe.kind() == MemoryObject.Kind.HEAP ? probe.sizeBytes() : 0;
     return builder.slot(table(probe).size()).build();
   }
@@ -227,7 +219,6 @@ public final class Memory {
       }
     }
     nextSerial = Math.max(nextSerial, other.nextSerial);
-    allocatedBytes = Math.max(allocatedBytes, other.allocatedBytes);
     heapBytes = Math.max(heapBytes, other.heapBytes);
     goOnAfter(other);
     return result;

@@ -50,9 +50,4 @@ public enum UndefinedKind {
   public String section() {
     return section;
   }
-
-  /** Label with section. */
-  public String describe() {
-    return label + " (C11 " + section + ")";
-  }
 }

@@ -33,16 +33,6 @@ public final class TermParser {
     return parser.roots;
   }
 
-  /** One expression over variables that the context has already. */
-  public static Term expression(TermContext terms, String text) {
-    TermParser parser = new TermParser(terms);
-    parser.read("(root " + text + ")");
-    if (parser.roots.size() != 1) {
-      throw malformed("one expression expected");
-    }
-    return parser.roots.getFirst();
-  }
-
   /** What an atom or a list in brackets stands for. */
   private sealed interface Item {}
 

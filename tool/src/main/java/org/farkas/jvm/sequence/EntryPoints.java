@@ -1,7 +1,6 @@
 package org.farkas.jvm.sequence;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -70,11 +69,6 @@ public final class EntryPoints {
                 .find(call.owner())
                 .filter(named -> named.isAssignableFrom(owner) || owner.isAssignableFrom(named))
                 .isPresent());
-  }
-
-  /** The classes of the unit that can be loaded. */
-  public Collection<Class<?>> classes() {
-    return classes.values();
   }
 
   /** All operations that call a method of the unit directly. */

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.farkas.base.Executables;
+import org.farkas.base.ToolRun;
 import org.farkas.exec.library.AtomicLibrary;
 
 /**
@@ -22,8 +23,8 @@ public record LinkCommand(Path clang, List<String> targetFlags) {
    * Links with libatomic, too, if the objects need it. On a machine without it its functions get
    * the address 0: a run that calls one confirms nothing behind the call, and other runs work.
    */
-  ToolProcess runWithAtomics(List<String> objects, Path executable, Path log) {
-    ToolProcess plain = run(objects, executable, log);
+  ToolRun runWithAtomics(List<String> objects, Path executable, Path log) {
+    ToolRun plain = run(objects, executable, log);
     List<String> missing =
         NativeBuild.undefined(plain.output()).stream().filter(AtomicLibrary::contains).toList();
     if (missing.isEmpty()) {
@@ -31,7 +32,7 @@ public record LinkCommand(Path clang, List<String> targetFlags) {
     }
     List<String> more = new ArrayList<>(objects);
     more.add("-latomic");
-    ToolProcess linked = run(more, executable, log);
+    ToolRun linked = run(more, executable, log);
     if (linked.succeeded()) {
       return linked;
     }
@@ -40,16 +41,16 @@ public record LinkCommand(Path clang, List<String> targetFlags) {
     return run(more, executable, log);
   }
 
-  public ToolProcess run(List<String> objects, Path executable, Path log) {
+  public ToolRun run(List<String> objects, Path executable, Path log) {
     // gcc calls the same linker, and clang takes as long to start as that takes to link.
     Optional<Path> gcc = targetFlags.isEmpty() ? Executables.find("gcc") : Optional.empty();
     if (gcc.isPresent()) {
-      ToolProcess linked = run(gcc.get(), usual(objects, executable), log);
+      ToolRun linked = run(gcc.get(), usual(objects, executable), log);
       if (linked.succeeded() || !NativeBuild.undefined(linked.output()).isEmpty()) {
         return linked;
       }
     }
-    ToolProcess usual = run(clang, usual(objects, executable), log);
+    ToolRun usual = run(clang, usual(objects, executable), log);
     if (usual.succeeded() || !startFilesMissing(usual.output())) {
       return usual;
     }
@@ -61,12 +62,12 @@ public record LinkCommand(Path clang, List<String> targetFlags) {
     return run(clang, withoutGcc(objects, executable, library), log);
   }
 
-  private ToolProcess run(Path driver, List<String> arguments, Path log) {
+  private ToolRun run(Path driver, List<String> arguments, Path log) {
     List<String> command = new ArrayList<>(List.of(driver.toString()));
     command.addAll(targetFlags);
     command.addAll(FLAGS);
     command.addAll(arguments);
-    return ToolProcess.run(command, log, NativeBuild.TIMEOUT_MILLIS);
+    return ToolRun.run(command, log, NativeBuild.TIMEOUT_MILLIS);
   }
 
   private static List<String> usual(List<String> objects, Path executable) {
@@ -103,7 +104,7 @@ public record LinkCommand(Path clang, List<String> targetFlags) {
     List<String> command = new ArrayList<>(List.of(clang.toString()));
     command.addAll(targetFlags);
     command.add("-print-file-name=crt1.o");
-    String answer = ToolProcess.run(command, log, NativeBuild.TIMEOUT_MILLIS).output().strip();
+    String answer = ToolRun.run(command, log, NativeBuild.TIMEOUT_MILLIS).output().strip();
     Path file = Path.of(answer).toAbsolutePath().normalize();
     return file.getParent();
   }

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.farkas.base.DiagnosticException;
+import org.farkas.base.ToolRun;
 import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.frontend.clang.driver.ClangTools;
 
@@ -35,11 +36,11 @@ public final class NarrowTarget {
       Path log = work.resolve("output.txt");
       LinkCommand build =
           new LinkCommand(ClangTools.unpacked().clang(), NativeBuild.targetFlags(flags));
-      ToolProcess built = build.run(List.of("-m32", file.toString()), program, log);
+      ToolRun built = build.run(List.of("-m32", file.toString()), program, log);
       if (!built.succeeded()) {
         throw refusal("built", "install the 32-bit C library (Debian: gcc-multilib)");
       }
-      if (!ToolProcess.runQuietly(program, work, log, NativeBuild.TIMEOUT_MILLIS).succeeded()) {
+      if (!ToolRun.runQuietly(program, work, log, NativeBuild.TIMEOUT_MILLIS).succeeded()) {
         throw refusal("run", "use a kernel that runs 32-bit programs");
       }
     } catch (IOException e) {

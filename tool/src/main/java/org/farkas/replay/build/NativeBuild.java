@@ -20,6 +20,7 @@ import org.farkas.base.ContentHash;
 import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.FullDisk;
+import org.farkas.base.ToolRun;
 import org.farkas.frontend.clang.Program;
 import org.farkas.frontend.clang.lowering.CppRuntime;
 import org.farkas.frontend.clang.text.ForeignAssembly;
@@ -161,7 +162,7 @@ public final class NativeBuild {
     for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
       Harness harness =
           HarnessWriter.write(replaySource.source(), stubs, replaySource.endingStubs(), omitted);
-      ToolProcess compiler = compile(unit, harness, folder);
+      ToolRun compiler = compile(unit, harness, folder);
       if (!compiler.succeeded()) {
         problem = compiler.output();
         if (unit == instrumented && ForeignAssembly.refused(problem)) {
@@ -171,7 +172,7 @@ public final class NativeBuild {
         }
         continue;
       }
-      ToolProcess linker = link(harness, folder, objects);
+      ToolRun linker = link(harness, folder, objects);
       if (linker.succeeded()) {
         return harness;
       }
@@ -183,7 +184,7 @@ public final class NativeBuild {
     throw failure("the replay program can't be built", problem);
   }
 
-  private ToolProcess compile(byte[] unit, Harness harness, Path folder) throws IOException {
+  private ToolRun compile(byte[] unit, Harness harness, Path folder) throws IOException {
     Path file = folder.resolve("unit.c");
     try (OutputStream out = Files.newOutputStream(file)) {
       out.write(unit);
@@ -193,8 +194,7 @@ public final class NativeBuild {
       return compile(file, folder.resolve("unit.o"), folder);
     }
     Path assembly = folder.resolve("unit.ll");
-    ToolProcess first =
-        compile(List.of("-x", language(), "-S", "-emit-llvm"), file, assembly, folder);
+    ToolRun first = compile(List.of("-x", language(), "-S", "-emit-llvm"), file, assembly, folder);
     if (!first.succeeded()) {
       return first;
     }
@@ -205,7 +205,7 @@ public final class NativeBuild {
     return compile(List.of("-x", "ir", "-c"), assembly, folder.resolve("unit.o"), folder);
   }
 
-  private ToolProcess compile(Path file, Path object, Path folder) {
+  private ToolRun compile(Path file, Path object, Path folder) {
     return compile(List.of("-x", language(), "-c"), file, object, folder);
   }
 
@@ -213,7 +213,7 @@ public final class NativeBuild {
     return replaySource.source().language().label();
   }
 
-  private ToolProcess compile(List<String> mode, Path file, Path object, Path folder) {
+  private ToolRun compile(List<String> mode, Path file, Path object, Path folder) {
     List<String> command = new ArrayList<>(List.of(replaySource.clang().toString()));
     replaySource.flags().stream().filter(NativeBuild::harmless).forEach(command::add);
     command.addAll(Program.semanticsFlags(replaySource.source()));
@@ -221,7 +221,7 @@ public final class NativeBuild {
     command.addAll(mode);
     command.add(file.toString());
     command.addAll(List.of("-o", object.toString()));
-    return ToolProcess.run(command, folder.resolve("compiler.txt"), TIMEOUT_MILLIS);
+    return ToolRun.run(command, folder.resolve("compiler.txt"), TIMEOUT_MILLIS);
   }
 
   /** The objects of the program's other files. */
@@ -229,7 +229,7 @@ public final class NativeBuild {
     List<Path> objects = new ArrayList<>();
     for (Path companion : replaySource.companions()) {
       Path object = folder.resolve("other" + objects.size() + ".o");
-      ToolProcess compiler = compile(companion, object, folder);
+      ToolRun compiler = compile(companion, object, folder);
       if (!compiler.succeeded() && ForeignAssembly.refused(compiler.output())) {
         Path trapping = folder.resolve("other" + objects.size() + ".c");
         Files.write(trapping, ForeignAssembly.withTraps(Files.readAllBytes(companion)));
@@ -249,7 +249,7 @@ public final class NativeBuild {
     return !flag.startsWith("-Werror") && !flag.equals("-pedantic-errors");
   }
 
-  private ToolProcess link(Harness harness, Path folder, List<Path> more) {
+  private ToolRun link(Harness harness, Path folder, List<Path> more) {
     List<String> objects = new ArrayList<>();
     objects.add(folder.resolve("unit.o").toString());
     more.forEach(object -> objects.add(object.toString()));
@@ -324,7 +324,7 @@ public final class NativeBuild {
 
   public static DiagnosticException scratchFailure(Path scratch, IOException cause) {
     if (FullDisk.caused(cause, scratch)) {
-      return FullDisk.failure(scratch, ToolProcess.MAKE_ROOM, cause);
+      return FullDisk.failure(scratch, FullDisk.SCRATCH_ADVICE, cause);
     }
     return new DiagnosticException(
         Diagnostic.of(

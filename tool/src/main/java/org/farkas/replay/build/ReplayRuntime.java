@@ -1,9 +1,6 @@
 package org.farkas.replay.build;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -18,6 +15,8 @@ import java.util.regex.Pattern;
 import org.farkas.base.ContentHash;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.NativeLibraries;
+import org.farkas.base.Resources;
+import org.farkas.base.ToolRun;
 
 /**
  * The C run-time that every native build links: compiled once per compiler and target and kept in
@@ -87,15 +86,13 @@ public final class ReplayRuntime {
   static Map<String, String> sources() {
     Map<String, String> sources = new LinkedHashMap<>();
     for (String file : FILES) {
-      try (InputStream in = ReplayRuntime.class.getResourceAsStream(file)) {
-        if (in == null) {
-          throw DiagnosticException.internal(
-              "runtime-missing", "this build does not include " + file);
-        }
-        sources.put(file, new String(in.readAllBytes(), StandardCharsets.UTF_8));
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
+      sources.put(
+          file,
+          Resources.find(ReplayRuntime.class, file)
+              .orElseThrow(
+                  () ->
+                      DiagnosticException.internal(
+                          "runtime-missing", "this build does not include " + file)));
     }
     return sources;
   }
@@ -130,8 +127,8 @@ public final class ReplayRuntime {
       command.addAll(targetFlags);
       command.addAll(FLAGS);
       command.addAll(List.of(folder.resolve(mainFile).toString(), "-o", object.toString()));
-      ToolProcess compiler =
-          ToolProcess.run(command, folder.resolve("output.txt"), NativeBuild.TIMEOUT_MILLIS);
+      ToolRun compiler =
+          ToolRun.run(command, folder.resolve("output.txt"), NativeBuild.TIMEOUT_MILLIS);
       if (!compiler.succeeded()) {
         throw DiagnosticException.resources(
             "runtime-not-built",

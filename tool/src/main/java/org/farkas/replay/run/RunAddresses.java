@@ -38,19 +38,11 @@ final class RunAddresses {
     }
     area = ObjectAddresses.of(objects, program.pointerBytes());
     for (InputObject object : objects) {
-      switch (object.origin()) {
-        case InputObject.Global global -> variableObjects.put(global.irName(), object.id());
-        case InputObject.InitialVariable variable ->
-            variableObjects.put(variable.irName(), object.id());
-        case InputObject.Parameter _,
-            InputObject.Pointee _,
-            InputObject.Fixed _,
-            InputObject.StandardInput _,
-            InputObject.EnvironmentVariable _,
-            InputObject.StubResult _,
-            InputObject.StubOutput _ ->
-            byAddress.put(area.address(object.id()), object);
-      }
+      object
+          .variable()
+          .ifPresentOrElse(
+              name -> variableObjects.put(name, object.id()),
+              () -> byAddress.put(area.address(object.id()), object));
     }
     for (ObjectValue value : inputs.values()) {
       for (PointerTarget target : value.pointers().values()) {
@@ -95,18 +87,7 @@ final class RunAddresses {
   }
 
   long address(InputObject object) {
-    return switch (object.origin()) {
-      case InputObject.Global global -> program.variable(global.irName());
-      case InputObject.InitialVariable variable -> program.variable(variable.irName());
-      case InputObject.Parameter _,
-          InputObject.Pointee _,
-          InputObject.Fixed _,
-          InputObject.StandardInput _,
-          InputObject.EnvironmentVariable _,
-          InputObject.StubResult _,
-          InputObject.StubOutput _ ->
-          area.address(object.id());
-    };
+    return object.variable().map(program::variable).orElseGet(() -> area.address(object.id()));
   }
 
   long number(PointerTarget target) {

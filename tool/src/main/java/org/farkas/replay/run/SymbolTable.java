@@ -41,10 +41,6 @@ final class SymbolTable {
     return Optional.ofNullable(symbols.get(name));
   }
 
-  Iterable<Symbol> all() {
-    return symbols.values();
-  }
-
   /**
    * Reads an executable's table.
    *

@@ -1,8 +1,13 @@
 package org.farkas.replay.store;
 
+import static org.farkas.base.json.JsonMembers.index;
+import static org.farkas.base.json.JsonMembers.list;
+import static org.farkas.base.json.JsonMembers.string;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import org.farkas.base.json.JsonMembers.Damaged;
 import org.farkas.source.PreparedEntry;
 import org.jspecify.annotations.NullMarked;
 
@@ -24,25 +29,25 @@ final class PreparationJson {
     return node;
   }
 
-  static PreparedEntry read(String unit, JsonNode node, JsonMembers members) {
-    int steps = members.index(node, "steps");
+  static PreparedEntry read(String unit, JsonNode node) {
+    int steps = index(node, "steps");
     if (steps > PreparedEntry.MAX_STEPS) {
-      throw members.damaged("there are no preparations of " + steps + " steps");
+      throw new Damaged("there are no preparations of " + steps + " steps");
     }
     return new PreparedEntry(
         unit,
-        name(members.text(node, "setup"), members),
-        name(members.text(node, "precondition"), members),
-        members.list(node, "variables", each -> name(each.asText(), members)),
-        members.list(node, "constructors", each -> name(each.asText(), members)),
-        members.list(node, "operations", each -> name(each.asText(), members)),
+        name(string(node, "setup")),
+        name(string(node, "precondition")),
+        list(node, "variables", each -> name(each.asText())),
+        list(node, "constructors", each -> name(each.asText())),
+        list(node, "operations", each -> name(each.asText())),
         steps);
   }
 
   /** The names become part of a C identifier. */
-  private static String name(String text, JsonMembers members) {
+  private static String name(String text) {
     if (!text.isEmpty() && !PreparedEntry.accepts(text)) {
-      throw members.damaged("a name in 'preparation' is not an identifier");
+      throw new Damaged("a name in 'preparation' is not an identifier");
     }
     return text;
   }

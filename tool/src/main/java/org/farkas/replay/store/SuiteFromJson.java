@@ -1,5 +1,13 @@
 package org.farkas.replay.store;
 
+import static org.farkas.base.json.JsonMembers.constant;
+import static org.farkas.base.json.JsonMembers.flag;
+import static org.farkas.base.json.JsonMembers.index;
+import static org.farkas.base.json.JsonMembers.list;
+import static org.farkas.base.json.JsonMembers.longNumber;
+import static org.farkas.base.json.JsonMembers.member;
+import static org.farkas.base.json.JsonMembers.string;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -12,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.farkas.base.json.JsonMembers.Damaged;
 import org.farkas.model.RunEnd;
 import org.farkas.source.CType;
 import org.farkas.source.CallSequence;
@@ -31,56 +40,51 @@ import org.farkas.testcase.StubCall;
 final class SuiteFromJson {
   private static final int MAX_OBJECT_BYTES = 64 << 20;
 
-  private final JsonMembers members;
   private TypesFromJson types;
   private List<InputLayout> layouts;
 
-  SuiteFromJson(String name) {
-    this.members = new JsonMembers(name);
-  }
-
   StoredSuite suite(JsonNode node) {
-    if (!node.isObject() || members.number(node, "format") != SuiteStore.FORMAT) {
-      throw members.damaged("its format is not " + SuiteStore.FORMAT);
+    if (!node.isObject() || longNumber(node, "format") != SuiteStore.FORMAT) {
+      throw new Damaged("its format is not " + SuiteStore.FORMAT);
     }
-    types = new TypesFromJson(members, members.list(node, "types", type -> type));
-    layouts = members.list(node, "layouts", this::layout);
+    types = new TypesFromJson(list(node, "types", type -> type));
+    layouts = list(node, "layouts", this::layout);
     SortedMap<String, String> settings = new TreeMap<>();
-    JsonNode settingNodes = members.member(node, "settings");
+    JsonNode settingNodes = member(node, "settings");
     settingNodes
         .fieldNames()
-        .forEachRemaining(name -> settings.put(name, members.text(settingNodes, name)));
+        .forEachRemaining(name -> settings.put(name, string(settingNodes, name)));
     return new StoredSuite(
-        members.text(node, "function"),
-        path(members.text(node, "file")),
-        members.text(node, "sourceHash"),
-        members.list(node, "flags", JsonNode::asText),
+        string(node, "function"),
+        path(string(node, "file")),
+        string(node, "sourceHash"),
+        list(node, "flags", JsonNode::asText),
         settings,
-        members.list(node, "tests", this::test));
+        list(node, "tests", this::test));
   }
 
   private Path path(String text) {
     try {
       return Path.of(text);
     } catch (InvalidPathException _) {
-      throw members.damaged("'file' is not a path");
+      throw new Damaged("'file' is not a path");
     }
   }
 
   private StoredTest test(JsonNode node) {
-    int layout = members.index(node, "layout");
+    int layout = index(node, "layout");
     if (layout < 0 || layout >= layouts.size()) {
-      throw members.damaged("there is no layout " + layout);
+      throw new Damaged("there is no layout " + layout);
     }
-    List<InputObject> dynamic = members.list(node, "dynamicObjects", this::object);
-    List<ObjectValue> values = members.list(node, "values", this::value);
+    List<InputObject> dynamic = list(node, "dynamicObjects", this::object);
+    List<ObjectValue> values = list(node, "values", this::value);
     InputLayout own = layouts.get(layout);
     checkSizes(own.objects(), values, 0);
     checkSizes(dynamic, values, own.objects().size());
     if (values.size() != own.objects().size() + dynamic.size()) {
-      throw members.damaged("a test has values for an unknown object");
+      throw new Damaged("a test has values for an unknown object");
     }
-    List<StubCall> calls = members.list(node, "stubCalls", this::stubCall);
+    List<StubCall> calls = list(node, "stubCalls", this::stubCall);
     checkReferences(values, calls);
     InputVector inputs =
         new InputVector(
@@ -88,14 +92,13 @@ final class SuiteFromJson {
             dynamic,
             values,
             calls,
-            members.list(node, "failingAllocations", JsonNode::intValue),
+            list(node, "failingAllocations", JsonNode::intValue),
             new Stop(
-                node.has("stopInStubCall") ? members.index(node, "stopInStubCall") : 0,
-                node.has("stopWhenIdle") && members.truth(node, "stopWhenIdle")));
-    RunEnd end =
-        new RunEnd(members.constant(node, "end", RunEnd.Kind.class), members.index(node, "code"));
+                node.has("stopInStubCall") ? index(node, "stopInStubCall") : 0,
+                node.has("stopWhenIdle") && flag(node, "stopWhenIdle")));
+    RunEnd end = new RunEnd(constant(node, "end", RunEnd.Kind.class), index(node, "code"));
     Optional<StoredResults> results = Optional.ofNullable(node.get("results")).map(this::results);
-    return new StoredTest(members.text(node, "id"), inputs, end, results);
+    return new StoredTest(string(node, "id"), inputs, end, results);
   }
 
   private StoredResults results(JsonNode node) {
@@ -104,12 +107,11 @@ final class SuiteFromJson {
       BitSet skipped = new BitSet();
       for (JsonNode offset : each.getValue().path("skipped")) {
         if (!offset.canConvertToInt() || offset.intValue() < 0) {
-          throw members.damaged("'skipped' contains an invalid offset");
+          throw new Damaged("'skipped' contains an invalid offset");
         }
         skipped.set(offset.intValue());
       }
-      values.put(
-          each.getKey(), new StoredResults.Value(members.text(each.getValue(), "value"), skipped));
+      values.put(each.getKey(), new StoredResults.Value(string(each.getValue(), "value"), skipped));
     }
     return new StoredResults(values);
   }
@@ -121,7 +123,7 @@ final class SuiteFromJson {
               && objects.get(i).id() == first + i
               && values.get(first + i).sizeBytes() == objects.get(i).sizeBytes();
       if (!fits) {
-        throw members.damaged("object " + (first + i) + " of a test has no valid value");
+        throw new Damaged("object " + (first + i) + " of a test has no valid value");
       }
     }
   }
@@ -138,7 +140,7 @@ final class SuiteFromJson {
           value.pointers().keySet().stream()
               .allMatch(offset -> offset >= 0 && offset <= value.sizeBytes() - Integer.BYTES);
       if (!inside) {
-        throw members.damaged("a pointer is outside its object");
+        throw new Damaged("a pointer is outside its object");
       }
     }
     for (StubCall call : calls) {
@@ -146,7 +148,7 @@ final class SuiteFromJson {
       objects.addAll(call.outputs().values());
     }
     if (!objects.stream().allMatch(object -> object >= 0 && object < values.size())) {
-      throw members.damaged("an entry refers to an object that does not exist");
+      throw new Damaged("an entry refers to an object that does not exist");
     }
   }
 
@@ -155,26 +157,26 @@ final class SuiteFromJson {
     try {
       used = HexFormat.of().parseHex(hexadecimal);
     } catch (IllegalArgumentException _) {
-      throw members.damaged("'" + member + "' is not hexadecimal");
+      throw new Damaged("'" + member + "' is not hexadecimal");
     }
     if (offset < 0 || offset > bytes.length - used.length) {
-      throw members.damaged("'" + member + "' is longer than 'size'");
+      throw new Damaged("'" + member + "' is longer than 'size'");
     }
     System.arraycopy(used, 0, bytes, (int) offset, used.length);
   }
 
   private ObjectValue value(JsonNode node) {
-    int size = members.index(node, "size");
+    int size = index(node, "size");
     if (size < 0 || size > MAX_OBJECT_BYTES) {
-      throw members.damaged("an object of " + size + " bytes");
+      throw new Damaged("an object of " + size + " bytes");
     }
     byte[] bytes = new byte[size];
-    put(members.text(node, "bytes"), "bytes", 0, bytes);
+    put(string(node, "bytes"), "bytes", 0, bytes);
     node.path("blocks")
         .properties()
         .forEach(block -> put(block.getValue().asText(), "blocks", offset(block.getKey()), bytes));
     SortedMap<Long, PointerTarget> pointers = new TreeMap<>();
-    JsonNode targets = members.member(node, "pointers");
+    JsonNode targets = member(node, "pointers");
     targets
         .fieldNames()
         .forEachRemaining(offset -> pointers.put(offset(offset), target(targets.get(offset))));
@@ -185,58 +187,57 @@ final class SuiteFromJson {
     try {
       return Long.valueOf(text);
     } catch (NumberFormatException _) {
-      throw members.damaged("a pointer's offset is not a number");
+      throw new Damaged("a pointer's offset is not a number");
     }
   }
 
   private PointerTarget target(JsonNode node) {
-    String to = members.text(node, "to");
+    String to = string(node, "to");
     return switch (to) {
       case "null" -> new PointerTarget.Null();
-      case "object" ->
-          new PointerTarget.Into(members.index(node, "object"), members.number(node, "offset"));
-      case "function" -> new PointerTarget.Function(members.text(node, "name"));
+      case "object" -> new PointerTarget.Into(index(node, "object"), longNumber(node, "offset"));
+      case "function" -> new PointerTarget.Function(string(node, "name"));
       case "variable" ->
-          new PointerTarget.Variable(members.text(node, "name"), members.number(node, "offset"));
-      case "number" -> new PointerTarget.Raw(members.number(node, "number"));
+          new PointerTarget.Variable(string(node, "name"), longNumber(node, "offset"));
+      case "number" -> new PointerTarget.Raw(longNumber(node, "number"));
       case "elsewhere" -> new PointerTarget.Elsewhere();
       case "beyond" -> new PointerTarget.Beyond();
       case "bytes" -> new PointerTarget.Number();
-      default -> throw members.damaged("a pointer can't point to '" + to + "'");
+      default -> throw new Damaged("a pointer can't point to '" + to + "'");
     };
   }
 
   private StubCall stubCall(JsonNode node) {
     SortedMap<Integer, Integer> outputs = new TreeMap<>();
-    JsonNode objects = members.member(node, "outputs");
+    JsonNode objects = member(node, "outputs");
     objects
         .fieldNames()
         .forEachRemaining(
             parameter ->
-                outputs.put(Math.toIntExact(offset(parameter)), members.index(objects, parameter)));
+                outputs.put(Math.toIntExact(offset(parameter)), index(objects, parameter)));
     return new StubCall(
-        members.text(node, "function"),
-        members.index(node, "call"),
-        node.has("result") ? Optional.of(members.index(node, "result")) : Optional.empty(),
+        string(node, "function"),
+        index(node, "call"),
+        node.has("result") ? Optional.of(index(node, "result")) : Optional.empty(),
         outputs);
   }
 
   private InputLayout layout(JsonNode node) {
-    int calls = node.has("calls") ? members.index(node, "calls") : 1;
+    int calls = node.has("calls") ? index(node, "calls") : 1;
     if (calls < 1 || calls > CallSequence.MOST_CALLS) {
-      throw members.damaged("there are no tests of " + calls + " calls");
+      throw new Damaged("there are no tests of " + calls + " calls");
     }
-    String function = members.text(node, "function");
+    String function = string(node, "function");
     String run =
         node.has("preparation")
-            ? PreparationJson.read(function, node.get("preparation"), members).name()
+            ? PreparationJson.read(function, node.get("preparation")).name()
             : node.path("repeated").asBoolean(false)
                 ? RepeatedCalls.nameOf(function)
                 : CallSequence.nameOf(function, calls);
     return new InputLayout(
         node.path("instrumented").asBoolean(false) ? VolatileReads.nameOf(run) : run,
-        members.list(node, "objects", this::object),
-        members.index(node, "maxStubDepth"),
+        list(node, "objects", this::object),
+        index(node, "maxStubDepth"),
         node.path("openedCapacity").asLong(ShapeGuess.FIRST.inputCapacity()),
         stubCapacities(node.path("stubCapacities")));
   }
@@ -249,59 +250,55 @@ final class SuiteFromJson {
 
   private InputObject object(JsonNode node) {
     return new InputObject(
-        members.index(node, "id"),
-        origin(members.member(node, "origin")),
-        members.text(node, "name"),
+        index(node, "id"),
+        origin(member(node, "origin")),
+        string(node, "name"),
         types.type(node, "elementType"),
-        members.number(node, "count"),
-        members.truth(node, "guessedCount"),
-        members.truth(node, "terminated"),
-        members.truth(node, "terminatorGuessed"),
-        members.list(node, "slots", this::slot),
+        longNumber(node, "count"),
+        flag(node, "guessedCount"),
+        flag(node, "terminated"),
+        flag(node, "terminatorGuessed"),
+        list(node, "slots", this::slot),
         node.path("sparse").asBoolean(false));
   }
 
   private PointerSlot slot(JsonNode node) {
     if (!(types.type(node, "type") instanceof CType.Pointer pointer)) {
-      throw members.damaged("a pointer's type is not a pointer type");
+      throw new Damaged("a pointer's type is not a pointer type");
     }
     return new PointerSlot(
-        members.number(node, "offset"),
-        members.text(node, "path"),
+        longNumber(node, "offset"),
+        string(node, "path"),
         pointer,
-        members.list(node, "choices", this::target),
-        members.truth(node, "nullGuessed"));
+        list(node, "choices", this::target),
+        flag(node, "nullGuessed"));
   }
 
   private long address(String hexadecimal) {
     try {
       return Long.decode(hexadecimal);
     } catch (NumberFormatException _) {
-      throw members.damaged("'" + hexadecimal + "' is not an address");
+      throw new Damaged("'" + hexadecimal + "' is not an address");
     }
   }
 
   private InputObject.Origin origin(JsonNode node) {
-    String kind = members.text(node, "kind");
+    String kind = string(node, "kind");
     return switch (kind) {
-      case "parameter" -> new InputObject.Parameter(members.index(node, "index"));
-      case "pointee" ->
-          new InputObject.Pointee(members.index(node, "owner"), members.number(node, "offset"));
+      case "parameter" -> new InputObject.Parameter(index(node, "index"));
+      case "pointee" -> new InputObject.Pointee(index(node, "owner"), longNumber(node, "offset"));
       case "global" ->
-          new InputObject.Global(
-              members.text(node, "name"), node.path("constant").asBoolean(false));
-      case "fixed" -> new InputObject.Fixed(address(members.text(node, "address")));
-      case "initialVariable" -> new InputObject.InitialVariable(members.text(node, "name"));
-      case "environmentVariable" -> new InputObject.EnvironmentVariable(members.text(node, "name"));
+          new InputObject.Global(string(node, "name"), node.path("constant").asBoolean(false));
+      case "fixed" -> new InputObject.Fixed(address(string(node, "address")));
+      case "initialVariable" -> new InputObject.InitialVariable(string(node, "name"));
+      case "environmentVariable" -> new InputObject.EnvironmentVariable(string(node, "name"));
       case "standardInput" -> new InputObject.StandardInput();
       case "stubResult" ->
-          new InputObject.StubResult(members.text(node, "function"), members.index(node, "call"));
+          new InputObject.StubResult(string(node, "function"), index(node, "call"));
       case "stubOutput" ->
           new InputObject.StubOutput(
-              members.text(node, "function"),
-              members.index(node, "call"),
-              members.index(node, "parameter"));
-      default -> throw members.damaged("there is no kind of object '" + kind + "'");
+              string(node, "function"), index(node, "call"), index(node, "parameter"));
+      default -> throw new Damaged("there is no kind of object '" + kind + "'");
     };
   }
 }

@@ -18,6 +18,7 @@ import org.farkas.base.Category;
 import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.FullDisk;
+import org.farkas.base.json.JsonMembers.Damaged;
 
 /**
  * Keeps suites as JSON, see {@code docs/formats/inputs.md}. What is read equals what was written,
@@ -101,13 +102,15 @@ public final class SuiteStore {
   static StoredSuite parse(String text, String name) {
     try {
       JsonNode tree = JSON.readTree(text);
-      return new SuiteFromJson(name).suite(tree);
+      return new SuiteFromJson().suite(tree);
     } catch (JsonProcessingException e) {
       throw damaged(name, NoJson.where(e));
+    } catch (Damaged e) {
+      throw damaged(name, e.getMessage());
     }
   }
 
-  static DiagnosticException damaged(String name, String what) {
+  private static DiagnosticException damaged(String name, String what) {
     return DiagnosticException.user(
         "suite-damaged",
         name + " is not a valid stored suite for this version: " + what,

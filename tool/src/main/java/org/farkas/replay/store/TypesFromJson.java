@@ -1,11 +1,20 @@
 package org.farkas.replay.store;
 
+import static org.farkas.base.json.JsonMembers.constant;
+import static org.farkas.base.json.JsonMembers.flag;
+import static org.farkas.base.json.JsonMembers.index;
+import static org.farkas.base.json.JsonMembers.list;
+import static org.farkas.base.json.JsonMembers.longNumber;
+import static org.farkas.base.json.JsonMembers.member;
+import static org.farkas.base.json.JsonMembers.string;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import org.farkas.base.json.JsonMembers.Damaged;
 import org.farkas.source.CType;
 
 /**
@@ -13,14 +22,12 @@ import org.farkas.source.CType;
  * way of a struct or union, so these get their members after everything else.
  */
 final class TypesFromJson {
-  private final JsonMembers members;
   private final List<JsonNode> table;
   private final CType[] types;
   private final boolean[] underWay;
   private final Deque<Runnable> unfinishedRecords = new ArrayDeque<>();
 
-  TypesFromJson(JsonMembers members, List<JsonNode> table) {
-    this.members = members;
+  TypesFromJson(List<JsonNode> table) {
     this.table = table;
     this.types = new CType[table.size()];
     this.underWay = new boolean[table.size()];
@@ -36,13 +43,13 @@ final class TypesFromJson {
   }
 
   private CType shallow(JsonNode node, String member) {
-    int number = members.index(node, member);
+    int number = index(node, member);
     if (number < 0 || number >= types.length) {
-      throw members.damaged("there is no type " + number);
+      throw new Damaged("there is no type " + number);
     }
     if (types[number] == null) {
       if (underWay[number]) {
-        throw members.damaged("type " + number + " contains itself");
+        throw new Damaged("type " + number + " contains itself");
       }
       underWay[number] = true;
       types[number] = read(table.get(number));
@@ -51,68 +58,63 @@ final class TypesFromJson {
   }
 
   private CType read(JsonNode node) {
-    String kind = members.text(node, "kind");
+    String kind = string(node, "kind");
     return switch (kind) {
       case "void" -> new CType.Void();
       case "integer" -> integer(node);
       case "enumeration" -> enumeration(node);
       case "floating" ->
           new CType.Floating(
-              members.text(node, "spelling"),
-              members.index(node, "valueBits"),
-              members.number(node, "sizeBytes"),
-              members.index(node, "alignBytes"));
+              string(node, "spelling"),
+              index(node, "valueBits"),
+              longNumber(node, "sizeBytes"),
+              index(node, "alignBytes"));
       case "pointer" ->
           new CType.Pointer(
-              shallow(node, "pointee"),
-              members.truth(node, "pointeeConst"),
-              members.number(node, "sizeBytes"));
-      case "array" -> new CType.Array(shallow(node, "element"), members.number(node, "count"));
+              shallow(node, "pointee"), flag(node, "pointeeConst"), longNumber(node, "sizeBytes"));
+      case "array" -> new CType.Array(shallow(node, "element"), longNumber(node, "count"));
       case "function" -> function(node);
       case "opaque" ->
           new CType.Opaque(
-              members.text(node, "spelling"),
-              members.number(node, "sizeBytes"),
-              members.index(node, "alignBytes"),
-              members.text(node, "why"));
+              string(node, "spelling"),
+              longNumber(node, "sizeBytes"),
+              index(node, "alignBytes"),
+              string(node, "why"));
       case "struct", "union" -> record(node, kind.equals("union"));
-      default -> throw members.damaged("there is no kind of type '" + kind + "'");
+      default -> throw new Damaged("there is no kind of type '" + kind + "'");
     };
   }
 
   private CType.Int integer(JsonNode node) {
     return new CType.Int(
-        members.text(node, "spelling"),
-        members.index(node, "widthBits"),
-        members.truth(node, "signed"),
-        members.constant(node, "is", CType.IntKind.class),
-        members.index(node, "alignBytes"));
+        string(node, "spelling"),
+        index(node, "widthBits"),
+        flag(node, "signed"),
+        constant(node, "is", CType.IntKind.class),
+        index(node, "alignBytes"));
   }
 
   private CType enumeration(JsonNode node) {
     if (!(shallow(node, "underlying") instanceof CType.Int underlying)) {
-      throw members.damaged("an enumeration's type is not an integer");
+      throw new Damaged("an enumeration's type is not an integer");
     }
     List<CType.EnumConstant> constants = new ArrayList<>();
-    JsonNode values = members.member(node, "constants");
+    JsonNode values = member(node, "constants");
     values
         .fieldNames()
         .forEachRemaining(
-            name -> constants.add(new CType.EnumConstant(name, members.number(values, name))));
-    return new CType.Enumeration(members.text(node, "spelling"), underlying, constants);
+            name -> constants.add(new CType.EnumConstant(name, longNumber(values, name))));
+    return new CType.Enumeration(string(node, "spelling"), underlying, constants);
   }
 
   private CType function(JsonNode node) {
     List<CType> parameters = new ArrayList<>();
-    JsonNode numbers = members.member(node, "parameters");
+    JsonNode numbers = member(node, "parameters");
     for (int i = 0; i < numbers.size(); i++) {
       parameters.add(shallow(wrap(numbers.get(i)), "type"));
     }
     return new CType.Function(
-        shallow(node, "result"),
-        parameters,
-        members.truth(node, "variadic"),
-        members.truth(node, "prototyped"));
+        shallow(node, "result"), parameters, flag(node, "variadic"), flag(node, "prototyped"));
   }
 
   private static JsonNode wrap(JsonNode number) {
@@ -120,7 +122,7 @@ final class TypesFromJson {
   }
 
   private CType record(JsonNode node, boolean union) {
-    CType.Record record = new CType.Record(members.text(node, "spelling"), union);
+    CType.Record record = new CType.Record(string(node, "spelling"), union);
     if (node.has("fields")) {
       unfinishedRecords.add(() -> complete(record, node));
     }
@@ -129,15 +131,15 @@ final class TypesFromJson {
 
   private void complete(CType.Record record, JsonNode node) {
     List<CType.Field> fields =
-        members.list(
+        list(
             node,
             "fields",
             field ->
                 new CType.Field(
-                    members.text(field, "name"),
+                    string(field, "name"),
                     shallow(field, "type"),
-                    members.number(field, "offsetBits"),
-                    members.index(field, "bitWidth")));
-    record.complete(members.number(node, "sizeBytes"), members.index(node, "alignBytes"), fields);
+                    longNumber(field, "offsetBits"),
+                    index(field, "bitWidth")));
+    record.complete(longNumber(node, "sizeBytes"), index(node, "alignBytes"), fields);
   }
 }

@@ -13,13 +13,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.farkas.base.ToolRun;
 import org.farkas.emit.request.CompilerMessage;
 import org.farkas.emit.request.EmittedFile;
 import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.replay.build.LinkCommand;
 import org.farkas.replay.build.NativeBuild;
 import org.farkas.replay.build.ReplayRuntime;
-import org.farkas.replay.build.ToolProcess;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -69,8 +69,8 @@ public record CppTrial(Path clang, Path folder, List<String> flags, Path scratch
     command.addAll(List.of("-w", "-fsyntax-only", source.toString()));
     try {
       Path log = Files.createTempFile(scratch, "output", ".txt");
-      ToolProcess checked =
-          ToolProcess.run(command, folder, Path.of("/dev/null"), log, NativeBuild.TIMEOUT_MILLIS);
+      ToolRun checked =
+          ToolRun.run(command, folder, Path.of("/dev/null"), log, NativeBuild.TIMEOUT_MILLIS);
       return checked.succeeded()
           ? Optional.empty()
           : Optional.of(TrialSource.reason(checked.output()));
@@ -114,7 +114,7 @@ public record CppTrial(Path clang, Path folder, List<String> flags, Path scratch
       List<String> command = command(compiler);
       command.addAll(List.of("-fno-pie", "-c", "-", "-o", object));
       Path input = Files.writeString(work.resolve("program.cpp"), file.content());
-      ToolProcess built = ToolProcess.run(command, folder, input, log, NativeBuild.TIMEOUT_MILLIS);
+      ToolRun built = ToolRun.run(command, folder, input, log, NativeBuild.TIMEOUT_MILLIS);
       if (!built.succeeded() || OWN_WARNING.matcher(built.output()).find()) {
         return refused(compiler, built.output());
       }
@@ -137,7 +137,7 @@ public record CppTrial(Path clang, Path folder, List<String> flags, Path scratch
       }
       SuiteTrial.Result ran =
           SuiteTrial.of(
-              compiler, ToolProcess.runQuietly(program, folder, log, NativeBuild.TIMEOUT_MILLIS));
+              compiler, ToolRun.runQuietly(program, folder, log, NativeBuild.TIMEOUT_MILLIS));
       return new Result(ran.failedTests(), ran.problem(), new TreeSet<>(), incomplete);
     } catch (IOException e) {
       throw NativeBuild.scratchFailure(scratch, e);

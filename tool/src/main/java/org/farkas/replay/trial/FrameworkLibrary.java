@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.farkas.base.Executables;
+import org.farkas.base.ToolRun;
 import org.farkas.emit.frameworks.TestFramework;
 import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.replay.build.NativeBuild;
-import org.farkas.replay.build.ToolProcess;
 
 /**
  * A test framework that is installed on this machine.
@@ -74,8 +74,8 @@ public record FrameworkLibrary(
   }
 
   private static Optional<String> asked(String what, String name, Path work) {
-    ToolProcess process =
-        ToolProcess.run(List.of("pkg-config", what, name), work.resolve("log"), TIMEOUT_MILLIS);
+    ToolRun process =
+        ToolRun.run(List.of("pkg-config", what, name), work.resolve("log"), TIMEOUT_MILLIS);
     return process.succeeded() ? Optional.of(process.output().strip()) : Optional.empty();
   }
 
@@ -99,8 +99,8 @@ public record FrameworkLibrary(
     List<String> command = new ArrayList<>(List.of(gcc.get()));
     command.addAll(flags);
     command.addAll(List.of("-M", file.toString()));
-    ToolProcess process =
-        ToolProcess.run(command, folder, Path.of("/dev/null"), work.resolve("log"), TIMEOUT_MILLIS);
+    ToolRun process =
+        ToolRun.run(command, folder, Path.of("/dev/null"), work.resolve("log"), TIMEOUT_MILLIS);
     if (!process.succeeded()) {
       return Optional.empty();
     }
@@ -138,8 +138,7 @@ public record FrameworkLibrary(
       command.addAll(compileFlags);
       command.addAll(List.of("-o", work.resolve("probe").toString(), file.toString()));
       command.addAll(linkFlags);
-      return ToolProcess.run(
-              command, folder, Path.of("/dev/null"), work.resolve("log"), TIMEOUT_MILLIS)
+      return ToolRun.run(command, folder, Path.of("/dev/null"), work.resolve("log"), TIMEOUT_MILLIS)
           .succeeded();
     } catch (IOException e) {
       throw NativeBuild.scratchFailure(work, e);

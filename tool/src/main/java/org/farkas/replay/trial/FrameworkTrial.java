@@ -7,11 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.farkas.base.DiagnosticException;
+import org.farkas.base.ToolRun;
 import org.farkas.emit.request.CompilerMessage;
 import org.farkas.emit.request.EmittedFile;
 import org.farkas.replay.build.NativeBuild;
 import org.farkas.replay.build.ReplayRuntime;
-import org.farkas.replay.build.ToolProcess;
 
 /**
  * Tries a suite with its framework before it is delivered: it must compile without warnings under
@@ -68,7 +68,7 @@ public record FrameworkTrial(FrameworkLibrary library, TrialSource source) {
       Path cases = written(files.getFirst());
       for (String compiler : source.compilers()) {
         Path object = work.resolve("cases.o");
-        ToolProcess built = source.compile(compiler, library.compileFlags(), cases, object, log);
+        ToolRun built = source.compile(compiler, library.compileFlags(), cases, object, log);
         List<String> all = new ArrayList<>(objects);
         all.addAll(source.otherObjects(compiler, work, log));
         all.add(object.toString());
@@ -97,7 +97,7 @@ public record FrameworkTrial(FrameworkLibrary library, TrialSource source) {
       return complaint(linker, run(command));
     }
 
-    private Optional<TrialFailure> complaint(String compiler, ToolProcess built) {
+    private Optional<TrialFailure> complaint(String compiler, ToolRun built) {
       return built.succeeded() && CompilerMessage.of(built.output()).stream().noneMatch(this::isOwn)
           ? Optional.empty()
           : Optional.of(TrialFailure.ofBuild(compiler, built.output()));
@@ -108,8 +108,8 @@ public record FrameworkTrial(FrameworkLibrary library, TrialSource source) {
       return message.isAboutInput() || message.isAbout(work + "/");
     }
 
-    private ToolProcess run(List<String> command) {
-      return ToolProcess.run(
+    private ToolRun run(List<String> command) {
+      return ToolRun.run(
           command, source.folder(), Path.of("/dev/null"), log, NativeBuild.TIMEOUT_MILLIS);
     }
 
@@ -128,14 +128,14 @@ public record FrameworkTrial(FrameworkLibrary library, TrialSource source) {
       command.addAll(library.linkFlags());
       command.addAll(source.suited().libraries());
       command.addAll(List.of("-o", program.toString()));
-      ToolProcess linked = run(command);
+      ToolRun linked = run(command);
       if (!linked.succeeded()) {
         return Optional.of("it does not link: " + NativeBuild.firstErrors(linked.output()));
       }
-      ToolProcess ran;
+      ToolRun ran;
       try {
         ran =
-            ToolProcess.run(
+            ToolRun.run(
                 List.of(program.toString()),
                 source.folder(),
                 Path.of("/dev/null"),

@@ -15,10 +15,10 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.farkas.base.ToolRun;
 import org.farkas.emit.request.EmittedFile;
 import org.farkas.emit.syntax.WordsOfText;
 import org.farkas.replay.build.NativeBuild;
-import org.farkas.replay.build.ToolProcess;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -118,7 +118,7 @@ final class HiddenNames {
       Path output = Files.createTempFile(scratch, "preprocessed", "");
       List<String> command = new ArrayList<>(compiler);
       command.addAll(List.of("-w", "-E", "-dD", "-"));
-      ToolProcess run = ToolProcess.run(command, folder, input, output, NativeBuild.TIMEOUT_MILLIS);
+      ToolRun run = ToolRun.run(command, folder, input, output, NativeBuild.TIMEOUT_MILLIS);
       Files.delete(input);
       Files.delete(output);
       return run.succeeded() ? run.output() : "";

@@ -14,13 +14,13 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.farkas.base.Background;
+import org.farkas.base.ToolRun;
 import org.farkas.emit.request.CompilerMessage;
 import org.farkas.emit.request.EmittedFile;
 import org.farkas.emit.request.QuietWarnings;
 import org.farkas.replay.build.LinkCommand;
 import org.farkas.replay.build.NativeBuild;
 import org.farkas.replay.build.ReplayRuntime;
-import org.farkas.replay.build.ToolProcess;
 
 /**
  * Tries an emitted test program before it is delivered: it must compile without warnings under
@@ -120,7 +120,7 @@ public record SuiteTrial(TrialSource source) {
       Path log = work.resolve("output.txt");
       Path program = work.resolve("program");
       Path object = work.resolve("program.o");
-      ToolProcess built = source.compile(compiler, List.of(), emitted, object, log);
+      ToolRun built = source.compile(compiler, List.of(), emitted, object, log);
       QuietWarnings loud = loud(compiler, built.output(), quiet);
       if (!loud.equals(QuietWarnings.NONE)) {
         return Result.warned(loud);
@@ -158,12 +158,12 @@ public record SuiteTrial(TrialSource source) {
 
   private Result run(String compiler, Path program, Path log) {
     // What the source prints goes to standard error there, and may be without end.
-    ToolProcess ran = ToolProcess.runQuietly(program, source.folder(), log, RUN_TIMEOUT_MILLIS);
+    ToolRun ran = ToolRun.runQuietly(program, source.folder(), log, RUN_TIMEOUT_MILLIS);
     return of(compiler, ran);
   }
 
   /** Reads the TAP output of a program that a compiler has built. */
-  static Result of(String compiler, ToolProcess ran) {
+  static Result of(String compiler, ToolRun ran) {
     SortedMap<Integer, String> failed = new TreeMap<>();
     Matcher matcher = FAILED.matcher(ran.output());
     while (matcher.find()) {
@@ -217,7 +217,7 @@ public record SuiteTrial(TrialSource source) {
     return ours ? new QuietWarnings(none, names, own) : new QuietWarnings(names, none, own);
   }
 
-  private ToolProcess link(List<String> objects, List<String> libraries, Path program, Path log) {
+  private ToolRun link(List<String> objects, List<String> libraries, Path program, Path log) {
     List<String> all = new ArrayList<>(objects);
     all.addAll(libraries);
     return new LinkCommand(source.clang(), source.widthFlags()).run(all, program, log);

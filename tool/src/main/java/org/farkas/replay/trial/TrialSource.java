@@ -11,6 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.base.Executables;
+import org.farkas.base.ToolRun;
 import org.farkas.emit.request.EmittedFile;
 import org.farkas.emit.request.OtherFile;
 import org.farkas.emit.request.SuiteCompilers;
@@ -18,7 +19,6 @@ import org.farkas.exec.library.AtomicLibrary;
 import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.replay.build.NativeBuild;
 import org.farkas.replay.build.ReplayRuntime;
-import org.farkas.replay.build.ToolProcess;
 import org.farkas.source.SourceModel;
 
 /**
@@ -103,13 +103,13 @@ public record TrialSource(
    *
    * @param more flags beside the source's
    */
-  ToolProcess compile(String compiler, List<String> more, Path emitted, Path object, Path log) {
+  ToolRun compile(String compiler, List<String> more, Path emitted, Path object, Path log) {
     List<String> command = new ArrayList<>(List.of(compiler, "-Wall", "-Wextra"));
     command.addAll(flags);
     command.add(SECONDS);
     command.addAll(more);
     command.addAll(List.of("-fno-pie", "-c", "-x", "c", "-", "-o", object.toString()));
-    return ToolProcess.run(command, folder, emitted, log, NativeBuild.TIMEOUT_MILLIS);
+    return ToolRun.run(command, folder, emitted, log, NativeBuild.TIMEOUT_MILLIS);
   }
 
   /**
@@ -142,7 +142,7 @@ public record TrialSource(
       command.addAll(flags);
       command.addAll(each.renamings());
       command.addAll(List.of("-fno-pie", "-c", each.path(), "-o", object.toString()));
-      ToolProcess.run(command, folder, Path.of("/dev/null"), log, NativeBuild.TIMEOUT_MILLIS);
+      ToolRun.run(command, folder, Path.of("/dev/null"), log, NativeBuild.TIMEOUT_MILLIS);
       objects.add(object.toString());
     }
     return objects;
@@ -157,7 +157,7 @@ public record TrialSource(
   Optional<String> refusal(String compiler, String said, Path log) {
     SortedSet<String> unknown = new TreeSet<>();
     for (String file : files()) {
-      ToolProcess plain = check(compiler, file, List.of("-w"), log);
+      ToolRun plain = check(compiler, file, List.of("-w"), log);
       if (!plain.succeeded()) {
         return Optional.of(reason(plain.output()));
       }
@@ -207,13 +207,13 @@ public record TrialSource(
   }
 
   /** Compiles a file by itself: what sections may hold together, and assembler code, comes late. */
-  private ToolProcess check(String compiler, String file, List<String> warnings, Path log) {
+  private ToolRun check(String compiler, String file, List<String> warnings, Path log) {
     String object = log.resolveSibling("alone.o").toString();
     List<String> command = new ArrayList<>(List.of(compiler, "-fno-pie"));
     command.addAll(flags);
     command.addAll(warnings);
     command.addAll(List.of("-x", "c", "-c", file, "-o", object));
-    return ToolProcess.run(command, folder, Path.of("/dev/null"), log, NativeBuild.TIMEOUT_MILLIS);
+    return ToolRun.run(command, folder, Path.of("/dev/null"), log, NativeBuild.TIMEOUT_MILLIS);
   }
 
   /** The first error, without its place: that names folders of this machine. */

@@ -92,7 +92,8 @@ public final class Portfolio {
       }
       boolean complete =
           scheduler.run(use == Strategy.RandomUse.NEVER ? List.of() : List.of(random));
-      DebugLog.log("searches of %s end%s", task.function().name(), complete ? "" : " with work left");
+      DebugLog.log(
+          "searches of %s end%s", task.function().name(), complete ? "" : " with work left");
       scheduler.finish("the search for faults and preconditions", Search::answerSideQuestions);
       if (complete) {
         continueWithoutSolvers();

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.farkas.expr.Bits;
 import org.farkas.expr.Operator;
 import org.farkas.expr.eval.Assignment;
 
@@ -113,7 +114,7 @@ final class Comparisons {
   private Optional<Side> side(int node, boolean bySign, int width) {
     if (network.decided(node)) {
       long value = network.low(node);
-      return Optional.of(new Side(0, bySign ? signed(value, width) : value))
+      return Optional.of(new Side(0, bySign ? Bits.signed(value, width) : value))
           .filter(side -> bySign || side.constant() >= 0)
           .filter(side -> -LARGEST <= side.constant() && side.constant() <= LARGEST);
     }
@@ -151,16 +152,12 @@ final class Comparisons {
     return Optional.of(new Side(known, 0));
   }
 
-  private static long signed(long value, int width) {
-    return value << (64 - width) >> (64 - width);
-  }
-
   OrderConstraints.Outcome solve() {
     long[] start = new long[inputs.size() + 1];
     for (int i = 0; i < inputs.size(); i++) {
       int node = inputs.get(i);
       long value = before.value(network.term(node)).longValue();
-      value = signed.get(i) ? signed(value, network.width(node)) : value;
+      value = signed.get(i) ? Bits.signed(value, network.width(node)) : value;
       start[i + 1] = Math.clamp(value, -LARGEST, LARGEST);
     }
     OrderConstraints order = new OrderConstraints(start);
@@ -190,9 +187,9 @@ final class Comparisons {
     long high = network.high(node);
     if (!network.positive(node) && signed.get(i)) {
       // An unsigned interval of both signs says nothing of signed numbers.
-      boolean negative = signed(low, width) < 0;
-      low = negative ? signed(low, width) : -(1L << (Math.min(width, 62) - 1));
-      high = negative ? signed(high, width) : (1L << (Math.min(width, 62) - 1)) - 1;
+      boolean negative = Bits.signed(low, width) < 0;
+      low = negative ? Bits.signed(low, width) : -(1L << (Math.min(width, 62) - 1));
+      high = negative ? Bits.signed(high, width) : (1L << (Math.min(width, 62) - 1)) - 1;
       clipped |= width > 62;
     } else if (low < 0 || high < 0 || high > LARGEST) {
       low = Math.clamp(low, 0, LARGEST);

@@ -82,11 +82,11 @@ final class TermNetwork extends ForwardValues {
       }
       default -> {
         if (ops.length == 1) {
-          filter(node, ops[0], 0);
+          filter(node, ops[0], 0, true);
         } else if (decided(ops[1])) {
-          filter(node, ops[0], low[ops[1]]);
+          filter(node, ops[0], low[ops[1]], true);
         } else if (decided(ops[0])) {
-          filterSecond(node, low[ops[0]], ops[1]);
+          filter(node, ops[1], low[ops[0]], false);
         }
       }
     }
@@ -156,7 +156,7 @@ final class TermNetwork extends ForwardValues {
     if (signed) {
       long most = Bits.mask(widths[smaller]) >>> 1;
       if (!positive(greater) && !crossesSign(smaller)) {
-        long least = signed(low[smaller], widths[smaller]);
+        long least = Bits.signed(low[smaller], widths[smaller]);
         if (strict && least == most) {
           failed = true;
           return;
@@ -185,10 +185,6 @@ final class TermNetwork extends ForwardValues {
     narrow(greater, low[smaller] + step, Bits.mask(widths[greater]), -1L);
   }
 
-  private static long signed(long value, int width) {
-    return value << (64 - width) >> (64 - width);
-  }
-
   private void backwardLogic(int node, int[] ops) {
     if (!decided(node)) {
       return;
@@ -208,28 +204,16 @@ final class TermNetwork extends ForwardValues {
     }
   }
 
-  /** Keeps the values of a small first operand that give something that the node may be. */
-  private void filter(int node, int operand, long second) {
+  /** Keeps the values of a small operand that give something that the node may be. */
+  private void filter(int node, int operand, long other, boolean isFirst) {
     if (!small(operand) || decided(operand)) {
       return;
     }
     long kept = 0;
     for (long a : values(operand)) {
-      if (possible(node, Operations.narrow(shapes[node], a, second, 0))) {
+      if (possible(
+          node, Operations.narrow(shapes[node], isFirst ? a : other, isFirst ? other : a, 0))) {
         kept |= 1L << a;
-      }
-    }
-    keep(operand, kept);
-  }
-
-  private void filterSecond(int node, long first, int operand) {
-    if (!small(operand) || decided(operand)) {
-      return;
-    }
-    long kept = 0;
-    for (long b : values(operand)) {
-      if (possible(node, Operations.narrow(shapes[node], first, b, 0))) {
-        kept |= 1L << b;
       }
     }
     keep(operand, kept);

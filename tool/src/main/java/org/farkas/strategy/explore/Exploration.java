@@ -137,8 +137,8 @@ final class Exploration {
             closest,
             new RandomOrder<>(task.seed()),
             closest,
-            new BreadthFirst<>(),
-            new DepthFirst<>()));
+            new QueueSearcher<>(new ArrayDeque<>()),
+            new QueueSearcher<>(Collections.asLifoQueue(new ArrayDeque<>()))));
   }
 
   /** Forgets all ways that are left to try; it is never closed then. */

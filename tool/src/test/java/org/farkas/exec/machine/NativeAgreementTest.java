@@ -86,7 +86,7 @@ class NativeAgreementTest {
   }
 
   private static void agree(ConcreteRun run, NativeRun real) {
-    assertThat(real.trace().startsWith(run.trace())).isTrue();
+    assertThat(real.trace().commonPrefix(run.trace())).isEqualTo(run.trace().size());
     Optional<RunEnd.Kind> end =
         switch (run.end()) {
           case PathEnd.Returned _ -> Optional.of(RunEnd.Kind.RETURNED);

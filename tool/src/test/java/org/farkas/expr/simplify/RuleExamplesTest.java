@@ -207,7 +207,7 @@ class RuleExamplesTest {
   @ParameterizedTest
   @MethodSource("examples")
   void theRuleMakesTheTermSimpler(Example example) {
-    Term simplified = TermParser.expression(context(), example.before());
+    Term simplified = TermParser.document(context(), "(root " + example.before() + ")").getFirst();
     assertThat(TermPrinter.expression(simplified)).isEqualTo(example.after());
   }
 

@@ -78,7 +78,8 @@ class TermTextTest {
     }
     assertThat(TermParser.document(terms, TermPrinter.document(List.of(sum)))).containsExactly(sum);
     String nested = "(bvnot ".repeat(100_000) + "x" + ")".repeat(100_000);
-    assertThat(TermParser.expression(terms, nested).operator()).isEqualTo(Operator.NOT);
+    assertThat(TermParser.document(terms, "(root " + nested + ")").getFirst().operator())
+        .isEqualTo(Operator.NOT);
   }
 
   @Test
@@ -100,7 +101,7 @@ class TermTextTest {
             "(x x)",
             "|x",
             "(declare y)")) {
-      assertThatThrownBy(() -> TermParser.expression(terms, text))
+      assertThatThrownBy(() -> TermParser.document(terms, "(root " + text + ")"))
           .as(text)
           .isInstanceOfSatisfying(
               DiagnosticException.class,

@@ -79,7 +79,7 @@ class HostileUnitTest {
 
   /** The trace up to the misbehaviour is there. */
   private static void assertTrace(NativeRun run) {
-    assertThat(run.trace().startsWith(Trace.of(new int[] {ENTER, 7}, false))).isTrue();
+    assertThat(run.trace().commonPrefix(Trace.of(new int[] {ENTER, 7}, false))).isEqualTo(2);
   }
 
   @Test

@@ -12,10 +12,10 @@ import org.farkas.app.ScratchFolder;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.Executables;
 import org.farkas.base.ProjectFiles;
+import org.farkas.base.ToolRun;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.output.OutputFolder;
 import org.farkas.replay.build.NativeBuild;
-import org.farkas.replay.build.ToolProcess;
 import org.jspecify.annotations.NullMarked;
 
 /** Configures a CMake project in a scratch folder to get its compilation database. */
@@ -58,8 +58,8 @@ final class CMakeProject {
   }
 
   private static void configure(Path folder, Path build, Path log) {
-    ToolProcess cmake =
-        ToolProcess.run(
+    ToolRun cmake =
+        ToolRun.run(
             List.of(
                 "cmake",
                 "-S",

@@ -32,12 +32,8 @@ public final class Statements {
    * The statements that a node consists of, labels taken off.
    *
    * @param text the preprocessed text
+   * @param firstBranch the index of an {@code if}'s first branch among its children
    */
-  public static List<Statement> within(AstNode node, String text) {
-    return within(node, text, 1);
-  }
-
-  /** The same where an {@code if} may have more than its condition before its first branch. */
   public static List<Statement> within(AstNode node, String text, int firstBranch) {
     Statements statements = new Statements(text);
     List<AstNode> children = node.children();

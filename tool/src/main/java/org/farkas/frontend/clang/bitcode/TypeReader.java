@@ -23,10 +23,6 @@ final class TypeReader {
     this.layout = layout;
   }
 
-  LLVMTargetDataRef layout() {
-    return layout;
-  }
-
   int pointerBytes() {
     return LLVM.LLVMPointerSize(layout);
   }

@@ -11,9 +11,6 @@ import static org.bytedeco.llvm.global.clang.clang_getCursorTLSKind;
 import static org.bytedeco.llvm.global.clang.clang_isCursorDefinition;
 import static org.bytedeco.llvm.global.clang.clang_isPODType;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.lang.foreign.Linker;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -21,7 +18,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -30,6 +26,7 @@ import java.util.stream.Collectors;
 import org.bytedeco.javacpp.PointerScope;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.farkas.base.DebugLog;
+import org.farkas.base.Resources;
 import org.farkas.base.SourceSpan;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
@@ -290,9 +287,12 @@ public final class CppSource {
   /** The instrumented text, the run-time functions and the entries, with one byte a char. */
   public String text() {
     StringBuilder added =
-        new StringBuilder("\n# 1 \"farkas-runtime\"\n").append(resource("runtime.cpp"));
+        new StringBuilder("\n# 1 \"farkas-runtime\"\n")
+            .append(Resources.text(CppSource.class, "runtime.cpp"));
     added.append(CppRuntime.libraryModels());
-    added.append(resource("entries.cpp")).append(StubText.of(doubles(), stubs));
+    added
+        .append(Resources.text(CppSource.class, "entries.cpp"))
+        .append(StubText.of(doubles(), stubs));
     for (FunctionInfo function : functions) {
       function
           .cpp()
@@ -302,14 +302,6 @@ public final class CppSource {
     return instrumented.text()
         + new String(
             added.toString().getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
-  }
-
-  private static String resource(String name) {
-    try (InputStream in = Objects.requireNonNull(CppSource.class.getResourceAsStream(name))) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   /** The stubs, fakes and variables that stand for the rest of the program. */

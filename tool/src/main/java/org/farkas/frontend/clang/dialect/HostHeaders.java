@@ -1,21 +1,19 @@
 package org.farkas.frontend.clang.dialect;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.farkas.base.ContentHash;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.NativeLibraries;
+import org.farkas.base.Resources;
 import org.jspecify.annotations.NullMarked;
 
 /** The headers that stand in for those of a target's toolchain. */
@@ -32,15 +30,15 @@ final class HostHeaders {
 
   private static SortedMap<String, String> texts() {
     SortedMap<String, String> texts = new TreeMap<>();
-    texts.put(INTRINSICS, resource(INTRINSICS));
-    texts.put(ASSEMBLY, resource(ASSEMBLY));
-    texts.put(AVR_REGISTERS, resource(AVR_REGISTERS));
-    texts.put(AVR_LIBRARY, resource(AVR_LIBRARY));
+    texts.put(INTRINSICS, Resources.text(HostHeaders.class, INTRINSICS));
+    texts.put(ASSEMBLY, Resources.text(HostHeaders.class, ASSEMBLY));
+    texts.put(AVR_REGISTERS, Resources.text(HostHeaders.class, AVR_REGISTERS));
+    texts.put(AVR_LIBRARY, Resources.text(HostHeaders.class, AVR_LIBRARY));
     for (String name :
         List.of("avr/interrupt.h", "avr/pgmspace.h", "util/atomic.h", "util/delay.h")) {
       texts.put(name, "#include <" + AVR_LIBRARY + ">\n");
     }
-    texts.put("sys/reent.h", resource("reent.h"));
+    texts.put("sys/reent.h", Resources.text(HostHeaders.class, "reent.h"));
     Map.of(
             "reent.h", "sys/reent.h",
             "newlib.h", "stddef.h",
@@ -53,14 +51,6 @@ final class HostHeaders {
             "cmsis_gcc.h", INTRINSICS)
         .forEach((name, other) -> texts.put(name, "#include <" + other + ">\n"));
     return texts;
-  }
-
-  private static String resource(String name) {
-    try (InputStream in = Objects.requireNonNull(HostHeaders.class.getResourceAsStream(name))) {
-      return new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   static boolean has(String header) {

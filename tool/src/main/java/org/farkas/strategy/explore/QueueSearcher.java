@@ -1,13 +1,12 @@
 package org.farkas.strategy.explore;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.Optional;
+import java.util.Queue;
+import org.jspecify.annotations.NullMarked;
 
-/** Takes the oldest item. */
-final class BreadthFirst<T extends Searcher.Item> implements Searcher<T> {
-  private final Deque<T> items = new ArrayDeque<>();
-
+/** Takes the items in the order of a queue. */
+@NullMarked
+record QueueSearcher<T extends Searcher.Item>(Queue<T> items) implements Searcher<T> {
   @Override
   public void add(T item) {
     items.add(item);
