@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
@@ -79,7 +78,10 @@ class OnePipelineTest extends ProjectFixture {
     assertThat(run("--function=over", "--callees=real", "--total-budget=20s")).as(said()).isZero();
 
     assertThat(errors.toString()).containsPattern("using over in \\S*src/over.c");
-    assertThat(Files.readString(output().resolve("over/tests/test_over.c"))).contains("43");
+    assertThat(output().resolve("over/tests/test_over.c"))
+        .content()
+        .contains("limit.c", "-DMORE=2")
+        .doesNotContain("int limit(void)");
     assertThat(farkas("replay", output().toString())).as(said()).isZero();
   }
 
@@ -120,10 +122,14 @@ class OnePipelineTest extends ProjectFixture {
   void theScopeSaysWhetherCallersSearchForTheTargetsOfOtherFunctions() throws IOException {
     file("a.c", GATE);
 
+    Path proofs = Path.of("modules/a/gate/certificates");
+    Path wider = folder.resolve("wider");
+
     assertThat(run("--scope=function")).as(said()).isZero();
-    assertThat(project().at("/targets/infeasible").asInt()).isZero();
-    assertThat(run("--scope=static", "--force")).as(said()).isZero();
-    assertThat(output().resolve("modules/a/gate/certificates")).isNotEmptyDirectory();
+    assertThat(farkas("generate", root() + "", "--out=" + wider)).as(said()).isZero();
+
+    assertThat(output().resolve(proofs)).doesNotExist();
+    assertThat(wider.resolve(proofs)).isNotEmptyDirectory();
   }
 
   @Test

@@ -7,6 +7,7 @@ import java.lang.classfile.ClassFile;
 import java.lang.classfile.constantpool.ClassEntry;
 import java.lang.classfile.constantpool.PoolEntry;
 import java.lang.reflect.Method;
+import java.security.CodeSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -16,9 +17,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.farkas.app.c.ClangEngine;
-import org.farkas.frontend.clang.ClangFrontEnd;
-import org.farkas.frontend.clang.driver.ClangTools;
 import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.support.descriptor.MethodSource;
@@ -33,8 +31,8 @@ import org.junit.platform.launcher.PostDiscoveryFilter;
  */
 public final class TierFilter implements PostDiscoveryFilter {
   /** A test that calls one of these runs clang or another program, even without a fixture. */
-  private static final Set<Class<?>> PROGRAM_STARTERS =
-      Set.of(ClangEngine.class, ClangFrontEnd.class, ClangTools.class, ProcessBuilder.class);
+  private static final Set<String> PROGRAM_STARTERS =
+      Set.of("ClangEngine", "ClangFrontEnd", "ClangTools", "ProcessBuilder");
 
   private static final Map<Class<?>, List<Class<?>>> REFERENCES = new ConcurrentHashMap<>();
 
@@ -66,7 +64,7 @@ public final class TierFilter implements PostDiscoveryFilter {
     Tier highest = Tier.FAST;
     for (Class<?> used : usedBy(test)) {
       InTier declared = used.getAnnotation(InTier.class);
-      Tier needed = PROGRAM_STARTERS.contains(used) ? Tier.GATE : Tier.FAST;
+      Tier needed = PROGRAM_STARTERS.contains(used.getSimpleName()) ? Tier.GATE : Tier.FAST;
       Tier tier = declared == null ? needed : declared.value();
       highest = highest.includes(tier) ? highest : tier;
     }
@@ -87,9 +85,9 @@ public final class TierFilter implements PostDiscoveryFilter {
   }
 
   private static boolean isTestCode(Class<?> type) {
-    return Objects.equals(
-        type.getProtectionDomain().getCodeSource(),
-        TierFilter.class.getProtectionDomain().getCodeSource());
+    CodeSource source = type.getProtectionDomain().getCodeSource();
+    return source != null
+        && source.getLocation().getPath().matches(".*(/test-classes/|-tests\\.jar)");
   }
 
   /** Returns the classes that a class file names. */

@@ -33,7 +33,6 @@ import org.farkas.model.DecisionModel;
 import org.farkas.model.OpenReason;
 import org.farkas.model.Remedy;
 import org.farkas.model.SourceFunction;
-import org.farkas.proof.query.Unit;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.Report;
 import org.jspecify.annotations.NullMarked;
