@@ -9,7 +9,7 @@
   <version>0.1.0</version>
   <packaging>pom</packaging>
   <name>Farkas</name>
-  <description>Generates and proves coverage tests for C.</description>
+  <description>Generates and proves coverage tests for C, C++ and Java.</description>
   <licenses>
     <license>
       <name>Apache-2.0</name>
@@ -17,8 +17,13 @@
     </license>
   </licenses>
 
+  <!-- spark is built apart, so that only campaigns download Spark. -->
   <modules>
-    <module>tool</module>
+    <module>core</module>
+    <module>solver</module>
+    <module>c</module>
+    <module>jvm</module>
+    <module>cli</module>
   </modules>
 
   <properties>
@@ -27,6 +32,10 @@
     <maven.compiler.release>${jdk.version}</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2025-01-01T00:00:00Z</project.build.outputTimestamp>
+
+    <!-- FAST, GATE or ALL; the tests' TierFilter reads it. -->
+    <farkas.tier>GATE</farkas.tier>
+    <farkas.tier.anyTest>false</farkas.tier.anyTest>
 
     <llvm.version>20.1.7-1.5.12</llvm.version>
     <bitwuzla.version>0.8.2-108-g86432ccd</bitwuzla.version>
@@ -90,16 +99,54 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.16.0</version>
+          <configuration>
+            <parameters>true</parameters>
+            <showWarnings>true</showWarnings>
+            <compilerArgs>
+              <arg>-Xlint:all,-classfile,-path,-processing,-restricted,-serial,-this-escape</arg>
+              <arg>-Werror</arg>
+              <!-- For a javac that Maven starts: it ends before optimised code pays. -->
+              <arg>-J-XX:TieredStopAtLevel=1</arg>
+              <arg>-J-XX:+UseSerialGC</arg>
+            </compilerArgs>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
+          <configuration>
+            <!-- crash recovery of libclang would take SIGSEGV away from the JVM -->
+            <environmentVariables>
+              <LIBCLANG_DISABLE_CRASH_RECOVERY>1</LIBCLANG_DISABLE_CRASH_RECOVERY>
+            </environmentVariables>
+            <!-- most tests are over before optimised code pays (see scripts/environment.sh) -->
+            <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED -Dorg.bytedeco.javacpp.nopointergc=true</argLine>
+            <!-- test classes share nothing: two at a time take half as long on two processors -->
+            <forkCount>2</forkCount>
+            <systemPropertyVariables>
+              <farkas.tier>${farkas.tier}</farkas.tier>
+              <farkas.tier.anyTest>${farkas.tier.anyTest}</farkas.tier.anyTest>
+            </systemPropertyVariables>
+            <!-- -Dtest names a class of one module; ./test fails if no test has run -->
+            <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
+            <trimStackTrace>false</trimStackTrace>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.1</version>
+          <configuration>
+            <archive>
+              <!-- Stored entries are quicker to build and to load, above all the native libraries. -->
+              <compress>false</compress>
+              <addMavenDescriptor>false</addMavenDescriptor>
+              <manifest>
+                <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
+              </manifest>
+            </archive>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -124,6 +171,75 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <!-- called by ./test as dependency:copy@formatter -->
+            <id>formatter</id>
+            <phase>none</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/formatter</outputDirectory>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>com.google.googlejavaformat</groupId>
+                  <artifactId>google-java-format</artifactId>
+                  <version>${google-java-format.version}</version>
+                  <classifier>all-deps</classifier>
+                  <destFileName>google-java-format-${google-java-format.version}.jar</destFileName>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- Off in the launcher's build, which then downloads nothing that only tests need. -->
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>org.junit.jupiter</groupId>
+          <artifactId>junit-jupiter</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.junit.platform</groupId>
+          <artifactId>junit-platform-launcher</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.assertj</groupId>
+          <artifactId>assertj-core</artifactId>
+          <version>${assertj.version}</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <!-- A test that -Dtest names runs whatever its tier. -->
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <farkas.tier.anyTest>true</farkas.tier.anyTest>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -10,11 +10,10 @@ require_jdk
 class_path="$jar:${jar%/*}/lib/*"
 # shellcheck disable=SC2034 # the scripts use it
 programs=$root/benchmarks/src
-test_sources=$root/tool/src/test/java
 
 # launch [JAVA-OPTION...] PROGRAM [ARGUMENT...]: replaces the shell with a Java program.
 launch() {
-  exec "$jdk/bin/java" -cp "$class_path" "-Dcheckout=$root" "-Dtest.sources=$test_sources" "$@"
+  exec "$jdk/bin/java" -cp "$class_path" "-Dcheckout=$root" "$@"
 }
 
 # make_scratch: sets `scratch` to a folder that is deleted when the shell exits. Call launch in a

@@ -76,13 +76,16 @@ maven() {
   )
 }
 
+# The Maven modules of the product, lowest first.
+product_modules=(core solver c jvm cli)
+
 # The product of a build, and a stamp with the fingerprint of the sources that it was made from.
-jar=$root/tool/target/farkas.jar
-stamp=$root/tool/target/farkas.stamp
+jar=$root/cli/target/farkas.jar
+stamp=$root/cli/target/farkas.stamp
 
 # What a training run leaves for later starts: classes loaded and linked, and where code is hot. It
 # takes about a second of processor time off every run. Empty if this JDK cannot make it.
-own_start_cache=$root/tool/target/farkas.aot
+own_start_cache=$root/cli/target/farkas.aot
 start_cache=${FARKAS_START_CACHE:-$own_start_cache}
 
 # The heap's cap leaves room for native solvers and child processes within 1 GiB.
@@ -107,7 +110,7 @@ export LIBCLANG_DISABLE_CRASH_RECOVERY=1
 # a checkout of an older commit, or a restored copy, may be newer than what it replaces. It takes
 # about 30 ms for 2 MB of sources.
 fingerprint() {
-  fingerprint_of pom.xml tool/pom.xml tool/src/main
+  fingerprint_of pom.xml "${product_modules[@]/%//pom.xml}" "${product_modules[@]/%//src/main}"
 }
 
 fingerprint_of() {
@@ -142,11 +145,13 @@ with_build_lock() {
 # for it is unlinked, not overwritten. The stamp tells the sources as they were at its begin, so that
 # what changes while it runs is seen.
 package_jar() {
-  mkdir -p "$root/target" "$root/tool/target" || return 5
-  rm -f "$jar" "$stamp" "$own_start_cache" || return 5
+  mkdir -p "$root/target" "${jar%/*}" || return 5
+  rm -f "$jar" "${jar%/*}"/lib/farkas-*.jar "$stamp" "$own_start_cache" || return 5
   local sources
   sources=$(fingerprint) || return 5
-  maven -Dmaven.test.skip=true "$@" package || return
+  # On this JDK Maven compiles all modules in its own process, instead of starting javac for each.
+  JAVA_HOME=$jdk MAVEN_OPTS="--sun-misc-unsafe-memory-access=allow ${MAVEN_OPTS:-}" \
+    maven -Dmaven.test.skip=true "$@" package || return
   printf '%s\n' "$sources" >"$stamp"
 }
 

@@ -155,7 +155,8 @@ public final class CppFigures {
             "-Dorg.bytedeco.javacpp.nopointergc=true",
             "-cp",
             System.getProperty("java.class.path"),
-            System.getProperty("test.sources") + "/org/farkas/oracle/CppDifferential.java",
+            System.getProperty("checkout")
+                + "/c/src/test/java/org/farkas/oracle/CppDifferential.java",
             Integer.toString(hierarchies),
             scratch.toString()));
     Measured run = Measured.timed(command, scratch).decided();
