@@ -25,10 +25,11 @@ class NativeLibrariesTest {
   @TempDir Path folder;
 
   @Test
-  void aLibraryThatIsAlreadyAFileIsNotCopied() {
-    assertThat(NativeLibraries.file("libbitwuzlaj.so"))
-        .isRegularFile()
-        .hasFileName("libbitwuzlaj.so");
+  void aLibraryThatIsAlreadyAFileIsNotCopied() throws IOException {
+    Path library = Files.createFile(folder.resolve("lib.so"));
+
+    assertThat(NativeLibraries.file(library.toUri().toURL(), "lib.so", folder.resolve("cache")))
+        .isEqualTo(library);
   }
 
   @Test

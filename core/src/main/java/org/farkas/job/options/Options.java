@@ -329,7 +329,7 @@ public final class Options {
               "Let every test call FUNCTION first. File-scope variables then start with their"
                   + " initial values, and only calls change them.");
   public static final Option<Boolean> ALLOW_UNCONTAINED =
-      toggle("allow-uncontained", OTHER, PROJECT, SAME_RESULTS)
+      toggle("allow-uncontained", OTHER, COMMAND_LINE, SAME_RESULTS)
           .help("Run the code under test even if this system cannot sandbox it fully.");
 
   private Options() {}

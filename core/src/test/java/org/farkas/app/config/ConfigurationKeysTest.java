@@ -24,7 +24,8 @@ class ConfigurationKeysTest {
     List<String> names = Options.declared().stream().map(Option::name).toList();
     assertThat(names).doesNotHaveDuplicates();
     assertThat(names.stream().filter(name -> !ConfigurationFile.names().contains(name)))
-        .containsExactlyInAnyOrder("config", "function", "all", "class", "resume");
+        .containsExactlyInAnyOrder(
+            "config", "function", "all", "class", "resume", "allow-uncontained");
   }
 
   @Test
