@@ -51,7 +51,9 @@ class ErrorPageTest {
   @Test
   void everyExplainedCodeExists() throws IOException {
     String sources = sources();
-    assertThat(all(ROW, Files.readString(PAGE)))
+    Set<String> explained = all(ROW, Files.readString(PAGE));
+    explained.remove("ir-syntax"); // released, so it keeps its row
+    assertThat(explained)
         .isNotEmpty()
         .allMatch(code -> sources.contains("\"" + code + "\""), "stands in some source file");
   }
