@@ -69,9 +69,13 @@ record CRunOptions(
 
   /** The options of a run that {@linkplain #choosesFunctions chooses functions}. */
   CRunOptions ofFunctions() {
-    return Files.isDirectory(path) || ProjectSources.isDatabase(path)
-        ? this
-        : new CRunOptions(configuration.ofOneFile(), path, clangFlags, notes);
+    return isSourceFile()
+        ? new CRunOptions(configuration.ofOneFile(), path, clangFlags, notes)
+        : this;
+  }
+
+  boolean isSourceFile() {
+    return !Files.isDirectory(path) && !ProjectSources.isDatabase(path);
   }
 
   /** The names of the criteria, with the required ones. */

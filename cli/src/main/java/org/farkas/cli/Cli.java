@@ -3,12 +3,14 @@ package org.farkas.cli;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.farkas.app.UnitEngine;
 import org.farkas.base.Budget;
 import org.farkas.base.DiagnosticException;
 import org.farkas.frontend.clang.driver.BuildFlags;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.Interruption;
+import org.farkas.job.Suggestions;
 import org.farkas.job.output.OutputLock;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
@@ -119,6 +121,18 @@ final class Cli {
 
   private static String advice(CommandLine.ParameterException e) {
     String name = e.getCommandLine().getCommandSpec().qualifiedName();
+    if (e instanceof CommandLine.UnmatchedArgumentException unmatched) {
+      List<String> known =
+          new ArrayList<>(e.getCommandLine().getCommandSpec().optionsMap().keySet());
+      known.add(VerboseLog.OPTION);
+      String typed = unmatched.getUnmatched().getFirst().replaceFirst("=.*", "");
+      Optional<String> meant =
+          Suggestions.nearest(typed, known)
+              .filter(_ -> typed.startsWith("--") && !known.contains(typed));
+      if (meant.isPresent()) {
+        return "did you mean %s? Flags for clang go after --".formatted(meant.get());
+      }
+    }
     return "see " + name + " --help; flags for clang go after --";
   }
 }

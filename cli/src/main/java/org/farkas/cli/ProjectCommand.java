@@ -5,6 +5,7 @@ import static org.farkas.job.options.Values.bad;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.farkas.app.config.RunConfiguration;
+import org.farkas.app.delivery.StoredSeeds;
 import org.farkas.app.project.CProject;
 import org.farkas.app.project.FunctionRun;
 import org.farkas.app.project.module.ModuleOptions;
@@ -14,6 +15,7 @@ import org.farkas.base.Shell;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.options.Options;
 import org.farkas.job.options.Settings;
+import org.farkas.job.options.Values;
 import org.farkas.job.project.ProjectJob;
 import org.farkas.job.project.ProjectOptions;
 import org.farkas.report.console.ProjectSummary;
@@ -32,6 +34,14 @@ final class ProjectCommand {
   }
 
   ExitStatus call() {
+    if (options.isSourceFile()
+        && options.configuration().given().get(Options.CALLEES).equals("real")) {
+      session
+          .console()
+          .note(
+              "--callees real finds no other file to link: name the folder instead of the file, or"
+                  + " use --with");
+    }
     return options.choosesFunctions() ? functions() : project();
   }
 
@@ -43,6 +53,16 @@ final class ProjectCommand {
         .run(session.budget())
         .map(session.console()::unitsDone)
         .orElse(ExitStatus.INTERRUPTED);
+  }
+
+  /** Refuses bad options before a module is searched, so that its stored suite is kept. */
+  private static void check(Settings settings) {
+    refuseFunctionOptions(settings);
+    settings
+        .find(Options.SEEDS)
+        .filter(each -> !each.isEmpty())
+        .map(Values::path)
+        .ifPresent(StoredSeeds::check);
   }
 
   private static void refuseFunctionOptions(Settings settings) {
@@ -67,8 +87,8 @@ final class ProjectCommand {
 
   private ModuleOptions module(Path file) {
     FileSettings settings = FileSettings.of(options.configuration(), file);
-    refuseFunctionOptions(settings.general());
-    settings.byFunction().values().forEach(ProjectCommand::refuseFunctionOptions);
+    check(settings.general());
+    settings.byFunction().values().forEach(ProjectCommand::check);
     return options.module(file);
   }
 
@@ -79,7 +99,7 @@ final class ProjectCommand {
       throw DiagnosticException.user("file-missing", "there is no file " + options.path(), "");
     }
     RunConfiguration configuration = options.configuration();
-    refuseFunctionOptions(configuration.settings());
+    check(configuration.settings());
     TerminalConsole console = session.console();
     ProjectOptions project =
         configuration.projectOptions(

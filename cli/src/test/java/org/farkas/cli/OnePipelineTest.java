@@ -27,7 +27,10 @@ class OnePipelineTest extends ProjectFixture {
 
     assertThat(run(source, "--function=ratio", "--require=branch=20")).as(said()).isZero();
     assertThat(out.toString()).containsPattern("Required branch 20 %, reached \\d+.\\d+ %: met");
-    assertThat(run(source, "--function=ratio", "--require=branch=100")).as(said()).isEqualTo(1);
+    assertThat(run(source, "--function=ratio", "--require=branch=100", "--callees=real"))
+        .as(said())
+        .isEqualTo(1);
+    assertThat(errors.toString()).contains("--callees real finds no other file");
     assertThat(out.toString()).contains("not met");
     assertThat(output().resolve("ratio/result.json")).exists();
     assertThat(output().resolve("project.json")).doesNotExist();
@@ -49,6 +52,17 @@ class OnePipelineTest extends ProjectFixture {
     assertThat(run(source, "--function=ratio")).as(said()).isEqualTo(1);
     assertThat(said()).doesNotContain("Required");
     assertThat(run(source, "--function=ratio", "--require=mcdc=100")).as(said()).isZero();
+  }
+
+  @Test
+  void aMistypedOptionStopsAProjectRunBeforeItWrites() throws IOException {
+    file("a.c", GATE);
+    assertThat(run("--seeds=" + folder.resolve("nowhere"))).isEqualTo(2);
+    assertThat(errors.toString()).contains("[seeds-missing]");
+    assertThat(run("--requir=mcdc=100")).isEqualTo(2);
+    assertThat(errors.toString()).contains("did you mean --require?");
+    assertThat(output().resolve("tests")).doesNotExist();
+    assertThat(output().resolve("project.json")).doesNotExist();
   }
 
   @Test

@@ -2,6 +2,7 @@ package org.farkas.job;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Advice for a name that does not exist. */
@@ -13,9 +14,7 @@ public final class Suggestions {
   /** The name that was probably meant, or those that there are. */
   public static String of(String name, List<String> known) {
     List<String> named = known.stream().filter(each -> !each.isEmpty()).distinct().toList();
-    return named.stream()
-        .filter(each -> distance(name, each) <= Math.max(1, (name.length() + 1) / 3))
-        .min(Comparator.comparingInt(each -> distance(name, each)))
+    return nearest(name, named)
         .map(each -> "did you mean '" + each + "'?")
         .orElse(
             switch (named.size()) {
@@ -23,6 +22,13 @@ public final class Suggestions {
               case 1 -> "the only choice is '" + named.getFirst() + "'";
               default -> "there are " + listing(named);
             });
+  }
+
+  /** The name that was probably meant. */
+  public static Optional<String> nearest(String name, List<String> known) {
+    return known.stream()
+        .filter(each -> distance(name, each) <= Math.max(1, (name.length() + 1) / 3))
+        .min(Comparator.comparingInt(each -> distance(name, each)));
   }
 
   /** The first few names. */

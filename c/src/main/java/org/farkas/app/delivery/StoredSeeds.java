@@ -54,12 +54,7 @@ public record StoredSeeds(List<Seed> tests, List<String> messages) {
    * @throws DiagnosticException if there is no such folder
    */
   public static StoredSeeds of(Path folder, SourceModel source, String function) {
-    if (!Files.isDirectory(folder)) {
-      throw DiagnosticException.user(
-          "seeds-missing",
-          "there is no folder " + folder,
-          "give an output folder of 'farkas generate', or a folder that contains inputs.json");
-    }
+    check(folder);
     List<Seed> tests = new ArrayList<>();
     List<String> messages = new ArrayList<>();
     for (Path file : files(folder, function)) {
@@ -104,6 +99,16 @@ public record StoredSeeds(List<Seed> tests, List<String> messages) {
       }
     }
     return new StoredSeeds(tests, messages);
+  }
+
+  /** Fails if there is no such folder. */
+  public static void check(Path folder) {
+    if (!Files.isDirectory(folder)) {
+      throw DiagnosticException.user(
+          "seeds-missing",
+          "there is no folder " + folder,
+          "give an output folder of 'farkas generate', or a folder that contains inputs.json");
+    }
   }
 
   private static Set<Path> files(Path folder, String function) {

@@ -125,7 +125,7 @@ public final class FunctionRun {
     }
     throw DiagnosticException.user(
         "unknown-function",
-        "no file of %s defines '%s'".formatted(selection.path(), name),
-        "check the name, or choose its file with --include");
+        "no chosen file of %s defines '%s'".formatted(selection.path(), name),
+        "check the name, and that include and exclude leave its file in");
   }
 }

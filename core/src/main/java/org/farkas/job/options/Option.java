@@ -24,7 +24,7 @@ public record Option<T>(
   public enum Group implements Trait {
     COMMON("Common options"),
     CODE("Code under test"),
-    RUN("Project runs"),
+    RUN("The whole run"),
     INPUTS("Inputs (C)"),
     SEARCH("Search"),
     ENUMERATION("With --criterion paths or k-paths (C)"),

@@ -116,7 +116,7 @@ public final class Options {
                   + " real ones.");
   public static final Option<Long> TOTAL_BUDGET =
       declare("total-budget", "TIME", Values::millis, RUN, PROJECT)
-          .help("Time for the whole project (default: 3s per function).");
+          .help("Time for the whole run (default for a project: 3s per function).");
   public static final Option<String> REQUIRE =
       text("require", "CRITERION=PERCENT[,...]", RUN, PAIRS, PROJECT, SAME_RESULTS)
           .help(
