@@ -59,6 +59,7 @@ class AtomicInputsTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void flagsAndPointersAreVaried() throws IOException {
     assertThat(
             notCoveredIn(

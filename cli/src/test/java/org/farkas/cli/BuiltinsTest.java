@@ -3,12 +3,15 @@ package org.farkas.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** Clang's built-in functions that become intrinsics without a meaning of their own in the IR. */
 class BuiltinsTest extends CommandLineFixture {
   /** A switch puts its operand into the trace, where the machine's must equal the native one. */
   @Test
+  @InTier(Tier.ALL)
   void theyGiveWhatTheNativeProgramComputes() throws IOException {
     assertThat(
             notCoveredIn(

@@ -129,6 +129,7 @@ class CallVerdictsTest extends SequenceFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void thatVariablesStartAsInitialisedIsNamed() throws Exception {
     String text =
         "static int level = 2; int step(int d) { if (level == 1) return 9; if (d > 0) level += 2;"
@@ -166,6 +167,7 @@ class CallVerdictsTest extends SequenceFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void whatIsSaidOfAnArgumentHoldsInEachCallButWhatIsSaidOfMemoryDoesNot() throws Exception {
     String text =
         """

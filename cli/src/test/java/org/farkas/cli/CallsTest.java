@@ -206,6 +206,7 @@ class CallsTest extends SequenceFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void aFindingOfALaterCallIsWritten() throws Exception {
     String text =
         """
@@ -226,6 +227,7 @@ class CallsTest extends SequenceFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void anEarlierCallMayEndTheProgram() throws Exception {
     String text =
         """
@@ -280,6 +282,7 @@ class CallsTest extends SequenceFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void storedSequencesAreKept() throws Exception {
     assertThat(tests(DEBOUNCE, "debounce", "--calls=4")).isZero();
     String seeds = "--seeds=" + Files.move(results(), folder.resolve("old"));

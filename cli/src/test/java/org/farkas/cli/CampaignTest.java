@@ -108,6 +108,7 @@ class CampaignTest extends ProjectFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void aMasterThatDoesNotAnswerIsReportedOnce() throws Exception {
     sources();
     int port;

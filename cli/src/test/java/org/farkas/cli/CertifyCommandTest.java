@@ -101,6 +101,7 @@ class CertifyCommandTest extends CertifyFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void aProgramMayAnswerInsteadAndIsTakenAtItsWord() throws IOException {
     generated(CLAMP, "speed");
     Path solver = folder.resolve("solver");
@@ -154,6 +155,7 @@ class CertifyCommandTest extends CertifyFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void claimsOfAnEarlierSourceUnderTheBasisOfALaterOneAreNotConfirmed() throws IOException {
     String text = CLAMP.replace("return result;", "return result < 0 ? -2 : result;");
     generated(text, "speed");
@@ -195,6 +197,7 @@ class CertifyCommandTest extends CertifyFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void assumptionsAreThoseOfTheSourceNoLessAndNoMore() throws IOException {
     String text =
         """
@@ -427,6 +430,7 @@ class CertifyCommandTest extends CertifyFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void lackOfTimeConfirmsNothing() throws IOException {
     generated(CLAMP, "speed");
     edit(CertifyFixture::turn);

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** {@code farkas certify} on claims about registers and streams, true ones and forged ones. */
@@ -38,6 +40,7 @@ class CertifyInputsTest extends CertifyFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void registersThatChangeBetweenReadsGiveAnything() throws IOException {
     generated(REGISTERS, "send", "--volatile-reads", "2", "--strategy", "explore");
     assertThat(certify()).as(said()).isZero();
@@ -73,6 +76,7 @@ class CertifyInputsTest extends CertifyFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void whatIsReadFromStreamsIsAnything() throws IOException {
     String text =
         """

@@ -43,6 +43,7 @@ class ContractTest extends CommandLineFixture {
       """;
 
   @Test
+  @InTier(Tier.ALL)
   void aPreconditionIsNamedInResultProofAndSummaryAndItsSuiteRuns() throws IOException {
     int code = generate(HEAP, "--function=push", "--precondition=heap_ok", "--length=h=1");
     assertThat(code).as(said()).isZero();
@@ -185,6 +186,7 @@ class ContractTest extends CommandLineFixture {
       """;
 
   @Test
+  @InTier(Tier.ALL)
   void pointersThatMayShareMemoryDoSoAtOnceAndFaultsThenAreFindings() throws IOException {
     String[] options = {"--function=move", "--criterion=branch", "--alias=to,from"};
     generate(SHARING, options[0], options[1], options[2], "--alias=to,table", "--strategy=explore");
@@ -196,6 +198,7 @@ class ContractTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void equalPointersAreOneInTestsAndProofs() throws IOException {
     for (String strategy : List.of("explore", "bounded", "portfolio")) {
       int code =
@@ -291,6 +294,7 @@ class ContractTest extends CommandLineFixture {
 
   /** Parameters that are declared as arrays are pointers. */
   @Test
+  @InTier(Tier.ALL)
   void arraysMayShareMemoryOrBeOne() throws IOException {
     String arrays =
         """

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 /** C++ suites of which some part is hard to write. */
 class CppDeliveryTest extends CppFixture {
   @Test
+  @InTier(Tier.ALL)
   void friendsGetStubsAndMacrosHideNoNames() throws IOException {
     String text =
         """

@@ -75,6 +75,7 @@ class CppInputsTest extends CppFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void aConstructorGetsAFakeAndAnObjectAndTheUnitGetsStubs() throws IOException {
     assertThat(plainly("Heater::step", HEATER)).isEmpty();
 

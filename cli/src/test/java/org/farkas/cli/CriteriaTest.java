@@ -8,7 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.farkas.testing.InTier;
 import org.farkas.testing.Sampled;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -83,6 +85,7 @@ class CriteriaTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void severalCriteriaAreOneSearchWithResultsForEach() throws IOException {
     JsonNode result = result("branch,condition-decision,mcdc", "portfolio");
     assertThat(result.get("criterion").asText()).isEqualTo("branch,condition-decision,mcdc");

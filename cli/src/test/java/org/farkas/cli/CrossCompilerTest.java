@@ -73,6 +73,7 @@ class CrossCompilerTest extends ProjectFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void whatOnlyTheTargetCanReachStaysOpen() throws IOException {
     String text =
         """
@@ -129,6 +130,7 @@ class CrossCompilerTest extends ProjectFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void nothingIsInfeasibleWith16BitInt() throws IOException {
     String text = "int f(unsigned char a) { return a * 256 < 0 ? 1 : 0; }\n";
     assertThat(notCoveredIn(text, "--", "-mmcu=atmega328p"))

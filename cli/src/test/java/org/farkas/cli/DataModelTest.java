@@ -9,7 +9,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.farkas.testing.InTier;
 import org.farkas.testing.Sampled;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -59,6 +61,7 @@ class DataModelTest extends CertifyFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void otherWordsAreAcceptedButOtherNumbersAndModelsAreRefused() throws IOException {
     generated("int f(int x) { if (x > 5) return 1; return 0; }", "f", "--range", "x=0..3");
     String original = Files.readString(certificate());

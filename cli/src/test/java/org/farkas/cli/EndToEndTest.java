@@ -57,6 +57,7 @@ class EndToEndTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void streamsOfTheInputsAreRealOnesInTheTestProgram() throws IOException {
     Path file =
         source(
@@ -148,6 +149,7 @@ class EndToEndTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void aSuiteIsGeneratedAndReplayedAndDeviationsAreSeen() throws IOException {
     Path file =
         source(
@@ -207,6 +209,7 @@ class EndToEndTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void whatHasChangedSinceASuiteWasMadeIsSaid() throws IOException {
     Path header = Files.writeString(folder.resolve("limit.h"), "#define HIGH(n) ((n) > 5)\n");
     Path file =
@@ -276,6 +279,7 @@ class EndToEndTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void inputsAreAsSimpleAsTheTargetsAllowAndCoverAsMuch() throws IOException {
     Path file =
         source(
@@ -363,6 +367,7 @@ class EndToEndTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void theDoctorTriesEverything() {
     int code = farkas("doctor");
     assertThat(out.toString())

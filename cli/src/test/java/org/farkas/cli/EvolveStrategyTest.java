@@ -3,7 +3,9 @@ package org.farkas.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import org.farkas.testing.InTier;
 import org.farkas.testing.Sampled;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -51,6 +53,7 @@ class EvolveStrategyTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void stringsSwitchesAndCrashingCandidatesHaveDistances() throws IOException {
     String text =
         """
@@ -81,6 +84,7 @@ class EvolveStrategyTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void aFailedSearchProvesNothing() throws IOException {
     assertThat(
             notCoveredIn(

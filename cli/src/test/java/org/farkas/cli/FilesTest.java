@@ -341,6 +341,7 @@ class FilesTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void aFileWithoutANameCanNotBeOpened() throws IOException {
     assertThat(
             notCoveredAndReplayed(

@@ -52,6 +52,7 @@ class FirmwareTest extends ProjectFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void whatAStubMayChangeInAContextIsNotProvedUnchanged() throws Exception {
     file(
         "a.c",

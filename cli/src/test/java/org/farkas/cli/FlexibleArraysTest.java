@@ -3,6 +3,8 @@ package org.farkas.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** Structures whose last member is an array of as many elements as there is room for. */
@@ -12,6 +14,7 @@ class FlexibleArraysTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void theirElementsAreInputs() throws IOException {
     assertThat(
             notCoveredIn(

@@ -32,6 +32,7 @@ class HiddenEffectsTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void aFormatThatIsNotKnownMayWrite() throws IOException {
     String text =
         """
@@ -62,6 +63,7 @@ class HiddenEffectsTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void functionsOfTheLibrarySetItsVariables() throws IOException {
     String text =
         """

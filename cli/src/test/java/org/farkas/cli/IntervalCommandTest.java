@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** Proofs by intervals from the C file to the confirmed certificate, and edited ones. */
@@ -33,6 +35,7 @@ class IntervalCommandTest extends CertifyFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void editedRangesAreNotBelieved() throws IOException {
     // So many iterations that the checker can't do without the ranges, by following them all.
     generated(TEXT, "f", "--criterion", "branch", "--range", "y=0..100000");

@@ -129,6 +129,7 @@ class JavaClassTest extends JavaFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void everyOpenBranchHasAReason() throws IOException {
     Path file =
         java(
@@ -161,6 +162,7 @@ class JavaClassTest extends JavaFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void exceptionalExitsAreTargetsOnRequest() throws IOException {
     Path file =
         java(

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** The report of a Java project. */
@@ -46,6 +48,7 @@ class JavaReportTest extends JavaFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void lcovCountsNestedFunctionsThatNoTestRuns() throws Exception {
     java(
         "Outer",

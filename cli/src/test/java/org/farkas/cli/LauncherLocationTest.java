@@ -17,6 +17,7 @@ class LauncherLocationTest {
   @TempDir Path folder;
 
   @Test
+  @InTier(Tier.ALL)
   void itRunsThroughAChainOfSymbolicLinks() throws Exception {
     assumeThat(CHECKOUT.resolve("cli/target/farkas.jar")).exists();
     Files.createSymbolicLink(folder.resolve("first"), CHECKOUT.resolve("farkas"));

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** A condition inside a macro is shown with its own expanded text. */
 class MacroConditionsTest extends CertifyFixture {
   @Test
+  @InTier(Tier.ALL)
   void onlyPartsOfAMacroAreExpanded() throws IOException {
     generated(
         """

@@ -36,6 +36,7 @@ class NotInSuiteTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void aLeftOutTestIsReplaced() throws IOException {
     JsonNode result = generated(ABORTS_WITH_GCC.formatted("x == 1"));
 

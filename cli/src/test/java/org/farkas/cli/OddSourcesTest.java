@@ -79,6 +79,7 @@ class OddSourcesTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void stubsPromiseOfPointersWhatTheSourceDeclares() throws IOException {
     assertThat(
             notCoveredIn(
@@ -118,6 +119,7 @@ class OddSourcesTest extends CommandLineFixture {
 
   /** Their scope is the function: no test can name them. */
   @Test
+  @InTier(Tier.ALL)
   void typesAmongTheParametersHaveNoNameForTests() throws IOException {
     int code =
         generate(
@@ -159,6 +161,7 @@ class OddSourcesTest extends CommandLineFixture {
 
   /** Compilers refuse two declarations of which only one has such a qualifier. */
   @Test
+  @InTier(Tier.ALL)
   void suchVariablesMayLeadToQualifiedObjects() throws IOException {
     assertThat(
             notCoveredIn(
@@ -320,6 +323,7 @@ class OddSourcesTest extends CommandLineFixture {
 
   /** For tests they are bytes. */
   @Test
+  @InTier(Tier.ALL)
   void variablesOfOtherFilesMayHaveTypesThatOnlyAFunctionKnows() throws IOException {
     String text =
         """
@@ -354,6 +358,7 @@ class OddSourcesTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void macrosMayHideWhatSuitesUse() throws IOException {
     assertThat(
             notCoveredIn(
@@ -396,6 +401,7 @@ class OddSourcesTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void macrosMayChangeTypes() throws IOException {
     assertThat(
             notCoveredIn(
@@ -425,6 +431,7 @@ class OddSourcesTest extends CommandLineFixture {
 
   /** Their headers make other names of them. */
   @Test
+  @InTier(Tier.ALL)
   void mathematicalFunctionsMayBeStubs() throws IOException {
     assertThat(
             notCoveredIn(

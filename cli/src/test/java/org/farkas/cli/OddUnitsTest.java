@@ -110,6 +110,7 @@ class OddUnitsTest extends CommandLineFixture {
 
   /** Inputs, results of stubs, constants, bit-fields. */
   @Test
+  @InTier(Tier.ALL)
   void integersMayBeWiderThanALong() throws IOException {
     assertThat(
             notCoveredIn(

@@ -75,6 +75,7 @@ class OnePipelineTest extends ProjectFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void aFunctionOfAProjectGetsItsFileItsFlagsAndItsCallees() throws IOException {
     file("src/main.c", "int over(int);\nint check(int x) { return over(x); }\n");
     file(

@@ -19,6 +19,7 @@ class OrdinaryBuildsTest extends ProjectFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void certifyAndReplayKeepTheModelOfACompilerThatIsGone() throws IOException {
     Path compiler =
         file(
@@ -62,6 +63,7 @@ class OrdinaryBuildsTest extends ProjectFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void anUnknownCompilerGivesProofsOnlyWhenItsTargetIsNamed() throws IOException {
     file("a.c", "int f(char c) { return c > 127 ? 1 : 0; }\n");
     database("a.c", "vendor-cc");

@@ -185,6 +185,7 @@ class OtherFilesTest extends CommandLineFixture {
 
   /** As a header gives them to all files, and one file has the definition that is called. */
   @Test
+  @InTier(Tier.ALL)
   void filesMayShareInlineFunctions() throws IOException {
     file(
         "shared.h",

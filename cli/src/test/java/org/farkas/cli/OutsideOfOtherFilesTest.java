@@ -193,6 +193,7 @@ class OutsideOfOtherFilesTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void anInputMayLeadToOneOfTheirFunctions() throws IOException {
     String other = other("b.c", "void own(void) {} int is(void (*p)(void)) { return p == own; }");
     generate(

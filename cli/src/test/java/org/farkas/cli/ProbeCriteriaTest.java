@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** Data-flow criteria, boundary values and postconditions, from the command line. */
@@ -44,6 +46,7 @@ class ProbeCriteriaTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void pairsEndAtWritesThroughPointersAndStayOpenAfterCallsThatMayWrite() throws IOException {
     generate(
         """
@@ -143,6 +146,7 @@ class ProbeCriteriaTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void aViolationIsAFindingWhoseTestCallsThePostcondition() throws IOException {
     generate(CLAMP, "--function", "order", "--postcondition", "counted");
     assertThat(result("order").at("/findings/0/kind").asText()).isEqualTo("postcondition violated");

@@ -3,11 +3,14 @@ package org.farkas.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** Verdicts name what they take for granted of the processor, and only where it can matter. */
 class ProcessorAssumptionsTest extends CommandLineFixture {
   @Test
+  @InTier(Tier.ALL)
   void encodingsAndSpuriousFailuresAreNamed() throws IOException {
     notCoveredIn(
         """

@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -29,6 +31,7 @@ class ProjectRerunTest extends ProjectFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void committedOutputWorksInAnotherCheckout() throws Exception {
     assertThat(shell("grep -rF \"$PWD\" farkas-out")).isEqualTo(1);
     moveCheckout();
@@ -57,6 +60,7 @@ class ProjectRerunTest extends ProjectFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void changedBehaviourNeedsAccept() throws IOException {
     String suite = text(SUITE);
     edit("src/a.c", "50 :", "60 :");
@@ -73,6 +77,7 @@ class ProjectRerunTest extends ProjectFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void anEditedSuiteBlocksOnlyItself() throws IOException {
     file(SUITE, text(SUITE) + "/* mine */\n");
     file("src/a.c", text("src/a.c") + "int more(void) { return 1; }\n");
@@ -86,6 +91,7 @@ class ProjectRerunTest extends ProjectFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void aFullDiskIsReportedOnceAndFinishedWorkIsKept() throws Exception {
     file("src/b.c", "int b(void) { return 2; }\n");
     file("src/c.c", "int c(void) { return 3; }\n");
@@ -104,6 +110,7 @@ class ProjectRerunTest extends ProjectFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void aRunThatWasKilledGoesOnWithTheFunctionsThatAreLeft() throws Exception {
     assertThat(shell("cd farkas-out && rm -r project.json tests modules/a/*.json modules/a/over"))
         .isZero();

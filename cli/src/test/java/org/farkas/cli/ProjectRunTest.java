@@ -132,6 +132,7 @@ class ProjectRunTest extends ProjectFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void aSuiteNoticesAChangeThatItDoesNotName() throws Exception {
     file(
         "a.c",
@@ -217,6 +218,7 @@ class ProjectRunTest extends ProjectFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void theLibrarysRangeIsNotAssumedForAFunctionThatTheProjectDefines() throws Exception {
     file("a.c", "#include <math.h>\nint f(double x) { return tanh(x) > 1.0 ? 1 : 0; }\n");
     file("b.c", "double tanh(double x) { return x; }\n");
@@ -242,6 +244,7 @@ class ProjectRunTest extends ProjectFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void realCalleesAreLinkedWithTheirOwnMacros() throws Exception {
     file("a.c", "int base(void);\nint f(void) { return base() + STEP; }\n");
     file("b.c", "int base(void) { return STEP; }\n");

@@ -54,6 +54,7 @@ class ReducedSuitesTest extends ProjectFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void aBadStubCostsTheTestsThatCallIt() throws IOException {
     assertThat(generate(BAD_STUB, "--function", "f", "--budget", "1s")).as(said()).isZero();
 
@@ -63,6 +64,7 @@ class ReducedSuitesTest extends ProjectFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void aLinkErrorCostsTheTestsThatCauseIt() throws IOException, InterruptedException {
     file(
         "unit.c",

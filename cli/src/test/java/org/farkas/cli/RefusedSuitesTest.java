@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -98,6 +100,7 @@ class RefusedSuitesTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void threadLocalVariablesOfOtherFilesAreNamed() throws IOException {
     String text =
         """

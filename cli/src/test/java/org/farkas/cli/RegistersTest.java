@@ -251,6 +251,7 @@ class RegistersTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void aNullPointerOnTheLineOfARegisterAccessIsStillAFinding() throws IOException {
     String text =
         """

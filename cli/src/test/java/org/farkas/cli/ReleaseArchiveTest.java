@@ -134,6 +134,7 @@ class ReleaseArchiveTest {
             .map(line -> line.replaceFirst(".*\\([^ :]+:([^ :]+):([^ :]+) - .*", "$1-$2"))
             .toList();
     assertThat(list(installation.resolve("lib/lib")))
+        .filteredOn(jar -> !jar.getFileName().toString().startsWith("farkas-"))
         .isNotEmpty()
         .allSatisfy(jar -> assertThat(listed).anyMatch(jar.getFileName().toString()::startsWith));
     assertThat(list(licences.resolve("jars")))

@@ -9,6 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.farkas.job.output.ResultFolders;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** {@code report} and {@code explain} on the results of single functions. */
@@ -64,6 +66,7 @@ class ReportCommandTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void resultsAreNeverShownOnAnotherVersionOfTheSource() throws IOException {
     assertThat(generate(SOURCE, "--all", "--format", "html")).as(said()).isZero();
     assertThat(index()).contains("5 of 5 required");

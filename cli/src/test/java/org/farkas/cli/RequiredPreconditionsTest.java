@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.List;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** A required precondition names only inputs that the function accesses. */
@@ -14,6 +16,7 @@ class RequiredPreconditionsTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void anAccessThroughAnAliasIsNotBlamedOnTheOtherPointer() throws IOException {
     assertThat(
             subjects(

@@ -86,6 +86,7 @@ class StubBuffersTest extends CommandLineFixture {
 
   /** Beyond what the number says, and where it is none of a length, memory stays as it is. */
   @Test
+  @InTier(Tier.ALL)
   void whatTheyLeaveAloneStays() throws IOException {
     assertThat(
             notCoveredIn(

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import org.farkas.crosscheck.SanitizedRun;
+import org.farkas.testing.InTier;
 import org.farkas.testing.Sampled;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -43,6 +45,7 @@ class StubOutputsTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void aRunThatReadsWhatNoStubCanWriteIsNotInTheSuite() throws IOException {
     String text =
         """

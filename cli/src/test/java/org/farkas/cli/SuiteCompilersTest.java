@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.farkas.base.Executables;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -61,12 +63,14 @@ class SuiteCompilersTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void frameworksAreToldTheCompilerToo() throws IOException {
     generate(ROTATES, "--function", "f", "--framework", "check", "--budget", "5s");
     assertThat(suite("f")).contains("For clang only", "    clang -O0 ");
   }
 
   @Test
+  @InTier(Tier.ALL)
   void anotherFileOfTheProgramMayBeForClangAlone() throws IOException {
     Path other =
         Files.writeString(
@@ -84,6 +88,7 @@ class SuiteCompilersTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void flagsOfClangAloneMakeSuitesForClang() throws IOException {
     assertThat(
             notCoveredIn(

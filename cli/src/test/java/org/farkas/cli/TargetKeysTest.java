@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.farkas.base.ContentHash;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** A target has the same key in every run that sees it, and no two targets share a key. */
@@ -69,6 +71,7 @@ class TargetKeysTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void aFunctionInAHeaderHasTheSameKeysFromEveryFileCallerAndCriterion() throws IOException {
     write("Makefile", "");
     write("include/clamp.h", HEADER);

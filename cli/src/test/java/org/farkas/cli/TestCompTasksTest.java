@@ -66,6 +66,7 @@ class TestCompTasksTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void aTestThatDependsOnTheOrderOfArgumentsIsNotInTheSuite() throws IOException {
     generated(
         """

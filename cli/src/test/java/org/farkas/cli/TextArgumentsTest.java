@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** Texts that functions without source or model read: they must end, and have values. */
@@ -46,6 +48,7 @@ class TextArgumentsTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void whatLiesBehindATextWithoutAnEndIsNotCovered() throws IOException {
     assertThat(notCoveredIn(NO_END, "--criterion", "statement"))
         .as(said())

@@ -18,6 +18,7 @@ class UntestedCodeTest extends ProjectFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void templatesThatNoFunctionCallsHaveOpenTargets() throws IOException {
     file(
         "queue.hpp",

@@ -14,6 +14,7 @@ class VariableRowsTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void theirElementsAreInputs() throws IOException {
     assertThat(
             notCoveredIn(
@@ -149,6 +150,7 @@ class VariableRowsTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void whateverLeadsToFunctionsMayLeadToSuchThatTakeThem() throws IOException {
     assertThat(
             notCoveredIn(

@@ -296,6 +296,7 @@ class VariadicUnitTest extends SequenceFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void configurationsGiveThemToTheVariadicFunctionsOfAFile() throws Exception {
     configure("files:\n  unit.c:\n    variadic: int, int, int\n");
     String text = SUM + "int other(int a) { if (a > 4) return 1; return 0; }\n";

@@ -34,6 +34,7 @@ class VerdictTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void aGuessThatAnswersTheProgramsVeryQuestionIsNoProof() throws IOException {
     assertThat(
             notCovered(
@@ -142,6 +143,7 @@ class VerdictTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void aStaticLocalThatNothingWritesHasOnlyItsInitialValue() throws IOException {
     assertThat(
             notCovered(
@@ -430,6 +432,7 @@ class VerdictTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void constantsOfOtherFilesAreInputsThatNothingWrites() throws IOException {
     assertThat(
             notCovered(
@@ -471,6 +474,7 @@ class VerdictTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void listsOfArgumentsAmongTheInputsArePassedOnButNotLookedInto() throws IOException {
     assertThat(
             notCovered(
@@ -487,6 +491,7 @@ class VerdictTest extends CommandLineFixture {
 
   /** C11 7.24.1p2: compilers take the tests away, so that no suite could keep its word. */
   @Test
+  @InTier(Tier.ALL)
   void behindCallsThatMayNotGetNullAPointerIsNotNullEvenIfNothingIsReadThroughIt()
       throws IOException {
     assertThat(
@@ -569,6 +574,7 @@ class VerdictTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void withEffectiveTypesInputsOfDifferentTypesLieApart() throws IOException {
     assertThat(notCovered(THROUGH_SEVERAL_TYPES, "--", "-fno-strict-aliasing", "-fstrict-aliasing"))
         .containsExactlyElementsOf(
@@ -628,6 +634,7 @@ class VerdictTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void aPointerWithoutATypeLeadsToWhatTheFileConvertsItTo() throws IOException {
     assertThat(
             notCovered(
@@ -657,6 +664,7 @@ class VerdictTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void behindSetjmpAnythingMayHappenOnlyWhereSomeoneJumps() throws IOException {
     assertThat(
             notCovered(

@@ -96,6 +96,7 @@ class VolatileReadsTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void adviceIsGivenOnlyWhereItHelps() throws IOException {
     open("id", "int id(void) { return DEV->SR == 5 ? 1 : 0; }");
     assertThat(said()).doesNotContain("--volatile-reads");
@@ -115,6 +116,7 @@ class VolatileReadsTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void aVerdictNamesHowManyReadsItIsAbout() throws IOException {
     String text =
         """
@@ -131,6 +133,7 @@ class VolatileReadsTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void whatNoValueDoesIsInfeasibleAndTheCheckerAgrees() throws IOException {
     assertThat(
             open(
@@ -172,6 +175,7 @@ class VolatileReadsTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void bitFieldsAndWhatIsReadAndWrittenChangeToo() throws IOException {
     assertThat(
             open(
@@ -332,6 +336,7 @@ class VolatileReadsTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void readsOfOtherFilesCount() throws IOException {
     Path other =
         Files.writeString(

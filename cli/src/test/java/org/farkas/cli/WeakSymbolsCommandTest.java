@@ -45,6 +45,7 @@ class WeakSymbolsCommandTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void inAProgramThatDefinesThemTheyAreThere() throws IOException {
     Files.writeString(
         folder.resolve("other.c"),
@@ -134,6 +135,7 @@ class WeakSymbolsCommandTest extends CommandLineFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void whatAnotherFileReplacesIsItsOwn() throws IOException {
     Files.writeString(
         folder.resolve("other.c"),
