@@ -19,6 +19,17 @@ public record Effort(
     this(solverQueries, solverMillis, instructions, states, nativeRuns, false);
   }
 
+  /** The cost of both searches. */
+  public Effort plus(Effort more) {
+    return new Effort(
+        solverQueries + more.solverQueries,
+        solverMillis + more.solverMillis,
+        instructions + more.instructions,
+        states + more.states,
+        nativeRuns + more.nativeRuns,
+        refutedByFallback || more.refutedByFallback);
+  }
+
   /** An instruction of the machine on symbolic inputs. */
   public static final long INSTRUCTION_NANOS = 300;
 

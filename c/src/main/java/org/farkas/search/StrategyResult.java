@@ -145,6 +145,20 @@ public record StrategyResult(
                 .toList());
   }
 
+  /** The same with the cost of an earlier search, whose tests were the seeds of this one. */
+  public StrategyResult after(StrategyResult earlier) {
+    return new StrategyResult(
+        candidates,
+        findings,
+        requiredPreconditions,
+        mismatches,
+        certificates,
+        paths,
+        refinement,
+        complete,
+        effort.plus(earlier.effort()));
+  }
+
   private StrategyResult withCertificates(List<Certificate> others) {
     return new StrategyResult(
         candidates,

@@ -191,6 +191,9 @@ public record InputObject(
 
     /** The variable of the library models that units use which read standard input. */
     public static final String STATE = "__farkas_input_state";
+
+    /** The variable that stands in for it while scanned numbers are searched as plain inputs. */
+    public static final String VALUES = "__farkas_scanned_values";
   }
 
   /**

@@ -112,6 +112,7 @@ public final class LayoutBuilder {
           (options.globalsAreInputs()
                   || VolatileReads.isArray(variable)
                   || variable.irName().equals(RepeatedCalls.TIMES)
+                  || variable.irName().equals(InputObject.StandardInput.VALUES)
                   || !variable.defined() && PreparedEntry.isEntry(function.name()))
               && variable.writable()
               && variable.enclosingFunction().isEmpty()

@@ -1,5 +1,6 @@
 package org.farkas.criteria;
 
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -57,6 +58,9 @@ public final class Ledger {
   private final Map<Integer, Coupling> couplings = new HashMap<>();
   private final Map<Target, Set<Integer>> preferred = new HashMap<>();
 
+  /** They are no verdicts, so all accounts that are made from one share them. */
+  private final Map<Target, TargetTree> trees;
+
   /** Ids of pairs that were found covered, which they stay. */
   private final Set<String> coveredPairs = new HashSet<>();
 
@@ -69,7 +73,7 @@ public final class Ledger {
   private Observations lastObservations;
 
   public Ledger(DecisionModel source, List<Target> targets) {
-    this(source, targets, List.of(), List.of(), Map.of());
+    this(source, targets, List.of(), List.of(), Map.of(), new ConcurrentHashMap<>());
   }
 
   private Ledger(
@@ -77,8 +81,10 @@ public final class Ledger {
       List<Target> targets,
       List<Target> auxiliary,
       List<PairTarget> pairs,
-      Map<String, List<String>> criteria) {
+      Map<String, List<String>> criteria,
+      Map<Target, TargetTree> trees) {
     this.criteria = criteria;
+    this.trees = trees;
     this.source = source;
     this.targets = Stream.concat(targets.stream(), auxiliary.stream()).toList();
     this.auxiliary = Set.copyOf(auxiliary);
@@ -105,7 +111,7 @@ public final class Ledger {
         targets,
         criterion.auxiliary(source, functions),
         criterion.pairs(source, functions),
-        criteria);
+        criteria, new ConcurrentHashMap<>());
   }
 
   /** An account of the same targets in which nothing is covered or decided. */
@@ -115,7 +121,7 @@ public final class Ledger {
         targets.stream().filter(target -> !auxiliary.contains(target)).toList(),
         targets.stream().filter(auxiliary::contains).toList(),
         pairs,
-        criteria);
+        criteria, trees);
   }
 
   /** A fresh account of some of the targets, and of the pairs in their functions. */
@@ -130,7 +136,7 @@ public final class Ledger {
         wanted.stream().filter(target -> !auxiliary.contains(target)).toList(),
         wanted.stream().filter(auxiliary::contains).toList(),
         pairs.stream().filter(pair -> functions.contains(pair.function())).toList(),
-        criteria);
+        criteria, trees);
   }
 
   /** The names of the criteria that ask for an item. */
@@ -347,6 +353,15 @@ public final class Ledger {
 
   public synchronized boolean prefers(Target target, int test) {
     return preferred.getOrDefault(target, Set.of()).contains(test);
+  }
+
+  /** Notes a target's execution tree, unless it has one that was solved. */
+  public void explain(Target target, TargetTree tree) {
+    trees.merge(target, tree, (old, next) -> old.solved() ? old : next);
+  }
+
+  public Optional<TargetTree> tree(Target target) {
+    return Optional.ofNullable(trees.get(target));
   }
 
   /** Records why a condition has no unique-cause pair. */

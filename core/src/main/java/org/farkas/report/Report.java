@@ -1,5 +1,6 @@
 package org.farkas.report;
 
+import org.farkas.criteria.TargetTree;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -142,8 +143,9 @@ public record Report(
       List<String> tests,
       boolean notInSuite,
       List<String> criteria,
-      Optional<Probe.DefUse> defUse) {
-    /** An item that is not about data flow. */
+      Optional<Probe.DefUse> defUse,
+      Optional<TargetTree> tree) {
+    /** An item that is not about data flow, and has no tree. */
     public Item(
         String id,
         String key,
@@ -168,6 +170,7 @@ public record Report(
           tests,
           notInSuite,
           criteria,
+          Optional.empty(),
           Optional.empty());
     }
 

@@ -133,7 +133,8 @@ public final class ReportBuilder {
               verdict instanceof Verdict.Covered covered
                   && Collections.disjoint(covered.tests(), suite),
               ledger.criteriaOf(target.id()),
-              ProbeCriterion.probeOf(ledger.source(), target).flatMap(Probe::defUse)));
+              ProbeCriterion.probeOf(ledger.source(), target).flatMap(Probe::defUse),
+ ledger.tree(target)));
     }
     for (PairTarget pair : ledger.pairs()) {
       Verdict verdict = PairVerdicts.verdict(ledger, pair, names.keySet());

@@ -54,15 +54,7 @@ final class Gathered {
     found.findings().forEach(each -> findings.putIfAbsent(each.kind() + "@" + each.where(), each));
     found.requiredPreconditions().forEach(each -> preconditions.putIfAbsent(each.subject(), each));
     mismatches.addAll(found.mismatches());
-    Effort more = found.effort();
-    effort =
-        new Effort(
-            effort.solverQueries() + more.solverQueries(),
-            effort.solverMillis() + more.solverMillis(),
-            effort.instructions() + more.instructions(),
-            effort.states() + more.states(),
-            effort.nativeRuns() + more.nativeRuns(),
-            effort.refutedByFallback() || more.refutedByFallback());
+    effort = effort.plus(found.effort());
   }
 
   /**

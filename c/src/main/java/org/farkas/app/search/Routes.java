@@ -16,6 +16,7 @@ record Routes(List<Route> routes) {
           PreparedSearch::open,
           RepeatingSearch::open,
           SequenceSearch::open,
+          ScannedSearch::open,
           SparseSearch::open);
 
   static Routes of(UnitEntries unit) {

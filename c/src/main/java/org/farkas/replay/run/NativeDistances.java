@@ -1,5 +1,6 @@
 package org.farkas.replay.run;
 
+import org.farkas.testcase.InputObject;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -69,6 +70,12 @@ final class NativeDistances implements DistanceRunner {
           .number(addresses.address(batch.base().object(cell.object())) + cell.offsetBytes())
           .number(cell.sizeBytes());
     }
+    message.number(
+        batch.base().layout().objects().stream()
+            .filter(each -> each.origin() instanceof InputObject.StandardInput)
+            .mapToLong(addresses::address)
+            .findFirst()
+            .orElse(0));
     message.number(candidates.size());
     for (long[] candidate : candidates) {
       for (long bits : candidate) {

@@ -1,5 +1,6 @@
 package org.farkas.strategy.trees;
 
+import java.util.concurrent.ConcurrentHashMap;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -36,8 +37,19 @@ public record TreeOptions(
 
   /** The strategy with these options. It uses no random inputs. */
   public Strategy strategy() {
+    // A route may search one function several times; its programs go into one folder.
+    Map<String, ProgramExport> exports = new ConcurrentHashMap<>();
     Search.Factory search =
-        (task, confirmer, statistics) -> new TreeSearch(task, confirmer, statistics, this);
+        (task, confirmer, statistics) ->
+            new TreeSearch(
+                task,
+                confirmer,
+                statistics,
+                this,
+                exportFolder.map(
+                    folder ->
+                        exports.computeIfAbsent(
+                            task.function().name(), name -> new ProgramExport(folder, name))));
     return new Strategy("trees", List.of(search), Strategy.RandomUse.NEVER);
   }
 }

@@ -66,15 +66,14 @@ final class TreeSearch implements Search {
   /** The tree that is being solved, with the number of parts that it has had. */
   private record Attempt(Goal goal, PathSelector selector, long parts) {}
 
-  TreeSearch(UnitTask task, Confirmer confirmer, SolverStatistics statistics, TreeOptions options) {
+  TreeSearch(UnitTask task, Confirmer confirmer, SolverStatistics statistics, TreeOptions options, Optional<ProgramExport> export) {
     this.task = task;
     this.confirmer = confirmer;
     this.statistics = statistics;
     this.options = options;
     reach = new TargetReach(task.module(), task.source());
     loops = new FixedLoops(task, reach.points(), options.loopCounts());
-    export =
-        options.exportFolder().map(folder -> new ProgramExport(folder, task.function().name()));
+    this.export = export;
     tree = new ExecutionTree(task, statistics, loops, FirstGuess.of(task));
     solver = new TreeSolver(tree, options.backend(), task.budget(), statistics);
     waiting.addAll(task.ledger().undecided());
@@ -143,19 +142,21 @@ final class TreeSearch implements Search {
                 .program()
                 .ifPresent(
                     program -> files.write(goal.target(), k, paths, program, solution.answer())));
+    task.ledger().explain(goal.target(), new TreeOutline(task).of(paths, k, solution));
     switch (solution.answer()) {
       case Answer.Sat sat -> {
         confirmer.confirm(tree.inputs(sat.model()));
-        return true;
-      }
-      case Answer.Unsat _ -> {
-        if (solution.nonLinear()) {
-          goal.note(
-              new OpenReason.SolverUnknown(
-                  "paths to it have non-linear conditions; try --tree-solver smt"),
-              SourceSpan.UNKNOWN);
+        if (!solution.guessed() || task.ledger().covered(goal.target())) {
+          return true;
         }
+        String cause =
+            solution.nonLinear()
+                ? "paths to it have non-linear conditions"
+                : "floating-point rounding defeats the solution of its linear program";
+        goal.note(
+            new OpenReason.SolverUnknown(cause + "; try --tree-solver smt"), SourceSpan.UNKNOWN);
       }
+      case Answer.Unsat _ -> {}
       case Answer.Unknown unknown ->
           goal.note(
               new OpenReason.SolverUnknown(

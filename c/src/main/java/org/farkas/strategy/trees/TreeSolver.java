@@ -29,9 +29,11 @@ final class TreeSolver {
    * An answer. Unsatisfiable is no proof.
    *
    * @param program the integer program, if the backend has one
-   * @param nonLinear whether the backend switched alternatives off
+   * @param nonLinear whether the backend met a condition that it cannot solve
+   * @param guessed whether the solution may miss the target
    */
-  record Solution(Answer answer, Optional<IntegerProgram> program, boolean nonLinear) {}
+  record Solution(
+      Answer answer, Optional<IntegerProgram> program, boolean nonLinear, boolean guessed) {}
 
   TreeSolver(
       ExecutionTree tree, TreeOptions.Backend backend, Budget budget, SolverStatistics statistics) {
@@ -53,11 +55,12 @@ final class TreeSolver {
           new Solution(
               tree.solver().check(new Query(condition.constraints(tree.terms()), limit)),
               Optional.empty(),
-              false);
+              /* nonLinear= */ false,
+              /* guessed= */ false);
       case MILP -> {
         MilpSolver.Result result = milp.solve(condition, optimise, limit);
         statistics.query(limit.spentNanos());
-        yield new Solution(result.answer(), Optional.of(result.program()), result.nonLinear());
+        yield new Solution(result.answer(), Optional.of(result.program()), result.nonLinear(), result.guessed());
       }
     };
   }

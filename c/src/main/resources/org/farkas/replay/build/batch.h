@@ -1,12 +1,16 @@
 /*
  * Runs many candidates in one child of a build for searches. After the request of an ordinary run
  * come: the wrapper of the precondition or 0, whether to force runs, the branches (count, then three
- * numbers each), the cells (count, then address and size), the candidates (count, then a number for
- * each cell). The trace holds the number of marks that were passed, then a double for each
- * candidate and branch. If the child dies, the trace ends with the candidate that killed it.
+ * numbers each), the cells (count, then address and size), the address of standard input's object
+ * or 0, the candidates (count, then a number for each cell). The trace holds the number of marks
+ * that were passed, then a double for each candidate and branch. If the child dies, the trace ends
+ * with the candidate that killed it.
  */
 static uint64_t *farkas_cells;
 static uint64_t farkas_cell_count;
+
+static const uint16_t *farkas_text;
+static void farkas_rewind_input(void);
 
 static void farkas_restore(const uint64_t *candidate) {
   const unsigned char *pristine = farkas_pristine;
@@ -22,6 +26,7 @@ static void farkas_restore(const uint64_t *candidate) {
   for (uint64_t i = 0; i < farkas_cell_count; i++) {
     farkas_copy(farkas_place(farkas_cells[2 * i]), candidate + i, farkas_cells[2 * i + 1]);
   }
+  farkas_rewind_input();
   farkas_forget_calls();
   farkas_result_used = 0;
 }
@@ -79,6 +84,7 @@ static __attribute__((noreturn)) void farkas_run_batch(void) {
   farkas_cell_count = farkas_next();
   farkas_cells = farkas_cursor;
   farkas_cursor += 2 * farkas_cell_count;
+  farkas_text = (const uint16_t *)farkas_next();
   farkas_recorder.words[0] = 0;
   farkas_recorder.shared->word_count = 2;
   for (uint64_t left = farkas_next(); left > 0; left--, farkas_cursor += farkas_cell_count) {

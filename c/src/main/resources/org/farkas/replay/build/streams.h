@@ -71,3 +71,26 @@ void *__farkas_stream(const void *stream) {
   }
   return 0;
 }
+
+#ifdef FARKAS_SEARCH
+extern void *stdin;
+extern void __fpurge(void *stream);
+extern void clearerr_unlocked(void *stream);
+
+/* In a batch, standard input is a stream over its object, so that each run reads it anew. */
+static void farkas_rewind_input(void) {
+  static struct farkas_source source;
+  if (farkas_text == 0) {
+    return;
+  }
+  if (source.stream == 0) {
+    struct farkas_source_functions functions = {farkas_source_read, 0, 0, 0};
+    source.contents = farkas_text;
+    source.stream = fopencookie(&source, "r", functions);
+  }
+  source.position = 0;
+  stdin = source.stream;
+  __fpurge(stdin);
+  clearerr_unlocked(stdin);
+}
+#endif

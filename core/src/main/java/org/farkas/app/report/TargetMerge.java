@@ -1,5 +1,6 @@
 package org.farkas.app.report;
 
+import org.farkas.criteria.TargetTree;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -124,7 +125,10 @@ final class TargetMerge {
             .collect(Collectors.toSet()),
         justification.isEmpty() ? status : Status.JUSTIFIED,
         tests,
-        explanation);
+        explanation,
+        entries.stream()
+            .flatMap(each -> RecordJson.read(each.item().path("tree"), TargetTree.class).stream())
+            .findFirst());
   }
 
   private Status status(String function) {

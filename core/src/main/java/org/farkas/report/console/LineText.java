@@ -1,5 +1,6 @@
 package org.farkas.report.console;
 
+import org.farkas.criteria.TargetTree;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -57,6 +58,13 @@ public final class LineText {
       paragraph(gap.status().label() + ": " + titles, "  ");
       gap.explanation().paragraphs().forEach(each -> paragraph(each, "    "));
     }
+    site.targets().forEach(target -> target.tree().ifPresent(tree -> tree(target, tree)));
+  }
+
+  private void tree(TargetResult target, TargetTree tree) {
+    line("");
+    paragraph("Execution tree of %s: %s".formatted(target.title(), tree.summary()), "  ");
+    tree.lines().forEach(each -> line("    " + each));
   }
 
   private void truthTable(TruthTable table) {

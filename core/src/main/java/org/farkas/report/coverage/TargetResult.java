@@ -1,5 +1,7 @@
 package org.farkas.report.coverage;
 
+import java.util.Optional;
+import org.farkas.criteria.TargetTree;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
@@ -24,7 +26,8 @@ public record TargetResult(
     Set<String> criteria,
     Status status,
     TestList tests,
-    Explanation explanation) {
+    Explanation explanation,
+    Optional<TargetTree> tree) {
 
   /** What a test must show, such as {@code true and decides}. */
   public String goal() {

@@ -131,6 +131,9 @@ public final class ResultJson {
       json.writeNumberField("defLine", item.defUse().get().definitionLine());
       json.writeStringField("use", item.defUse().get().use().label());
     }
+    if (item.tree().isPresent()) {
+      RecordJson.write(json, "tree", item.tree().get());
+    }
     switch (item.verdict()) {
       case Verdict.Covered _ -> verdict("covered", item, null, null);
       case Verdict.Infeasible infeasible -> verdict("infeasible", item, infeasible, null);

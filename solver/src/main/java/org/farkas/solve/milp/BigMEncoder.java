@@ -1,5 +1,6 @@
 package org.farkas.solve.milp;
 
+import org.farkas.expr.Term;
 import java.math.BigInteger;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -21,9 +22,11 @@ final class BigMEncoder {
   /** In the objective, one branch on the path costs as much as an input of this size. */
   private static final long BRANCH_WEIGHT = 1 << 16;
 
+  private static final long LEFT_OUT_WEIGHT = 64 * BRANCH_WEIGHT;
   private static final Linear ALWAYS = Linear.of(1);
 
   private final Lineariser lineariser;
+  private final boolean relaxed;
   private final List<Linear> rows = new ArrayList<>();
   private final List<Linear> costs = new ArrayList<>();
   private final Map<Formula, Linear> switches = new HashMap<>();
@@ -33,13 +36,18 @@ final class BigMEncoder {
   /** A formula that must hold if a switch is 1. */
   private record Guarded(Linear on, Formula formula) {}
 
-  private BigMEncoder(Lineariser lineariser) {
+  private BigMEncoder(Lineariser lineariser, boolean relaxed) {
+    this.relaxed = relaxed;
     this.lineariser = lineariser;
   }
 
-  /** The program of a tree. Its objective prefers short paths, and then small inputs. */
-  static IntegerProgram encode(ConditionTree tree, Lineariser lineariser) {
-    BigMEncoder encoder = new BigMEncoder(lineariser);
+  /**
+   * The program of a tree. Its objective prefers short paths, and then small inputs.
+   *
+   * @param relaxed whether non-linear conjuncts are left out; paths with few of them are preferred
+   */
+  static IntegerProgram encode(ConditionTree tree, Lineariser lineariser, boolean relaxed) {
+    BigMEncoder encoder = new BigMEncoder(lineariser, relaxed);
     encoder.add(tree, ALWAYS);
     while (!encoder.pending.isEmpty()) {
       encoder.write(encoder.pending.remove());
@@ -52,8 +60,16 @@ final class BigMEncoder {
   }
 
   private void add(ConditionTree tree, Linear on) {
-    Formula own =
-        Formula.all(tree.conjuncts().stream().map(lineariser::formula).toArray(Formula[]::new));
+    List<Formula> parts = new ArrayList<>();
+    for (Term conjunct : tree.conjuncts()) {
+      Formula formula = lineariser.formula(conjunct);
+      if (relaxed && lineariser.isNonLinear(conjunct)) {
+        costs.add(on.times(LEFT_OUT_WEIGHT));
+      } else {
+        parts.add(formula);
+      }
+    }
+    Formula own = Formula.all(parts.toArray(Formula[]::new));
     require(on, own);
     if (own == Formula.FALSE || tree.alternatives().isEmpty()) {
       return;

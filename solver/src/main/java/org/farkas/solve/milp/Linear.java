@@ -73,6 +73,17 @@ final class Linear {
     return new Linear(scaled, constant.multiply(factor));
   }
 
+  /** A sum with the smallest coefficients that is positive exactly where this one is. */
+  Linear reduced() {
+    BigInteger divisor = coefficients.values().stream().reduce(BigInteger.ZERO, BigInteger::gcd);
+    if (divisor.signum() == 0) {
+      return this;
+    }
+    SequencedMap<Variable, BigInteger> smaller = new LinkedHashMap<>(coefficients);
+    smaller.replaceAll((_, coefficient) -> coefficient.divide(divisor));
+    return new Linear(smaller, constant.add(constant.negate().mod(divisor)).divide(divisor));
+  }
+
   /** The coefficients, none of them zero, in a repeatable order. */
   Map<Variable, BigInteger> coefficients() {
     return Collections.unmodifiableMap(coefficients);

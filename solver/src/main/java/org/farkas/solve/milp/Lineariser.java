@@ -16,7 +16,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Translates bit-vector terms into linear formulas. The formula of a condition implies the
- * condition. A comparison of non-linear values is false, and so is its negation: the alternative
+ * condition, but for the rounding of {@link Reals}. A comparison of non-linear values is false, and so is its negation: the alternative
  * that contains it is switched off, and the others remain.
  *
  * <p>A term of width w becomes a sum that is congruent to it modulo 2^w. The sum is brought into
@@ -25,6 +25,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class Lineariser {
   private final int inputBits;
+  private final Reals reals;
   private final Map<Term, LinearValue> values = new HashMap<>();
   private final Map<Term, LinearValue> signed = new HashMap<>();
   private final Map<Term, LinearValue> unsigned = new HashMap<>();
@@ -32,36 +33,9 @@ final class Lineariser {
   private final Set<Term> translated = new HashSet<>();
   private final Set<Term> nonLinear = new HashSet<>();
 
-  /** The formulas that imply a Boolean term and its negation. */
-  private record Truth(Formula holds, Formula fails) {
-    Truth not() {
-      return new Truth(/* holds= */ fails, /* fails= */ holds);
-    }
-
-    Truth and(Truth other) {
-      return new Truth(Formula.all(holds, other.holds), Formula.any(fails, other.fails));
-    }
-
-    Truth choose(Truth whenTrue, Truth whenFalse) {
-      return new Truth(
-          Formula.any(Formula.all(holds, whenTrue.holds), Formula.all(fails, whenFalse.holds)),
-          Formula.any(Formula.all(holds, whenTrue.fails), Formula.all(fails, whenFalse.fails)));
-    }
-
-    Truth where(LinearValue left, LinearValue right) {
-      return new Truth(
-          Formula.all(left.valid(), right.valid(), holds),
-          Formula.all(left.valid(), right.valid(), fails));
-    }
-  }
-
-  /**
-   * Creates a translation.
-   *
-   * @param inputBits wider inputs are limited to the signed numbers of this width
-   */
-  Lineariser(int inputBits) {
-    this.inputBits = inputBits;
+  Lineariser(Precision precision) {
+    this.inputBits = precision.integerBits();
+    this.reals = new Reals(this, precision);
   }
 
   /** A formula that implies a Boolean term. */
@@ -87,13 +61,14 @@ final class Lineariser {
     boolean unsupported =
         term.widthBits() == 1
             ? truth(term).holds() == Formula.FALSE && truth(term).fails() == Formula.FALSE
-            : value(term).valid() == Formula.FALSE;
+            : value(term).valid() == Formula.FALSE
+                && reals.of(term).numerator().valid() == Formula.FALSE;
     if (unsupported || term.operands().stream().anyMatch(nonLinear::contains)) {
       nonLinear.add(term);
     }
   }
 
-  private static <T> T cached(Map<Term, T> cache, Term term, Function<Term, T> compute) {
+  static <T> T cached(Map<Term, T> cache, Term term, Function<Term, T> compute) {
     T known = cache.get(term);
     if (known == null) {
       known = compute.apply(term);
@@ -102,7 +77,7 @@ final class Lineariser {
     return known;
   }
 
-  private Truth truth(Term term) {
+  Truth truth(Term term) {
     return cached(truths, term, this::newTruth);
   }
 
@@ -110,11 +85,11 @@ final class Lineariser {
     return cached(values, term, each -> each.widthBits() == 1 ? bit(truth(each)) : newValue(each));
   }
 
-  private LinearValue signed(Term term) {
+  LinearValue signed(Term term) {
     return cached(signed, term, each -> value(each).signed(each.widthBits()));
   }
 
-  private LinearValue unsigned(Term term) {
+  LinearValue unsigned(Term term) {
     return cached(unsigned, term, each -> value(each).unsigned(each.widthBits()));
   }
 
@@ -136,6 +111,7 @@ final class Lineariser {
       case SLE -> less(signed(operands.get(1)), signed(operands.get(0))).not();
       case ULT -> unsignedLess(operands.get(0), operands.get(1));
       case ULE -> unsignedLess(operands.get(1), operands.get(0)).not();
+      case FLOAT_EQ, FLOAT_LT, FLOAT_LE, FLOAT_IS_NAN -> reals.truth(term);
       default -> less(LinearValue.of(Linear.ZERO), newValue(term).unsigned(1));
     };
   }
@@ -195,6 +171,8 @@ final class Lineariser {
               : withConstant(term.operator(), operands.get(0), operands.get(1));
       case UDIV, SDIV, UREM, SREM, SHL, LSHR, ASHR ->
           withConstant(term.operator(), operands.get(0), operands.get(1));
+      case FLOAT_TO_SIGNED, FLOAT_TO_UNSIGNED ->
+          Reals.rounded(reals.of(operands.get(0)), Operator.Rounding.TOWARD_ZERO).numerator();
       default -> LinearValue.NON_LINEAR;
     };
   }

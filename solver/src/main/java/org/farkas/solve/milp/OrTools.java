@@ -119,9 +119,7 @@ final class OrTools {
     // Bounds can shrink in steps of one over a large range, which fills the memory and is not
     // counted as work. So real time always limits a run, and only the older propagator checks it.
     parameters.setNewLinearPropagation(false);
-    boolean wide =
-        program.variables().stream()
-            .anyMatch(each -> each.input().isPresent() && each.high().bitLength() > Short.SIZE);
+    boolean wide = program.variables().stream().anyMatch(Variable::isWide);
     double guard = wide ? WIDE_GUARD_SECONDS : HANG_GUARD_SECONDS;
     parameters.setMaxTimeInSeconds(limit.counts() ? guard : Math.min(guard, millis / 1e3));
     SolveWrapper wrapper = new SolveWrapper();
@@ -152,10 +150,8 @@ final class OrTools {
   private Assignment inputs(CpSolverResponse response) {
     Map<Term, BigInteger> values = new LinkedHashMap<>();
     for (Variable variable : program.variables()) {
-      BigInteger value = BigInteger.valueOf(response.getSolution(index(variable)));
-      variable
-          .input()
-          .ifPresent(input -> values.put(input, Bits.pattern(value, input.widthBits())));
+      long value = response.getSolution(index(variable));
+      variable.input().ifPresent(input -> values.put(input, variable.pattern(value)));
     }
     return new Assignment(values, Map.of());
   }
