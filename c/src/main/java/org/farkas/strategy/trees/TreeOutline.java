@@ -1,5 +1,10 @@
 package org.farkas.strategy.trees;
 
+import org.farkas.expr.Bits;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.farkas.ir.Terminator;
+import org.farkas.ir.Type;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import org.farkas.ir.Block;
@@ -24,6 +29,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class TreeOutline {
   private static final int MAX_STEPS = 120;
+  private static final int MAX_JUMPS = 4;
 
   private final UnitTask task;
 
@@ -72,24 +78,36 @@ final class TreeOutline {
         || task.source().function(start.function()).filter(FunctionInfo::defined).isEmpty()) {
       return Optional.empty();
     }
-    Block block =
-        Objects.requireNonNull(task.module().functions().get(start.function()))
-            .blocks()
-            .get(start.block());
+    List<Block> blocks =
+        Objects.requireNonNull(task.module().functions().get(start.function())).blocks();
     Optional<MarkCall> mark =
-        block.instructions().stream()
+        Stream.iterate(
+                blocks.get(start.block()),
+                each -> each.terminator() instanceof Terminator.Jump it ? blocks.get(it.target()) : each)
+            .limit(MAX_JUMPS)
+            .flatMap(block -> block.instructions().stream())
             .flatMap(each -> MarkCall.of(each).stream())
             .findFirst()
             .filter(each -> each.kind() == MarkCall.Kind.CONDITION);
     if (mark.isEmpty()) {
-      SourceSpan where =
-          block.instructions().isEmpty()
-              ? block.terminator().where()
-              : block.instructions().getFirst().where();
-      return Optional.of(new TargetTree.Step(depth, where.line(), "a jump to here", taken));
+      return blocks.stream()
+          .flatMap(each -> each.terminator() instanceof Terminator.Switch it ? Stream.of(it) : null)
+          .filter(each -> each.successors().contains(start.block()))
+          .findFirst()
+          .map(it -> new TargetTree.Step(depth, it.where().line(), label(it, start.block()), taken));
     }
     Condition condition = task.source().conditions().get(mark.get().number() >> 1);
     String text = "`%s` %b".formatted(condition.text(), (mark.get().number() & 1) == 1);
     return Optional.of(new TargetTree.Step(depth, condition.where().line(), text, taken));
+  }
+
+  private static String label(Terminator.Switch choice, int block) {
+    int bits = ((Type.Int) choice.operand().type()).bits();
+    return choice.defaultTarget() == block
+        ? "default"
+        : choice.cases().stream()
+            .filter(each -> each.target() == block)
+            .map(each -> Bits.signed(each.value(), bits).toString())
+            .collect(Collectors.joining(", ", "case ", ""));
   }
 }

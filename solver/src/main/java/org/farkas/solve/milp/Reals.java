@@ -73,25 +73,26 @@ final class Reals {
         yield Real.choice(
             condition.holds(), of(operands.get(1)), condition.fails(), of(operands.get(2)));
       }
-      default -> signChanged(term);
+      // Negation and fabs are operations on the sign bit.
+      case XOR ->
+          isSignBit(operands.get(0)) || isSignBit(operands.get(1))
+              ? of(operands.get(isSignBit(operands.get(0)) ? 1 : 0)).negated()
+              : Real.NON_LINEAR;
+      case ZERO_EXTEND -> {
+        Term low = operands.get(0);
+        yield low.operator() == Operator.EXTRACT
+                && low.parameter() == 0
+                && low.widthBits() == term.widthBits() - 1
+            ? of(low.operands().get(0)).absolute()
+            : Real.NON_LINEAR;
+      }
+      default -> Real.NON_LINEAR;
     };
   }
 
-  /** Negation and {@code fabs} are operations on the sign bit. */
-  private Real signChanged(Term term) {
-    BigInteger sign = LinearValue.powerOfTwo(term.widthBits() - 1);
-    for (Term mask : term.operands()) {
-      Term other = term.operands().get(mask == term.operands().getFirst() ? term.operands().size() - 1 : 0);
-      if (mask.isConstant() && term.operator() == Operator.XOR && mask.bigValue().equals(sign)) {
-        return of(other).negated();
-      }
-      if (mask.isConstant()
-          && term.operator() == Operator.AND
-          && mask.bigValue().equals(sign.subtract(BigInteger.ONE))) {
-        return of(other).absolute();
-      }
-    }
-    return Real.NON_LINEAR;
+  private static boolean isSignBit(Term term) {
+    return term.isConstant()
+        && term.bigValue().equals(LinearValue.powerOfTwo(term.widthBits() - 1));
   }
 
   static Real rounded(Real value, Operator.Rounding direction) {
