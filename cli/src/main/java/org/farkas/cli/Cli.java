@@ -1,5 +1,6 @@
 package org.farkas.cli;
 
+import org.farkas.cli.strategy.StrategyHelp;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +26,10 @@ final class Cli {
       List<String> given, TerminalConsole console, UnitEngine.Factory engines, Budget budget) {
     List<String> arguments = VerboseLog.without(given);
     try {
+      if (arguments.equals(List.of("help", StrategyHelp.TOPIC))) {
+        console.print(StrategyHelp.text());
+        return ExitStatus.DECIDED;
+      }
       int end = arguments.indexOf("--");
       List<String> own = end < 0 ? arguments : arguments.subList(0, end);
       List<String> clangFlags = end < 0 ? List.of() : arguments.subList(end + 1, arguments.size());

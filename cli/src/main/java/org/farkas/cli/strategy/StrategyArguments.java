@@ -28,6 +28,9 @@ public final class StrategyArguments {
   /** The chosen strategy for C, with its options applied. */
   public static Strategy parse(Settings settings) {
     String name = settings.get(Options.STRATEGY);
+    if (settings.system().filter(each -> !each.forC()).isPresent()) {
+      throw bad("the strategy '" + name + "' is for Java", "see farkas help strategies");
+    }
     List<Strategy> known =
         Stream.of(
                 Strategies.plain(),
@@ -49,7 +52,7 @@ public final class StrategyArguments {
     }
     throw bad(
         "there is no strategy '" + name + "'",
-        "use one of " + known.stream().map(Strategy::name).collect(Collectors.joining(", ")));
+        "use one of " + known.stream().map(Strategy::name).collect(Collectors.joining(", ")) + "; see farkas help strategies");
   }
 
   private static LevellingOptions levelling(Settings settings) {

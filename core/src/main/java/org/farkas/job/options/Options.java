@@ -196,7 +196,7 @@ public final class Options {
                   + " (symbolic execution), bounded (bounded model checking), refine (abstraction"
                   + " refinement), invariants and intervals (proofs only). Tests without proofs:"
                   + " levelling, cdg, levelling-cdg, trees, evolve, constraints (also for paths)."
-                  + " Java: portfolio (default), jtexpert or evolve.");
+                  + " Java: portfolio (default), jtexpert or evolve. For the names of published systems, see farkas help strategies.");
   public static final Option<String> MINIMISE =
       text("minimise", "auto|exact|greedy", SEARCH, C, new Default("auto"))
           .help(

@@ -40,8 +40,24 @@ public record Settings(List<Setting> entries) {
     return of(option).stream().map(each -> value(option, each)).toList();
   }
 
+  /** The values of an option: those that were given, or else those of the named system. */
   public List<Setting> of(Option<?> option) {
-    return entries.stream().filter(each -> each.option().equals(option)).toList();
+    List<Setting> given = among(entries, option);
+    return system()
+        .filter(_ -> given.isEmpty() || option.equals(Options.STRATEGY))
+        .map(system -> among(system.options(), option))
+        .orElse(given);
+  }
+
+  /** The published system that {@code --strategy} names. */
+  public Optional<PublishedSystem> system() {
+    return among(entries, Options.STRATEGY).stream()
+        .findFirst()
+        .flatMap(each -> PublishedSystem.named(each.text()));
+  }
+
+  private static List<Setting> among(List<Setting> settings, Option<?> option) {
+    return settings.stream().filter(each -> each.option().equals(option)).toList();
   }
 
   public Settings filter(Predicate<Setting> kept) {

@@ -1,5 +1,6 @@
 package org.farkas.app.jvm;
 
+import org.farkas.job.options.PublishedSystem;
 import static org.farkas.job.options.Values.bad;
 
 import java.nio.file.Path;
@@ -64,8 +65,12 @@ public final class JavaSettings {
 
   private static JavaStrategy strategy(Settings settings) {
     String name = settings.get(Options.STRATEGY);
-    if (!JavaStrategy.NAMES.contains(name)) {
-      throw bad("Java has no strategy '" + name + "'", "use portfolio, jtexpert or evolve");
+    Optional<PublishedSystem> foreign = settings.system().filter(each -> !each.forJava());
+    if (foreign.isPresent() || !JavaStrategy.NAMES.contains(name)) {
+      throw bad(
+          "Java has no strategy '%s'"
+              .formatted(foreign.map(each -> each.names().getFirst()).orElse(name)),
+          "use portfolio, jtexpert or evolve; see farkas help strategies");
     }
     EvolutionOptions options = RunOptions.evolution(settings);
     Set<Component> components = EnumSet.allOf(Component.class);

@@ -1,0 +1,87 @@
+package org.farkas.job.options;
+
+import java.util.stream.Collectors;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import static org.farkas.job.options.Options.ALGORITHM;
+import static org.farkas.job.options.Options.CRITERION;
+import static org.farkas.job.options.Options.FITNESS;
+import static org.farkas.job.options.Options.HYBRID;
+import static org.farkas.job.options.Options.STRATEGY;
+
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * A system of the five works. As a value of {@code --strategy}, its name stands for options, which
+ * apply where the user gives no other value.
+ *
+ * @param names in lower case; the first is the usual one
+ * @param options the strategy first
+ */
+@NullMarked
+public record PublishedSystem(
+    List<String> names, String title, boolean forC, boolean forJava, List<Setting> options) {
+  public static final List<PublishedSystem> ALL =
+      List.of(
+          c("arc arc-b", "ARC: refinement and coarsening (Baluda et al. 2011)", "refine")
+              .with(CRITERION, "branch"),
+          c("late-aliases la", "all paths with late aliases (Kosmatov 2008)", "portfolio")
+              .with(CRITERION, "paths"),
+          c("tiwari", "levelling, then control dependence (Tiwari 2014)", "levelling-cdg")
+              .with(CRITERION, "condition"),
+          c("tao", "TAO: execution trees as linear programs (Lapierre 1998)", "trees")
+              .with(CRITERION, "unconstrained-edges"),
+          c("cpa-stdg cpa", "CPA-STDG: constraint programming (Sakti 2014)", "constraints"),
+          of("csb-stdg csb", "CSB-STDG: search with a relaxed model (Sakti 2014)", true, true, "evolve")
+              .with(HYBRID, "both")
+              .with(CRITERION, "branch"),
+          c("cb-ff", "CB-FF: fitness by the difficulty of branches (Sakti 2014)", "evolve")
+              .with(ALGORITHM, "annealing")
+              .with(FITNESS, "dl")
+              .with(CRITERION, "branch"),
+          c("egaf-stdg egaf", "EGAF-STDG: a genetic algorithm on schemas (Sakti 2014)", "evolve")
+              .with(ALGORITHM, "egaf")
+              .with(FITNESS, "rr")
+              .with(CRITERION, "branch"),
+          java("jtexpert ig-pr-ioocc", "JTExpert: sequences of calls (Sakti 2014)"),
+          java("jtexpert-exceptions", "exception-oriented JTExpert (Sakti 2014)")
+              .with(CRITERION, "exceptions"));
+
+  /** The system that a value of {@code --strategy} names, in any case. */
+  public static Optional<PublishedSystem> named(String name) {
+    String lower = name.toLowerCase(Locale.ROOT);
+    return ALL.stream().filter(each -> each.names.contains(lower)).findFirst();
+  }
+
+  public String languages() {
+    return forC && forJava ? "C, C++ and Java" : forC ? "C and C++" : "Java";
+  }
+
+  /** The options as they are typed. */
+  public String commandLine() {
+    return options.stream()
+        .map(each -> each.option().flag() + " " + each.text())
+        .collect(Collectors.joining(" "));
+  }
+
+  private static PublishedSystem c(String names, String title, String strategy) {
+    return of(names, title, /* forC= */ true, /* forJava= */ false, strategy);
+  }
+
+  private static PublishedSystem java(String names, String title) {
+    return of(names, title, /* forC= */ false, /* forJava= */ true, "jtexpert");
+  }
+
+  private static PublishedSystem of(
+      String names, String title, boolean forC, boolean forJava, String strategy) {
+    return new PublishedSystem(
+        List.of(names.split(" ", -1)), title, forC, forJava, List.of(new Setting(STRATEGY, strategy)));
+  }
+
+  private PublishedSystem with(Option<?> option, String value) {
+    List<Setting> more = Stream.concat(options.stream(), Stream.of(new Setting(option, value))).toList();
+    return new PublishedSystem(names, title, forC, forJava, more);
+  }
+}
