@@ -15,7 +15,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class Levelling {
-  private static final List<String> TABLES = List.of("functions", "suites", "wide", "portfolio");
+  private static final List<String> TABLES = List.of("functions", "scanned", "suites", "wide", "portfolio");
 
   private Levelling() {}
 
@@ -25,7 +25,7 @@ public final class Levelling {
             "levelling --tables=NAME,... --budget=TIME --only=NAME,... --folder=DIR --write",
             arguments);
     List<String> tables =
-        given.among(TABLES, given.list("--tables", "functions", "suites", "wide"));
+        given.among(TABLES, given.list("--tables", "functions", "scanned", "suites", "wide"));
     CountedRuns runs =
         new CountedRuns(
             Arguments.ROOT,
@@ -36,16 +36,15 @@ public final class Levelling {
       String text =
           switch (table) {
             case "functions" -> TiwariTable.of(runs);
+            case "scanned" -> ScannedTable.of(runs);
             case "suites" -> SuiteTables.sizes(runs);
             case "wide" -> SuiteTables.wideDecisions(runs);
             default -> portfolio(runs, given.path("--folder"));
           };
       System.out.println(text);
-      if (given.has("--write")) {
-        boolean ofSuites = table.equals("suites") || table.equals("wide");
+      if (given.has("--write") && (table.equals("suites") || table.equals("wide"))) {
         Results.writeSectionOf(
-            runs.root()
-                .resolve(ofSuites ? "docs/smallest-suites.md" : "docs/strategies/levelling.md"),
+            runs.root().resolve("docs/smallest-suites.md"),
             table,
             "Measured on %s, %d processors.%n%n%s"
                 .formatted(

@@ -20,6 +20,7 @@ final class TiwariTable {
   private final StringBuilder table = new StringBuilder();
   private final double[] percents = new double[STRATEGIES.size()];
   private final double[] printedPercents = new double[STRATEGIES.size()];
+  private final TestsNeeded needed = new TestsNeeded();
   private int functions;
   private int combinedCovered;
   private int feasible;
@@ -67,6 +68,7 @@ final class TiwariTable {
         JsonNode result = result(alone.get(i), function);
         double percent = 100.0 * inSuite(result) / count(conditions, "total");
         percents[i] += percent;
+        needed.add(STRATEGIES.get(i), result);
         printedPercents[i] += Integer.parseInt(cells.get(2 + 2 * i));
         row.add((int) percent + ", " + SuiteTables.coverageTests(result));
         row.add(cells.get(2 + 2 * i) + ", " + cells.get(3 + 2 * i));
@@ -121,6 +123,7 @@ final class TiwariTable {
             combinedCovered,
             feasible,
             100.0 * combinedCovered / feasible,
-            100.0 * mcdcDecided / mcdcTargets);
+            100.0 * mcdcDecided / mcdcTargets)
+ + "\nTests needed, with the number of functions that reach the coverage:\n\n" + needed.table();
   }
 }

@@ -32,7 +32,6 @@ public final class Trees {
   private final Path scratch;
   private final String budget;
   private final List<String> only;
-  private final boolean write;
 
   /**
    * The runs of one program.
@@ -60,13 +59,12 @@ public final class Trees {
     root = Arguments.ROOT;
     budget = given.text("--budget").orElse("10s");
     only = given.list("--only");
-    write = given.has("--write");
     scratch = Files.createTempDirectory("farkas-trees");
   }
 
   public static void main(String[] arguments) throws Exception {
     Locale.setDefault(Locale.ROOT);
-    new Trees(new Arguments("trees --budget=TIME --only=PROGRAM,... --write", arguments)).run();
+    new Trees(new Arguments("trees --budget=TIME --only=PROGRAM,...", arguments)).run();
   }
 
   private void run() throws Exception {
@@ -96,9 +94,6 @@ public final class Trees {
     comparison(text, programs);
     sizes(text, programs);
     System.out.println(text);
-    if (write) {
-      Results.writeSectionOf(root.resolve("docs/strategies/trees.md"), "trees", text.toString());
-    }
   }
 
   private Program measure(String name, Map<String, String> printed) throws Exception {

@@ -1,5 +1,6 @@
 package org.farkas.cli;
 
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -59,6 +60,28 @@ class TreeStrategyTest extends CommandLineFixture {
                 .resolve(index.getLast().substring(0, index.getLast().indexOf(','))))
         .content()
         .contains("in_word == 0 is false", "Minimize", "Subject To", "Generals");
+    assertThat(farkas("explain", results().toString(), source(text) + ":16")).as(said()).isZero();
+    assertThat(said())
+        .contains("Execution tree of `in_word == 0` false: ", "k = 1, solved")
+        .containsPattern("\\* +line 16: `in_word == 0` true");
+    assertThat(farkas("report", results().toString())).as(said()).isZero();
+    try (Stream<Path> files = Files.walk(results().resolve("report"))) {
+      assertThat(files.filter(each -> each.toString().endsWith(".html")))
+          .anySatisfy(
+              page ->
+                  assertThat(page)
+                      .content()
+                      .contains("Execution tree of <code>in_word", "line 10: "));
+    }
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void wordCountIsTestedFromMain() throws IOException {
+    String text =
+        Files.readString(Path.of("../benchmarks/edges/wc.c")).replace("void wc(", "int main(");
+    assertThat(generate(text, "--function=main", "--strategy=tao")).as(said()).isZero();
+    assertThat(result("main").at("/targets/covered").asInt()).isEqualTo(5);
   }
 
   @Test
@@ -79,7 +102,7 @@ class TreeStrategyTest extends CommandLineFixture {
   @Test
   void aProgramWithoutSolutionLeavesTheTargetOpen() throws IOException {
     assertThat(notCovered(trees(SQUARE)))
-        .containsExactly("x * y == 391 true open", "x * y == 391 false open");
+        .containsExactly("x * y == 391 true open");
     assertThat(said()).contains("non-linear", "--tree-solver smt");
   }
 
@@ -162,18 +185,21 @@ class TreeStrategyTest extends CommandLineFixture {
 
   @Test
   @InTier(Tier.ALL)
-  void numbersAreReadByScanf() throws IOException {
+  void realsAreLinearAndAProductBlocksOnlyItsOwnCondition() throws IOException {
     String text =
         """
-        #include <stdio.h>
-        int unit(void) {
-          int x = 0;
-          scanf("%d", &x);
-          if (x + 2 > 500) return 1;
+        #include <math.h>
+        int unit(float celsius, double x, int w, int h) {
+          int large = 0;
+          if (w * h > 50) large = 1;
+          if (w == 70) return large;
+          if (celsius * 1.8f + 32 >= 100.4f) return 2;
+          if (fabs(x - 0.1) < 1e-9) return 3;
+          if ((int)(-x * 10) == h + 77) return 4;
           return 0;
         }
         """;
-    assertThat(notCovered(trees(text))).isEmpty();
+    assertThat(notCovered(trees(text))).isSubsetOf("w * h > 50 true open");
   }
 
   @ParameterizedTest

@@ -46,6 +46,7 @@ final class ExecutionTree implements AutoCloseable {
   private static final long MAX_PATH_INSTRUCTIONS = 2_000_000;
   private static final long SHORT_RUN_INSTRUCTIONS = 5_000;
   private static final int MAX_DEPTH = 2_000;
+  private static final int REPORTED_DECISIONS = 6;
 
   private final UnitTask task;
   private final FixedLoops loops;
@@ -60,6 +61,8 @@ final class ExecutionTree implements AutoCloseable {
 
   /** What the node that is being expanded has satisfied. */
   private final Set<TreeNode.Hit> hits = new LinkedHashSet<>();
+
+  private final List<Trace> decisions = new ArrayList<>();
 
   /** The fixed loops of that node; empty if it broke a count, or if no node is being expanded. */
   private Optional<FixedLoops.Progress> progress = Optional.empty();
@@ -112,6 +115,9 @@ final class ExecutionTree implements AutoCloseable {
 
   private void reached(State state, Trace event, Optional<Term> when) {
     progress = progress.flatMap(before -> loops.after(before, state, event));
+    if (when.isEmpty() && decisions.size() < REPORTED_DECISIONS) {
+      decisions.add(event);
+    }
     if (progress.isPresent()) {
       targetsByEvent
           .computeIfAbsent(event, _ -> task.ledger().preview(event).newlyCovered())
@@ -128,6 +134,7 @@ final class ExecutionTree implements AutoCloseable {
     node.start = null;
     nodes++;
     hits.clear();
+    decisions.clear();
     progress = Optional.of(start.loops());
     State state = start.state().get();
     StepResult result = node.depth < MAX_DEPTH ? run(state) : new StepResult.Paused();
@@ -138,6 +145,7 @@ final class ExecutionTree implements AutoCloseable {
             .map(PathConstraint::term)
             .toList();
     node.hits = List.copyOf(hits);
+    node.decisions = List.copyOf(decisions);
     if (progress.isPresent()) {
       switch (result) {
         case StepResult.Forked forked -> fork(node, state, forked.alternatives(), progress.get());

@@ -1,5 +1,6 @@
 package org.farkas.strategy.trees;
 
+import org.farkas.trace.Trace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +34,9 @@ final class TreeNode {
 
   List<Hit> hits = List.of();
   List<TreeNode> children = List.of();
+
+  /** The first decisions that end in the node, for the report. */
+  List<Trace> decisions = List.of();
 
   /** Guesses about the shape of the inputs that end paths at this node. */
   List<Assumption> bounds = List.of();

@@ -1,5 +1,11 @@
 package org.farkas.strategy.trees;
 
+import org.farkas.trace.DecisionRow;
+import java.util.LinkedHashSet;
+import org.farkas.trace.Observations;
+import org.farkas.criteria.Target;
+import org.farkas.trace.Trace;
+import org.farkas.trace.TraceReader;
 import org.farkas.expr.Bits;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,23 +27,29 @@ import java.util.Set;
 import org.farkas.base.SourceSpan;
 import org.farkas.criteria.TargetTree;
 import org.farkas.search.UnitTask;
-import org.farkas.model.Condition;
+import org.farkas.ir.Function;
+import org.farkas.model.Decision;
 import org.farkas.solve.Answer;
 import org.jspecify.annotations.NullMarked;
 
-/** Describes a partial tree by the conditions of the source. Forks inside libraries are left out. */
+/** Describes a partial tree by the decisions and switches of the source. */
 @NullMarked
 final class TreeOutline {
   private static final int MAX_STEPS = 120;
-  private static final int MAX_JUMPS = 4;
 
   private final UnitTask task;
+  private final Target target;
+  private final TraceReader reader;
 
-  TreeOutline(UnitTask task) {
+  TreeOutline(UnitTask task, Target target) {
     this.task = task;
+    this.target = target;
+    this.reader = new TraceReader(task.source());
   }
 
   private record Visit(TreeNode node, int depth, boolean taken) {}
+
+  private record Place(SourceSpan where, String text) {}
 
   TargetTree of(PartialTree paths, int k, TreeSolver.Solution solution) {
     Set<TreeNode> inside = new HashSet<>();
@@ -54,12 +66,15 @@ final class TreeOutline {
       TreeNode node = visit.node();
       boolean taken =
           visit.taken() && model.filter(each -> each.holdAll(node.constraints)).isPresent();
-      Optional<TargetTree.Step> step = step(node, visit.depth(), taken);
-      step.ifPresent(steps::add);
-      node.children.reversed().stream()
-          .filter(inside::contains)
-          .forEach(
-              child -> pending.push(new Visit(child, visit.depth() + (step.isEmpty() ? 0 : 1), taken)));
+      int depth = visit.depth();
+      for (Place place : places(node)) {
+        steps.add(new TargetTree.Step(depth++, place.where().line(), place.text(), taken));
+      }
+      for (TreeNode child : node.children.reversed()) {
+        if (inside.contains(child)) {
+          pending.push(new Visit(child, depth, taken));
+        }
+      }
     }
     int listed = Math.min(MAX_STEPS, steps.size());
     return new TargetTree(
@@ -70,35 +85,41 @@ final class TreeOutline {
         steps.size() - listed);
   }
 
-  /** Each side of a condition begins with its mark; a side of a switch has none. */
-  private Optional<TargetTree.Step> step(TreeNode node, int depth, boolean taken) {
-    CodePoint start = node.stack.getLast();
-    if (node.parent == null
-        || node.parent.branch == null
-        || task.source().function(start.function()).filter(FunctionInfo::defined).isEmpty()) {
+  /** What happens in a node; in a leaf, up to the target. */
+  private List<Place> places(TreeNode node) {
+    List<Place> places = new ArrayList<>(chosenCase(node).stream().toList());
+    for (Trace event : node.decisions) {
+      Observations seen = reader.read(event);
+      for (DecisionRow row : seen.rows()) {
+        Decision decision = task.source().decisions().get(row.decision());
+        String values = decision.conditions().size() > 1 ? " (" + row.pattern() + ")" : "";
+        places.add(
+            new Place(decision.where(), "`%s` %b%s".formatted(decision.text(), row.outcome(), values)));
+      }
+      if (task.ledger().satisfiedBy(seen).contains(target)) {
+        break;
+      }
+    }
+    return places;
+  }
+
+  /** The first side of a fork still stands at the switch, and takes the case that no other does. */
+  private Optional<Place> chosenCase(TreeNode node) {
+    if (node.parent == null || node.parent.branch == null) {
       return Optional.empty();
     }
-    List<Block> blocks =
-        Objects.requireNonNull(task.module().functions().get(start.function())).blocks();
-    Optional<MarkCall> mark =
-        Stream.iterate(
-                blocks.get(start.block()),
-                each -> each.terminator() instanceof Terminator.Jump it ? blocks.get(it.target()) : each)
-            .limit(MAX_JUMPS)
-            .flatMap(block -> block.instructions().stream())
-            .flatMap(each -> MarkCall.of(each).stream())
-            .findFirst()
-            .filter(each -> each.kind() == MarkCall.Kind.CONDITION);
-    if (mark.isEmpty()) {
-      return blocks.stream()
-          .flatMap(each -> each.terminator() instanceof Terminator.Switch it ? Stream.of(it) : null)
-          .filter(each -> each.successors().contains(start.block()))
-          .findFirst()
-          .map(it -> new TargetTree.Step(depth, it.where().line(), label(it, start.block()), taken));
+    List<TreeNode> sides = node.parent.children;
+    CodePoint fork = sides.getFirst().stack.getLast();
+    Function function = Objects.requireNonNull(task.module().functions().get(fork.function()));
+    if (!(function.blocks().get(fork.block()).terminator() instanceof Terminator.Switch choice)
+        || task.source().function(fork.function()).filter(FunctionInfo::defined).isEmpty()) {
+      return Optional.empty();
     }
-    Condition condition = task.source().conditions().get(mark.get().number() >> 1);
-    String text = "`%s` %b".formatted(condition.text(), (mark.get().number() & 1) == 1);
-    return Optional.of(new TargetTree.Step(depth, condition.where().line(), text, taken));
+    Set<Integer> left = new LinkedHashSet<>(choice.successors());
+    sides.stream().skip(1).forEach(side -> left.remove(side.stack.getLast().block()));
+    return (node == sides.getFirst() ? left.stream() : Stream.of(node.stack.getLast().block()))
+        .findFirst()
+        .map(block -> new Place(choice.where(), label(choice, block)));
   }
 
   private static String label(Terminator.Switch choice, int block) {

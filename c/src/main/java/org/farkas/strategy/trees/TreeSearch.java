@@ -142,7 +142,7 @@ final class TreeSearch implements Search {
                 .program()
                 .ifPresent(
                     program -> files.write(goal.target(), k, paths, program, solution.answer())));
-    task.ledger().explain(goal.target(), new TreeOutline(task).of(paths, k, solution));
+    task.ledger().explain(goal.target(), new TreeOutline(task, goal.target()).of(paths, k, solution));
     switch (solution.answer()) {
       case Answer.Sat sat -> {
         confirmer.confirm(tree.inputs(sat.model()));

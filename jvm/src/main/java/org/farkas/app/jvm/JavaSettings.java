@@ -39,9 +39,10 @@ public final class JavaSettings {
 
   public static JavaOptions options(Settings settings) {
     Work work = settings.convert(RunOptions::work);
+    JavaStrategy strategy = settings.convert(JavaSettings::strategy);
     return new JavaOptions(
         settings.convert(JavaSettings::criterion),
-        settings.convert(JavaSettings::strategy),
+        strategy,
         work.alone(work.seed(), work.minimisation()),
         settings.get(Options.OUT),
         settings.get(Options.FORCE),

@@ -49,7 +49,7 @@ final class Lineariser {
     return truth(condition).holds();
   }
 
-  /** Whether a translated term contains an operation that has no linear form. */
+  /** Whether a translated term contains a comparison that has no linear form. */
   boolean isNonLinear(Term term) {
     return nonLinear.contains(term);
   }
@@ -58,11 +58,14 @@ final class Lineariser {
     if (!translated.add(term)) {
       return;
     }
+    if (term.widthBits() > 1 && value(term).valid() == Formula.FALSE) {
+      var _ = reals.of(term);
+    }
+    // A value without a linear form matters only where a comparison reads it.
     boolean unsupported =
         term.widthBits() == 1
-            ? truth(term).holds() == Formula.FALSE && truth(term).fails() == Formula.FALSE
-            : value(term).valid() == Formula.FALSE
-                && reals.of(term).numerator().valid() == Formula.FALSE;
+            && truth(term).holds() == Formula.FALSE
+            && truth(term).fails() == Formula.FALSE;
     if (unsupported || term.operands().stream().anyMatch(nonLinear::contains)) {
       nonLinear.add(term);
     }

@@ -88,8 +88,35 @@ class MilpSolverTest {
       MilpSolver.Result result = solve(either(path(1, nonLinear), path(9, above(x, 70))));
       assertThat(value(result, x)).isEqualTo(71);
       assertThat(result.nonLinear()).isTrue();
-      assertThat(solve(path(1, nonLinear)).answer()).isInstanceOf(Answer.Unsat.class);
+      assertThat(result.guessed()).isFalse();
     }
+  }
+
+  @Test
+  void aNonLinearConditionIsLeftOutAsALastResort() {
+    Term square = terms.eq(terms.make(Operator.MUL, x, y), number(49));
+    MilpSolver.Result lucky = solve(path(2, terms.not(square), above(x, 70)));
+    assertThat(value(lucky, x)).isEqualTo(71);
+    assertThat(lucky.guessed()).isFalse();
+    assertThat(solve(path(2, square, above(x, 70))).guessed()).isTrue();
+  }
+
+  private Term real(double value) {
+    return terms.constant(64, Double.doubleToLongBits(value));
+  }
+
+  @Test
+  void realsAreDecimalFractionsThatAvoidBoundariesWhereRoundingDecides() {
+    Term v = terms.variable("v", 64, Term.VariableKind.INPUT);
+    MilpSolver.Result above = solve(path(1, terms.make(Operator.FLOAT_LT, real(2.5), v)));
+    assertThat(((Answer.Sat) above.answer()).model().value(v).longValue())
+        .isEqualTo(Double.doubleToLongBits(2.51));
+    // 0.7 + 0.1 is below 0.8 in binary arithmetic.
+    Term sum = terms.make(Operator.FLOAT_ADD, v, real(0.1));
+    MilpSolver.Result rounded = solve(path(1, terms.make(Operator.FLOAT_LE, real(0.8), sum)));
+    assertThat(rounded.answer()).isInstanceOf(Answer.Sat.class);
+    assertThat(rounded.guessed()).isFalse();
+    assertThat(rounded.nonLinear()).isFalse();
   }
 
   @Test
@@ -127,9 +154,11 @@ class MilpSolverTest {
               .mapToObj(i -> Map.of(a, BigInteger.valueOf(i / 16), b, BigInteger.valueOf(i % 16)))
               .anyMatch(values -> new Evaluator(new Assignment(values, Map.of())).holds(condition));
       seen.add(satisfiable);
-      assertThat(solve(path(1, condition)).answer())
+      MilpSolver.Result result = solve(path(1, condition));
+      assertThat(result.answer())
           .as("seed %d", seed)
           .isInstanceOf(satisfiable ? Answer.Sat.class : Answer.Unsat.class);
+      assertThat(result.guessed()).as("seed %d", seed).isFalse();
     }
     assertThat(seen).hasSize(2);
   }
@@ -143,11 +172,12 @@ class MilpSolverTest {
     int solved = 0;
     for (int seed = 0; seed < 100; seed++) {
       Term condition = comparison(new Random(seed), seed % 2 == 0 ? List.of(x, y) : wide, 2);
-      Answer answer = solve(path(1, condition)).answer();
+      MilpSolver.Result result = solve(path(1, condition));
+      Answer answer = result.answer();
       if (answer instanceof Answer.Unknown unknown) {
         assertThat(unknown.reason()).as("seed %d", seed).isEqualTo(Answer.Reason.TIMEOUT);
       }
-      if (answer instanceof Answer.Sat sat) {
+      if (answer instanceof Answer.Sat sat && !result.nonLinear()) {
         assertThat(new Evaluator(sat.model()).holds(condition)).isTrue();
         solved++;
       }

@@ -1,0 +1,67 @@
+package org.farkas.cli;
+
+import org.farkas.base.DiagnosticException;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import org.farkas.app.jvm.JavaSettings;
+import org.farkas.cli.strategy.StrategyArguments;
+import org.farkas.job.options.Options;
+import org.farkas.job.options.PublishedSystem;
+import org.farkas.job.options.Setting;
+import org.farkas.job.options.Settings;
+import org.junit.jupiter.api.Test;
+
+class SystemNamesTest extends CommandLineFixture {
+  private static Settings named(String name, Setting... more) {
+    return new Settings(List.of(new Setting(Options.STRATEGY, name)))
+        .overriddenBy(new Settings(List.of(more)));
+  }
+
+  @Test
+  void theHelpListsTenSystemsWithTheirOptions() {
+    assertThat(farkas("help", "strategies")).isZero();
+    assertThat(said().lines().filter(line -> line.startsWith("    --strategy "))).hasSize(10);
+    assertThat(said()).contains("egaf-stdg", "--strategy evolve --algorithm egaf --fitness rr");
+  }
+
+  @Test
+  void eachNameIsAcceptedForItsLanguagesOnly() {
+    for (PublishedSystem system : PublishedSystem.ALL) {
+      for (String name : system.names()) {
+        assertThat(accepts(() -> StrategyArguments.parse(named(name))))
+            .as(name)
+            .isEqualTo(system.forC());
+        assertThat(accepts(() -> JavaSettings.options(named(name))))
+            .as(name)
+            .isEqualTo(system.forJava());
+      }
+    }
+  }
+
+  private static boolean accepts(Runnable conversion) {
+    try {
+      conversion.run();
+      return true;
+    } catch (DiagnosticException e) {
+      assertThat(e.diagnostic().toString()).contains("farkas help strategies");
+      return false;
+    }
+  }
+
+  @Test
+  void theUsersOptionsTakePrecedence() {
+    Settings settings = named("EGAF", new Setting(Options.FITNESS, "dc"));
+    assertThat(settings.get(Options.FITNESS)).isEqualTo("dc");
+    assertThat(settings.get(Options.ALGORITHM)).isEqualTo("egaf");
+  }
+
+  @Test
+  void aNameChoosesStrategyAndCriterion() throws IOException {
+    generate("int unit(int x) { return x > 3 ? 1 : 2; }", "--function=unit", "--strategy=ARC");
+    assertThat(result("unit").get("strategy").asText()).isEqualTo("refine");
+    assertThat(result("unit").get("criterion").asText()).isEqualTo("branch");
+  }
+}
