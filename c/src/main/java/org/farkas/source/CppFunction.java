@@ -8,7 +8,7 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param signature such as {@code ns::Pump::step(int) const}
  * @param symbol the mangled name of its body; empty for templates, constructors and destructors,
- *     which have several
+ *     which have several, and for {@code main}, which is renamed
  * @param helper whether only other functions can call it: a template, or a method that is not
  *     public
  * @param entry empty if tests cannot call it

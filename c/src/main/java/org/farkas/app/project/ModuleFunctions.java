@@ -124,8 +124,8 @@ final class ModuleFunctions {
 
   private static String obstacle(FunctionInfo function) {
     if (function.helper()) {
-      return "no tested function calls it, and tests do not call templates, friends, main, or"
-          + " methods that are not public";
+      return "no tested function calls it, and tests do not call templates, friends, or methods"
+          + " that are not public";
     }
     return function
         .cpp()

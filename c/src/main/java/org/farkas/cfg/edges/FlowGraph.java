@@ -35,6 +35,7 @@ public record FlowGraph(List<Edge> edges, List<ControlFlow.Node> nodes) {
     return new ControlFlow(
         nodes,
         edges.stream()
+            .filter(each -> !each.implicit())
             .map(each -> new ControlFlow.Edge(each.from(), each.to(), each.label(), false))
             .toList());
   }
@@ -43,8 +44,13 @@ public record FlowGraph(List<Edge> edges, List<ControlFlow.Node> nodes) {
    * A transfer of control.
    *
    * @param label empty if traces do not show the edge; no two edges have the same
+   * @param implicit whether it stands for an exception that a call may throw; pictures omit it
    */
-  public record Edge(int from, int to, Optional<EdgeLabel> label) {}
+  public record Edge(int from, int to, Optional<EdgeLabel> label, boolean implicit) {
+    public Edge(int from, int to, Optional<EdgeLabel> label) {
+      this(from, to, label, false);
+    }
+  }
 
   /**
    * The edge graph: node i is edge i, and (a, b) is followed by every (b, c). A last node stands

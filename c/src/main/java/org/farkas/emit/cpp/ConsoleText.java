@@ -1,5 +1,6 @@
 package org.farkas.emit.cpp;
 
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +11,10 @@ import org.farkas.testcase.InputObject;
 import org.farkas.testcase.ObjectValue;
 import org.jspecify.annotations.NullMarked;
 
-/** The text that a test gives to {@code std::cin}. Kinds and outcomes are those of input.cpp. */
+/**
+ * The texts that a test gives to {@code std::cin} and to {@code stdin}. Kinds and outcomes are those
+ * of input.cpp.
+ */
 @NullMarked
 final class ConsoleText {
   private static final int MOST_EXTRACTIONS = 16;
@@ -27,7 +31,15 @@ final class ConsoleText {
 
   private ConsoleText() {}
 
-  /** The statements that feed the stream; none if the run has read nothing. */
+  /** The statement that feeds {@code stdin}, if that is an input. */
+  static List<String> standardInput(EmissionTest test) {
+    return test.inputs().standardInput().stream()
+        .map(bytes -> literal(new String(bytes, StandardCharsets.ISO_8859_1)))
+        .map("farkas_standard_input(%s);"::formatted)
+        .toList();
+  }
+
+  /** The statements that feed {@code std::cin}; none if the run has read nothing. */
   static List<String> setUp(EmissionTest test) {
     Map<String, ObjectValue> after = new HashMap<>();
     for (InputObject each : test.inputs().layout().objects()) {
@@ -47,8 +59,7 @@ final class ConsoleText {
       Kind kind = Kind.values()[form / KIND_FACTOR % Kind.values().length];
       text.append(token(kind, form % KIND_FACTOR, values.bits((long) i * Long.SIZE, Long.SIZE)));
     }
-    String literal =
-        text.chars().mapToObj(ConsoleText::escaped).collect(Collectors.joining("", "\"", "\""));
+    String literal = literal(text);
     return List.of(
         "static std::stringbuf console(%s);"
             .formatted(
@@ -80,6 +91,10 @@ final class ConsoleText {
       case CHARACTER, WORD ->
           (char) (bits & 0xff) + (bits >>> Byte.SIZE == 0 ? "" : value(kind, bits >>> Byte.SIZE));
     };
+  }
+
+  private static String literal(CharSequence text) {
+    return text.chars().mapToObj(ConsoleText::escaped).collect(Collectors.joining("", "\"", "\""));
   }
 
   private static String escaped(int character) {

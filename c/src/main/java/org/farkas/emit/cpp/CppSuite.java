@@ -78,8 +78,10 @@ public record CppSuite(
       runs.append("  failed += farkas_run(%d, \"%s\", %2$s);\n".formatted(number++, name(test)));
     }
     out.append(
-        "\nint main() {\n  int failed = 0;\n  std::printf(\"1..%d\\n\");\n"
-            .formatted(tests.size()));
+        parametersOfOpenMain().isEmpty()
+            ? "\nint main() {\n"
+            : "\nint farkas_main() __asm__(\"main\");\nint farkas_main() {\n");
+    out.append("  int failed = 0;\n  std::printf(\"1..%d\\n\");\n".formatted(tests.size()));
     return file(out.append(runs).append("  return failed == 0 ? 0 : 1;\n}\n"), parts);
   }
 
@@ -124,7 +126,11 @@ public record CppSuite(
     tests.forEach(each -> used.addAll(each.doubles()));
     List<CppStub> stubs = doubles.stubs().stream().filter(it -> used.contains(it.owner())).toList();
     StringBuilder out = new StringBuilder(usage(libraries));
-    String own = helpers + Resources.text(CppSuite.class, "stubs.cpp");
+    String input =
+        tests.stream().allMatch(each -> ConsoleText.standardInput(each.test()).isEmpty())
+            ? ""
+            : Resources.text(CppSuite.class, "standard_input.cpp");
+    String own = helpers + input + Resources.text(CppSuite.class, "stubs.cpp");
     List<String> renamed = new ArrayList<>(build.renamed());
     renamed.removeAll(WordsOfText.of(own));
     renamed.forEach(name -> out.append("#define %s farkas_system_%1$s\n".formatted(name)));
@@ -135,7 +141,7 @@ public record CppSuite(
     }
     out.append("\n#include <unistd.h>\n").append(includes);
     renamed.forEach(name -> out.append("#undef ").append(name).append('\n'));
-    Stream.of(helpers, stubs.isEmpty() ? "" : Resources.text(CppSuite.class, "stubs.cpp"))
+    Stream.of(helpers, input, stubs.isEmpty() ? "" : Resources.text(CppSuite.class, "stubs.cpp"))
         .filter(each -> !each.isEmpty())
         .forEach(each -> out.append('\n').append(each));
     out.append('\n').append(source());
@@ -170,9 +176,18 @@ public record CppSuite(
         subject.macros().stream().filter(OWN_MACRO.asMatchPredicate()).sorted().toList();
     StringBuilder out = new StringBuilder();
     shared.forEach(name -> out.append("#pragma push_macro(\"%s\")\n#undef %1$s\n".formatted(name)));
+    String include = "#include \"%s\"\n".formatted(subject.include());
     out.append(
-        "#define main farkas_user_main\n#include \"%s\"\n#undef main\n"
-            .formatted(subject.include()));
+        parametersOfOpenMain()
+            .map(
+                parameters ->
+                    """
+                    // Only a function that is named main returns 0 at its end, so only its symbol is renamed.
+                    int main%1$s __asm__("farkas_user_main");
+                    extern "C" int farkas_user_main%1$s;
+                    %2$s"""
+                        .formatted(parameters, include))
+            .orElse("#define main farkas_user_main\n" + include + "#undef main\n"));
     if (!workarounds.macros().isEmpty()) {
       out.append('\n').append(workarounds.undefinitions().stripTrailing()).append('\n');
     }
@@ -185,6 +200,10 @@ public record CppSuite(
           .forEach(it -> out.append("#pragma GCC diagnostic ignored \"%s\"\n".formatted(it)));
     }
     return out.toString();
+  }
+
+  private Optional<String> parametersOfOpenMain() {
+    return tests.stream().flatMap(each -> each.parametersOfOpenMain().stream()).findFirst();
   }
 
   private static String quoted(String flag) {

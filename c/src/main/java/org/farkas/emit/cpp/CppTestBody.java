@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.emit.request.SuiteParts;
@@ -29,6 +30,7 @@ public final class CppTestBody {
   private final FunctionInfo function;
   private final CppEntry entry;
   private final CppObjects objects;
+  private final boolean openEnd;
   private final List<String> lines = new ArrayList<>();
   private final Set<String> doubles = new LinkedHashSet<>();
 
@@ -42,6 +44,7 @@ public final class CppTestBody {
     this.function = source.function(test.inputs().layout().function()).orElseThrow();
     this.entry = function.cpp().flatMap(CppFunction::entry).orElseThrow();
     this.objects = new CppObjects(test.inputs(), source);
+    this.openEnd = source.compilerChoices().openEnds().contains(function.name());
     if (test.run().returned().isPresent() && test.finding().isEmpty()) {
       write(test.run().returned().get(), stubs);
     }
@@ -53,6 +56,17 @@ public final class CppTestBody {
 
   FunctionInfo function() {
     return function;
+  }
+
+  /** The parameter list of the unit, if that is a {@code main} that may return 0 implicitly. */
+  Optional<String> parametersOfOpenMain() {
+    return Optional.of(entry.unit())
+        .filter(_ -> openEnd)
+        .map(
+            main ->
+                main.arguments().stream()
+                    .map(each -> ((CppArgument.Value) each).type())
+                    .collect(Collectors.joining(", ", "(", ")")));
   }
 
   /** The fakes and callbacks that it needs. */
@@ -83,7 +97,7 @@ public final class CppTestBody {
   }
 
   List<String> lines() {
-    return Stream.of(ConsoleText.setUp(test), objects.setUp(), lines)
+    return Stream.of(ConsoleText.standardInput(test), ConsoleText.setUp(test), objects.setUp(), lines)
         .flatMap(List::stream)
         .toList();
   }

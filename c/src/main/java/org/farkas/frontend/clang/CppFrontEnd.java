@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.farkas.base.DiagnosticException;
 import org.farkas.cfg.WrittenVariables;
 import org.farkas.exec.library.LibraryModels;
@@ -89,7 +90,7 @@ final class CppFrontEnd {
         tools.clang(),
         List.of(bitcode),
         module,
-        sources.notes(),
+        Stream.concat(sources.notes().stream(), source.notes().stream()).toList(),
         sources.clangRefusal(),
         HostCopies.NONE,
         source.doubles(),

@@ -156,11 +156,18 @@ final class CppDeclarations {
     return overloads.getOrDefault(CppNames.qualified(function), Set.of()).size() > 1;
   }
 
-  /** A new name for a function's entry, which is no symbol of the file or of the C library. */
+  /**
+   * A new name for a function's entry, which is no symbol of the file or of the C library. The entry
+   * of {@code main} takes that name, so it gets arguments as in C; the body is renamed.
+   */
   String entryName(AstNode function) {
+    if (isMain(function)) {
+      return "main";
+    }
     String stem = CppNames.identifier(CppNames.qualified(function.cursor()));
     boolean reserved =
         stem.isEmpty()
+            || stem.equals("main")
             || Linker.nativeLinker().defaultLookup().find(stem).isPresent()
             || LibraryModels.treatment(stem) != LibraryModels.Treatment.STUB;
     int namesakes = overloads.getOrDefault(CppNames.qualified(function.cursor()), Set.of()).size();
@@ -188,9 +195,15 @@ final class CppDeclarations {
     return false;
   }
 
-  /** The mangled name, if there is exactly one. */
+  private static boolean isMain(AstNode node) {
+    return node.kind() == CXCursor_FunctionDecl
+        && CppNames.qualified(node.cursor()).equals("main")
+        && clang_Cursor_getMangling(node.cursor()).getString().equals("main");
+  }
+
+  /** The mangled name, if there is exactly one and the instrumented text keeps it. */
   static String symbol(AstNode node) {
     boolean several = node.kind() == CXCursor_Constructor || node.kind() == CXCursor_Destructor;
-    return several || templated(node) ? "" : clang_Cursor_getMangling(node.cursor()).getString();
+    return several || templated(node) || isMain(node) ? "" : clang_Cursor_getMangling(node.cursor()).getString();
   }
 }

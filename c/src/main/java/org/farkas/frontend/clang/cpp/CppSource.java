@@ -28,18 +28,20 @@ import org.bytedeco.llvm.clang.CXCursor;
 import org.farkas.base.DebugLog;
 import org.farkas.base.Resources;
 import org.farkas.base.SourceSpan;
+import org.farkas.cfg.edges.FlowGraphs;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
 import org.farkas.frontend.clang.ast.OriginalText;
 import org.farkas.frontend.clang.ast.TranslationUnit;
+import org.farkas.frontend.clang.declarations.OpenEnds;
 import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.frontend.clang.driver.CrossTarget;
+import org.farkas.frontend.clang.flow.FlowGraphReader;
 import org.farkas.frontend.clang.instrument.DecisionFinder;
 import org.farkas.frontend.clang.instrument.Instrumenter;
 import org.farkas.frontend.clang.lowering.CppRuntime;
 import org.farkas.frontend.clang.text.Columns;
 import org.farkas.model.Decision;
-import org.farkas.model.EdgeModel;
 import org.farkas.source.CType;
 import org.farkas.source.CompilerChoices;
 import org.farkas.source.CppDoubles;
@@ -79,6 +81,12 @@ public final class CppSource {
   private final Map<String, String> fakes;
   private final DecisionFinder finder;
   private final Instrumenter.Instrumented instrumented;
+  private final FlowGraphs graphs;
+  private final List<String> notes;
+
+  /** Has {@code main}, if that may reach its closing brace. */
+  private final Set<String> openEnds;
+
   private final DataModel dataModel;
   private final boolean effectiveTypes;
 
@@ -109,6 +117,7 @@ public final class CppSource {
           uses.look(node);
           seen.look(node);
         });
+    FlowGraphReader flow = FlowGraphReader.ofCpp(text, original, declarations.definitions());
     Map<String, AstNode> named = new LinkedHashMap<>();
     for (AstNode node : declarations.definitions()) {
       String name = declarations.entryName(node);
@@ -116,11 +125,16 @@ public final class CppSource {
       uses.enter(node);
       seen.enter(node);
       finder.function(name, node);
+      flow.add(name, node);
     }
     declarations
         .initialised()
         .forEach(each -> finder.skipLambdas(CppNames.qualified(each.cursor()), each));
     finder.finish();
+    graphs = flow.graphs(finder);
+    notes = flow.notes();
+    Optional<AstNode> main = Optional.ofNullable(named.get("main"));
+    openEnds = main.filter(OpenEnds::in).isPresent() ? Set.of("main") : Set.of();
     CppClasses classes = new CppClasses(types, declarations.classes(), seen.seesClasses());
     StubPlan plan =
         new StubPlan(
@@ -139,7 +153,7 @@ public final class CppSource {
     declarations.variables().forEach(each -> addVariable(each, file, original));
     stubs = new LinkedHashMap<>(plan.stubs());
     fakes = new LinkedHashMap<>(plan.declarations());
-    instrumented = Instrumenter.instrumentCpp(text, finder.sites());
+    instrumented = Instrumenter.instrumentCpp(text, finder.sites(), main);
     effectiveTypes = flags.effectiveTypes() && !text.contains("may_alias");
   }
 
@@ -159,15 +173,12 @@ public final class CppSource {
     String qualified = CppNames.qualified(cursor);
     boolean friend = node.parent() != null && node.parent().kind() == CXCursor_FriendDecl;
     boolean helper =
-        CppDeclarations.templated(node)
-            || friend
-            || !CppNames.isPublic(cursor)
-            || qualified.equals("main");
+        CppDeclarations.templated(node) || friend || !CppNames.isPublic(cursor);
     EntryPlan plan = new EntryPlan(file, cursor);
     Optional<CppEntry> entry = Optional.empty();
     String obstacle =
-        "templates, private and protected methods, friends that are defined in a class, and"
-            + " main are not units; test a caller";
+        "templates, private and protected methods, and friends that are defined in a class are"
+            + " not units; test a caller";
     if (!helper) {
       try {
         entry = plan.plan(exceptions);
@@ -273,7 +284,7 @@ public final class CppSource {
         finder.switches(),
         dataModel,
         effectiveTypes,
-        new CompilerChoices(Set.of(), Set.of(), names, Set.of(), Set.of(), Map.of()),
+        new CompilerChoices(Set.of(), Set.of(), names, Set.of(), openEnds, Map.of()),
         WeakDefinitions.NONE,
         PointeeTypes.NONE,
         List.of(),
@@ -281,7 +292,7 @@ public final class CppSource {
         Set.of(),
         List.of(),
         Imports.NONE,
-        EdgeModel.NONE);
+        graphs);
   }
 
   /** The instrumented text, the run-time functions and the entries, with one byte a char. */
@@ -311,6 +322,11 @@ public final class CppSource {
 
   public Columns columns() {
     return instrumented.columns();
+  }
+
+  /** What the user should know about how the file was read. */
+  public List<String> notes() {
+    return notes;
   }
 
   /** The decisions and lambdas that have no targets. */

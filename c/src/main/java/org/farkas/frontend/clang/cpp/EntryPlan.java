@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
+import org.farkas.frontend.clang.driver.BuildSettings;
 import org.farkas.source.CType;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppCall;
@@ -69,11 +70,9 @@ final class EntryPlan {
     }
     CXCursor scope = clang_getCursorSemanticParent(function);
     if (!CppNames.isClass(scope.kind()) || clang_CXXMethod_isStatic(function) != 0) {
-      return own(unit)
-          .map(
-              own ->
-                  arguments.call(
-                      CppCall.Form.FUNCTION, "::" + CppNames.qualified(function), function, own));
+      String name = CppNames.qualified(function);
+      String callee = "::" + (name.equals("main") ? BuildSettings.RENAMED_MAIN : name);
+      return own(unit).map(own -> arguments.call(CppCall.Form.FUNCTION, callee, function, own));
     }
     CXType owner = CppTypes.of(scope);
     if (!CppClasses.isUsers(owner)) {

@@ -19,6 +19,7 @@ import org.farkas.frontend.clang.ast.Expressions;
 import org.farkas.frontend.clang.ast.ForHeader;
 import org.farkas.frontend.clang.ast.OriginalText;
 import org.farkas.frontend.clang.flow.GraphDraft.Exit;
+import org.farkas.frontend.clang.instrument.CppSyntax;
 import org.farkas.model.ControlFlow;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,7 @@ final class BodyFlow {
   private final Optional<OriginalText> original;
   private final NoReturnFunctions noReturn;
   private final Optional<Observer> observer;
+  private final Optional<CppFlow> cpp;
   private final GraphDraft graph = new GraphDraft();
   private final Map<Integer, Integer> labels = new LinkedHashMap<>();
   private final Map<Integer, List<Exit>> gotos = new HashMap<>();
@@ -63,27 +65,51 @@ final class BodyFlow {
       String text,
       Optional<OriginalText> original,
       NoReturnFunctions noReturn,
-      Optional<Observer> observer) {
+      Optional<Observer> observer,
+      Optional<CppFlow> cpp) {
+    this.cpp = cpp;
     this.original = original;
     this.observer = observer;
     this.text = text;
     this.noReturn = noReturn;
   }
 
-  /** The graph of a body in a preprocessed text. */
+  /**
+   * The graph of a function definition in a preprocessed text. The bodies of its lambdas and local
+   * classes may run at any later time, so each has a path of its own from the entry to the end.
+   */
   static GraphDraft of(
-      AstNode body, String text, OriginalText original, NoReturnFunctions noReturn) {
-    return of(body, new BodyFlow(text, Optional.of(original), noReturn, Optional.empty()));
+      AstNode definition,
+      String text,
+      OriginalText original,
+      NoReturnFunctions noReturn,
+      Optional<CppFlow> cpp) {
+    BodyFlow flow = new BodyFlow(text, Optional.of(original), noReturn, Optional.empty(), cpp);
+    List<AstNode> nested = cpp.isEmpty() ? List.of() : CppFlow.nestedFunctions(definition);
+    if (!nested.isEmpty()) {
+      flow.graph.node();
+    }
+    List<Exit> entry = flow.graph.take();
+    for (AstNode each : nested) {
+      flow.graph.join(entry);
+      flow.describe(flow.graph.node(), each, BodyFlow::head);
+      CppSyntax.code(each).forEach(flow::statement);
+      flow.graph.jumpTo(FlowGraph.STOP);
+    }
+    flow.graph.join(entry);
+    return of(CppSyntax.code(definition), flow);
   }
 
-  /** The same for an observer; every operand that may be skipped gets its own path. */
+  /** The graph of a C body for an observer; every operand that may be skipped gets its own path. */
   static GraphDraft observed(
       AstNode body, String text, NoReturnFunctions noReturn, Observer observer) {
-    return of(body, new BodyFlow(text, Optional.empty(), noReturn, Optional.of(observer)));
+    return of(
+        List.of(body),
+        new BodyFlow(text, Optional.empty(), noReturn, Optional.of(observer), Optional.empty()));
   }
 
-  private static GraphDraft of(AstNode body, BodyFlow flow) {
-    flow.statement(body);
+  private static GraphDraft of(List<AstNode> code, BodyFlow flow) {
+    code.forEach(flow::statement);
     flow.graph.jumpTo(FlowGraph.STOP);
     flow.labels.forEach(
         (key, node) -> {
@@ -98,14 +124,10 @@ final class BodyFlow {
       case CXCursor_CompoundStmt -> node.children().forEach(this::statement);
       case CXCursor_NullStmt -> {}
       case CXCursor_DeclStmt -> node.children().forEach(this::declaration);
-      case CXCursor_IfStmt -> {
-        graph.node();
-        List<AstNode> children = node.children();
-        alternatives(
-            node.child(0),
-            () -> statement(node.child(1)),
-            () -> children.subList(2, children.size()).forEach(this::statement));
-      }
+      case CXCursor_VarDecl -> declaration(node); // as a condition
+      case CXCursor_IfStmt -> ifStatement(node);
+      case CXCursor_CXXForRangeStmt -> rangeLoop(node);
+      case CXCursor_CXXTryStmt -> tryStatement(node);
       case CXCursor_WhileStmt -> loop(node.child(0), node.lastChild(), List.of());
       case CXCursor_ForStmt -> forLoop(node);
       case CXCursor_DoStmt -> doLoop(node);
@@ -134,6 +156,11 @@ final class BodyFlow {
             .mapToObj(Character::toString)
             .collect(Collectors.joining());
     graph.describe(node, new ControlFlow.Node(original.get().where(source).line(), start));
+  }
+
+  /** The text before a body. */
+  private static String head(String code) {
+    return code.replaceFirst("(?s)\\s*\\{.*", "");
   }
 
   private void simpleStatement(AstNode node) {
@@ -176,7 +203,57 @@ final class BodyFlow {
       describe(graph.node(), node, UnaryOperator.identity());
       expression(node.lastChild());
     }
+    passed(node);
+  }
+
+  /** Follows the operands of an expression or declaration. */
+  private void passed(AstNode node) {
+    if (cpp.isPresent() && cpp.get().mayThrow(node)) {
+      graph.call(GraphDraft.THROWING);
+    }
     observer.ifPresent(each -> each.passed(node, graph));
+  }
+
+  private void ifStatement(AstNode node) {
+    graph.node();
+    List<AstNode> children = node.children();
+    int branch = cpp.isEmpty() ? 1 : CppSyntax.firstBranch(node, text);
+    children.subList(0, Math.max(0, branch - 1)).forEach(this::statement);
+    alternatives(
+        cpp.isPresent() && CppSyntax.compileTime(node, text)
+            ? unmarked(branch == 0 ? Optional.empty() : node.child(branch - 1).truthValue())
+            : test(node.child(branch - 1)),
+        () -> statement(node.child(branch)),
+        () -> children.subList(branch + 1, children.size()).forEach(this::statement));
+  }
+
+  private void rangeLoop(AstNode node) {
+    graph.node();
+    node.children().stream()
+        .filter(each -> clang_isExpression(each.kind()) != 0 && !each.equals(node.lastChild()))
+        .forEach(this::expression);
+    int head = graph.node();
+    describe(head, node, BodyFlow::head);
+    graph.call(GraphDraft.THROWING); // libclang does not show the calls of the iterator
+    loop(head, unmarked(Optional.empty()), node.lastChild(), List.of());
+  }
+
+  /** Any handler may run, even before the first statement of the block. */
+  private void tryStatement(AstNode node) {
+    describe(graph.node(), node, BodyFlow::head);
+    List<Exit> start = graph.take();
+    graph.join(start);
+    int choice = graph.node();
+    List<Exit> chosen = graph.take();
+    graph.join(start);
+    graph.guarded(choice, () -> statement(node.child(0)));
+    for (AstNode handler : node.children().subList(1, node.children().size())) {
+      List<Exit> before = graph.take();
+      graph.join(chosen);
+      describe(graph.node(), handler, BodyFlow::head);
+      statement(handler.lastChild());
+      graph.join(before);
+    }
   }
 
   private void forLoop(AstNode node) {
@@ -194,7 +271,10 @@ final class BodyFlow {
 
   private void loop(@Nullable AstNode condition, AstNode body, List<AstNode> steps) {
     int head = graph.node();
-    Sides sides = condition == null ? new Sides(graph.take(), List.of()) : test(condition);
+    loop(head, condition == null ? unmarked(Optional.of(true)) : test(condition), body, steps);
+  }
+
+  private void loop(int head, Sides sides, AstNode body, List<AstNode> steps) {
     graph.join(sides.whenTrue());
     List<Exit> left = loopBody(body);
     steps.forEach(this::statement);
@@ -224,9 +304,14 @@ final class BodyFlow {
 
   private void switchStatement(AstNode node) {
     graph.node();
-    expression(node.child(0));
-    OpenSwitch open = new OpenSwitch(graph.currentNode(), extent(node.child(0)), new ArrayList<>());
-    describe(open.node(), node.child(0), "switch (%s)"::formatted);
+    AstNode operand = node.child(node.children().size() - 2);
+    node.children().subList(0, operand.index()).forEach(this::statement);
+    expression(operand);
+    if (text.indexOf(';', node.start(), operand.start()) >= 0) {
+      graph.call(GraphDraft.THROWING); // libclang does not show the initialiser
+    }
+    OpenSwitch open = new OpenSwitch(graph.currentNode(), extent(operand), new ArrayList<>());
+    describe(open.node(), operand, "switch (%s)"::formatted);
     graph.take();
     switches.push(open);
     breaks.push(new ArrayList<>());
@@ -238,8 +323,7 @@ final class BodyFlow {
     }
   }
 
-  private void alternatives(AstNode condition, Runnable whenTrue, Runnable whenFalse) {
-    Sides sides = test(condition);
+  private void alternatives(Sides sides, Runnable whenTrue, Runnable whenFalse) {
     graph.join(sides.whenTrue());
     whenTrue.run();
     List<Exit> afterTrue = graph.take();
@@ -253,12 +337,12 @@ final class BodyFlow {
     expression(condition);
     int node = graph.currentNode();
     describe(node, condition, UnaryOperator.identity());
-    List<Exit> plain = graph.take();
     AstNode first = Expressions.seenThrough(condition);
     Optional<Boolean> constant = Expressions.constantTruth(first);
     if (constant.isPresent()) {
-      return constant.get() ? new Sides(plain, List.of()) : new Sides(List.of(), plain);
+      return unmarked(constant);
     }
+    graph.take();
     while (Expressions.and(first) || Expressions.or(first) || Expressions.not(first)) {
       first = Expressions.seenThrough(first.child(0));
     }
@@ -267,28 +351,42 @@ final class BodyFlow {
         List.of(new Exit(node, Optional.of(new GraphDraft.Outcome(extent(first), false)))));
   }
 
+  /** Ends the frontier in a choice that traces do not show, and that may be constant. */
+  private Sides unmarked(Optional<Boolean> constant) {
+    List<Exit> plain = graph.take();
+    return new Sides(
+        constant.orElse(true) ? plain : List.of(), constant.orElse(false) ? List.of() : plain);
+  }
+
   private void expression(AstNode node) {
     if (Expressions.and(node) || Expressions.or(node)) {
       expression(node.child(0));
       perhaps(node.child(1));
     } else if (Expressions.elvis(node)) {
-      alternatives(node.child(0), () -> {}, () -> expression(node.child(3)));
+      alternatives(test(node.child(0)), () -> {}, () -> expression(node.child(3)));
     } else {
       switch (node.kind()) {
         case CXCursor_ConditionalOperator ->
             alternatives(
-                node.child(0), () -> expression(node.child(1)), () -> expression(node.child(2)));
+                test(node.child(0)), () -> expression(node.child(1)), () -> expression(node.child(2)));
         case CXCursor_StmtExpr -> statement(node.child(0));
         case CXCursor_CallExpr -> call(node);
-        case CXCursor_UnaryExpr, CXCursor_GCCAsmStmt -> {} // sizeof evaluates nothing
+        case CXCursor_CXXThrowExpr -> {
+          node.children().forEach(this::expression);
+          graph.terminate();
+        }
+        case CXCursor_UnaryExpr, CXCursor_GCCAsmStmt, CXCursor_LambdaExpr -> {} // not run here
         case CXCursor_CStyleCastExpr, CXCursor_CompoundLiteralExpr -> expression(node.lastChild());
         case CXCursor_GenericSelectionExpr -> node.children().forEach(this::perhaps);
         case CXCursor_UnexposedExpr ->
             node.children().forEach(node.children().size() == 1 ? this::expression : this::perhaps);
-        default -> node.children().forEach(this::expression);
+        default ->
+            cpp.flatMap(_ -> CppSyntax.evaluated(node))
+                .orElseGet(node::children)
+                .forEach(this::expression);
       }
     }
-    observer.ifPresent(each -> each.passed(node, graph));
+    passed(node);
   }
 
   private void call(AstNode node) {
@@ -297,12 +395,10 @@ final class BodyFlow {
     }
     node.children().forEach(this::expression);
     CXCursor callee = node.referenced();
-    if (callee.kind() != CXCursor_FunctionDecl) {
-      graph.call(GraphDraft.ANY_FUNCTION);
-    } else if (noReturn.contains(callee)) {
+    if (noReturn.contains(callee)) {
       graph.terminate();
     } else {
-      graph.call(node.spelling());
+      graph.call(CppFlow.isFunction(callee.kind()) ? node.spelling() : GraphDraft.ANY_FUNCTION);
     }
   }
 
@@ -321,6 +417,7 @@ final class BodyFlow {
   private boolean branches(AstNode node) {
     return node.kind() == CXCursor_ConditionalOperator
         || node.kind() == CXCursor_StmtExpr
+        || node.kind() == CXCursor_CXXThrowExpr
         || Expressions.elvis(node)
         || (node.kind() == CXCursor_CallExpr && noReturn.contains(node.referenced()))
         || node.children().stream().anyMatch(this::branches);

@@ -12,6 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.ObjIntConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.cfg.edges.FlowGraph;
@@ -28,11 +29,21 @@ final class GraphDraft {
   /** The callee of a call through a pointer. */
   static final String ANY_FUNCTION = "";
 
+  /** Stands for C++ code without a graph that may throw. */
+  static final String THROWING = "(throwing)";
+
   private final List<Edge> edges = new ArrayList<>();
   private final SortedMap<Integer, Set<String>> calls = new TreeMap<>();
+
+  /** By node with a call, where control goes if the call does not return. */
+  private final Map<Integer, Integer> escapes = new HashMap<>();
+
   private final Map<Integer, ControlFlow.Node> descriptions = new HashMap<>();
   private int nodes = FlowGraph.STOP + 1;
   private boolean terminates;
+
+  /** Where an exception goes: the choice among the handlers of the innermost try, or the end. */
+  private int escape = FlowGraph.STOP;
 
   /** The edges that go to whatever comes next. */
   private List<Exit> frontier = List.of(new Exit(FlowGraph.START, Optional.empty()));
@@ -109,15 +120,25 @@ final class GraphDraft {
     exits.forEach(exit -> edges.add(new Edge(exit, node)));
   }
 
-  /** Notes a call that returns unless the callee turns out to end the run. */
+  /** Notes a call that returns unless the callee turns out to end the run or to throw. */
   void call(String callee) {
     calls.computeIfAbsent(currentNode(), _ -> new HashSet<>()).add(callee);
+    escapes.put(currentNode(), escape);
   }
 
-  /** Notes a call that never returns. */
+  /** Adds code whose exceptions go to a node, and from there to where they go now. */
+  void guarded(int handlers, Runnable code) {
+    int outer = escape;
+    connect(List.of(new Exit(handlers, Optional.empty())), outer);
+    escape = handlers;
+    code.run();
+    escape = outer;
+  }
+
+  /** Notes a {@code throw}, or a call that never returns. */
   void terminate() {
     terminates = true;
-    jumpTo(FlowGraph.STOP);
+    jumpTo(escape);
   }
 
   /** Whether a call of this function may not return, given others of which that is known. */
@@ -129,22 +150,31 @@ final class GraphDraft {
   /**
    * The finished graph.
    *
-   * @param terminating functions that may not return; a call of one gets an edge to the end
+   * @param terminating functions that may not return; a call of one gets an edge to the end, or
+   *     to the handlers
+   * @param implicit whether pictures omit these edges
    */
-  FlowGraph graph(Function<Side, Optional<EdgeLabel>> labels, Set<String> terminating) {
+  FlowGraph graph(
+      Function<Side, Optional<EdgeLabel>> labels, Set<String> terminating, boolean implicit) {
+    // libclang shows some expressions twice. Neither copy may imply the other.
+    Map<Side, Long> copies =
+        edges.stream()
+            .flatMap(edge -> edge.exit().side().stream())
+            .collect(Collectors.groupingBy(side -> side, Collectors.counting()));
     List<FlowGraph.Edge> all = new ArrayList<>();
     for (Edge edge : edges) {
       Exit exit = edge.exit();
       Optional<EdgeLabel> label =
           exit.from() == FlowGraph.START
               ? Optional.of(new EdgeLabel.Entry())
-              : exit.side().flatMap(labels);
+              : exit.side().filter(side -> copies.getOrDefault(side, 0L) == 1).flatMap(labels);
       all.add(new FlowGraph.Edge(exit.from(), edge.to(), label));
     }
     calls.forEach(
         (node, callees) -> {
           if (callees.stream().anyMatch(terminating::contains)) {
-            all.add(new FlowGraph.Edge(node, FlowGraph.STOP, Optional.empty()));
+            int to = escapes.getOrDefault(node, FlowGraph.STOP);
+            all.add(new FlowGraph.Edge(node, to, Optional.empty(), implicit));
           }
         });
     return new FlowGraph(

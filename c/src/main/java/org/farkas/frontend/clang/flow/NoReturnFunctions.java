@@ -14,13 +14,16 @@ import org.jspecify.annotations.NullMarked;
 final class NoReturnFunctions {
   private static final Pattern SPECIFIER = Pattern.compile("\\b_Noreturn\\b|\\[\\[_*noreturn_*]]");
 
-  private final Map<String, Boolean> byName = new HashMap<>();
+  private final Map<String, Boolean> byIdentity = new HashMap<>();
 
   /** False for a cursor that is no function. */
   boolean contains(CXCursor function) {
-    return function.kind() == CXCursor_FunctionDecl
-        && byName.computeIfAbsent(
-            clang_getCursorSpelling(function).getString(), _ -> declared(function));
+    boolean direct =
+        function.kind() == CXCursor_FunctionDecl
+            || (function.kind() == CXCursor_CXXMethod && clang_CXXMethod_isVirtual(function) == 0);
+    return direct
+        && byIdentity.computeIfAbsent(
+            clang_getCursorUSR(function).getString(), _ -> declared(function));
   }
 
   /** The GNU attribute is part of the type; libclang shows the standard forms only as text. */

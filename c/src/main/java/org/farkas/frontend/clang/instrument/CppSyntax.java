@@ -32,7 +32,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** The parts of C++ statements and expressions, where libclang shows them otherwise than in C. */
 @NullMarked
-final class CppSyntax {
+public final class CppSyntax {
   private static final Pattern COMPILE_TIME =
       Pattern.compile("if\\s*(constexpr|!?\\s*consteval)\\b");
   private static final Pattern ELSE = Pattern.compile("(?m)^[^#]*\\belse\\b");
@@ -40,12 +40,12 @@ final class CppSyntax {
   private CppSyntax() {}
 
   /** Whether the compiler decides an {@code if}. */
-  static boolean compileTime(AstNode statement, String text) {
+  public static boolean compileTime(AstNode statement, String text) {
     return COMPILE_TIME.matcher(text).region(statement.start(), text.length()).lookingAt();
   }
 
   /** The index of the first branch of an {@code if}; the condition stands before it. */
-  static int firstBranch(AstNode statement, String text) {
+  public static int firstBranch(AstNode statement, String text) {
     int last = statement.children().size() - 1;
     boolean both =
         last > 0
@@ -72,7 +72,7 @@ final class CppSyntax {
   }
 
   /** The children that may be evaluated at run time, if these are not all of them. */
-  static Optional<List<AstNode>> evaluated(AstNode node) {
+  public static Optional<List<AstNode>> evaluated(AstNode node) {
     return switch (node.kind()) {
       case CXCursor_DeclRefExpr,
           CXCursor_TypeAliasDecl,
@@ -95,7 +95,7 @@ final class CppSyntax {
   }
 
   /** The body of a function, after the initialisers if it is a constructor. */
-  static List<AstNode> code(AstNode function) {
+  public static List<AstNode> code(AstNode function) {
     List<AstNode> code = new ArrayList<>();
     int previous = 0;
     for (AstNode child : function.children()) {

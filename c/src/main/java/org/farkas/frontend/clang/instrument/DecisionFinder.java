@@ -39,6 +39,7 @@ public final class DecisionFinder {
   private final List<Condition> conditions = new ArrayList<>();
   private final List<SwitchInfo> switches = new ArrayList<>();
   private final Map<Integer, SwitchInfo> switchesByOperand = new HashMap<>();
+  private final Map<Extent, Decision> decisionsByFirstCondition = new HashMap<>();
   private final List<Site> sites = new ArrayList<>();
   private final FoldedOperations foldedOperations = new FoldedOperations(sites);
   private final Optional<VolatileAccesses> volatileAccesses;
@@ -121,6 +122,11 @@ public final class DecisionFinder {
   /** The switches so far, by the offsets of their operands. */
   public Map<Integer, SwitchInfo> switchesByOperand() {
     return switchesByOperand;
+  }
+
+  /** The decision that is not constant and whose first condition has these offsets. */
+  public Optional<Decision> decisionStartingWith(int start, int end) {
+    return Optional.ofNullable(decisionsByFirstCondition.get(new Extent(start, end)));
   }
 
   /** Looks through a function's body, if {@code declaration} has one. */
@@ -402,6 +408,8 @@ public final class DecisionFinder {
         new Decision(
             id, function, kind, original.where(top), original.ownText(top), tree, ids, constant));
     if (!constant) {
+      AstNode first = leaves.getFirst();
+      decisionsByFirstCondition.put(new Extent(first.start(), first.end()), decisions.get(id));
       boolean valueOfLeaf = keepsValue && Expressions.withoutParentheses(expression) == top;
       wrap(top, id, firstCondition, leaves, valueOfLeaf);
     }

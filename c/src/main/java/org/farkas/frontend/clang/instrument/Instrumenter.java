@@ -5,6 +5,7 @@ import static org.bytedeco.llvm.global.clang.*;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
@@ -121,12 +122,13 @@ public final class Instrumenter {
     return new Instrumented(instrumented, new Columns(text, instrumented, instrumenter.origins));
   }
 
-  /** Instruments a C++ text. */
-  public static Instrumented instrumentCpp(String text, List<Site> sites) {
+  /** Instruments a C++ text, which may have a definition of {@code main}. */
+  public static Instrumented instrumentCpp(String text, List<Site> sites, Optional<AstNode> main) {
     Instrumenter instrumenter = new Instrumenter(text, 0);
     for (int i = 0; i < sites.size(); i++) {
       instrumenter.wrap(forCpp(sites.get(i)), i + 1);
     }
+    main.ifPresent(each -> instrumenter.returnZeroAfter(each.lastChild()));
     String marks = DECLARATIONS.replace(");", ") noexcept;");
     String instrumented = instrumenter.apply("extern \"C\" { " + marks + "}\n" + CPP_DECLARATIONS);
     return new Instrumented(instrumented, new Columns(text, instrumented, instrumenter.origins));
@@ -245,6 +247,15 @@ public final class Instrumenter {
 
   private void renameMain(int offset) {
     edits.add(new Edit(offset, "main".length(), Integer.MAX_VALUE, BuildSettings.RENAMED_MAIN));
+  }
+
+  /** A function-try-block also ends where one of its handlers does. */
+  private void returnZeroAfter(AstNode body) {
+    if (body.kind() == CXCursor_CXXTryStmt) {
+      body.children().forEach(each -> returnZero(each.end()));
+    } else {
+      returnZero(body.end());
+    }
   }
 
   private void returnZero(int end) {

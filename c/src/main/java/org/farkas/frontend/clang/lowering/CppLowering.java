@@ -107,6 +107,7 @@ public final class CppLowering {
       editor.functions().forEach(lowering::bind);
       lowering.keepLiteralMessages();
       UnsupportedFeatures.mark(editor);
+      new StandardStreams(editor).check();
       new DynamicCasts(editor).lower();
       new StartupLists(editor).add();
       new Unwinding(editor).lower();

@@ -64,7 +64,7 @@ public final class Startup {
   }
 
   /**
-   * Adds the variables that the source model lacks: the inputs of {@code std::cin}, and numbers
+   * Adds the variables that the source model lacks: the standard streams, the inputs of {@code std::cin}, and numbers
    * that tests cannot set. These are treated like static locals in C: tests find their initial
    * values, and a proof holds for all values.
    */
@@ -86,7 +86,17 @@ public final class Startup {
           variable("cin_value", global(ConsoleInput.VALUES), Long.BYTES, Optional.empty()));
       variables.add(variable("cin_form", global(ConsoleInput.FORMS), 1, Optional.empty()));
     }
+    StandardStreams.VARIABLES.stream()
+        .filter(each -> module.globals().containsKey(each) && global(each).initialiser().isEmpty())
+        .forEach(each -> variables.add(stream(each)));
     return model.withVariables(variables);
+  }
+
+  /** A variable of a system header that tests cannot set, as in C. */
+  private VariableInfo stream(String name) {
+    CType type = new CType.Pointer(new CType.Void(), false, module.pointerBytes());
+    return new VariableInfo(
+        name, name, type, true, false, false, false, false, false, true, Optional.empty(), SourceSpan.UNKNOWN);
   }
 
   private static VariableInfo variable(

@@ -161,6 +161,9 @@ final class Unknowns {
       }
       return;
     }
+    if (StandardStreams.VARIABLES.contains(name)) {
+      return; // the machine knows them
+    }
     LLVMValueRef model =
         LLVMGetNamedGlobal(
             editor.module,
@@ -211,7 +214,7 @@ final class Unknowns {
         && !name(function).startsWith(CppStub.PREFIX)
         && (name(function).matches("qsort|bsearch") // no exception would pass their models
             || treatment == LibraryModels.Treatment.STUB
-            || treatment == LibraryModels.Treatment.MODELLED_FOR_INPUT);
+            || (treatment == LibraryModels.Treatment.MODELLED_FOR_INPUT && !StandardStreams.canRead(function)));
   }
 
   /** No declaration may remain: it would become a stub, which needs the types of C. */
