@@ -165,7 +165,7 @@ class UntestedCodeTest extends ProjectFixture {
         template <class T> struct Size<T *> { static int of() { return 2; } };
         """);
     file("one.h", "static inline int one(void) { return 1; }\n");
-    file("a.cpp", "#include \"size.hpp\"\n#include \"one.h\"\nint main() { return 0; }\n");
+    file("a.cpp", "#include \"size.hpp\"\n#include \"one.h\"\nint main() {}\nint sum(int n, ...) { return n; }\n");
     file("c.c", "#include \"one.h\"\n");
     file(
         "b.cpp",
@@ -173,8 +173,8 @@ class UntestedCodeTest extends ProjectFixture {
 
     assertThat(run("--framework", "plain", "--require", "mcdc=50")).as(said()).isEqualTo(1);
 
-    assertThat(untested("function")).containsExactly("main");
-    assertThat(project().at("/targets/total").asInt()).isEqualTo(5);
-    assertThat(project().at("/targets/covered").asInt()).isEqualTo(4);
+    assertThat(untested("function")).containsExactly("sum");
+    assertThat(project().at("/targets/total").asInt()).isEqualTo(6);
+    assertThat(project().at("/targets/covered").asInt()).isEqualTo(5);
   }
 }
