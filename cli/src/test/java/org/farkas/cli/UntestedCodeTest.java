@@ -165,7 +165,14 @@ class UntestedCodeTest extends ProjectFixture {
         template <class T> struct Size<T *> { static int of() { return 2; } };
         """);
     file("one.h", "static inline int one(void) { return 1; }\n");
-    file("a.cpp", "#include \"size.hpp\"\n#include \"one.h\"\nint main() {}\nint sum(int n, ...) { return n; }\n");
+    file(
+        "a.cpp",
+        """
+        #include "size.hpp"
+        #include "one.h"
+        int main() {}
+        int sum(int n, ...) { return n; }
+        """);
     file("c.c", "#include \"one.h\"\n");
     file(
         "b.cpp",

@@ -12,8 +12,8 @@ import org.farkas.testcase.ObjectValue;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The texts that a test gives to {@code std::cin} and to {@code stdin}. Kinds and outcomes are those
- * of input.cpp.
+ * The texts that a test gives to {@code std::cin} and to {@code stdin}. Kinds and outcomes are
+ * those of input.cpp.
  */
 @NullMarked
 final class ConsoleText {

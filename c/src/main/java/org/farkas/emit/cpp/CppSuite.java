@@ -34,18 +34,6 @@ public record CppSuite(
   private static final Pattern OWN_MACRO =
       Pattern.compile("TEST|(EXPECT|ASSERT)_(TRUE|FALSE|EQ|THROW|ANY_THROW)");
 
-  /** Precedes the source. The linkage suits a definition with and without {@code extern "C"}. */
-  private static final String OPEN_MAIN =
-      """
-      // Only a function that is named main returns 0 at its end, so only its symbol is renamed.
-      #pragma GCC diagnostic push
-      #pragma GCC diagnostic ignored "-Wmain"
-      #pragma GCC diagnostic ignored "-Wpedantic"
-      extern "C" int main%1$s __asm__("farkas_user_main");
-      #pragma GCC diagnostic pop
-      extern "C" int farkas_user_main%1$s;
-      """;
-
   /**
    * What is tested.
    *
@@ -191,7 +179,7 @@ public record CppSuite(
     String include = "#include \"%s\"\n".formatted(subject.include());
     out.append(
         parametersOfOpenMain()
-            .map(parameters -> OPEN_MAIN.formatted(parameters) + include)
+            .map(parameters -> declarationsOfMain(parameters) + include)
             .orElse("#define main farkas_user_main\n" + include + "#undef main\n"));
     if (!workarounds.macros().isEmpty()) {
       out.append('\n').append(workarounds.undefinitions().stripTrailing()).append('\n');
@@ -209,6 +197,20 @@ public record CppSuite(
 
   private Optional<String> parametersOfOpenMain() {
     return tests.stream().flatMap(each -> each.parametersOfOpenMain().stream()).findFirst();
+  }
+
+  /** Precedes the source. The linkage suits a definition with and without {@code extern "C"}. */
+  private static String declarationsOfMain(String parameters) {
+    return """
+    // Only a function that is named main returns 0 at its end, so only its symbol is renamed.
+    #pragma GCC diagnostic push
+    #pragma GCC diagnostic ignored "-Wmain"
+    #pragma GCC diagnostic ignored "-Wpedantic"
+    extern "C" int main%1$s __asm__("farkas_user_main");
+    #pragma GCC diagnostic pop
+    extern "C" int farkas_user_main%1$s;
+    """
+        .formatted(parameters);
   }
 
   private static String quoted(String flag) {

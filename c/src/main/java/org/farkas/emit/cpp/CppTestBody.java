@@ -97,7 +97,8 @@ public final class CppTestBody {
   }
 
   List<String> lines() {
-    return Stream.of(ConsoleText.standardInput(test), ConsoleText.setUp(test), objects.setUp(), lines)
+    return Stream.of(
+            ConsoleText.standardInput(test), ConsoleText.setUp(test), objects.setUp(), lines)
         .flatMap(List::stream)
         .toList();
   }

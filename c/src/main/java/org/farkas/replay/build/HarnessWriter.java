@@ -121,7 +121,8 @@ final class HarnessWriter {
     }
     String name = Program.nativeName(function.name());
     StringBuilder call =
-        new StringBuilder(cpp.isPresent() ? CppEntry.identifier(function.name()) : name).append('(');
+        new StringBuilder(cpp.isPresent() ? CppEntry.identifier(function.name()) : name)
+            .append('(');
     List<CType> parameters = CallSequence.parameterTypes(function);
     for (int i = 0; i < parameters.size(); i++) {
       Optional<String> spelling = AbiTypes.spell(parameters.get(i));

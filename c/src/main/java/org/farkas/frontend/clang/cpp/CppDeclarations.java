@@ -157,8 +157,8 @@ final class CppDeclarations {
   }
 
   /**
-   * A new name for a function's entry, which is no symbol of the file or of the C library. The entry
-   * of {@code main} takes that name, so it gets arguments as in C; the body is renamed.
+   * A new name for a function's entry, which is no symbol of the file or of the C library. The
+   * entry of {@code main} takes that name, so it gets arguments as in C; the body is renamed.
    */
   String entryName(AstNode function) {
     if (isMain(function)) {
@@ -204,6 +204,8 @@ final class CppDeclarations {
   /** The mangled name, if there is exactly one and the instrumented text keeps it. */
   static String symbol(AstNode node) {
     boolean several = node.kind() == CXCursor_Constructor || node.kind() == CXCursor_Destructor;
-    return several || templated(node) || isMain(node) ? "" : clang_Cursor_getMangling(node.cursor()).getString();
+    return several || templated(node) || isMain(node)
+        ? ""
+        : clang_Cursor_getMangling(node.cursor()).getString();
   }
 }

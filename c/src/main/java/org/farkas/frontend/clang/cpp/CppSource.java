@@ -172,8 +172,7 @@ public final class CppSource {
     CXCursor cursor = node.cursor();
     String qualified = CppNames.qualified(cursor);
     boolean friend = node.parent() != null && node.parent().kind() == CXCursor_FriendDecl;
-    boolean helper =
-        CppDeclarations.templated(node) || friend || !CppNames.isPublic(cursor);
+    boolean helper = CppDeclarations.templated(node) || friend || !CppNames.isPublic(cursor);
     EntryPlan plan = new EntryPlan(file, cursor);
     Optional<CppEntry> entry = Optional.empty();
     String obstacle =

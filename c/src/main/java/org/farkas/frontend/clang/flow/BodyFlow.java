@@ -19,6 +19,8 @@ import org.farkas.frontend.clang.ast.Expressions;
 import org.farkas.frontend.clang.ast.ForHeader;
 import org.farkas.frontend.clang.ast.OriginalText;
 import org.farkas.frontend.clang.flow.GraphDraft.Exit;
+import org.farkas.frontend.clang.flow.GraphDraft.OpenSwitch;
+import org.farkas.frontend.clang.flow.GraphDraft.Sides;
 import org.farkas.frontend.clang.instrument.CppSyntax;
 import org.farkas.model.ControlFlow;
 import org.jspecify.annotations.NullMarked;
@@ -50,17 +52,6 @@ final class BodyFlow {
     void passed(AstNode node, GraphDraft graph);
   }
 
-  /** The edges that leave a condition. */
-  private record Sides(List<Exit> whenTrue, List<Exit> whenFalse) {}
-
-  /** A switch, with the cursor kinds of its labels so far. */
-  private record OpenSwitch(int node, GraphDraft.Extent operand, List<Integer> labels) {
-    List<Exit> addLabel(int kind) {
-      labels.add(kind);
-      return List.of(new Exit(node, Optional.of(new GraphDraft.Case(operand, labels.size() - 1))));
-    }
-  }
-
   private BodyFlow(
       String text,
       Optional<OriginalText> original,
@@ -74,10 +65,7 @@ final class BodyFlow {
     this.noReturn = noReturn;
   }
 
-  /**
-   * The graph of a function definition in a preprocessed text. The bodies of its lambdas and local
-   * classes may run at any later time, so each has a path of its own from the entry to the end.
-   */
+  /** The graph of a definition. A lambda may run later, so it has its own path from the entry. */
   static GraphDraft of(
       AstNode definition,
       String text,
@@ -92,7 +80,7 @@ final class BodyFlow {
     List<Exit> entry = flow.graph.take();
     for (AstNode each : nested) {
       flow.graph.join(entry);
-      flow.describe(flow.graph.node(), each, BodyFlow::head);
+      flow.describe(flow.graph.node(), each, CppFlow::head);
       CppSyntax.code(each).forEach(flow::statement);
       flow.graph.jumpTo(FlowGraph.STOP);
     }
@@ -158,11 +146,6 @@ final class BodyFlow {
     graph.describe(node, new ControlFlow.Node(original.get().where(source).line(), start));
   }
 
-  /** The text before a body. */
-  private static String head(String code) {
-    return code.replaceFirst("(?s)\\s*\\{.*", "");
-  }
-
   private void simpleStatement(AstNode node) {
     describe(graph.node(), node, UnaryOperator.identity());
     expression(node);
@@ -219,9 +202,9 @@ final class BodyFlow {
     List<AstNode> children = node.children();
     int branch = cpp.isEmpty() ? 1 : CppSyntax.firstBranch(node, text);
     children.subList(0, Math.max(0, branch - 1)).forEach(this::statement);
-    alternatives(
+    graph.alternatives(
         cpp.isPresent() && CppSyntax.compileTime(node, text)
-            ? unmarked(branch == 0 ? Optional.empty() : node.child(branch - 1).truthValue())
+            ? graph.unmarked(branch == 0 ? Optional.empty() : node.child(branch - 1).truthValue())
             : test(node.child(branch - 1)),
         () -> statement(node.child(branch)),
         () -> children.subList(branch + 1, children.size()).forEach(this::statement));
@@ -233,14 +216,14 @@ final class BodyFlow {
         .filter(each -> clang_isExpression(each.kind()) != 0 && !each.equals(node.lastChild()))
         .forEach(this::expression);
     int head = graph.node();
-    describe(head, node, BodyFlow::head);
+    describe(head, node, CppFlow::head);
     graph.call(GraphDraft.THROWING); // libclang does not show the calls of the iterator
-    loop(head, unmarked(Optional.empty()), node.lastChild(), List.of());
+    loop(head, graph.unmarked(Optional.empty()), node.lastChild(), List.of());
   }
 
   /** Any handler may run, even before the first statement of the block. */
   private void tryStatement(AstNode node) {
-    describe(graph.node(), node, BodyFlow::head);
+    describe(graph.node(), node, CppFlow::head);
     List<Exit> start = graph.take();
     graph.join(start);
     int choice = graph.node();
@@ -250,7 +233,7 @@ final class BodyFlow {
     for (AstNode handler : node.children().subList(1, node.children().size())) {
       List<Exit> before = graph.take();
       graph.join(chosen);
-      describe(graph.node(), handler, BodyFlow::head);
+      describe(graph.node(), handler, CppFlow::head);
       statement(handler.lastChild());
       graph.join(before);
     }
@@ -271,7 +254,8 @@ final class BodyFlow {
 
   private void loop(@Nullable AstNode condition, AstNode body, List<AstNode> steps) {
     int head = graph.node();
-    loop(head, condition == null ? unmarked(Optional.of(true)) : test(condition), body, steps);
+    loop(
+        head, condition == null ? graph.unmarked(Optional.of(true)) : test(condition), body, steps);
   }
 
   private void loop(int head, Sides sides, AstNode body, List<AstNode> steps) {
@@ -323,15 +307,6 @@ final class BodyFlow {
     }
   }
 
-  private void alternatives(Sides sides, Runnable whenTrue, Runnable whenFalse) {
-    graph.join(sides.whenTrue());
-    whenTrue.run();
-    List<Exit> afterTrue = graph.take();
-    graph.join(sides.whenFalse());
-    whenFalse.run();
-    graph.join(afterTrue);
-  }
-
   /** Evaluates a condition and leaves the frontier empty. A constant one has only one edge. */
   private Sides test(AstNode condition) {
     expression(condition);
@@ -340,7 +315,7 @@ final class BodyFlow {
     AstNode first = Expressions.seenThrough(condition);
     Optional<Boolean> constant = Expressions.constantTruth(first);
     if (constant.isPresent()) {
-      return unmarked(constant);
+      return graph.unmarked(constant);
     }
     graph.take();
     while (Expressions.and(first) || Expressions.or(first) || Expressions.not(first)) {
@@ -351,24 +326,19 @@ final class BodyFlow {
         List.of(new Exit(node, Optional.of(new GraphDraft.Outcome(extent(first), false)))));
   }
 
-  /** Ends the frontier in a choice that traces do not show, and that may be constant. */
-  private Sides unmarked(Optional<Boolean> constant) {
-    List<Exit> plain = graph.take();
-    return new Sides(
-        constant.orElse(true) ? plain : List.of(), constant.orElse(false) ? List.of() : plain);
-  }
-
   private void expression(AstNode node) {
     if (Expressions.and(node) || Expressions.or(node)) {
       expression(node.child(0));
       perhaps(node.child(1));
     } else if (Expressions.elvis(node)) {
-      alternatives(test(node.child(0)), () -> {}, () -> expression(node.child(3)));
+      graph.alternatives(test(node.child(0)), () -> {}, () -> expression(node.child(3)));
     } else {
       switch (node.kind()) {
         case CXCursor_ConditionalOperator ->
-            alternatives(
-                test(node.child(0)), () -> expression(node.child(1)), () -> expression(node.child(2)));
+            graph.alternatives(
+                test(node.child(0)),
+                () -> expression(node.child(1)),
+                () -> expression(node.child(2)));
         case CXCursor_StmtExpr -> statement(node.child(0));
         case CXCursor_CallExpr -> call(node);
         case CXCursor_CXXThrowExpr -> {

@@ -59,6 +59,11 @@ final class CppFlow {
         .findFirst();
   }
 
+  /** The text before a body. */
+  static String head(String code) {
+    return code.replaceFirst("(?s)\\s*\\{.*", "");
+  }
+
   /** The lambdas and the methods of local classes below a node, at any depth. */
   static List<AstNode> nestedFunctions(AstNode node) {
     List<AstNode> found = new ArrayList<>();

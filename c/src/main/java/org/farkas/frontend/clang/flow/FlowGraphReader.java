@@ -103,7 +103,8 @@ public final class FlowGraphReader {
             };
     Set<String> terminating = terminating();
     Map<String, FlowGraph> graphs = new HashMap<>();
-    bodies.forEach(body -> graphs.put(body.name(), body.draft().graph(labels, terminating, cpp.isPresent())));
+    bodies.forEach(
+        body -> graphs.put(body.name(), body.draft().graph(labels, terminating, cpp.isPresent())));
     return new FlowGraphs(graphs);
   }
 

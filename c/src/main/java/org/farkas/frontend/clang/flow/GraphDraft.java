@@ -66,6 +66,17 @@ final class GraphDraft {
   /** An edge whose end is not known yet. */
   record Exit(int from, Optional<Side> side) {}
 
+  /** The edges that leave a condition. */
+  record Sides(List<Exit> whenTrue, List<Exit> whenFalse) {}
+
+  /** A switch, with the cursor kinds of its labels so far. */
+  record OpenSwitch(int node, Extent operand, List<Integer> labels) {
+    List<Exit> addLabel(int kind) {
+      labels.add(kind);
+      return List.of(new Exit(node, Optional.of(new Case(operand, labels.size() - 1))));
+    }
+  }
+
   private record Edge(Exit exit, int to) {}
 
   /** The number that the next node will get. */
@@ -105,6 +116,23 @@ final class GraphDraft {
     if (!exits.isEmpty()) {
       frontier = Stream.concat(take().stream(), exits.stream()).toList();
     }
+  }
+
+  /** Ends the frontier in a choice that traces do not show, and that may be constant. */
+  Sides unmarked(Optional<Boolean> constant) {
+    List<Exit> plain = take();
+    return new Sides(
+        constant.orElse(true) ? plain : List.of(), constant.orElse(false) ? List.of() : plain);
+  }
+
+  /** Adds the code of both sides of a choice, and joins them. */
+  void alternatives(Sides sides, Runnable whenTrue, Runnable whenFalse) {
+    join(sides.whenTrue());
+    whenTrue.run();
+    List<Exit> afterTrue = take();
+    join(sides.whenFalse());
+    whenFalse.run();
+    join(afterTrue);
   }
 
   void forEachEdge(ObjIntConsumer<Exit> action) {
@@ -150,8 +178,8 @@ final class GraphDraft {
   /**
    * The finished graph.
    *
-   * @param terminating functions that may not return; a call of one gets an edge to the end, or
-   *     to the handlers
+   * @param terminating functions that may not return; a call of one gets an edge to the end, or to
+   *     the handlers
    * @param implicit whether pictures omit these edges
    */
   FlowGraph graph(

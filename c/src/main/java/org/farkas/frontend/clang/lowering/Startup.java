@@ -64,9 +64,9 @@ public final class Startup {
   }
 
   /**
-   * Adds the variables that the source model lacks: the standard streams, the inputs of {@code std::cin}, and numbers
-   * that tests cannot set. These are treated like static locals in C: tests find their initial
-   * values, and a proof holds for all values.
+   * Adds the variables that the source model lacks: the standard streams, the inputs of {@code
+   * std::cin}, and numbers that tests cannot set. These are treated like static locals in C: tests
+   * find their initial values, and a proof holds for all values.
    */
   public SourceModel described(SourceModel model) {
     List<VariableInfo> variables = new ArrayList<>(model.variables());
@@ -96,7 +96,18 @@ public final class Startup {
   private VariableInfo stream(String name) {
     CType type = new CType.Pointer(new CType.Void(), false, module.pointerBytes());
     return new VariableInfo(
-        name, name, type, true, false, false, false, false, false, true, Optional.empty(), SourceSpan.UNKNOWN);
+        name,
+        name,
+        type,
+        true,
+        false,
+        false,
+        false,
+        false,
+        false,
+        true,
+        Optional.empty(),
+        SourceSpan.UNKNOWN);
   }
 
   private static VariableInfo variable(

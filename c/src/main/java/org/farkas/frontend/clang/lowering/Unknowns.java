@@ -214,7 +214,8 @@ final class Unknowns {
         && !name(function).startsWith(CppStub.PREFIX)
         && (name(function).matches("qsort|bsearch") // no exception would pass their models
             || treatment == LibraryModels.Treatment.STUB
-            || (treatment == LibraryModels.Treatment.MODELLED_FOR_INPUT && !StandardStreams.canRead(function)));
+            || (treatment == LibraryModels.Treatment.MODELLED_FOR_INPUT
+                && !StandardStreams.canRead(function)));
   }
 
   /** No declaration may remain: it would become a stub, which needs the types of C. */
