@@ -19,6 +19,9 @@ import org.farkas.frontend.clang.ast.Expressions;
 import org.farkas.frontend.clang.ast.ForHeader;
 import org.farkas.frontend.clang.ast.OriginalText;
 import org.farkas.frontend.clang.flow.GraphDraft.Exit;
+import org.farkas.frontend.clang.flow.GraphDraft.OpenSwitch;
+import org.farkas.frontend.clang.flow.GraphDraft.Sides;
+import org.farkas.frontend.clang.instrument.CppSyntax;
 import org.farkas.model.ControlFlow;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +38,7 @@ final class BodyFlow {
   private final Optional<OriginalText> original;
   private final NoReturnFunctions noReturn;
   private final Optional<Observer> observer;
+  private final Optional<CppFlow> cpp;
   private final GraphDraft graph = new GraphDraft();
   private final Map<Integer, Integer> labels = new LinkedHashMap<>();
   private final Map<Integer, List<Exit>> gotos = new HashMap<>();
@@ -48,42 +52,52 @@ final class BodyFlow {
     void passed(AstNode node, GraphDraft graph);
   }
 
-  /** The edges that leave a condition. */
-  private record Sides(List<Exit> whenTrue, List<Exit> whenFalse) {}
-
-  /** A switch, with the cursor kinds of its labels so far. */
-  private record OpenSwitch(int node, GraphDraft.Extent operand, List<Integer> labels) {
-    List<Exit> addLabel(int kind) {
-      labels.add(kind);
-      return List.of(new Exit(node, Optional.of(new GraphDraft.Case(operand, labels.size() - 1))));
-    }
-  }
-
   private BodyFlow(
       String text,
       Optional<OriginalText> original,
       NoReturnFunctions noReturn,
-      Optional<Observer> observer) {
+      Optional<Observer> observer,
+      Optional<CppFlow> cpp) {
+    this.cpp = cpp;
     this.original = original;
     this.observer = observer;
     this.text = text;
     this.noReturn = noReturn;
   }
 
-  /** The graph of a body in a preprocessed text. */
+  /** The graph of a definition. A lambda may run later, so it has its own path from the entry. */
   static GraphDraft of(
-      AstNode body, String text, OriginalText original, NoReturnFunctions noReturn) {
-    return of(body, new BodyFlow(text, Optional.of(original), noReturn, Optional.empty()));
+      AstNode definition,
+      String text,
+      OriginalText original,
+      NoReturnFunctions noReturn,
+      Optional<CppFlow> cpp) {
+    BodyFlow flow = new BodyFlow(text, Optional.of(original), noReturn, Optional.empty(), cpp);
+    List<AstNode> nested = cpp.isEmpty() ? List.of() : CppFlow.nestedFunctions(definition);
+    if (!nested.isEmpty()) {
+      flow.graph.node();
+    }
+    List<Exit> entry = flow.graph.take();
+    for (AstNode each : nested) {
+      flow.graph.join(entry);
+      flow.describe(flow.graph.node(), each, CppFlow::head);
+      CppSyntax.code(each).forEach(flow::statement);
+      flow.graph.jumpTo(FlowGraph.STOP);
+    }
+    flow.graph.join(entry);
+    return of(CppSyntax.code(definition), flow);
   }
 
-  /** The same for an observer; every operand that may be skipped gets its own path. */
+  /** The graph of a C body for an observer; every operand that may be skipped gets its own path. */
   static GraphDraft observed(
       AstNode body, String text, NoReturnFunctions noReturn, Observer observer) {
-    return of(body, new BodyFlow(text, Optional.empty(), noReturn, Optional.of(observer)));
+    return of(
+        List.of(body),
+        new BodyFlow(text, Optional.empty(), noReturn, Optional.of(observer), Optional.empty()));
   }
 
-  private static GraphDraft of(AstNode body, BodyFlow flow) {
-    flow.statement(body);
+  private static GraphDraft of(List<AstNode> code, BodyFlow flow) {
+    code.forEach(flow::statement);
     flow.graph.jumpTo(FlowGraph.STOP);
     flow.labels.forEach(
         (key, node) -> {
@@ -98,14 +112,10 @@ final class BodyFlow {
       case CXCursor_CompoundStmt -> node.children().forEach(this::statement);
       case CXCursor_NullStmt -> {}
       case CXCursor_DeclStmt -> node.children().forEach(this::declaration);
-      case CXCursor_IfStmt -> {
-        graph.node();
-        List<AstNode> children = node.children();
-        alternatives(
-            node.child(0),
-            () -> statement(node.child(1)),
-            () -> children.subList(2, children.size()).forEach(this::statement));
-      }
+      case CXCursor_VarDecl -> declaration(node); // as a condition
+      case CXCursor_IfStmt -> ifStatement(node);
+      case CXCursor_CXXForRangeStmt -> rangeLoop(node);
+      case CXCursor_CXXTryStmt -> tryStatement(node);
       case CXCursor_WhileStmt -> loop(node.child(0), node.lastChild(), List.of());
       case CXCursor_ForStmt -> forLoop(node);
       case CXCursor_DoStmt -> doLoop(node);
@@ -176,7 +186,57 @@ final class BodyFlow {
       describe(graph.node(), node, UnaryOperator.identity());
       expression(node.lastChild());
     }
+    passed(node);
+  }
+
+  /** Follows the operands of an expression or declaration. */
+  private void passed(AstNode node) {
+    if (cpp.isPresent() && cpp.get().mayThrow(node)) {
+      graph.call(GraphDraft.THROWING);
+    }
     observer.ifPresent(each -> each.passed(node, graph));
+  }
+
+  private void ifStatement(AstNode node) {
+    graph.node();
+    List<AstNode> children = node.children();
+    int branch = cpp.isEmpty() ? 1 : CppSyntax.firstBranch(node, text);
+    children.subList(0, Math.max(0, branch - 1)).forEach(this::statement);
+    graph.alternatives(
+        cpp.isPresent() && CppSyntax.compileTime(node, text)
+            ? graph.unmarked(branch == 0 ? Optional.empty() : node.child(branch - 1).truthValue())
+            : test(node.child(branch - 1)),
+        () -> statement(node.child(branch)),
+        () -> children.subList(branch + 1, children.size()).forEach(this::statement));
+  }
+
+  private void rangeLoop(AstNode node) {
+    graph.node();
+    node.children().stream()
+        .filter(each -> clang_isExpression(each.kind()) != 0 && !each.equals(node.lastChild()))
+        .forEach(this::expression);
+    int head = graph.node();
+    describe(head, node, CppFlow::head);
+    graph.call(GraphDraft.THROWING); // libclang does not show the calls of the iterator
+    loop(head, graph.unmarked(Optional.empty()), node.lastChild(), List.of());
+  }
+
+  /** Any handler may run, even before the first statement of the block. */
+  private void tryStatement(AstNode node) {
+    describe(graph.node(), node, CppFlow::head);
+    List<Exit> start = graph.take();
+    graph.join(start);
+    int choice = graph.node();
+    List<Exit> chosen = graph.take();
+    graph.join(start);
+    graph.guarded(choice, () -> statement(node.child(0)));
+    for (AstNode handler : node.children().subList(1, node.children().size())) {
+      List<Exit> before = graph.take();
+      graph.join(chosen);
+      describe(graph.node(), handler, CppFlow::head);
+      statement(handler.lastChild());
+      graph.join(before);
+    }
   }
 
   private void forLoop(AstNode node) {
@@ -194,7 +254,11 @@ final class BodyFlow {
 
   private void loop(@Nullable AstNode condition, AstNode body, List<AstNode> steps) {
     int head = graph.node();
-    Sides sides = condition == null ? new Sides(graph.take(), List.of()) : test(condition);
+    loop(
+        head, condition == null ? graph.unmarked(Optional.of(true)) : test(condition), body, steps);
+  }
+
+  private void loop(int head, Sides sides, AstNode body, List<AstNode> steps) {
     graph.join(sides.whenTrue());
     List<Exit> left = loopBody(body);
     steps.forEach(this::statement);
@@ -224,9 +288,14 @@ final class BodyFlow {
 
   private void switchStatement(AstNode node) {
     graph.node();
-    expression(node.child(0));
-    OpenSwitch open = new OpenSwitch(graph.currentNode(), extent(node.child(0)), new ArrayList<>());
-    describe(open.node(), node.child(0), "switch (%s)"::formatted);
+    AstNode operand = node.child(node.children().size() - 2);
+    node.children().subList(0, operand.index()).forEach(this::statement);
+    expression(operand);
+    if (text.indexOf(';', node.start(), operand.start()) >= 0) {
+      graph.call(GraphDraft.THROWING); // libclang does not show the initialiser
+    }
+    OpenSwitch open = new OpenSwitch(graph.currentNode(), extent(operand), new ArrayList<>());
+    describe(open.node(), operand, "switch (%s)"::formatted);
     graph.take();
     switches.push(open);
     breaks.push(new ArrayList<>());
@@ -238,27 +307,17 @@ final class BodyFlow {
     }
   }
 
-  private void alternatives(AstNode condition, Runnable whenTrue, Runnable whenFalse) {
-    Sides sides = test(condition);
-    graph.join(sides.whenTrue());
-    whenTrue.run();
-    List<Exit> afterTrue = graph.take();
-    graph.join(sides.whenFalse());
-    whenFalse.run();
-    graph.join(afterTrue);
-  }
-
   /** Evaluates a condition and leaves the frontier empty. A constant one has only one edge. */
   private Sides test(AstNode condition) {
     expression(condition);
     int node = graph.currentNode();
     describe(node, condition, UnaryOperator.identity());
-    List<Exit> plain = graph.take();
     AstNode first = Expressions.seenThrough(condition);
     Optional<Boolean> constant = Expressions.constantTruth(first);
     if (constant.isPresent()) {
-      return constant.get() ? new Sides(plain, List.of()) : new Sides(List.of(), plain);
+      return graph.unmarked(constant);
     }
+    graph.take();
     while (Expressions.and(first) || Expressions.or(first) || Expressions.not(first)) {
       first = Expressions.seenThrough(first.child(0));
     }
@@ -272,23 +331,32 @@ final class BodyFlow {
       expression(node.child(0));
       perhaps(node.child(1));
     } else if (Expressions.elvis(node)) {
-      alternatives(node.child(0), () -> {}, () -> expression(node.child(3)));
+      graph.alternatives(test(node.child(0)), () -> {}, () -> expression(node.child(3)));
     } else {
       switch (node.kind()) {
         case CXCursor_ConditionalOperator ->
-            alternatives(
-                node.child(0), () -> expression(node.child(1)), () -> expression(node.child(2)));
+            graph.alternatives(
+                test(node.child(0)),
+                () -> expression(node.child(1)),
+                () -> expression(node.child(2)));
         case CXCursor_StmtExpr -> statement(node.child(0));
         case CXCursor_CallExpr -> call(node);
-        case CXCursor_UnaryExpr, CXCursor_GCCAsmStmt -> {} // sizeof evaluates nothing
+        case CXCursor_CXXThrowExpr -> {
+          node.children().forEach(this::expression);
+          graph.terminate();
+        }
+        case CXCursor_UnaryExpr, CXCursor_GCCAsmStmt, CXCursor_LambdaExpr -> {} // not run here
         case CXCursor_CStyleCastExpr, CXCursor_CompoundLiteralExpr -> expression(node.lastChild());
         case CXCursor_GenericSelectionExpr -> node.children().forEach(this::perhaps);
         case CXCursor_UnexposedExpr ->
             node.children().forEach(node.children().size() == 1 ? this::expression : this::perhaps);
-        default -> node.children().forEach(this::expression);
+        default ->
+            cpp.flatMap(_ -> CppSyntax.evaluated(node))
+                .orElseGet(node::children)
+                .forEach(this::expression);
       }
     }
-    observer.ifPresent(each -> each.passed(node, graph));
+    passed(node);
   }
 
   private void call(AstNode node) {
@@ -297,12 +365,10 @@ final class BodyFlow {
     }
     node.children().forEach(this::expression);
     CXCursor callee = node.referenced();
-    if (callee.kind() != CXCursor_FunctionDecl) {
-      graph.call(GraphDraft.ANY_FUNCTION);
-    } else if (noReturn.contains(callee)) {
+    if (noReturn.contains(callee)) {
       graph.terminate();
     } else {
-      graph.call(node.spelling());
+      graph.call(CppFlow.isFunction(callee.kind()) ? node.spelling() : GraphDraft.ANY_FUNCTION);
     }
   }
 
@@ -321,6 +387,7 @@ final class BodyFlow {
   private boolean branches(AstNode node) {
     return node.kind() == CXCursor_ConditionalOperator
         || node.kind() == CXCursor_StmtExpr
+        || node.kind() == CXCursor_CXXThrowExpr
         || Expressions.elvis(node)
         || (node.kind() == CXCursor_CallExpr && noReturn.contains(node.referenced()))
         || node.children().stream().anyMatch(this::branches);
