@@ -80,7 +80,7 @@ record JavaHybrids(Path folder, long budgetMillis, int seeds) {
   private int covered(ClassUnit unit, JavaStrategy strategy, int seed) throws Exception {
     Catalog catalog = new Catalog(unit);
     Goals goals = new Goals(catalog, false);
-    Launcher launcher = new Launcher(unit, Files.createDirectories(folder), false);
+    Launcher launcher = new Launcher(unit, false, Files.createDirectories(folder), false);
     try (ChildJvm jvm = launcher.forCandidates(Environment.SEARCH)) {
       Budget budget = Budget.ofMillis(budgetMillis).ofWork(budgetMillis);
       Set<Integer> reached =

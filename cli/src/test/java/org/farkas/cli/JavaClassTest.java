@@ -182,8 +182,8 @@ class JavaClassTest extends JavaFixture {
                 .get("items")
                 .valueStream()
                 .filter(each -> each.get("kind").asText().equals("exception")))
-        .hasSize(4);
-    assertThat(notInSuite(result)).containsExactly("Ratio.of(int, int) raises");
+        .hasSize(3);
+    assertThat(notInSuite(result)).containsExactly("a / (b - 2) raises");
     assertThat(result.get("findings"))
         .singleElement()
         .satisfies(each -> assertThat(each.get("kind").asText()).isEqualTo("ArithmeticException"));

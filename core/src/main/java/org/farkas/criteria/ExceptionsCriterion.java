@@ -11,7 +11,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Branch coverage, and the exceptional exits: each {@code throw} statement is executed, and each
- * function that can fail is left by an exception. It is not in {@link Criterion#ALL}, because C has
+ * branch that can fail is left by an exception. It is not in {@link Criterion#ALL}, because C has
  * no exceptions.
  */
 @NullMarked

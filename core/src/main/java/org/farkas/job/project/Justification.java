@@ -26,8 +26,14 @@ public record Justification(
   boolean matches(ModuleReport.Gap gap) {
     return gap.kind().needsJustification()
         && names(gap.where().file(), gap.function())
-        && text.stream().allMatch(each -> compact(each).equals(compact(gap.text())))
+        && text.stream().allMatch(each -> quotes(compact(each), gap))
         && outcome.stream().allMatch(gap.outcome()::equalsIgnoreCase);
+  }
+
+  /** The signature of a Java method stands for the exceptional exits of all its branches. */
+  private static boolean quotes(String code, ModuleReport.Gap gap) {
+    return code.equals(compact(gap.text()))
+        || (gap.outcome().equals("raises") && code.equals(compact(gap.function())));
   }
 
   /** The justification of single targets does not excuse a whole function or file. */

@@ -1,5 +1,6 @@
 package org.farkas.app.jvm;
 
+import org.farkas.criteria.ExceptionsCriterion;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -167,7 +168,8 @@ public final class JavaProject implements Project {
       String settings =
           List.of(
                   Version.text(),
-                  options.criterion().name(),
+                  // Results with one exceptional exit for each method cannot be reused.
+                  options.criterion().name().replace(ExceptionsCriterion.NAME, "exceptions/branch"),
                   options.strategy().toString(),
                   options.work().toString(),
                   project.totalMillis())

@@ -23,12 +23,13 @@ record OpenClass(
       JavaCode code, JavaCode.Entry entry, Criterion criterion, boolean allowUncontained) {
     ClassUnit unit = new ClassUnit(entry.classPath(), entry.name());
     Catalog catalog = new Catalog(unit);
+    boolean exceptions = criterion instanceof ExceptionsCriterion;
     return new OpenClass(
         unit,
         new ClassModel(unit, entry.source()),
         catalog,
-        new Goals(catalog, criterion instanceof ExceptionsCriterion),
-        new Launcher(unit, code.scratch(), allowUncontained));
+        new Goals(catalog, exceptions),
+        new Launcher(unit, exceptions, code.scratch(), allowUncontained));
   }
 
   /** The names of the unit and of its methods. */

@@ -52,6 +52,7 @@ public final class ChildMain {
     System.setErr(new PrintStream(OutputStream.nullOutputStream()));
     Guards.shiftClock(setup.clockShiftMillis());
     Distances.prepare(setup);
+    Faults.prepare(setup);
     SubjectLoader loader = new SubjectLoader(setup);
     Thread.currentThread().setContextClassLoader(loader);
     Invoker invoker = new Invoker(loader, setup.topClass());

@@ -149,7 +149,7 @@ public final class Distances {
     record((site >>> 8) + 1, jumps ? 0 : gap + 1, left, right);
   }
 
-  private static void record(
+  static void record(
       int edge, double distance, @Nullable Object left, @Nullable Object right) {
     Messages.Comparison best = closest[edge];
     if (wanted[edge] && (best == null || distance < best.distance())) {

@@ -19,6 +19,7 @@ import org.objectweb.asm.Opcodes;
 final class GuardInstrumenter extends MethodVisitor {
   private static final String GUARDS = "org/farkas/jvm/agent/Guards";
   private static final String STATIC_STATE = "org/farkas/jvm/agent/StaticState";
+  private static final String FAULTS = "org/farkas/jvm/agent/Faults";
   private static final String CLOCK = "Ljava/time/Clock;";
   private static final int EXTRA_STACK = 3;
 
@@ -184,7 +185,7 @@ final class GuardInstrumenter extends MethodVisitor {
   @Override
   public void visitMethodInsn(
       int opcode, String owner, String name, String descriptor, boolean onInterface) {
-    afterLoad = false;
+    afterLoad &= owner.equals(FAULTS) && name.matches("cast|reference");
     boolean receiver = opcode != Opcodes.INVOKESTATIC && !name.equals("<init>");
     refuse(
         owner,

@@ -132,6 +132,7 @@ public final class Messages {
    * @param completed the number of calls that returned
    * @param thrown what ended the run, or what a test that passed expected
    * @param probes JaCoCo's probes that were hit
+   * @param faults the edges of the operations that raised an exception, caught or not
    * @param present the calls with a result other than null
    * @param seen strings and numbers that the run compared or returned
    * @param results snapshots of each result right after its call
@@ -145,6 +146,7 @@ public final class Messages {
       int completed,
       @Nullable Thrown thrown,
       BitSet probes,
+      BitSet faults,
       BitSet present,
       List<Comparison> comparisons,
       List<Object> seen,
@@ -160,6 +162,7 @@ public final class Messages {
           detail,
           0,
           null,
+          new BitSet(),
           new BitSet(),
           new BitSet(),
           List.of(),

@@ -169,17 +169,20 @@ final class Runner {
     String stopped = Guards.stopped();
     long ticks = Guards.ticks();
     BitSet probes = Probes.take(setup.probeOffsets());
+    BitSet faults = Faults.take();
     List<Messages.Comparison> comparisons = Distances.takeComparisons();
     List<Object> seen = Distances.takeSeen();
     Guards.begin(Integer.MAX_VALUE);
     List<String> staticWrites = StaticState.restore();
     Probes.take(setup.probeOffsets()); // restoring a set calls hashCode() of its elements
+    Faults.take();
     return new Result(
         stopped == null ? end : End.STOPPED,
         stopped == null ? detail : stopped,
         completed,
         stopped == null ? thrown : null,
         probes,
+        faults,
         present,
         comparisons,
         seen,

@@ -139,7 +139,7 @@ final class BranchInstrumenter {
     };
   }
 
-  private static InsnList code(int... opcodes) {
+  static InsnList code(int... opcodes) {
     InsnList code = new InsnList();
     IntStream.of(opcodes).forEach(each -> code.add(new InsnNode(each)));
     return code;

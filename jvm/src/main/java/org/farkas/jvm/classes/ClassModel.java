@@ -86,7 +86,7 @@ public final class ClassModel implements DecisionModel {
             addSwitch(all, i);
           }
         }
-        case RETURN -> {}
+        case RETURN, FAULT -> {}
       }
     }
   }

@@ -1,5 +1,6 @@
 package org.farkas.jvm.classes;
 
+import java.util.Set;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -51,11 +52,12 @@ public final class ClassUnit {
   private final List<Goal> goals = new ArrayList<>();
   private final List<Messages.SwitchKeys> switches = new ArrayList<>();
   private final List<Object> fieldConstants = new ArrayList<>();
+  private final Map<Integer, Fault> faults = new HashMap<>();
   private int probes;
   private int edges;
 
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  private record Part(byte[] bytes, int firstProbe, int probes, Map<String, List<Integer>> sites) {}
+  private record Part(byte[] bytes, int firstProbe, int probes, Map<String, List<Integer>> sites, Map<String, List<Map<Fault, Integer>>> faultSites) {}
 
   /**
    * Reads the class and those inside it.
@@ -101,6 +103,8 @@ public final class ClassUnit {
         .forEach(fieldConstants::add);
     byte[] bytes = classPath.bytes(name).orElseThrow();
     Map<String, List<Integer>> sites = new HashMap<>();
+    Map<String, List<Map<Fault, Integer>>> faultSites = new HashMap<>();
+    Set<String> nonNullFields = FaultAnalysis.nonNullFields(node);
     IFilter filter = Filters.all();
     int firstProbe = probes;
     ClassAnalyzer context =
@@ -112,7 +116,7 @@ public final class ClassUnit {
                 (code, flow) -> {
                   if (code.instructions.size() > 0) {
                     filter.filter(code, this, flow);
-                    sites.put(method + descriptor, addMethod(name, code, flow));
+                    sites.put(method + descriptor, addMethod(name, code, flow, nonNullFields, faultSites));
                   }
                 });
           }
@@ -130,10 +134,10 @@ public final class ClassUnit {
           name + " cannot be analysed: " + e.getMessage(),
           "give the class as the compiler wrote it");
     }
-    parts.put(name, new Part(bytes, firstProbe, probes - firstProbe, sites));
+    parts.put(name, new Part(bytes, firstProbe, probes - firstProbe, sites, faultSites));
   }
 
-  private List<Integer> addMethod(String owner, MethodNode code, ProbeFlow flow) {
+  private List<Integer> addMethod(String owner, MethodNode code, ProbeFlow flow, Set<String> nonNullFields, Map<String, List<Map<Fault, Integer>>> faultSites) {
     List<Integer> sites = new ArrayList<>();
     Map<AbstractInsnNode, Integer> firstEdges = new HashMap<>();
     for (AbstractInsnNode each : code.instructions) {
@@ -158,8 +162,22 @@ public final class ClassUnit {
     if ((code.access & Opcodes.ACC_BRIDGE) == 0) {
       flows.putIfAbsent(facts.title(), new MethodFlow(code, firstEdges));
     }
-    goals.addAll(new GoalFinder(facts, flow, expressions, probes).goals());
+    FaultEdges exits =
+        new FaultEdges(
+            code, flow, new FaultAnalysis(facts.code(), expressions, nonNullFields), this::newEdge);
+    faultSites.put(code.name + code.desc, exits.sites());
+    goals.addAll(new GoalFinder(facts, flow, expressions, probes).goals(exits));
     return sites;
+  }
+
+  private int newEdge(Fault fault) {
+    faults.put(edges, fault);
+    return edges++;
+  }
+
+  /** The cause of the exception that an edge stands for; empty for the edge of a branch. */
+  public Optional<Fault> faultOn(int edge) {
+    return Optional.ofNullable(faults.get(edge));
   }
 
   public ClassPath classPath() {
@@ -216,16 +234,18 @@ public final class ClassUnit {
    * What a child JVM needs to run it.
    *
    * @param tests the compiled tests; without any, the classes also measure distances
+   * @param exceptions whether the classes report the operations that fail
    */
-  public Messages.Setup setup(Map<String, byte[]> tests, long clockShiftMillis) {
+  public Messages.Setup setup(Map<String, byte[]> tests, boolean exceptions, long clockShiftMillis) {
     Map<String, byte[]> classes = new HashMap<>();
     Map<String, Integer> offsets = new HashMap<>();
     parts.forEach(
         (name, part) -> {
           byte[] probed = BranchInstrumenter.withProbes(name, part.bytes());
+          byte[] code =
+              tests.isEmpty() ? BranchInstrumenter.withDistances(probed, part.sites()) : probed;
           classes.put(
-              name,
-              tests.isEmpty() ? BranchInstrumenter.withDistances(probed, part.sites()) : probed);
+              name, exceptions ? FaultInstrumenter.instrument(code, part.faultSites()) : code);
           offsets.put(name.replace('.', '/'), part.firstProbe());
         });
     return new Messages.Setup(

@@ -1,5 +1,6 @@
 package org.farkas.jvm.classes;
 
+import java.util.regex.Matcher;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -55,7 +56,7 @@ final class Expressions {
   }
 
   /** The instruction that pushed an operand, if there is only one; 0 is the top of the stack. */
-  private @Nullable AbstractInsnNode operand(AbstractInsnNode user, int position) {
+  @Nullable AbstractInsnNode operand(AbstractInsnNode user, int position) {
     Frame<SourceValue> frame = frames[method.instructions.indexOf(user)];
     if (frame == null || position >= frame.getStackSize()) {
       return null;
@@ -111,6 +112,36 @@ final class Expressions {
 
   private String key(@Nullable AbstractInsnNode compared, int key) {
     return descriptor(compared).endsWith("C") ? JavaLiterals.of((char) key) : Integer.toString(key);
+  }
+
+  /** An operation that can fail. */
+  String operation(AbstractInsnNode node) {
+    int opcode = node.getOpcode();
+    if (FaultAnalysis.isArrayAccess(opcode)) {
+      // A compound assignment duplicates the array and the index.
+      AbstractInsnNode copy = operand(node, FaultAnalysis.referencePosition(node));
+      boolean copied = copy != null && copy.getOpcode() == Opcodes.DUP2;
+      AbstractInsnNode user = copy != null && copied ? copy : node;
+      int index = copied ? 0 : FaultAnalysis.referencePosition(node) - 1;
+      return text(operand(user, index + 1), 1) + "[" + text(operand(user, index), 0) + "]";
+    }
+    return switch (opcode) {
+      case Opcodes.PUTFIELD -> member(text(operand(node, 1), 1), ((FieldInsnNode) node).name);
+      case Opcodes.MONITORENTER -> "synchronized (" + text(operand(node, 0), 0) + ")";
+      case Opcodes.CHECKCAST ->
+          "(%s) %s"
+              .formatted(typeName(((TypeInsnNode) node).desc), text(operand(node, 0), 1));
+      case Opcodes.NEWARRAY, Opcodes.ANEWARRAY, Opcodes.MULTIANEWARRAY ->
+          "new " + UNKNOWN + "[" + text(operand(node, 0), 0) + "]";
+      default ->
+          node instanceof MethodInsnNode call && call.name.equals("<init>")
+              ? text(node, 0).replaceFirst(".*?<init>", Matcher.quoteReplacement("new " + typeName(call.owner)))
+              : text(node, 0);
+    };
+  }
+
+  private static String typeName(String internalName) {
+    return simpleName(Type.getObjectType(internalName).getClassName());
   }
 
   /** The operand of a switch. */

@@ -8,10 +8,10 @@ import org.jspecify.annotations.NullMarked;
  * Something in a class that a test can cover.
  *
  * @param site the same number for all branches of one instruction
- * @param text the condition, the operand of the switch, or the kind of exit
- * @param outcome {@code true}, {@code false} or a switch label; empty for an exit
+ * @param text the condition, the operand of the switch, the kind of exit, or the operations
+ * @param outcome {@code true}, {@code false} or a switch label; the cause of a fault; else empty
  * @param probes JaCoCo's probes, any one of which covers it
- * @param edges for a branch, the edges whose distances guide the search
+ * @param edges for a branch or an exception, the edges whose distances guide the search
  * @param guards the edges on which it is control dependent
  * @param inHandler whether only an exception leads to it
  */
@@ -34,13 +34,20 @@ public record Goal(
     CASE,
     RETURN,
     THROW,
-    /** An exception leaves the method. */
-    ESCAPE
+    /** An operation of a branch raises an exception. */
+    ESCAPE,
+    /** One operation fails for one cause; it is no target, but guides the search. */
+    FAULT
   }
 
   /** Whether its condition compares two constants, as the compiler writes for some patterns. */
   public boolean isConstant() {
     return kind == Kind.JUMP && text.matches("-?\\d+ \\S+ -?\\d+");
+  }
+
+  /** Whether an exception on any of its edges covers it. */
+  public boolean isFailure() {
+    return kind == Kind.ESCAPE || kind == Kind.FAULT;
   }
 
   public boolean isBranch() {

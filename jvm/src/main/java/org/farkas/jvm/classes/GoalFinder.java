@@ -1,5 +1,8 @@
 package org.farkas.jvm.classes;
 
+import java.util.stream.Collectors;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -27,6 +30,8 @@ import org.objectweb.asm.tree.VarInsnNode;
 /** Finds the goals of one method. */
 @NullMarked
 final class GoalFinder {
+  private static final int MAX_NAMED = 2;
+
   private final MethodNode method;
   private final MethodFacts facts;
   private final ProbeFlow flow;
@@ -56,17 +61,25 @@ final class GoalFinder {
     }
   }
 
-  List<Goal> goals() {
-    boolean mayThrow = false;
+  /** Where an instruction lies: the edges that lead to it, and the start of its handler or -1. */
+  private record Branch(Set<Integer> guards, int handler) {}
+
+  /** Operations that read alike in one line of a branch, as in {@code a[i]++}, count as one. */
+  private record Failure(Fault fault, int line, String text) {}
+
+  List<Goal> goals(FaultEdges faults) {
+    Set<Branch> throwing = new HashSet<>();
     for (AbstractInsnNode each : method.instructions) {
       if (!flow.counts(each)) {
         continue;
       }
-      mayThrow |= mayThrow(each);
       if (ProbeFlow.isBranch(each)) {
         branches(each);
       } else if (ProbeFlow.isExit(each) && !isRethrow(each)) {
         boolean raises = each.getOpcode() == Opcodes.ATHROW;
+        if (raises) {
+          throwing.add(branchOf(each));
+        }
         add(
             raises ? Goal.Kind.THROW : Goal.Kind.RETURN,
             each,
@@ -76,40 +89,61 @@ final class GoalFinder {
             flow.copies(each, 0).toList());
       }
     }
-    // A method that makes an exception for its caller is in the stack trace, but returns normally.
-    if (mayThrow
-        && !facts.lines().isEmpty()
-        && !method.name.equals("<clinit>")
-        && !method.desc.matches(".*(Exception|Error|Throwable);")) {
+    Stream.of(method.instructions.toArray())
+        .filter(each -> flow.counts(each) && !faults.of(each).isEmpty())
+        .collect(Collectors.groupingBy(this::branchOf, LinkedHashMap::new, Collectors.toList()))
+        .forEach((branch, sites) -> failures(sites, faults, !throwing.contains(branch)));
+    return goals;
+  }
+
+  /**
+   * Adds the goals for the operations of one branch.
+   *
+   * @param escape false if a {@code throw} statement is the branch's exceptional exit
+   */
+  private void failures(List<AbstractInsnNode> sites, FaultEdges faults, boolean escape) {
+    SequencedMap<Failure, List<Integer>> edges = new LinkedHashMap<>();
+    for (AbstractInsnNode site : sites) {
+      String text = expressions.operation(site);
+      faults
+          .of(site)
+          .forEach(
+              (fault, edge) ->
+                  edges
+                      .computeIfAbsent(new Failure(fault, line(site), text), _ -> new ArrayList<>())
+                      .add(edge));
+    }
+    AbstractInsnNode first = sites.getFirst();
+    edges.forEach(
+        (each, own) ->
+            add(Goal.Kind.FAULT, first, each.line(), each.text(), each.fault().cause(), new BitSet(), own));
+    if (escape) {
+      List<String> texts = edges.keySet().stream().map(Failure::text).distinct().toList();
       add(
           Goal.Kind.ESCAPE,
-          method.instructions.getFirst(),
-          facts.lines().first(),
-          facts.title(),
+          first,
+          line(first),
+          texts.stream().limit(MAX_NAMED).collect(Collectors.joining("; "))
+              + (texts.size() > MAX_NAMED ? "; ..." : ""),
           "",
-          List.of());
+          new BitSet(),
+          edges.values().stream().flatMap(List::stream).toList());
     }
-    return goals;
+  }
+
+  private Branch branchOf(AbstractInsnNode node) {
+    int index = method.instructions.indexOf(node);
+    return new Branch(
+        Set.copyOf(guards(index)),
+        method.tryCatchBlocks.stream()
+            .mapToInt(each -> method.instructions.indexOf(each.handler))
+            .filter(start -> start <= index && !reachable.get(index))
+            .max()
+            .orElse(-1));
   }
 
   private static boolean isRethrow(AbstractInsnNode exit) {
     return exit.getOpcode() == Opcodes.ATHROW && exit.getPrevious().getOpcode() == Opcodes.ALOAD;
-  }
-
-  private static boolean mayThrow(AbstractInsnNode node) {
-    int opcode = node.getOpcode();
-    return switch (node) {
-      case MethodInsnNode call ->
-          !call.owner.equals("java/lang/Object") || !call.name.equals("<init>");
-      case FieldInsnNode _ ->
-          opcode == Opcodes.GETFIELD
-              && !(node.getPrevious() instanceof VarInsnNode self && self.var == 0);
-      default ->
-          (opcode >= Opcodes.IALOAD && opcode <= Opcodes.SALOAD)
-              || (opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE)
-              || (opcode >= Opcodes.NEWARRAY && opcode <= Opcodes.CHECKCAST)
-              || List.of(Opcodes.IDIV, Opcodes.LDIV, Opcodes.IREM, Opcodes.LREM).contains(opcode);
-    };
   }
 
   private void branches(AbstractInsnNode node) {
@@ -172,12 +206,25 @@ final class GoalFinder {
     BitSet probes = new BitSet();
     edges.forEach(
         edge -> flow.probes(edge).stream().forEach(probe -> probes.set(firstProbe + probe)));
+    add(
+        kind,
+        node,
+        line,
+        text,
+        outcome,
+        probes,
+        edges.stream().flatMap(each -> number(each.from(), each.position())).toList());
+  }
+
+  private void add(
+      Goal.Kind kind,
+      AbstractInsnNode node,
+      int line,
+      String text,
+      String outcome,
+      BitSet probes,
+      List<Integer> edges) {
     int index = method.instructions.indexOf(node);
-    List<Integer> guards =
-        dependence.edgesOf(index).stream()
-            .filter(each -> each.source() != index)
-            .flatMap(each -> number(method.instructions.get(each.source()), each.position()))
-            .toList();
     goals.add(
         new Goal(
             kind,
@@ -187,9 +234,16 @@ final class GoalFinder {
             text,
             outcome,
             probes,
-            edges.stream().flatMap(each -> number(each.from(), each.position())).toList(),
-            guards,
+            edges,
+            guards(index),
             !reachable.get(index)));
+  }
+
+  private List<Integer> guards(int index) {
+    return dependence.edgesOf(index).stream()
+        .filter(each -> each.source() != index)
+        .flatMap(each -> number(method.instructions.get(each.source()), each.position()))
+        .toList();
   }
 
   private Stream<Integer> number(AbstractInsnNode node, int position) {

@@ -62,7 +62,7 @@ public final class Mutator {
       return create(method);
     }
     choices.focus(method, test);
-    Sequence changed = hint != null && choices.chance(0.35) ? follow(test, hint) : test;
+    Sequence changed = hint != null && choices.chance(0.35) ? towards(test, hint) : test;
     for (int tries = 0;
         tries < 6 && changed.size() > 0 && (changed.equals(test) || choices.chance(0.3));
         tries++) {
@@ -101,7 +101,7 @@ public final class Mutator {
       return varyLiteral(test);
     }
     if (roll < 55) {
-      return replaceArgument(test);
+      return replaceArgument(test, false);
     }
     if (roll < 65) {
       return resize(test);
@@ -254,6 +254,20 @@ public final class Mutator {
     return with(test, place, choices.literals().vary(literal(test, place)));
   }
 
+  private Sequence towards(Sequence test, Messages.Comparison hint) {
+    return switch (catalog.unit().faultOn(hint.edge()).orElse(null)) {
+      case NULL, CALL -> replaceArgument(test, true);
+      case CAST -> replaceArgument(test, false);
+      case INDEX ->
+          follow(
+              test,
+              choices.chance(0.6)
+                  ? hint
+                  : new Messages.Comparison(hint.edge(), hint.distance(), hint.left(), -1L));
+      case null, default -> follow(test, hint);
+    };
+  }
+
   private Sequence follow(Sequence test, Messages.Comparison hint) {
     List<Place> places = places(test, true);
     if (hint.left() == null || hint.right() == null || places.isEmpty()) {
@@ -277,7 +291,7 @@ public final class Mutator {
         .orElse(test);
   }
 
-  private Sequence replaceArgument(Sequence test) {
+  private Sequence replaceArgument(Sequence test, boolean byNull) {
     List<Place> places = places(test, false);
     if (places.isEmpty()) {
       return test;
@@ -299,7 +313,7 @@ public final class Mutator {
                 .orElse(Value.NULL)
             : !type.raw().isPrimitive()
                     && !Visibility.isJdk(step.operation().owner())
-                    && choices.chance(0.1)
+                    && (byNull || choices.chance(0.1))
                 ? Value.NULL
                 : builder.argument(step.operation(), place.position(), type, 0);
     return receiver && value.equals(Value.NULL)

@@ -39,10 +39,13 @@ public final class Launcher {
 
   private final ClassUnit unit;
   private final Path scratch;
+  private final boolean exceptions;
   private final boolean allowUncontained;
   private volatile List<String> missingProtection = List.of();
 
-  public Launcher(ClassUnit unit, Path scratch, boolean allowUncontained) {
+  /** With {@code exceptions}, the JVMs also report the operations that fail. */
+  public Launcher(ClassUnit unit, boolean exceptions, Path scratch, boolean allowUncontained) {
+    this.exceptions = exceptions;
     this.unit = unit;
     this.scratch = scratch;
     this.allowUncontained = allowUncontained;
@@ -55,7 +58,7 @@ public final class Launcher {
 
   /** A JVM that runs these compiled test classes. */
   public ChildJvm forTests(Environment environment, Map<String, byte[]> tests) {
-    return new ChildJvm(this, environment, unit.setup(tests, environment.clockShiftMillis()));
+    return new ChildJvm(this, environment, unit.setup(tests, exceptions, environment.clockShiftMillis()));
   }
 
   /** If uncontained runs are allowed, the protections that the kernel lacks. */

@@ -194,6 +194,10 @@ public final class ClassFitness implements Fitness<Candidate> {
     }
     Map<Integer, Double> fitness =
         chains.map(each -> each.of(candidate.sequence(), distances)).orElse(distances);
+    // Only branches have chains.
+    distances.keySet().stream()
+        .filter(goals::isEscape)
+        .forEach(goal -> fitness.putIfAbsent(goal, distances.get(goal)));
     // An edge that is taken is not yet covered if an exception comes before the next probe.
     fitness.replaceAll((_, value) -> value + Double.MIN_NORMAL);
     long detours =

@@ -150,11 +150,10 @@ public final class GoalObstacles {
   }
 
   private String approach(Goal goal, int number) {
-    if (goal.kind() == Goal.Kind.ESCAPE) {
-      return "no input was found that makes the method fail";
-    }
     if (compared.get(number)) {
-      return "the condition is reached, but no input was found for this outcome";
+      return goal.isFailure()
+          ? "the code is reached, but no input was found that makes it fail"
+          : "the condition is reached, but no input was found for this outcome";
     }
     int guard = number;
 

@@ -26,13 +26,14 @@ public final class Goals {
   private final Map<Operation, Integer> byCall = new HashMap<>();
   private final Map<Integer, List<Integer>> byProbe = new HashMap<>();
   private final Map<Integer, List<Integer>> byEdge = new HashMap<>();
-  private final List<Integer> escapes = new ArrayList<>();
+  private final boolean exceptions;
   private final List<List<Integer>> parents = new ArrayList<>();
   private final BitSet targets = new BitSet();
 
   /** The goals of a unit; with {@code exceptions}, its exceptional exits are targets too. */
   public Goals(Catalog catalog, boolean exceptions) {
     this.catalog = catalog;
+    this.exceptions = exceptions;
     this.ofUnit = catalog.unit().goals();
     this.calls = catalog.entryPoints().all();
     calls.forEach(each -> byCall.put(each, ofUnit.size() + byCall.size()));
@@ -41,18 +42,22 @@ public final class Goals {
       Goal goal = ofUnit.get(i);
       goal.probes().stream()
           .forEach(probe -> byProbe.computeIfAbsent(probe, _ -> new ArrayList<>()).add(number));
-      if (goal.isBranch()) {
+      if (goal.isBranch() || goal.isFailure()) {
         goal.edges()
             .forEach(edge -> byEdge.computeIfAbsent(edge, _ -> new ArrayList<>()).add(number));
-      } else if (goal.kind() == Goal.Kind.ESCAPE && exceptions) {
-        escapes.add(number);
       }
-      targets.set(i, goal.isBranch() || (exceptions && goal.kind() != Goal.Kind.RETURN));
+      boolean exit = goal.kind() == Goal.Kind.THROW || goal.kind() == Goal.Kind.ESCAPE;
+      targets.set(i, goal.isBranch() || (exceptions && exit));
     }
     ofUnit.forEach(
         goal ->
             parents.add(
                 goal.guards().stream().flatMap(edge -> onEdge(edge).stream()).distinct().toList()));
+  }
+
+  /** Whether exceptional exits are targets. */
+  public boolean exceptions() {
+    return exceptions;
   }
 
   public int size() {
@@ -72,7 +77,7 @@ public final class Goals {
       all.set(
           i,
           !catalog.entryPoints().nearest(method).isEmpty()
-              && (!isEscape(i) || targets.get(i))
+              && (exceptions || !isEscape(i))
               && ofUnit(i).filter(Goal::isConstant).isEmpty());
     }
     return all;
@@ -82,8 +87,9 @@ public final class Goals {
     return goal < ofUnit.size() ? Optional.of(ofUnit.get(goal)) : Optional.empty();
   }
 
+  /** Whether only an exception covers it. */
   boolean isEscape(int goal) {
-    return goal < ofUnit.size() && ofUnit.get(goal).kind() == Goal.Kind.ESCAPE;
+    return goal < ofUnit.size() && ofUnit.get(goal).isFailure();
   }
 
   public MethodFacts method(int goal) {
@@ -105,17 +111,7 @@ public final class Goals {
     BitSet covered = new BitSet();
     result.probes().stream()
         .forEach(probe -> byProbe.getOrDefault(probe, List.of()).forEach(covered::set));
-    for (Messages.Frame frame :
-        result.thrown() == null ? List.<Messages.Frame>of() : result.thrown().frames()) {
-      for (int goal : escapes) {
-        MethodFacts method = method(goal);
-        if (method.name().equals(frame.method())
-            && method.owner().equals(frame.className())
-            && method.lines().contains(frame.line())) {
-          covered.set(goal);
-        }
-      }
-    }
+    result.faults().stream().forEach(edge -> onEdge(edge).forEach(covered::set));
     return covered;
   }
 

@@ -1,5 +1,12 @@
 package org.farkas.jvm.search;
 
+import org.farkas.jvm.generate.GuidedChoices;
+import org.farkas.jvm.generate.Mutator;
+import java.util.stream.Stream;
+import java.util.function.BinaryOperator;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -24,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  * JTExpert's random search: each round makes one candidate for each uncovered branch. Sakti, Pesant
  * and Guéhéneuc, "Instance Generator and Problem Representation to Improve Object Oriented Code
  * Coverage" (2015).
+ *
+ * <p>Unlike in the thesis, half of the candidates for an exception are mutations of the closest one.
  */
 @NullMarked
 final class JtExpert {
@@ -34,6 +43,8 @@ final class JtExpert {
   private final Goals goals;
   private final JtExpertChoices choices;
   private final DomainVectors vectors;
+  private final Mutator mutator;
+  private final Map<Integer, Evaluation<Candidate>> closest = new HashMap<>();
   private final Function<List<Candidate>, List<Evaluation<Candidate>>> runner;
 
   JtExpert(
@@ -45,6 +56,7 @@ final class JtExpert {
     this.goals = goals;
     this.choices = new JtExpertChoices(catalog, components, random);
     this.vectors = new DomainVectors(catalog, choices, components);
+    this.mutator = new Mutator(catalog, new GuidedChoices(catalog, random));
     this.runner = runner;
   }
 
@@ -58,9 +70,10 @@ final class JtExpert {
         List<Integer> batch = waiting.stream().skip(from).limit(BATCH).filter(open::get).toList();
         List<Candidate> tests =
             batch.stream()
-                .map(goal -> new Candidate(vectors.candidate(goals.method(goal)), null))
+                .map(goal -> new Candidate(candidate(goal), null))
                 .toList();
         List<Evaluation<Candidate>> runs = runner.apply(tests);
+        runs.forEach(this::keepIfClosest);
         for (int i = 0; i < batch.size(); i++) {
           if (!instantiates(tests.get(i).sequence(), runs.get(i).test().result())) {
             again.add(batch.get(i));
@@ -68,6 +81,31 @@ final class JtExpert {
         }
       }
       waiting = again;
+    }
+  }
+
+  private Sequence candidate(int goal) {
+    Evaluation<Candidate> parent = closest.get(goal);
+    if (parent == null || choices.random().nextBoolean()) {
+      return vectors.candidate(goals.method(goal));
+    }
+    Messages.Comparison hint =
+        Stream.ofNullable(parent.test().result())
+            .flatMap(result -> result.comparisons().stream())
+            .filter(each -> goals.onEdge(each.edge()).contains(goal))
+            .findFirst()
+            .orElse(null);
+    return mutator.mutate(parent.test().sequence(), goals.method(goal), hint);
+  }
+
+  private void keepIfClosest(Evaluation<Candidate> run) {
+    for (int goal : run.distances().keySet()) {
+      if (goals.isEscape(goal)) {
+        Comparator<Evaluation<Candidate>> closer =
+            Comparator.<Evaluation<Candidate>>comparingDouble(each -> each.distance(goal))
+                .thenComparingInt(Evaluation::cost);
+        closest.merge(goal, run, BinaryOperator.minBy(closer));
+      }
     }
   }
 

@@ -44,7 +44,7 @@ public final class SuiteBuilder {
     this.parameters = new ParameterNames(catalog.unit().classPath());
   }
 
-  /** What the user should know about tests that were lost. */
+  /** What the user should know about tests that were lost, and faults that none shows. */
   public List<String> notes() {
     return notes;
   }
@@ -75,7 +75,11 @@ public final class SuiteBuilder {
       tests =
           oracle.stable(oracle.stable(oracle.stable(tests, jvm, true), east, false), west, false);
     }
-    return tried(new ArrayList<>(tests), oracle.staticWrites());
+    Suite suite = tried(new ArrayList<>(tests), oracle.staticWrites());
+    if (goals.exceptions()) {
+      UnshownFaults.note(catalog.unit().goals(), suite).ifPresent(notes::add);
+    }
+    return suite;
   }
 
   private int line(TestCase test) {
