@@ -31,7 +31,9 @@ class JavaExceptionsTest extends JavaFixture {
 
   private List<String> findings() throws IOException {
     JsonNode all = result("Unit").get("findings");
-    return all.valueStream().map(each -> each.get("kind").asText() + ":" + each.get("line")).toList();
+    return all.valueStream()
+        .map(each -> each.get("kind").asText() + ":" + each.get("line"))
+        .toList();
   }
 
   @Test
@@ -51,7 +53,8 @@ class JavaExceptionsTest extends JavaFixture {
     assertThat(generateExceptions(source, "jtexpert", "2s")).as(said()).isZero();
 
     assertThat(exits("covered"))
-        .containsExactly("values.length", "100 / n", "text.length()", "i / j; a.add(valueOf((i / j)))");
+        .containsExactly(
+            "values.length", "100 / n", "text.length()", "i / j; a.add(valueOf((i / j)))");
     assertThat(findings())
         .containsExactlyInAnyOrder(
             "NullPointerException:3",

@@ -33,7 +33,9 @@ public record Justification(
   /** The signature of a Java method stands for the exceptional exits of all its branches. */
   private static boolean quotes(String code, ModuleReport.Gap gap) {
     return code.equals(compact(gap.text()))
-        || (gap.outcome().equals("raises") && code.equals(compact(gap.function())));
+        || (gap.outcome().equals("raises")
+            && !gap.text().equals("throw")
+            && code.equals(compact(gap.function())));
   }
 
   /** The justification of single targets does not excuse a whole function or file. */

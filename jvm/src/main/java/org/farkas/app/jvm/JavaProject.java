@@ -1,6 +1,5 @@
 package org.farkas.app.jvm;
 
-import org.farkas.criteria.ExceptionsCriterion;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.farkas.base.Budget;
 import org.farkas.base.DiagnosticException;
+import org.farkas.criteria.ExceptionsCriterion;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.UserInterface;
 import org.farkas.job.Version;

@@ -149,8 +149,7 @@ public final class Distances {
     record((site >>> 8) + 1, jumps ? 0 : gap + 1, left, right);
   }
 
-  static void record(
-      int edge, double distance, @Nullable Object left, @Nullable Object right) {
+  static void record(int edge, double distance, @Nullable Object left, @Nullable Object right) {
     Messages.Comparison best = closest[edge];
     if (wanted[edge] && (best == null || distance < best.distance())) {
       boolean plain = left != null && right != null && isLiteral(left) && isLiteral(right);

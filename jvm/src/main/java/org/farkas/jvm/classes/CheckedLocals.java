@@ -1,6 +1,5 @@
 package org.farkas.jvm.classes;
 
-import org.objectweb.asm.tree.IincInsnNode;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -13,6 +12,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.IincInsnNode;
 import org.objectweb.asm.tree.TypeInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
@@ -93,9 +93,11 @@ final class CheckedLocals {
       add(facts, expressions.operand(test, 0), OBJECT);
       add(facts, expressions.operand(test, 0), test.desc);
     } else if (opcode >= Opcodes.IFEQ && opcode <= Opcodes.IFLE) {
-      boolean zeroJumps = opcode == Opcodes.IFEQ || opcode == Opcodes.IFGE || opcode == Opcodes.IFLE;
+      boolean zeroJumps =
+          opcode == Opcodes.IFEQ || opcode == Opcodes.IFGE || opcode == Opcodes.IFLE;
       AbstractInsnNode last = node.getPrevious();
-      boolean wide = last.getOpcode() == Opcodes.LCMP && last.getPrevious().getOpcode() == Opcodes.LCONST_0;
+      boolean wide =
+          last.getOpcode() == Opcodes.LCMP && last.getPrevious().getOpcode() == Opcodes.LCONST_0;
       if (zeroJumps == (position == 0)) {
         add(facts, wide ? last.getPrevious().getPrevious() : last, NON_ZERO);
       }

@@ -1,6 +1,5 @@
 package org.farkas.jvm.classes;
 
-import java.util.Set;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -14,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.farkas.base.ContentHash;
 import org.farkas.base.DiagnosticException;
@@ -57,7 +57,12 @@ public final class ClassUnit {
   private int edges;
 
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  private record Part(byte[] bytes, int firstProbe, int probes, Map<String, List<Integer>> sites, Map<String, List<Map<Fault, Integer>>> faultSites) {}
+  private record Part(
+      byte[] bytes,
+      int firstProbe,
+      int probes,
+      Map<String, List<Integer>> sites,
+      Map<String, List<Map<Fault, Integer>>> faultSites) {}
 
   /**
    * Reads the class and those inside it.
@@ -116,7 +121,9 @@ public final class ClassUnit {
                 (code, flow) -> {
                   if (code.instructions.size() > 0) {
                     filter.filter(code, this, flow);
-                    sites.put(method + descriptor, addMethod(name, code, flow, nonNullFields, faultSites));
+                    sites.put(
+                        method + descriptor,
+                        addMethod(name, code, flow, nonNullFields, faultSites));
                   }
                 });
           }
@@ -137,7 +144,12 @@ public final class ClassUnit {
     parts.put(name, new Part(bytes, firstProbe, probes - firstProbe, sites, faultSites));
   }
 
-  private List<Integer> addMethod(String owner, MethodNode code, ProbeFlow flow, Set<String> nonNullFields, Map<String, List<Map<Fault, Integer>>> faultSites) {
+  private List<Integer> addMethod(
+      String owner,
+      MethodNode code,
+      ProbeFlow flow,
+      Set<String> nonNullFields,
+      Map<String, List<Map<Fault, Integer>>> faultSites) {
     List<Integer> sites = new ArrayList<>();
     Map<AbstractInsnNode, Integer> firstEdges = new HashMap<>();
     for (AbstractInsnNode each : code.instructions) {
@@ -236,7 +248,8 @@ public final class ClassUnit {
    * @param tests the compiled tests; without any, the classes also measure distances
    * @param exceptions whether the classes report the operations that fail
    */
-  public Messages.Setup setup(Map<String, byte[]> tests, boolean exceptions, long clockShiftMillis) {
+  public Messages.Setup setup(
+      Map<String, byte[]> tests, boolean exceptions, long clockShiftMillis) {
     Map<String, byte[]> classes = new HashMap<>();
     Map<String, Integer> offsets = new HashMap<>();
     parts.forEach(

@@ -1,10 +1,10 @@
 package org.farkas.jvm.classes;
 
-import java.util.regex.Matcher;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.farkas.base.DiagnosticException;
@@ -129,13 +129,14 @@ final class Expressions {
       case Opcodes.PUTFIELD -> member(text(operand(node, 1), 1), ((FieldInsnNode) node).name);
       case Opcodes.MONITORENTER -> "synchronized (" + text(operand(node, 0), 0) + ")";
       case Opcodes.CHECKCAST ->
-          "(%s) %s"
-              .formatted(typeName(((TypeInsnNode) node).desc), text(operand(node, 0), 1));
+          "(%s) %s".formatted(typeName(((TypeInsnNode) node).desc), text(operand(node, 0), 1));
       case Opcodes.NEWARRAY, Opcodes.ANEWARRAY, Opcodes.MULTIANEWARRAY ->
           "new " + UNKNOWN + "[" + text(operand(node, 0), 0) + "]";
       default ->
           node instanceof MethodInsnNode call && call.name.equals("<init>")
-              ? text(node, 0).replaceFirst(".*?<init>", Matcher.quoteReplacement("new " + typeName(call.owner)))
+              ? text(node, 0)
+                  .replaceFirst(
+                      ".*?<init>", Matcher.quoteReplacement("new " + typeName(call.owner)))
               : text(node, 0);
     };
   }

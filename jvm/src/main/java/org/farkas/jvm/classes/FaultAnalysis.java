@@ -111,7 +111,9 @@ final class FaultAnalysis {
         // The compiler's own accesses, in array initialisers and switches on enums, cannot fail.
         if (node instanceof MethodInsnNode call
             ? matches(INDEXED_CALLS, call)
-            : isArrayAccess(opcode) && !(isArrayStore(opcode) && creates(reference)) && !isSynthetic(reference)) {
+            : isArrayAccess(opcode)
+                && !(isArrayStore(opcode) && creates(reference))
+                && !isSynthetic(reference)) {
           faults.add(Fault.INDEX);
         }
       }

@@ -1,16 +1,16 @@
 package org.farkas.jvm.classes;
 
-import java.util.stream.Collectors;
-import java.util.HashSet;
-import java.util.Set;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.cfg.ControlDependence;
@@ -18,14 +18,11 @@ import org.farkas.cfg.DirectedGraph;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
-import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.LookupSwitchInsnNode;
-import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TableSwitchInsnNode;
-import org.objectweb.asm.tree.VarInsnNode;
 
 /** Finds the goals of one method. */
 @NullMarked
@@ -116,7 +113,14 @@ final class GoalFinder {
     AbstractInsnNode first = sites.getFirst();
     edges.forEach(
         (each, own) ->
-            add(Goal.Kind.FAULT, first, each.line(), each.text(), each.fault().cause(), new BitSet(), own));
+            add(
+                Goal.Kind.FAULT,
+                first,
+                each.line(),
+                each.text(),
+                each.fault().cause(),
+                new BitSet(),
+                own));
     if (escape) {
       List<String> texts = edges.keySet().stream().map(Failure::text).distinct().toList();
       add(

@@ -58,7 +58,8 @@ public final class Launcher {
 
   /** A JVM that runs these compiled test classes. */
   public ChildJvm forTests(Environment environment, Map<String, byte[]> tests) {
-    return new ChildJvm(this, environment, unit.setup(tests, exceptions, environment.clockShiftMillis()));
+    return new ChildJvm(
+        this, environment, unit.setup(tests, exceptions, environment.clockShiftMillis()));
   }
 
   /** If uncontained runs are allowed, the protections that the kernel lacks. */

@@ -1,17 +1,15 @@
 package org.farkas.jvm.search;
 
-import org.farkas.jvm.generate.GuidedChoices;
-import org.farkas.jvm.generate.Mutator;
-import java.util.stream.Stream;
-import java.util.function.BinaryOperator;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -20,7 +18,9 @@ import org.farkas.evolve.Evaluation;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.generate.Component;
 import org.farkas.jvm.generate.DomainVectors;
+import org.farkas.jvm.generate.GuidedChoices;
 import org.farkas.jvm.generate.JtExpertChoices;
+import org.farkas.jvm.generate.Mutator;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Step;
@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  * and Guéhéneuc, "Instance Generator and Problem Representation to Improve Object Oriented Code
  * Coverage" (2015).
  *
- * <p>Unlike in the thesis, half of the candidates for an exception are mutations of the closest one.
+ * <p>Unlike in the thesis, half of the candidates for an exception are mutations of the closest
+ * one.
  */
 @NullMarked
 final class JtExpert {
@@ -69,9 +70,7 @@ final class JtExpert {
       for (int from = 0; from < waiting.size() && !stop.getAsBoolean(); from += BATCH) {
         List<Integer> batch = waiting.stream().skip(from).limit(BATCH).filter(open::get).toList();
         List<Candidate> tests =
-            batch.stream()
-                .map(goal -> new Candidate(candidate(goal), null))
-                .toList();
+            batch.stream().map(goal -> new Candidate(candidate(goal), null)).toList();
         List<Evaluation<Candidate>> runs = runner.apply(tests);
         runs.forEach(this::keepIfClosest);
         for (int i = 0; i < batch.size(); i++) {
@@ -90,7 +89,7 @@ final class JtExpert {
       return vectors.candidate(goals.method(goal));
     }
     Messages.Comparison hint =
-        Stream.ofNullable(parent.test().result())
+        Optional.ofNullable(parent.test().result()).stream()
             .flatMap(result -> result.comparisons().stream())
             .filter(each -> goals.onEdge(each.edge()).contains(goal))
             .findFirst()
