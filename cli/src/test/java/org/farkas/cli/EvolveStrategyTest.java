@@ -83,6 +83,20 @@ class EvolveStrategyTest extends CommandLineFixture {
     assertThat(notCoveredIn(NEST, ("--strategy=evolve " + options).split(" "))).isEmpty();
   }
 
+  @ParameterizedTest
+  @Sampled(every = 2)
+  @ValueSource(strings = {"egaf", "avm"})
+  void theOuterConditionsOfANestGuideTheSearch(String algorithm) throws IOException {
+    String text =
+        """
+        int f(int a, int b, int c, int d, int e) {
+          if (a > b) if (c == a) if (d == b) if (e < d) if (b == 73519) if (e > 73000) return 1;
+          return 0;
+        }
+        """;
+    assertThat(notCoveredIn(text, "--strategy=evolve", "--algorithm", algorithm)).isEmpty();
+  }
+
   @Test
   @InTier(Tier.ALL)
   void aFailedSearchProvesNothing() throws IOException {
@@ -102,5 +116,9 @@ class EvolveStrategyTest extends CommandLineFixture {
     assertThat(said()).contains("add --strategy evolve");
     assertThat(generate(NEST, "--all", "--strategy", "evolve", "--hybrid", "all")).isEqualTo(2);
     assertThat(said()).contains("take one of none, cpg, ceo, both");
+    assertThat(generate(NEST, "--all", "--disable", "seeding")).isEqualTo(2);
+    assertThat(said()).contains("--disable is for --strategy evolve");
+    assertThat(generate(NEST, "--all", "--strategy=evolve", "--disable=seeding,x")).isEqualTo(2);
+    assertThat(said()).contains("--disable has no value 'x'");
   }
 }

@@ -83,8 +83,9 @@ final class BranchChains {
     if (place.isEmpty()) {
       return List.of();
     }
-    List<Outcome> chain =
-        Stream.concat(before(place.get(), 0).stream(), own.stream()).distinct().toList();
+    // A row repeats some of the conditions before it, in the order of their evaluation.
+    List<Outcome> all = Stream.concat(before(place.get(), 0).stream(), own.stream()).toList();
+    List<Outcome> chain = all.reversed().stream().distinct().toList().reversed();
     return chain.subList(Math.max(0, chain.size() - DistanceRunner.MAX_BRANCHES), chain.size());
   }
 
@@ -98,7 +99,12 @@ final class BranchChains {
     controls
         .computeIfAbsent(function, _ -> new ControllingMarks(place.function(), task.source()))
         .of(place.block())
-        .forEach(label -> chain.addAll(outcomes(label)));
+        .forEach(
+            label ->
+                chain.addAll(
+                    label instanceof Label.ConditionOutcome each
+                        ? List.of(new OfCondition(each.condition(), each.outcome()))
+                        : outcomes(label)));
     return chain;
   }
 

@@ -5,10 +5,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.farkas.cfg.DirectedGraph;
 import org.farkas.cfg.Dominators;
 import org.farkas.cfg.FunctionGraph;
+import org.farkas.cfg.PostDominators;
 import org.farkas.criteria.Label;
 import org.farkas.ir.Block;
 import org.farkas.ir.Function;
@@ -16,62 +16,115 @@ import org.farkas.ir.Instruction;
 import org.farkas.ir.MarkCall;
 import org.farkas.ir.Terminator;
 import org.farkas.ir.Value;
+import org.farkas.model.Decision;
 import org.farkas.source.SourceModel;
 import org.jspecify.annotations.NullMarked;
 
-/** The outcomes of decisions and switches that every path to a block of one function has. */
+/**
+ * The outcomes of decisions and switches that every path to a block of one function has.
+ *
+ * <p>After a mark, clang branches on its result, on a constant (in C++), or on a phi of those. The
+ * graph here has only the edges that these known values allow. Then a mark dominates the code that
+ * its outcome leads to.
+ */
 @NullMarked
 final class ControllingMarks {
+  private static final int NO_BLOCK = -1;
+
   private final Function function;
   private final SourceModel source;
   private final Dominators dominators;
+  private final PostDominators postDominators;
   private final DirectedGraph predecessors;
   private final Map<Value, Instruction> instructions = new HashMap<>();
-  private final Map<Value, Block.Phi> phis = new HashMap<>();
 
   ControllingMarks(Function function, SourceModel source) {
     this.function = function;
     this.source = source;
-    DirectedGraph graph = FunctionGraph.of(function);
-    this.dominators = Dominators.of(graph, FunctionGraph.ENTRY);
-    this.predecessors = graph.reversed();
     for (Block block : function.blocks()) {
-      block.phis().forEach(phi -> phis.put(phi.result(), phi));
       block
           .instructions()
           .forEach(each -> each.defines().ifPresent(result -> instructions.put(result, each)));
     }
+    DirectedGraph graph = DirectedGraph.of(function.blocks().stream().map(this::next).toList());
+    this.dominators = Dominators.of(graph, FunctionGraph.ENTRY);
+    this.postDominators = PostDominators.of(graph);
+    this.predecessors = graph.reversed();
   }
 
-  /** The outcomes, outermost first. */
+  /** The outcomes, outermost first, without those that all paths have, such as a loop's end. */
   List<Label> of(int block) {
     List<Label> labels = new ArrayList<>();
     for (int at = block; dominators.reached(at) && at != FunctionGraph.ENTRY; ) {
       int above = dominators.immediateDominator(at).orElseThrow();
-      if (onlyFrom(above, at)) {
-        edge(function.blocks().get(above), at).ifPresent(labels::add);
+      if (onlyFrom(above, at) && !postDominators.postDominates(at, above)) {
+        if (function.blocks().get(above).terminator() instanceof Terminator.Switch choice) {
+          selected(function.blocks().get(above), choice, at).ifPresent(labels::add);
+        } else if (at != block) {
+          marked(function.blocks().get(at)).ifPresent(labels::add);
+        }
       }
       at = above;
     }
     return labels.reversed();
   }
 
+  private List<Integer> next(Block block) {
+    return decided(block, NO_BLOCK)
+        .map(List::of)
+        .orElseGet(
+            () ->
+                block.terminator().successors().stream()
+                    .map(to -> threaded(block, function.blocks().get(to)))
+                    .toList());
+  }
+
+  /** Skips a block that only tests a phi of marks. */
+  private int threaded(Block from, Block to) {
+    return to.instructions().stream().allMatch(Instruction::pure)
+        ? decided(to, from.index()).orElse(to.index())
+        : to.index();
+  }
+
+  /** The only successor of a block whose branch is decided, when it is entered from another. */
+  private Optional<Integer> decided(Block block, int from) {
+    return block.terminator() instanceof Terminator.Branch branch
+        ? truth(branch.condition(), block, from)
+            .map(outcome -> outcome ? branch.whenTrue() : branch.whenFalse())
+        : Optional.empty();
+  }
+
+  private Optional<Boolean> truth(Value value, Block block, int from) {
+    for (Block.Phi phi : block.phis()) {
+      if (phi.result().equals(value)) {
+        return Optional.ofNullable(phi.incoming().get(from))
+            .flatMap(incoming -> truth(incoming, block, NO_BLOCK));
+      }
+    }
+    if (value instanceof Value.IntConstant constant) {
+      return Optional.of(constant.bits() != 0);
+    }
+    Instruction definition = instructions.get(value);
+    return definition instanceof Instruction.Compare compare
+            && compare.predicate() == Instruction.Predicate.NE
+            && compare.right() instanceof Value.IntConstant zero
+            && zero.bits() == 0
+        ? truth(compare.left(), block, from)
+        : Optional.ofNullable(definition).flatMap(MarkCall::of).flatMap(MarkCall::value);
+  }
+
   private boolean onlyFrom(int above, int block) {
     for (int predecessor : predecessors.successors(block)) {
-      if (predecessor != above && !dominators.dominates(block, predecessor)) {
+      if (predecessor != above
+          && dominators.reached(predecessor)
+          && !dominators.dominates(block, predecessor)) {
         return false;
       }
     }
     return true;
   }
 
-  private Optional<Label> edge(Block from, int to) {
-    if (from.terminator() instanceof Terminator.Branch branch) {
-      return label(branch.condition(), branch.whenTrue() == to);
-    }
-    if (!(from.terminator() instanceof Terminator.Switch choice)) {
-      return Optional.empty();
-    }
+  private Optional<Label> selected(Block from, Terminator.Switch choice, int to) {
     Optional<Long> value =
         choice.cases().stream()
             .filter(each -> each.target() == to)
@@ -89,21 +142,22 @@ final class ControllingMarks {
                     .map(each -> new Label.SwitchCase(info.id(), info.select(each))));
   }
 
-  /** A branch tests the result of a mark: {@code (c ? mark(true) : mark(false)) != 0}. */
-  private Optional<Label> label(Value tested, boolean outcome) {
-    if (!(instructions.get(tested) instanceof Instruction.Compare compare
-        && compare.predicate() == Instruction.Predicate.NE)) {
-      return Optional.empty();
-    }
-    return Optional.ofNullable(phis.get(compare.left())).stream()
-        .flatMap(phi -> phi.incoming().values().stream())
-        .flatMap(value -> Stream.ofNullable(instructions.get(value)))
-        .flatMap(each -> MarkCall.of(each).stream())
+  /** The outcome whose mark a block starts with. */
+  private Optional<Label> marked(Block block) {
+    return block.instructions().stream()
         .findFirst()
-        .map(
-            mark ->
-                mark.kind() == MarkCall.Kind.END
-                    ? new Label.DecisionOutcome(mark.number() >> 1, outcome)
-                    : new Label.ConditionOutcome(mark.number() >> 1, outcome, false));
+        .flatMap(MarkCall::of)
+        .flatMap(mark -> mark.value().flatMap(outcome -> label(mark, outcome)));
+  }
+
+  private Optional<Label> label(MarkCall mark, boolean outcome) {
+    int id = mark.number() >> 1;
+    if (mark.kind() == MarkCall.Kind.END) {
+      return Optional.of(new Label.DecisionOutcome(id, outcome));
+    }
+    Decision decision = source.decisions().get(source.conditions().get(id).decision());
+    return decision.counts()
+        ? Optional.of(new Label.ConditionOutcome(id, outcome, false))
+        : Optional.empty();
   }
 }

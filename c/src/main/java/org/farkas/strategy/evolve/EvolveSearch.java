@@ -16,6 +16,7 @@ import org.farkas.base.SourceSpan;
 import org.farkas.criteria.Label;
 import org.farkas.criteria.Target;
 import org.farkas.evolve.algorithms.Algorithm;
+import org.farkas.evolve.fitness.Adaptation;
 import org.farkas.evolve.fitness.Breeder;
 import org.farkas.evolve.fitness.EvolutionOptions;
 import org.farkas.evolve.fitness.FitnessFunction;
@@ -70,6 +71,7 @@ public final class EvolveSearch implements Search {
   private record Tools(
       DistanceRunner runner,
       BranchChains chains,
+      StaticInfluence influence,
       ProgramConstants constants,
       StartingTests starts) {}
 
@@ -159,6 +161,7 @@ public final class EvolveSearch implements Search {
                       new Tools(
                           runner,
                           new BranchChains(task, random),
+                          new StaticInfluence(task),
                           ProgramConstants.of(task.module(), task.functions()),
                           new StartingTests(task, confirmer, random)))
               .orElse(null);
@@ -205,8 +208,10 @@ public final class EvolveSearch implements Search {
     NativeProblem problem =
         new NativeProblem(
             ready.runner(), genome, chain, task.precondition().map(Precondition::name), budget);
-    RandomBreeder breeder = new RandomBreeder(genome, ready.constants());
-    problem.measure(breeder, random);
+    RandomBreeder breeder =
+        new RandomBreeder(
+            genome, ready.constants(), !options.disabled().contains(Adaptation.SEEDING));
+    problem.measure(ready.influence(), breeder, random);
     if (options.algorithm().isEmpty()) {
       Sampling sampling = new Sampling(problem, breeder.start());
       boolean enumerated = sampling.enumerate();
@@ -255,7 +260,7 @@ public final class EvolveSearch implements Search {
     long evaluations = FIRST_EVALUATIONS << Math.min(number, MAX_DOUBLINGS);
     Optimiser.Result result =
         algorithm
-            .optimiser()
+            .optimiser(options.disabled())
             .search(problem, fitness.of(problem.branches()), breeder, evaluations, random);
     if (result.hit()) {
       confirm(genome.test(result.best()));

@@ -4,6 +4,9 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.farkas.evolve.fitness.Gene;
 import org.farkas.source.CType;
 import org.farkas.testcase.DistanceRunner;
@@ -89,6 +92,17 @@ final class Genome {
 
   List<DistanceRunner.Cell> cells() {
     return cells;
+  }
+
+  /** The genes that hold the values of these parameters. */
+  Set<Integer> genesOf(Set<Integer> parameters) {
+    return IntStream.range(0, cells.size())
+        .filter(
+            gene ->
+                base.object(cells.get(gene).object()).origin() instanceof InputObject.Parameter each
+                    && parameters.contains(each.index()))
+        .boxed()
+        .collect(Collectors.toSet());
   }
 
   /** The candidate that is nearest to a test; where that has other objects, the base counts. */

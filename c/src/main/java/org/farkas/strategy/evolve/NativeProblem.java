@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.base.Budget;
@@ -19,8 +18,8 @@ import org.farkas.testcase.DistanceRunner;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The search for one chain of outcomes over the genes of one test. The influence of genes and the
- * tightness of branches are measured on samples, so they hold through library calls too.
+ * The search for one chain of outcomes over the genes of one test. The code tells which genes
+ * influence a branch. Samples add those that act through memory, and measure its tightness.
  */
 @NullMarked
 final class NativeProblem implements Problem {
@@ -51,7 +50,7 @@ final class NativeProblem implements Problem {
   }
 
   /** Measures the branches. Call it once, before a search. */
-  void measure(RandomBreeder breeder, RandomGenerator random) {
+  void measure(StaticInfluence code, RandomBreeder breeder, RandomGenerator random) {
     List<long[]> samples = new ArrayList<>(breeder.population(SAMPLES, random));
     samples.set(0, breeder.start());
     List<double[]> distances = signed(samples);
@@ -82,12 +81,13 @@ final class NativeProblem implements Problem {
       int at = branch;
       double satisfied =
           distances.stream().filter(each -> each[at] <= 0).count() / (double) SAMPLES;
-      // Without a visible influence, the branch tests a flag that any gene may set.
-      Set<Integer> own =
-          influence.get(branch).isEmpty() && satisfied < 1
-              ? IntStream.range(0, genes).boxed().collect(Collectors.toCollection(TreeSet::new))
-              : influence.get(branch);
-      flat |= influence.get(branch).isEmpty() && satisfied == 0;
+      Set<Integer> own = influence.get(branch);
+      flat |= own.isEmpty() && satisfied == 0;
+      code.parameters(batch.outcomes().get(branch)).map(genome::genesOf).ifPresent(own::addAll);
+      // Without a known influence, the branch tests a flag that any gene may set.
+      if (own.isEmpty() && satisfied < 1) {
+        IntStream.range(0, genes).forEach(own::add);
+      }
       branches.add(new Branch(own, own.size(), satisfied));
     }
   }

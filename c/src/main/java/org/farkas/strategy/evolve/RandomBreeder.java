@@ -17,8 +17,11 @@ final class RandomBreeder implements Breeder {
   private final List<Long> integers;
   private final List<Double> floats = new ArrayList<>();
   private final long[] start;
+  private final boolean seeding;
 
-  RandomBreeder(Genome genome, ProgramConstants constants) {
+  /** Without {@code seeding}, integers are uniform and populations ignore the base test. */
+  RandomBreeder(Genome genome, ProgramConstants constants, boolean seeding) {
+    this.seeding = seeding;
     this.genome = genome;
     this.start = genome.read(genome.base());
     this.integers = constants.integers().values().stream().flatMap(List::stream).toList();
@@ -42,7 +45,8 @@ final class RandomBreeder implements Breeder {
 
   @Override
   public List<long[]> population(int size, RandomGenerator random) {
-    return Stream.generate(() -> random.nextInt(4) == 0 ? mutated(start, random) : drawn(random))
+    return Stream.generate(
+            () -> seeding && random.nextInt(4) == 0 ? mutated(start, random) : drawn(random))
         .limit(size)
         .toList();
   }
@@ -67,7 +71,7 @@ final class RandomBreeder implements Breeder {
     Gene gene = genome.genes().get(index);
     double span = gene.number(gene.greatest()) - gene.number(gene.least());
     int choice = random.nextInt(10);
-    if (choice < 2 && span < 1e10) {
+    if (seeding ? choice < 2 && span < 1e10 : gene.kind() == Gene.Kind.INTEGER) {
       return gene.nearest(gene.number(gene.least()) + span * random.nextDouble());
     }
     if (gene.kind() == Gene.Kind.INTEGER) {
@@ -77,7 +81,7 @@ final class RandomBreeder implements Breeder {
               ? integers.get(random.nextInt(integers.size()))
               : random.nextLong() >> random.nextInt(choice < 9 ? 48 : 0, 64));
     }
-    if (choice < 4 && !floats.isEmpty()) {
+    if (seeding && choice < 4 && !floats.isEmpty()) {
       return gene.nearest(
           floats.get(random.nextInt(floats.size()))
               * (random.nextBoolean() ? 1 : random.nextDouble(-2, 2)));

@@ -3,6 +3,7 @@ package org.farkas.evolve.algorithms;
 import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
+import org.farkas.evolve.fitness.Adaptation;
 import org.farkas.evolve.fitness.Optimiser;
 import org.jspecify.annotations.NullMarked;
 
@@ -26,12 +27,18 @@ public enum Algorithm {
   }
 
   /** The search, which keeps no state between calls. */
-  public Optimiser optimiser() {
+  public Optimiser optimiser(Set<Adaptation> disabled) {
+    Set<Adaptation> enabled = EnumSet.allOf(Adaptation.class);
+    enabled.removeAll(disabled);
+    Neighbourhood steps =
+        enabled.contains(Adaptation.EXTRA_STEPS)
+            ? Neighbourhood.ALL_SCALES
+            : Neighbourhood.ONE_PERCENT;
     return switch (this) {
-      case ANNEALING -> new SimulatedAnnealing(Neighbourhood.ALL_SCALES);
-      case EA -> new EvolutionaryAlgorithm(Neighbourhood.ALL_SCALES);
+      case ANNEALING -> new SimulatedAnnealing(steps);
+      case EA -> new EvolutionaryAlgorithm(steps);
       case DCS_ET -> new IslandAlgorithm(Set.of());
-      case EGAF -> new IslandAlgorithm(EnumSet.allOf(Adaptation.class));
+      case EGAF -> new IslandAlgorithm(enabled);
       case AVM -> new AlternatingVariableMethod();
     };
   }

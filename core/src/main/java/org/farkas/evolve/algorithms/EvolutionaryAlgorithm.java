@@ -25,14 +25,14 @@ import org.jspecify.annotations.NullMarked;
  * inputs cost one object.
  */
 @NullMarked
-public final class EvolutionaryAlgorithm extends Metaheuristic {
+final class EvolutionaryAlgorithm extends Metaheuristic {
   private static final int POPULATION = 100;
   private static final double CROSSOVER_RATE = 0.95;
   private static final int IDLE_GENERATIONS = 100;
 
   private final Neighbourhood neighbourhood;
 
-  public EvolutionaryAlgorithm(Neighbourhood neighbourhood) {
+  EvolutionaryAlgorithm(Neighbourhood neighbourhood) {
     this.neighbourhood = neighbourhood;
   }
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import org.farkas.evolve.fitness.Adaptation;
 import org.jspecify.annotations.NullMarked;
 
 /** One subpopulation of DCS-ET or EGAF. */

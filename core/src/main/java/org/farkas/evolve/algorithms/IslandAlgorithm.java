@@ -6,6 +6,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import org.farkas.evolve.fitness.Adaptation;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -13,7 +14,7 @@ import org.jspecify.annotations.NullMarked;
  * (Wegener, Baresel and Sthamer, 2001), and with all of them EGAF (Sakti, 2014, chapter 7).
  */
 @NullMarked
-public final class IslandAlgorithm extends Metaheuristic {
+final class IslandAlgorithm extends Metaheuristic {
   static final int ISLANDS = 6;
   private static final int ISLAND_SIZE = 50;
   private static final int MIN_ISLAND_SIZE = 10;
@@ -30,7 +31,7 @@ public final class IslandAlgorithm extends Metaheuristic {
 
   private final Set<Adaptation> adaptations = EnumSet.noneOf(Adaptation.class);
 
-  public IslandAlgorithm(Set<Adaptation> adaptations) {
+  IslandAlgorithm(Set<Adaptation> adaptations) {
     this.adaptations.addAll(adaptations);
   }
 

@@ -1,6 +1,7 @@
 package org.farkas.evolve.algorithms;
 
 import java.util.random.RandomGenerator;
+import org.farkas.evolve.fitness.Adaptation;
 import org.jspecify.annotations.NullMarked;
 
 /** The sizes of mutations in DCS-ET and EGAF. */

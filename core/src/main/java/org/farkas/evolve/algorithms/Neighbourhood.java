@@ -5,7 +5,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** How annealing and the plain evolutionary algorithm change a value. */
 @NullMarked
-public enum Neighbourhood {
+enum Neighbourhood {
   /** Uniformly within 1 % of the domain's width (Sakti, 2014, chapter 6); for small domains. */
   ONE_PERCENT,
   /** By a step of any order of magnitude. */

@@ -61,6 +61,10 @@ final class SearchRun {
     return evaluations;
   }
 
+  long maxEvaluations() {
+    return maxEvaluations;
+  }
+
   /** Whether the search must end. If no gene matters, it ends after its first batch. */
   boolean isOver() {
     return evaluations >= maxEvaluations

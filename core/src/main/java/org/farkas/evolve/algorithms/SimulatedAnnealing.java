@@ -10,7 +10,7 @@ import org.jspecify.annotations.NullMarked;
  * current candidate at once, and applies the Metropolis rule to one after the other.
  */
 @NullMarked
-public final class SimulatedAnnealing extends Metaheuristic {
+final class SimulatedAnnealing extends Metaheuristic {
   private static final int BATCH = 20;
   private static final int COOLING_BATCHES = 1_000;
   private static final double FIRST_TEMPERATURE = 1;
@@ -19,12 +19,9 @@ public final class SimulatedAnnealing extends Metaheuristic {
   /** After cooling, only neighbours that are no worse are accepted, until so many batches fail. */
   private static final int IDLE_BATCHES = 250;
 
-  private static final double COOLING =
-      StrictMath.pow(LAST_TEMPERATURE / FIRST_TEMPERATURE, 1.0 / COOLING_BATCHES);
-
   private final Neighbourhood neighbourhood;
 
-  public SimulatedAnnealing(Neighbourhood neighbourhood) {
+  SimulatedAnnealing(Neighbourhood neighbourhood) {
     this.neighbourhood = neighbourhood;
   }
 
@@ -35,6 +32,9 @@ public final class SimulatedAnnealing extends Metaheuristic {
 
   private void anneal(SearchRun run) {
     Individual current = Collections.min(run.evaluate(run.freshCandidates(BATCH)));
+    // A short run must cool down too, with a third of its evaluations left.
+    long batches = Math.clamp(run.maxEvaluations() / BATCH * 2 / 3, 1, COOLING_BATCHES);
+    double cooling = StrictMath.pow(LAST_TEMPERATURE / FIRST_TEMPERATURE, 1.0 / batches);
     double temperature = FIRST_TEMPERATURE;
     int idle = 0;
     while (idle < IDLE_BATCHES && !run.isOver()) {
@@ -45,7 +45,7 @@ public final class SimulatedAnnealing extends Metaheuristic {
           current = next;
         }
       }
-      temperature = temperature > LAST_TEMPERATURE ? temperature * COOLING : 0;
+      temperature = temperature > LAST_TEMPERATURE ? temperature * cooling : 0;
       idle = temperature > 0 || current.advancesOn(before, 0.99) ? 0 : idle + 1;
     }
   }

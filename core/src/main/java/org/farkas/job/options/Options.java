@@ -311,6 +311,11 @@ public final class Options {
           .help(
               "With --strategy evolve: annealing, ea, dcs-et, egaf or avm (default: avm and egaf in"
                   + " turn).");
+  public static final Option<String> DISABLE =
+      text("disable", "PART[,PART...]", TUNING, LIST, C)
+          .help(
+              "Parts of --strategy evolve to switch off, for comparisons: seeding, extra-steps,"
+                  + " pairwise-selection, crossover, mutation-rate, mutation-value.");
   public static final Option<String> FITNESS =
       text("fitness", "NAME", TUNING)
           .help("With --strategy evolve: al, se, sel, dc, dl, dl-lexicographic or rr.");

@@ -3,8 +3,10 @@ package org.farkas.job.options;
 import static org.farkas.job.options.Values.bad;
 
 import java.math.BigDecimal;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -14,6 +16,7 @@ import org.farkas.criteria.Criterion;
 import org.farkas.criteria.ExceptionsCriterion;
 import org.farkas.criteria.ProbeCriterion;
 import org.farkas.criteria.cover.Minimisation;
+import org.farkas.evolve.fitness.Adaptation;
 import org.farkas.evolve.fitness.EvolutionOptions;
 import org.farkas.evolve.fitness.FitnessFunction;
 import org.farkas.evolve.fitness.Hybrid;
@@ -103,23 +106,38 @@ public final class RunOptions {
       throw bad(
           "--algorithm, --fitness and --hybrid are for --strategy evolve", "add --strategy evolve");
     }
+    Set<Adaptation> disabled = EnumSet.noneOf(Adaptation.class);
+    for (String parts : settings.all(Options.DISABLE)) {
+      if (!settings.get(Options.STRATEGY).equals("evolve")) {
+        throw bad("--disable is for --strategy evolve", "add --strategy evolve");
+      }
+      for (String part : parts.split(",", -1)) {
+        disabled.add(named(part, Options.DISABLE, List.of(Adaptation.values()), Adaptation::label));
+      }
+    }
     List<String> algorithms = List.of("annealing", "ea", "dcs-et", "egaf", "avm");
     List<FitnessFunction> functions = List.of(FitnessFunction.values());
     return new EvolutionOptions(
         chosen(settings, Options.ALGORITHM, algorithms, each -> each),
         chosen(settings, Options.FITNESS, functions, FitnessFunction::label),
-        chosen(settings, Options.HYBRID, List.of(Hybrid.values()), Hybrid::label));
+        chosen(settings, Options.HYBRID, List.of(Hybrid.values()), Hybrid::label),
+        disabled);
   }
 
   private static <T> Optional<T> chosen(
       Settings settings, Option<String> option, List<T> all, Function<T, String> label) {
-    String name = settings.get(option);
-    Optional<T> found = all.stream().filter(each -> label.apply(each).equals(name)).findFirst();
-    if (found.isEmpty() && settings.has(option)) {
-      throw bad(
-          "%s has no value '%s'".formatted(option, name),
-          "take one of " + all.stream().map(label).collect(Collectors.joining(", ")));
-    }
-    return found;
+    return settings.find(option).map(name -> named(name, option, all, label));
+  }
+
+  private static <T> T named(
+      String name, Option<String> option, List<T> all, Function<T, String> label) {
+    return all.stream()
+        .filter(each -> label.apply(each).equals(name))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                bad(
+                    "%s has no value '%s'".formatted(option, name),
+                    "take one of " + all.stream().map(label).collect(Collectors.joining(", "))));
   }
 }

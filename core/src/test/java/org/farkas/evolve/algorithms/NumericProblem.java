@@ -76,7 +76,7 @@ class NumericProblem implements Problem, Breeder {
 
   Optimiser.Result search(Algorithm algorithm, FitnessFunction fitness, long budget, int seed) {
     return algorithm
-        .optimiser()
+        .optimiser(Set.of())
         .search(this, fitness.of(branches()), this, budget, new Random(seed));
   }
 

@@ -1,8 +1,9 @@
-package org.farkas.evolve.algorithms;
+package org.farkas.evolve.fitness;
 
+import java.util.Locale;
 import org.jspecify.annotations.NullMarked;
 
-/** The operators that turn DCS-ET into EGAF, in the order of the ablation. */
+/** What {@code --disable} switches off. The first four turn DCS-ET into EGAF. */
 @NullMarked
 public enum Adaptation {
   /** The second parent satisfies the branches that the first fails. */
@@ -16,7 +17,15 @@ public enum Adaptation {
   /**
    * Not in the thesis: with {@link #MUTATION_VALUE}, some steps are exactly a branch distance, and
    * some have any order of magnitude. The former move chains of equal genes; the latter help where
-   * a distance has another scale than the gene.
+   * a distance has another scale than the gene. Annealing and the plain evolutionary algorithm get
+   * steps of any order of magnitude too.
    */
-  EXTRA_STEPS
+  EXTRA_STEPS,
+  /** Not in the thesis: populations hold small values, constants and variants of a known test. */
+  SEEDING;
+
+  /** Its name in {@code --disable}. */
+  public String label() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
 }
