@@ -21,7 +21,7 @@ public final class SearchStudy {
     boolean all = given.has("--all");
     Optional<Path> folder = given.path("--public");
     SearchTables tables =
-        all ? new SearchTables(SyntheticTargets.PER_SHAPE, 20) : new SearchTables(1, 3);
+        all ? new SearchTables(SyntheticTargets.PER_SHAPE, 20) : new SearchTables(1, 1);
     for (String part : given.parts(PARTS)) {
       StringBuilder text =
           new StringBuilder(

@@ -1,17 +1,11 @@
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.random.RandomGenerator;
-import org.farkas.evolve.fitness.Branch;
-import org.farkas.evolve.fitness.Breeder;
-import org.farkas.evolve.fitness.Gene;
-import org.farkas.evolve.fitness.Problem;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
 /** Nested comparisons of integer inputs from {@code -bound} to {@code bound}. */
 @NullMarked
-record SyntheticTarget(int inputs, long bound, List<Condition> conditions)
-    implements Problem, Breeder {
+record SyntheticTarget(int inputs, long bound, List<Condition> conditions) {
   /** {@code input[left] OP input[right]}, or {@code input[left] OP constant}. */
   record Condition(int left, Relation relation, int right, long constant) {
     /** The value of {@code right} in a comparison with the constant. */
@@ -35,46 +29,17 @@ record SyntheticTarget(int inputs, long bound, List<Condition> conditions)
     }
   }
 
-  @Override
-  public List<Gene> genes() {
-    return Collections.nCopies(inputs, Gene.integer(-bound, bound));
-  }
-
-  @Override
-  public List<Branch> branches() {
-    return conditions.stream()
-        .map(
-            each ->
-                each.right() == Condition.CONSTANT
-                    ? each.relation().ofGeneAndConstant(genes(), each.left(), each.constant())
-                    : each.relation().ofGenes(genes(), each.left(), each.right()))
-        .toList();
-  }
-
-  @Override
-  public List<double[]> distances(List<long[]> candidates) {
-    List<double[]> all = new ArrayList<>(candidates.size());
-    for (long[] candidate : candidates) {
-      double[] distances = new double[conditions.size()];
-      for (int i = 0; i < distances.length; i++) {
-        distances[i] = (double) conditions.get(i).distance(candidate);
-      }
-      all.add(distances);
+  /** The target as a C function of {@code x0}, {@code x1} and so on. */
+  String source(String name) {
+    StringBuilder text =
+        new StringBuilder(
+            IntStream.range(0, inputs)
+                .mapToObj(i -> "int x" + i)
+                .collect(Collectors.joining(", ", "int " + name + "(", ") {\n")));
+    for (Condition each : conditions) {
+      String right = each.right() == Condition.CONSTANT ? "" + each.constant() : "x" + each.right();
+      text.append("  if (x%d %s %s)\n".formatted(each.left(), each.relation().symbol, right));
     }
-    return all;
-  }
-
-  @Override
-  public boolean exhausted() {
-    return false;
-  }
-
-  @Override
-  public List<long[]> population(int size, RandomGenerator random) {
-    List<long[]> population = new ArrayList<>(size);
-    while (population.size() < size) {
-      population.add(random.longs(inputs, -bound, bound + 1).toArray());
-    }
-    return population;
+    return text.append("    return 1;\n  return 0;\n}\n").toString();
   }
 }
