@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.farkas.base.Budget;
 import org.farkas.base.DiagnosticException;
+import org.farkas.criteria.ExceptionsCriterion;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.UserInterface;
 import org.farkas.job.Version;
@@ -167,7 +168,8 @@ public final class JavaProject implements Project {
       String settings =
           List.of(
                   Version.text(),
-                  options.criterion().name(),
+                  // Results with one exceptional exit for each method cannot be reused.
+                  options.criterion().name().replace(ExceptionsCriterion.NAME, "exceptions/branch"),
                   options.strategy().toString(),
                   options.work().toString(),
                   project.totalMillis())
