@@ -51,11 +51,14 @@ public final class ProofCheck {
       List<Target> targets, Certificate.Argument argument, List<Assumption> assumptions) {
     Set<Assumption.Kind> named = EnumSet.noneOf(Assumption.Kind.class);
     assumptions.forEach(assumption -> named.add(assumption.kind()));
-    if (!unit.source().language().has(Trait.CLASS_LIBRARY)) {
+    boolean duPaths =
+        argument instanceof Certificate.Exhaustion
+            && unit.source().decisions().stream().anyMatch(each -> each.kind().iterations() > 0);
+    if (!duPaths && !unit.source().language().has(Trait.CLASS_LIBRARY)) {
       return merged(targets, argument, named);
     }
-    // Single paths suit containers and exceptions, but they may be many unless a search listed
-    // them.
+    // Single paths suit containers, exceptions and the counters of du-paths, but they may be many
+    // unless a search listed them.
     long millis = argument instanceof Certificate.Exhaustion ? timeoutMillis : timeoutMillis / 4;
     Attempt attempt = new Attempt(unit, solver, new Hints(MANY_ITERATIONS, List.of()), named);
     Outcome first =

@@ -203,7 +203,8 @@ public final class InvariantCheck {
       return why;
     }
     CodeDistances reach =
-        CodeDistances.to(unit.module(), Marks.places(unit.module(), unit.source(), target.label()));
+        CodeDistances.to(
+            unit.module(), Marks.places(unit.module(), unit.source(), List.of(target)));
     return left.stream()
         .filter(each -> each.stack().isEmpty() || reach.canReach(each.stack()))
         .flatMap(

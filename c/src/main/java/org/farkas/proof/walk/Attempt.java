@@ -2,7 +2,6 @@ package org.farkas.proof.walk;
 
 import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +39,9 @@ public final class Attempt {
       "no input satisfies the given options, so the claim is vacuous";
 
   private static final long QUICK_MILLIS = 1_000;
+
+  /** So many targets are first checked by one query, since each query repeats most of the unit. */
+  private static final int MANY_TARGETS = 64;
 
   private final Unit unit;
   private final TextSolver solver;
@@ -167,6 +169,9 @@ public final class Attempt {
               + unnamed.iterator().next().text();
       return Outcome.failed(targets, why);
     }
+    if (targets.size() >= MANY_TARGETS && allRefuted(targets, formula, terms, refutations)) {
+      return new Outcome(Map.of(), refutations.all());
+    }
     Map<String, String> whyNot = new LinkedHashMap<>();
     for (int i = 0; i < targets.size(); i++) {
       // No target takes the time of all others.
@@ -231,6 +236,18 @@ public final class Attempt {
     return result;
   }
 
+  /** Whether no input satisfies any target, or leaves the formula at a place that leads to one. */
+  private boolean allRefuted(
+      List<Target> targets, Formula formula, TermContext terms, Refutations refutations) {
+    CodeDistances reach = reach(targets);
+    List<Term> cases = new ArrayList<>();
+    formula.hits().forEach(hit -> cases.add(hit.when()));
+    formula.left().stream()
+        .filter(left -> reach.canReach(left.stack()))
+        .forEach(left -> cases.add(left.when()));
+    return refutations.refuted(terms.any(cases), "all-claims", refutations.leftMillis() / 2);
+  }
+
   private Optional<String> whyNot(
       Target target,
       Formula formula,
@@ -271,11 +288,7 @@ public final class Attempt {
 
   /** From where control can come to marks that settle one of the targets. */
   private CodeDistances reach(List<Target> targets) {
-    Set<CodePoint> places = new HashSet<>();
-    for (Target target : targets) {
-      places.addAll(Marks.places(unit.module(), unit.source(), target.label()));
-    }
-    return CodeDistances.to(unit.module(), places);
+    return CodeDistances.to(unit.module(), Marks.places(unit.module(), unit.source(), targets));
   }
 
   /** Why an answer is no refutation, if it is none. */

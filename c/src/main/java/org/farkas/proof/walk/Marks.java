@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.farkas.certificate.NecessaryMarks;
-import org.farkas.criteria.Label;
 import org.farkas.criteria.Target;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
@@ -98,9 +97,10 @@ public final class Marks {
     decision.conditions().forEach(state.conditions::remove);
   }
 
-  /** Where in the program a label may be satisfied. */
-  public static Set<CodePoint> places(Module module, SourceModel source, Label label) {
-    Set<MarkCall> decisive = NecessaryMarks.related(source, label);
+  /** Where in the program one of the targets may be satisfied. */
+  public static Set<CodePoint> places(Module module, SourceModel source, List<Target> targets) {
+    Set<MarkCall> decisive = new HashSet<>();
+    targets.forEach(target -> decisive.addAll(NecessaryMarks.related(source, target.label())));
     Set<CodePoint> result = new HashSet<>();
     for (Function function : module.functions().values()) {
       for (Block block : function.blocks()) {

@@ -86,6 +86,26 @@ class LoopCheckTest {
     assertThat(questions).isLessThan(3);
   }
 
+  @Test
+  void manyClaimsNeedOneQuery() throws IOException {
+    assertThat(wrong(manyDeadBranches(""), new Hints(8, List.of()))).isEmpty();
+    assertThat(questions).isOne();
+  }
+
+  @Test
+  void oneFalseClaimAmongManyIsFound() throws IOException {
+    String function = manyDeadBranches("if (R(n == 3)) return 2;");
+    assertThat(wrong(function, new Hints(8, List.of()))).isEmpty();
+  }
+
+  private static String manyDeadBranches(String rest) {
+    StringBuilder text = new StringBuilder("(unsigned char n, unsigned char m) { ");
+    for (int i = 0; i < 64; i++) {
+      text.append("if (D(n < m && m < n - %d)) return 1; ".formatted(i));
+    }
+    return text + rest + " return 0; }";
+  }
+
   /** Marked conditions for which the checker says something else than the mark. */
   private List<String> wrong(String function, Hints hints) throws IOException {
     String text = "#define D(x) (x)\n#define R(x) (x)\nint unit" + function + "\n";
