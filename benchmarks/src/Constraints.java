@@ -1,3 +1,6 @@
+import static org.farkas.app.search.Strategies.CONSTRAINTS;
+
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.farkas.criteria.Ledger;
 import org.farkas.search.portfolio.Strategy;
-import org.farkas.strategy.constraints.ConstraintSearch;
 import org.farkas.strategy.trees.TreeOptions;
 import org.jspecify.annotations.NullMarked;
 
@@ -21,6 +23,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class Constraints {
+  private static final String STRATEGY = "--strategy=constraints";
   private static final List<String> CRITERIA =
       List.of(
           "all-defs",
@@ -32,24 +35,18 @@ public final class Constraints {
           "all-du-paths");
   private static final List<Program> PROGRAMS =
       List.of(
-          new Program("Dijkstra", "dijkstra.c", "dijkstra", "graph_fits", "-DN=2", "211, 25.1"),
-          new Program("Triangle", "triangle.c", "triangle", "sides", "-DN=2", "19, 386.2"),
-          new Program("Tritype", "triangle.c", "tritype", "not_negative", "-DN=2", "21, 64.2"),
-          new Program("Merge", "merge_arrays.c", "merge", "lengths_fit", "-DN=2", "36, 0.1"),
-          new Program("Sample", "search.c", "sample", "", "-DN=2", "40, 0.3"),
-          new Program("Bsearch", "search.c", "bsearch_in", "sorted", "-DN=2", "28, 0.0"));
+          new Program("Dijkstra", "dijkstra.c", "dijkstra", "graph_fits", "-DN=2"),
+          new Program("Triangle", "triangle.c", "triangle", "sides", "-DN=2"),
+          new Program("Tritype", "triangle.c", "tritype", "not_negative", "-DN=2"),
+          new Program("Merge", "merge_arrays.c", "merge", "lengths_fit", "-DN=2"),
+          new Program("Sample", "search.c", "sample", "", "-DN=2"),
+          new Program("Bsearch", "search.c", "bsearch_in", "sorted", "-DN=2"));
 
   private final Path root;
   private final Path scratch;
 
-  /** A subject, with the thesis's constraints and seconds for all du-paths. */
   private record Program(
-      String name,
-      String file,
-      String function,
-      String precondition,
-      String flag,
-      String printed) {}
+      String name, String file, String function, String precondition, String flag) {}
 
   private Constraints(Path root) throws IOException {
     this.root = root;
@@ -60,7 +57,8 @@ public final class Constraints {
     Locale.setDefault(Locale.ROOT);
     Arguments given = new Arguments("constraints PART --write", arguments);
     Constraints benchmark = new Constraints(Arguments.ROOT);
-    for (String part : given.parts(List.of("data-flow", "paths", "solvers", "mutants"))) {
+    for (String part :
+        given.parts(List.of("data-flow", "du-paths", "paths", "solvers", "mutants"))) {
       StringBuilder text =
           new StringBuilder(
               "By `benchmarks/constraints %s` on %s, %d processors.%n%n"
@@ -83,6 +81,10 @@ public final class Constraints {
         dataFlow(text);
         yield "criteria/data-flow.md";
       }
+      case "du-paths" -> {
+        duPaths(text);
+        yield "strategies/constraints.md";
+      }
       case "paths" -> {
         paths(text);
         yield "strategies/constraints.md";
@@ -100,53 +102,55 @@ public final class Constraints {
   }
 
   private void dataFlow(StringBuilder text) throws Exception {
-    Results.header(
-        text,
-        "program | criterion | targets | covered | infeasible | open | seconds | covered by"
-            + " `constraints` | printed: constraints, seconds");
+    Results.header(text, "program | criterion | targets | covered | infeasible | open | seconds");
     for (Program program : PROGRAMS) {
-
       for (String criterion : CRITERIA) {
         Generated run =
             generate(program, program.flag(), "--criterion=" + criterion, "--budget=10s");
-        InProcess alone =
-            search(program, criterion, ConstraintSearch.STRATEGY, run.targets("covered"));
-        Results.row(
-            text,
-            program.name(),
-            criterion,
-            run.verdicts(),
-            run.seconds(),
-            alone.covered(criterion),
-            criterion.equals("all-du-paths") ? program.printed() : "");
+        Results.row(text, program.name(), criterion, run.verdicts(), run.seconds());
       }
     }
   }
 
+  private void duPaths(StringBuilder text) throws Exception {
+    Results.header(
+        text,
+        "program | du-paths | covered | infeasible | open | seconds | bounds assumed | `certify`");
+    for (Program program : PROGRAMS) {
+      Generated run =
+          generate(
+              program, program.flag(), "--criterion=all-du-paths", STRATEGY, "--deterministic");
+      Results.row(text, program.name(), run.verdicts(), run.seconds(), run.certified());
+    }
+  }
+
   private void paths(StringBuilder text) throws Exception {
-    InProcess triangle = search(PROGRAMS.get(1), "branch", ConstraintSearch.STRATEGY, 12);
+    InProcess triangle = search(PROGRAMS.get(1), "branch", CONSTRAINTS, 12);
     text.append(
-        "Triangle: %d of %d branches, the slowest after %.2f s (printed: 0.95 s).%n%n"
+        "Triangle: %d of %d branches, the slowest after %.2f s.%n%n"
             .formatted(
                 triangle.covered("branch"),
                 triangle.ledger().items().size(),
                 triangle.longestWait()));
-    Results.header(text, "Merge, k | tests | printed | seconds | printed seconds");
-    for (List<String> row :
-        List.of(
-            List.of("2", "17", "0.08"),
-            List.of("5", "321", "0.15"),
-            List.of("10", "20481", "28.6"))) {
-      String k = row.getFirst();
+    Results.header(text, "Merge, k | paths | infeasible prefixes | complete | seconds");
+    for (int k : List.of(2, 5, 10)) {
       Generated run =
           generate(
-              new Program("Merge", "merge.c", "merge", "lengths_fit", "", ""),
+              new Program("Merge", "merge.c", "merge", "lengths_fit", ""),
               "-DK=" + k,
               "--criterion=k-paths=" + k,
-              "--strategy=constraints",
+              STRATEGY,
+              "--external-aliases=forbidden",
               "--budget=5m",
               "--kept-tests=10");
-      Results.row(text, k, run.targets("covered"), row.get(1), run.seconds(), row.get(2));
+      JsonNode paths = run.result().required("paths");
+      Results.row(
+          text,
+          k,
+          paths.required("feasible"),
+          paths.required("infeasible"),
+          paths.required("complete").asBoolean() ? "yes" : "no",
+          run.seconds());
     }
   }
 
@@ -159,7 +163,7 @@ public final class Constraints {
                     Map.of(),
                     Optional.empty())
                 .strategy(),
-            ConstraintSearch.STRATEGY,
+            CONSTRAINTS,
             TreeOptions.DEFAULT.strategy());
     strategies.forEach(each -> search(PROGRAMS.get(1), "branch", each, 12)); // loads the solvers
     Results.header(

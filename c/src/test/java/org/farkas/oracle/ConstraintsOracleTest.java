@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
-import org.farkas.strategy.constraints.ConstraintSearch;
+import org.farkas.app.search.Strategies;
 import org.farkas.testing.Sampled;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,16 +22,15 @@ class ConstraintsOracleTest {
   @ParameterizedTest
   @MethodSource("seeds")
   @Sampled(every = 12)
-  void coversOnlyWhatIsReachableAndProvesNothing(long seed) throws IOException {
+  void coversOnlyWhatIsReachableAndProvesOnlyWhatIsNot(long seed) throws IOException {
     ExhaustionOracle.Outcome outcome =
         ExhaustionOracle.compare(
             ExhaustionProgramGenerator.generate(seed),
             folder,
             1_000,
             "branch,mcdc",
-            ConstraintSearch.STRATEGY);
+            Strategies.CONSTRAINTS);
     assertThat(outcome.wrong()).as(outcome.unit().text()).isEmpty();
-    assertThat(outcome.infeasible()).isZero();
     assertThat(outcome.covered()).as(outcome.unit().text()).isPositive();
   }
 }

@@ -45,7 +45,7 @@ final class PathArguments {
       }
       return Optional.empty();
     }
-    if (strategy.equals(ConstraintSearch.STRATEGY.name()) && (resume || !aliases.isEmpty())) {
+    if (strategy.equals(ConstraintSearch.NAME) && (resume || !aliases.isEmpty())) {
       throw bad(
           "--resume and --aliases do not work with --strategy " + strategy,
           "remove them, or use the default strategy");

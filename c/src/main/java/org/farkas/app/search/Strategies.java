@@ -13,6 +13,7 @@ import org.farkas.search.spi.LateSearch;
 import org.farkas.search.spi.Search;
 import org.farkas.strategy.bounded.BoundedSearch;
 import org.farkas.strategy.bounded.PairSearch;
+import org.farkas.strategy.constraints.ConstraintSearch;
 import org.farkas.strategy.evolve.EvolveSearch;
 import org.farkas.strategy.explore.ExploreSearch;
 import org.farkas.strategy.intervals.IntervalSearch;
@@ -59,6 +60,13 @@ public final class Strategies {
                   NumeralSearch::new,
                   TextSearch::new,
                   EvolveSearch::assisting)));
+
+  /** CPA-STDG, with the provers that get the targets for which it finds no solution. */
+  public static final Strategy CONSTRAINTS =
+      ConstraintSearch.strategy(
+          List.of(
+              List.of(IntervalSearch::new, ExploreSearch::new),
+              List.of(BoundedSearch::new, LateSearch.after(150, InvariantSearch::new))));
 
   private Strategies() {}
 

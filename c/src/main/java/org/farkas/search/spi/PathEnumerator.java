@@ -7,7 +7,7 @@ import org.farkas.search.UnitTask;
 import org.farkas.testcase.InputLayout;
 import org.jspecify.annotations.NullMarked;
 
-/** A strategy's own search for the paths of a unit. It finds inputs, and proves nothing. */
+/** A strategy's own search for the paths of a unit. It finds inputs, and may miss paths. */
 @NullMarked
 @FunctionalInterface
 public interface PathEnumerator {
@@ -17,9 +17,8 @@ public interface PathEnumerator {
    * @param shared whether pointers among the inputs may alias
    * @param iterations of each loop, at most; unlimited if empty
    * @param found gets inputs over the layout that satisfy the precondition
-   * @return why paths may be missing
    */
-  String enumerate(
+  void enumerate(
       UnitTask task,
       InputLayout layout,
       boolean shared,

@@ -33,6 +33,7 @@ import org.farkas.solve.Query;
 import org.farkas.solve.Solver;
 import org.farkas.solve.chain.Slices;
 import org.farkas.solve.chain.SolverStatistics;
+import org.farkas.source.SourceModel;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputVector;
 import org.farkas.trace.Observations;
@@ -63,6 +64,7 @@ public final class UnrolledUnit implements AutoCloseable {
 
   private final TermContext terms = Simplifications.newContext();
   private final Footprints footprints = new Footprints();
+  private final SourceModel source;
   private final TraceReader reader;
   private final Solver solver;
   private final GuardedExecution execution;
@@ -106,7 +108,8 @@ public final class UnrolledUnit implements AutoCloseable {
       SolverStatistics statistics) {
     terms.treatIndeterminateAsFree();
     Machine machine = task.machine(terms);
-    this.reader = new TraceReader(task.source());
+    this.source = task.source();
+    this.reader = new TraceReader(source);
     this.solver = task.solvers().open(terms, statistics);
     this.slice = task.budget();
     this.entrance = UnitEntrance.of(task, machine, layout, shared, terms, solver);
@@ -173,6 +176,12 @@ public final class UnrolledUnit implements AutoCloseable {
   /** In an order in which each comes after those that precede it on a path. */
   public List<Outcome> outcomes() {
     return Collections.unmodifiableList(outcomes);
+  }
+
+  /** Whether an outcome is the mark of a probe, which observes a run and steers nothing. */
+  public boolean isProbe(int outcome) {
+    return outcomes.get(outcome).shown().rows().stream()
+        .anyMatch(row -> source.decisions().get(row.decision()).probe().isPresent());
   }
 
   /** When a run has one of these outcomes. */

@@ -8,6 +8,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.farkas.base.DebugLog;
 import org.farkas.base.WorkClock;
 import org.farkas.exec.machine.Alternative;
 import org.farkas.exec.machine.Machine;
@@ -69,6 +70,7 @@ public final class AllPathsSearch {
   private final RunEnds ends;
 
   private final Deque<Pending> pending = new ArrayDeque<>();
+  private Optional<PathEnumerator> ownSearch = Optional.empty();
   private UnitStart unit;
   private Assignment last;
   private boolean interrupted;
@@ -121,9 +123,13 @@ public final class AllPathsSearch {
     return strategy.paths().isPresent() ? strategy.name() : "allpaths";
   }
 
-  /** Enumerates with the strategy's own search, if it has one. */
+  /**
+   * Begins with the strategy's own search, if it has one. The enumeration then refutes the prefixes
+   * for which that search found no inputs, and adds the paths that it missed.
+   */
   public Result run(Strategy strategy, Optional<EarlierPaths> earlier) {
-    return strategy.paths().map(this::runWith).orElseGet(() -> run(earlier));
+    ownSearch = strategy.paths();
+    return run(earlier);
   }
 
   /**
@@ -145,6 +151,11 @@ public final class AllPathsSearch {
     try {
       unit = new UnitStart(task, options, machine, terms, solver);
       ends.startAt(unit);
+      ownSearch.ifPresent(this::takePathsOf);
+      if (ownSearch.isPresent() && task.budget().remainingMillis() == 0) {
+        account.incomplete(task.budget().cancelled() ? "interrupted" : "time ran out");
+        return result(System.nanoTime() - start - ends.nanos());
+      }
       if (earlier.isPresent() && earlier.get().checkpoint().last().isPresent()) {
         resume(earlier.get());
       } else {
@@ -176,22 +187,11 @@ public final class AllPathsSearch {
     }
   }
 
-  /**
-   * Takes the paths from another search. Their inputs are run and confirmed as usual, but the
-   * enumeration is never complete, and it cannot be resumed.
-   */
-  private Result runWith(PathEnumerator search) {
-    long start = System.nanoTime();
-    try {
-      unit = new UnitStart(task, options, machine, terms, solver);
-      ends.startAt(unit);
-      boolean shared = options.sharing() == AllPathsOptions.Sharing.FOLLOWED;
-      account.incomplete(
-          search.enumerate(task, unit.layout(), shared, options.iterations(), this::runGiven));
-      return result(System.nanoTime() - start - ends.nanos());
-    } finally {
-      solver.close();
-    }
+  /** Takes the paths that another search finds. Their inputs are run and confirmed as usual. */
+  private void takePathsOf(PathEnumerator search) {
+    boolean shared = options.sharing() == AllPathsOptions.Sharing.FOLLOWED;
+    search.enumerate(task, unit.layout(), shared, options.iterations(), this::runGiven);
+    DebugLog.log("the strategy's own search found %d paths", account.feasible());
   }
 
   /** Runs inputs whose variables belong to another term context. */
@@ -257,6 +257,9 @@ public final class AllPathsSearch {
   }
 
   private void checkpoint(boolean now) {
+    if (ownSearch.isPresent()) {
+      return; // its paths come in another order, so it cannot be resumed
+    }
     if (!now && System.nanoTime() - checkpointNanos < CHECKPOINT_MILLIS * 1_000_000) {
       return;
     }

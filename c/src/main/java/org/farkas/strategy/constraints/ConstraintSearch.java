@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.farkas.base.Budget;
 import org.farkas.base.SourceSpan;
+import org.farkas.certificate.Certificate;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
@@ -17,6 +18,7 @@ import org.farkas.search.entry.FirstGuess;
 import org.farkas.search.entry.GuessGrowth;
 import org.farkas.search.portfolio.Strategy;
 import org.farkas.search.spi.Search;
+import org.farkas.search.unrolled.DecisionGraphs;
 import org.farkas.search.unrolled.UnrolledUnit;
 import org.farkas.solve.chain.SolverStatistics;
 import org.farkas.testcase.InputLayout;
@@ -27,23 +29,21 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs {@link ConstraintRound}s over growing unrollings and input shapes. The first closed
  * unrolling that cuts a loop is followed by an open one. If a search stopped at its limit, all
- * rounds start again with a larger limit. The search never marks a target infeasible.
+ * rounds start again with a larger limit. Targets without a solution go to {@link HintedProofs}.
  */
 @NullMarked
 public final class ConstraintSearch implements Search {
-  /** The strategy. It uses no random inputs. */
-  public static final Strategy STRATEGY =
-      new Strategy(
-          "constraints",
-          List.of(ConstraintSearch::new),
-          Strategy.RandomUse.NEVER,
-          Optional.of(ConstraintPaths::enumerate));
+  /** The value of {@code --strategy}. */
+  public static final String NAME = "constraints";
 
   static final int FIRST_ITERATIONS = 2;
   static final int MAX_ITERATIONS = 128;
 
   /** Building a Choco model cannot be interrupted, so its size is limited. */
-  static final int MAX_TERMS = 30_000;
+  static final int MAX_TERMS = 20_000;
+
+  /** The formula also holds the probes of all targets, of which a model takes only a few. */
+  private static final int MAX_FORMULA_TERMS = 200_000;
 
   private static final long FIRST_TARGET_MILLIS = 60;
   private static final long MAX_TARGET_MILLIS = 30_000;
@@ -51,6 +51,7 @@ public final class ConstraintSearch implements Search {
   private final UnitTask task;
   private final Confirmer confirmer;
   private final SolverStatistics statistics;
+  private final HintedProofs proofs;
   private ShapeGuess guess;
   private int iterations = FIRST_ITERATIONS;
   private long targetMillis = FIRST_TARGET_MILLIS;
@@ -63,11 +64,28 @@ public final class ConstraintSearch implements Search {
   private @Nullable UnrolledUnit unit;
   private @Nullable ConstraintRound round;
 
-  private ConstraintSearch(UnitTask task, Confirmer confirmer, SolverStatistics statistics) {
+  private ConstraintSearch(
+      UnitTask task, Confirmer confirmer, SolverStatistics statistics, List<Strategy> provers) {
     this.task = task;
     this.confirmer = confirmer;
     this.statistics = statistics;
+    this.proofs = new HintedProofs(task, confirmer, statistics, provers);
     this.guess = FirstGuess.of(task);
+  }
+
+  /**
+   * The strategy. It uses no random inputs.
+   *
+   * @param provers the searches that try to prove the targets without a solution infeasible, in
+   *     groups that run one after the other
+   */
+  public static Strategy strategy(List<List<Search.Factory>> provers) {
+    List<Strategy> proving =
+        provers.stream().map(each -> new Strategy(NAME, each, Strategy.RandomUse.NEVER)).toList();
+    Search.Factory search =
+        (task, confirmer, statistics) -> new ConstraintSearch(task, confirmer, statistics, proving);
+    return new Strategy(
+        NAME, List.of(search), Strategy.RandomUse.NEVER, Optional.of(ConstraintPaths::enumerate));
   }
 
   @Override
@@ -77,18 +95,24 @@ public final class ConstraintSearch implements Search {
         unit = new UnrolledUnit(task, layout(), guess.sharing(), iterations, openLoops, statistics);
       } else if (round == null) {
         boolean built = unit.build(budget);
-        tooLarge = unit.terms().size() > MAX_TERMS;
+        tooLarge =
+            unit.terms().size() > MAX_FORMULA_TERMS
+                || (built && DecisionGraphs.of(unit, _ -> false).size() > MAX_TERMS);
         if (tooLarge) {
           restart();
         } else if (built) {
-          round = new ConstraintRound(task, confirmer, statistics, unit, targetMillis);
+          round =
+              new ConstraintRound(task, confirmer, statistics, unit, targetMillis, proofs::offer);
         }
       } else if (!round.step()) {
         gaveUp |= round.gaveUp();
         grow(unit);
       }
     }
-    return !finished;
+    if (finished && !released) {
+      proofs.prove(budget);
+    }
+    return !finished || (!released && budget.exhausted());
   }
 
   private InputLayout layout() {
@@ -135,7 +159,10 @@ public final class ConstraintSearch implements Search {
     for (Target target : ledger.undecided()) {
       if (ledger.verdict(target) instanceof Verdict.Open open && open.lacksCause()) {
         String mismatch = mismatched.get(target);
-        OpenReason reason = mismatch == null ? reason() : new OpenReason.NativeMismatch(mismatch);
+        OpenReason reason =
+            mismatch == null
+                ? proofs.reason(target).orElseGet(this::reason)
+                : new OpenReason.NativeMismatch(mismatch);
         ledger.markOpen(target, reason, SourceSpan.UNKNOWN);
       }
     }
@@ -149,7 +176,17 @@ public final class ConstraintSearch implements Search {
         ? new OpenReason.OtherBound(
             "the constraint model grew too large before it gave a test; try the default strategy")
         : new OpenReason.SolverUnknown(
-            "the constraint search found no test, which proves nothing; try the default strategy");
+            "the constraint search found no test, and there is no proof; try the default strategy");
+  }
+
+  @Override
+  public List<Certificate> certificates() {
+    return proofs.certificates();
+  }
+
+  @Override
+  public List<Certificate> completedCertificates() {
+    return certificates();
   }
 
   @Override

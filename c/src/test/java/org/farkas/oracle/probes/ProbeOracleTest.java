@@ -29,7 +29,6 @@ import org.farkas.job.Work;
 import org.farkas.oracle.UnitText;
 import org.farkas.search.StrategyResult;
 import org.farkas.search.portfolio.Strategy;
-import org.farkas.strategy.constraints.ConstraintSearch;
 import org.farkas.strategy.levelling.LevellingOptions;
 import org.farkas.strategy.trees.TreeOptions;
 import org.farkas.testcase.ShapeOptions;
@@ -69,7 +68,7 @@ class ProbeOracleTest {
         Stream.of("explore", "bounded", "refine", "invariants", "intervals").map(Strategies::named),
         Stream.concat(
             LevellingOptions.DEFAULT.strategies().stream(),
-            Stream.of(TreeOptions.DEFAULT.strategy(), ConstraintSearch.STRATEGY)));
+            Stream.of(TreeOptions.DEFAULT.strategy(), Strategies.CONSTRAINTS)));
   }
 
   @ParameterizedTest

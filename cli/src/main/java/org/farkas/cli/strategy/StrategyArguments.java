@@ -13,7 +13,6 @@ import org.farkas.job.options.RunOptions;
 import org.farkas.job.options.Settings;
 import org.farkas.job.options.Values;
 import org.farkas.search.portfolio.Strategy;
-import org.farkas.strategy.constraints.ConstraintSearch;
 import org.farkas.strategy.evolve.EvolveSearch;
 import org.farkas.strategy.levelling.LevellingOptions;
 import org.jspecify.annotations.NullMarked;
@@ -34,7 +33,7 @@ public final class StrategyArguments {
                 levelling(settings).strategies(),
                 List.of(
                     TreeArguments.strategy(settings),
-                    ConstraintSearch.STRATEGY,
+                    Strategies.CONSTRAINTS,
                     EvolveSearch.strategy(RunOptions.evolution(settings))))
             .flatMap(List::stream)
             .toList();

@@ -1,8 +1,10 @@
 package org.farkas.solve.cp;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.farkas.expr.Term;
+import org.farkas.expr.Terms;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -14,6 +16,14 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record DecisionGraph(List<Term> entry, List<Node> nodes, Term returns) {
+
+  /** The number of terms that a model of the graph must translate. */
+  public int size() {
+    List<Term> roots = new ArrayList<>(entry);
+    roots.add(returns);
+    nodes.forEach(node -> node.edges().forEach(edge -> roots.add(edge.taken())));
+    return Terms.reachable(roots, Term::operands).size();
+  }
 
   /**
    * One evaluation of a decision. A run takes at most one of its edges.

@@ -50,6 +50,23 @@ record Sum(Map<IntVar, BigInteger> factors, BigInteger constant, BigInteger low,
     return new Sum(factors, constant, low.max(least).min(high), high.min(most).max(low));
   }
 
+  /**
+   * The same sum, with the bounds that hold where another sum is at most 0. They are tighter only
+   * if this sum is a whole multiple of the other, plus a constant.
+   */
+  Sum given(Sum notPositive) {
+    if (notPositive.isConstant()) {
+      return this;
+    }
+    Map.Entry<IntVar, BigInteger> one = notPositive.factors.entrySet().iterator().next();
+    BigInteger times = factors.getOrDefault(one.getKey(), BigInteger.ZERO).divide(one.getValue());
+    Sum rest = minus(notPositive.times(times));
+    if (!rest.isConstant()) {
+      return this;
+    }
+    return times.signum() > 0 ? within(low, rest.constant) : within(rest.constant, high);
+  }
+
   Sum plus(BigInteger number) {
     return new Sum(factors, constant.add(number), low.add(number), high.add(number));
   }

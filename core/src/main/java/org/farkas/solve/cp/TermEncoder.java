@@ -220,7 +220,20 @@ final class TermEncoder {
     List<BoolVar> guards = new ArrayList<>();
     List<Sum> values = new ArrayList<>();
     addCases(term, model.boolVar(true), guards, values);
-    return integers.choice(guards, values);
+    Sum chosen = integers.choice(guards, values);
+    Term condition = term.operand(0);
+    if (condition.operator() != Operator.SLT && condition.operator() != Operator.SLE) {
+      return chosen;
+    }
+    // Without the condition, the bounds of a saturating counter would grow until it is relaxed.
+    Sum excess =
+        signed(condition.operand(0))
+            .minus(signed(condition.operand(1)))
+            .plus(condition.operator() == Operator.SLT ? BigInteger.ONE : BigInteger.ZERO);
+    Sum whenTrue = values.getFirst().given(excess);
+    Sum whenFalse = values.getLast().given(Sum.of(BigInteger.ONE).minus(excess));
+    return chosen.within(
+        whenTrue.low().min(whenFalse.low()), whenTrue.high().max(whenFalse.high()));
   }
 
   private void addCases(Term choice, BoolVar outer, List<BoolVar> guards, List<Sum> values) {

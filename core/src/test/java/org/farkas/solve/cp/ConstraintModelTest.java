@@ -16,6 +16,7 @@ import org.farkas.testing.CountedWork;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ConstraintModelTest {
   private final TermContext terms = Simplifications.newContext();
@@ -143,6 +144,26 @@ class ConstraintModelTest {
         solveWidening(terms.and(floats, terms.eq(x, terms.constant(32, 77)))).orElseThrow();
     assertThat(found.inputs().value(x)).isEqualTo(77);
     assertThat(found.exact()).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aCounterThatStopsDoublingIsNotRelaxed(boolean negated) {
+    Term limit = terms.constant(32, 1 << 10);
+    Term counter = x;
+    for (int i = 0; i < 60; i++) {
+      Term doubled = terms.make(Operator.ADD, counter, counter);
+      counter =
+          negated
+              ? terms.ite(terms.make(Operator.SLE, limit, counter), counter, doubled)
+              : terms.ite(less(counter, limit), doubled, counter);
+      counter = terms.ite(less(counter, terms.constant(32, 1)), terms.constant(32, 1), counter);
+    }
+    Term reachable = terms.eq(counter, terms.constant(32, 127 << 4));
+    Term unreachable = terms.eq(counter, terms.constant(32, 2_047));
+
+    assertThat(solve(model(terms.bool(true), reachable), 0).orElseThrow().exact()).isTrue();
+    assertThat(solve(model(terms.bool(true), unreachable), 0)).isEmpty();
   }
 
   @Test

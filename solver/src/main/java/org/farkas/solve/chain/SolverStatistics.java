@@ -36,6 +36,13 @@ public final class SolverStatistics {
     nanos += nanosTaken;
   }
 
+  /** Adds the totals of a search that kept statistics of its own. */
+  public synchronized void add(long moreQueries, long millisTaken, boolean usedFallback) {
+    queries += moreQueries;
+    nanos += 1_000_000L * millisTaken;
+    refutedByFallback |= usedFallback;
+  }
+
   synchronized void backend(long nanosTaken) {
     backendNanos += nanosTaken;
   }
