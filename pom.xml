@@ -43,6 +43,7 @@
     <ortools.version>9.15.6755</ortools.version>
     <protobuf.version>4.37.1</protobuf.version>
     <choco.version>6.0.2</choco.version>
+    <sat4j.version>2.3.6</sat4j.version>
     <jenetics.version>9.0.0</jenetics.version>
     <picocli.version>4.7.7</picocli.version>
     <jackson.version>2.23.0</jackson.version>

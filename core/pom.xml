@@ -39,6 +39,13 @@
       </exclusions>
     </dependency>
 
+    <!-- A SAT solver that needs no native library -->
+    <dependency>
+      <groupId>org.ow2.sat4j</groupId>
+      <artifactId>org.ow2.sat4j.core</artifactId>
+      <version>${sat4j.version}</version>
+    </dependency>
+
     <!-- The engine and the selectors of the plain evolutionary algorithm -->
     <dependency>
       <groupId>io.jenetics</groupId>

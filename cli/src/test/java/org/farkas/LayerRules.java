@@ -100,6 +100,7 @@ final class LayerRules {
           Map.entry("com.google.ortools", Set.of("solve.milp")),
           Map.entry("com.google.protobuf", Set.of("solve.milp")),
           Map.entry("org.chocosolver", Set.of("solve.cp")),
+          Map.entry("org.sat4j", Set.of("solve.sat")),
           Map.entry("io.jenetics", Set.of("evolve.algorithms")),
           Map.entry("org.objectweb.asm", Set.of("jvm", "app.jvm")),
           Map.entry("org.jacoco", Set.of("jvm.classes")),
@@ -138,6 +139,7 @@ final class LayerRules {
                 onlyLowerLayers(),
                 neutralCore(),
                 independentChecker(),
+                independentJavaChecker(),
                 siblingsApart(),
                 vendorsInTheirPackages(),
                 consoleOnlyInCli()));
@@ -187,6 +189,14 @@ final class LayerRules {
             !layer(from).equals("proof")
                 || NOT_FOR_THE_CHECKER.stream()
                     .noneMatch(engine -> within(to.getPackageName(), root + "." + engine)));
+  }
+
+  /** The prover and the checker for Java use nothing of each other. */
+  ArchRule independentJavaChecker() {
+    Set<String> both = Set.of(root + ".jvm.proof", root + ".jvm.relaxed");
+    return dependencies(
+        "keep the checker for Java apart from the prover",
+        (from, to) -> !Set.copyOf(List.of(from.getPackageName(), to.getPackageName())).equals(both));
   }
 
   /** Subpackages of a package in {@link #SIBLINGS_APART} never import each other. */

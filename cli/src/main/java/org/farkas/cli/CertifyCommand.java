@@ -5,10 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
-import org.farkas.app.certify.CertifyJob;
 import org.farkas.app.certify.CertifyOptions;
 import org.farkas.app.certify.CertifyResult;
-import org.farkas.certificate.Certificate;
 import org.farkas.job.ExitStatus;
 import org.farkas.model.Assumption;
 import picocli.CommandLine.Command;
@@ -31,7 +29,7 @@ final class CertifyCommand implements Callable<ExitStatus> {
 
   @Parameters(
       paramLabel = "FOLDER",
-      description = "The output folder (farkas-out), or the folder of one function in it.")
+      description = "The output folder (farkas-out), or the folder of one function or class in it.")
   String folder;
 
   @Option(
@@ -70,17 +68,14 @@ final class CertifyCommand implements Callable<ExitStatus> {
   @Override
   public ExitStatus call() {
     CertifyResult result =
-        new CertifyJob(
+        Certification.run(
                 new CertifyOptions(
                     FileArguments.path(folder),
                     Optional.ofNullable(solver),
                     Optional.ofNullable(export).map(FileArguments::path),
                     timeoutMillis,
                     trustFlags),
-                session.engines(),
-                session.console(),
-                session.budget())
-            .run();
+session);
     session.console().print(text(result));
     if (session.budget().cancelled()) {
       return ExitStatus.INTERRUPTED;
@@ -160,7 +155,7 @@ final class CertifyCommand implements Callable<ExitStatus> {
     return count + (count == 1 ? " query" : " queries");
   }
 
-  private static String line(Certificate.Claim claim) {
+  private static String line(CertifyResult.Claim claim) {
     return "  %s: `%s` %s\n".formatted(claim.where(), claim.text(), claim.outcome());
   }
 

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Function;
 import org.farkas.app.c.CResult;
-import org.farkas.app.certify.CertifyJob;
+import org.farkas.app.certify.CertificateChecks;
 import org.farkas.app.certify.CertifyOptions;
 import org.farkas.app.certify.CertifyResult;
 import org.farkas.app.jvm.JavaResult;
@@ -50,8 +50,10 @@ final class ResultArguments {
   }
 
   static ResultLanguage.Choice languages(Function<Path, Optional<CertifyResult>> certify) {
-    return (language, folder, result) ->
-        language.equals("java") ? new JavaResult(folder) : new CResult(folder, result, certify);
+    return (language, folder, result) -> {
+      CertificateChecks checks = new CertificateChecks(folder, certify);
+      return language.equals("java") ? new JavaResult(folder, checks) : new CResult(folder, result, checks);
+    };
   }
 
   /** Runs {@code certify} with its defaults on the folder of one result. */
@@ -63,7 +65,7 @@ final class ResultArguments {
       CertifyOptions options =
           new CertifyOptions(unit, Optional.empty(), Optional.empty(), CERTIFY_MILLIS, false);
       return Optional.of(
-              new CertifyJob(options, session.engines(), session.console(), session.budget()).run())
+              Certification.run(options, session))
           .filter(_ -> !session.budget().cancelled());
     };
   }

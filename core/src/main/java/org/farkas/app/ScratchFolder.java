@@ -68,6 +68,10 @@ public final class ScratchFolder implements AutoCloseable {
     }
   }
 
+  public static boolean hasNameOfOne(Path folder) {
+    return String.valueOf(folder.getFileName()).matches(PREFIX + "\\d+");
+  }
+
   public Path path() {
     return path;
   }

@@ -44,6 +44,11 @@ public final class Archive<T> {
     open.set(goal);
   }
 
+  /** Stops the search for a goal that no test can cover. A test that does is still kept. */
+  public void close(int goal) {
+    open.clear(goal);
+  }
+
   /** The open goals; callers must not change the set. */
   public BitSet open() {
     return open;

@@ -148,6 +148,25 @@ public enum AssumptionTemplate {
       "compare-exchange",
       "a weak one does not fail spuriously (C11 7.17.7.4)",
       "a weak compare-exchange does not fail spuriously (C11 7.17.7.4)"),
+  JAVA_CODE(
+      Kind.IMPLEMENTATION,
+      "the JVM",
+      "no agent or debugger changes the method's code or local variables",
+      "no agent or debugger changes the method's code or local variables"),
+  JAVA_VALUES(
+      Kind.IMPLEMENTATION,
+      "other code",
+      "its boolean, byte, char and short values are within the ranges of their types",
+      "boolean, byte, char and short values are within their ranges, as in all code from javac"),
+  JAVA_TYPES(
+      Kind.OBJECTS,
+      "classes keep their supertypes on this class path and JDK, and final ones stay final",
+      "classes keep the supertypes that they have on this class path and JDK, and final classes stay final"),
+  JAVA_STRINGS(
+      Kind.IMPLEMENTATION,
+      "strings",
+      "they never change, and String and StringBuilder behave as specified",
+      "strings never change, and String and StringBuilder behave as specified"),
   NO_ALIASES(
       Kind.NO_SHARING,
       "pointers of the inputs lead to different memory",

@@ -7,10 +7,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.farkas.app.GeneratedFrom;
-import org.farkas.app.certify.CertifyResult;
+import org.farkas.app.certify.CertificateChecks;
 import org.farkas.app.delivery.InputsFile;
 import org.farkas.app.report.ResultLanguage;
 import org.farkas.base.DiagnosticException;
@@ -28,9 +27,8 @@ import org.jspecify.annotations.NullMarked;
 /** The stored result of a function or a module of C or C++, for reports. */
 @NullMarked
 public final class CResult implements ResultLanguage {
-  private final Path folder;
   private final JsonNode result;
-  private final Function<Path, Optional<CertifyResult>> certify;
+  private final CertificateChecks checks;
 
   /** Holds {@code inputs.json} of the unit or of one of the module's functions. */
   private final Path inputsFolder;
@@ -41,19 +39,11 @@ public final class CResult implements ResultLanguage {
   /** Whether the run accepts the options that only C has: to link files, and to repeat calls. */
   private final boolean plainC;
 
-  private boolean certifyHasRun;
-  private Optional<CertifyResult> certified = Optional.empty();
-  private Proof.Check unchecked = Proof.Check.NOT_RUN;
 
-  /**
-   * Reads the files beside a result.
-   *
-   * @param certify checks the certificates of a result's folder; empty if it does not
-   */
-  public CResult(Path folder, JsonNode result, Function<Path, Optional<CertifyResult>> certify) {
-    this.folder = folder;
+  /** Reads the files beside a result. */
+  public CResult(Path folder, JsonNode result, CertificateChecks checks) {
     this.result = result;
-    this.certify = certify;
+    this.checks = checks;
     this.inputsFolder =
         ResultFolders.holding(folder, InputsFile.PATH).stream().findFirst().orElse(folder);
     this.inputs = RecordJson.tree(inputsFolder.resolve(InputsFile.PATH));
@@ -167,16 +157,6 @@ public final class CResult implements ResultLanguage {
 
   @Override
   public Proof.Check check(Path function, String id, String target) {
-    if (!certifyHasRun) {
-      certifyHasRun = true;
-      try {
-        certified = certify.apply(folder);
-      } catch (DiagnosticException e) {
-        unchecked = Proof.Check.failed("could not run: " + e.diagnostic().message());
-      }
-    }
-    return certified
-        .map(each -> ProofWording.check(each, folder, function, id, target))
-        .orElse(unchecked);
+    return checks.of(function, id, target);
   }
 }

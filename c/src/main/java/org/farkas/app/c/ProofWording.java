@@ -1,15 +1,12 @@
 package org.farkas.app.c;
 
-import java.nio.file.Path;
 import java.util.List;
-import org.farkas.app.certify.CertifyResult;
 import org.farkas.certificate.Certificate;
 import org.farkas.certificate.ExplorationTree;
-import org.farkas.report.coverage.Proof;
 import org.farkas.source.CallSequence;
 import org.jspecify.annotations.NullMarked;
 
-/** Says in words how a certificate argues, and what {@code certify} found. */
+/** Says in words how a certificate argues. */
 @NullMarked
 final class ProofWording {
   private ProofWording() {}
@@ -54,40 +51,5 @@ final class ProofWording {
     return facts.isEmpty()
         ? ""
         : " Loop invariants hold for the later iterations; the certificate lists them.";
-  }
-
-  /** The verdict on one claim of a certificate, in the folder of a function of that unit. */
-  static Proof.Check check(
-      CertifyResult result, Path unit, Path function, String id, String target) {
-    Proof.Check check =
-        result.items().stream()
-            .filter(each -> each.unit().equals(folderName(function)) && each.id().equals(id))
-            .map(each -> check(each.verdict(), target))
-            .findFirst()
-            .orElse(Proof.Check.failed("did not check this certificate"));
-    return check.confirmed() && result.uncertified().contains(folderName(unit) + ": " + target)
-        ? Proof.Check.failed("the certificates do not support this verdict and its assumptions")
-        : check;
-  }
-
-  private static Proof.Check check(CertifyResult.Verdict verdict, String target) {
-    return switch (verdict) {
-      case CertifyResult.Confirmed each -> Proof.Check.confirmed("confirmed by " + each.solver());
-      case CertifyResult.Refused each -> Proof.Check.failed("refused: " + each.why());
-      case CertifyResult.NotConfirmed each
-          when each.claims().stream().anyMatch(claim -> claim.target().equals(target)) ->
-          Proof.Check.confirmed("confirmed, but other claims of the certificate are not");
-      case CertifyResult.NotConfirmed each ->
-          Proof.Check.failed(
-              each.missing().stream()
-                  .filter(missing -> missing.claim().target().equals(target))
-                  .map(missing -> "not confirmed: " + missing.why())
-                  .findFirst()
-                  .orElse("not confirmed"));
-    };
-  }
-
-  private static String folderName(Path folder) {
-    return String.valueOf(folder.toAbsolutePath().normalize().getFileName());
   }
 }

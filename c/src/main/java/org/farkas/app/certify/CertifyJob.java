@@ -1,5 +1,6 @@
 package org.farkas.app.certify;
 
+import java.util.function.Predicate;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -78,12 +79,16 @@ public final class CertifyJob {
   /** What a program is made of; certificates that agree in it share one. */
   private record Request(SourceRequest source) {}
 
-  /** Checks all certificates in the folder. */
-  public CertifyResult run() {
+  /**
+   * Checks all certificates in the folder.
+   *
+   * @param foreign whether a folder holds results of a language that has another checker
+   */
+  public CertifyResult run(Predicate<Path> foreign) {
     Map<Request, List<Stored>> byProgram = new LinkedHashMap<>();
-    List<Path> modules = ResultFolders.holding(options.folder(), ModuleState.FILE_NAME);
+    List<Path> modules = ResultFolders.holding(options.folder(), ModuleState.FILE_NAME).stream().filter(foreign.negate()).toList();
     Map<Path, List<Certificate>> byUnit = new HashMap<>();
-    for (Path unit : units(modules)) {
+    for (Path unit : units(modules).stream().filter(foreign.negate()).toList()) {
       Optional<StoredResult> result = ResultReader.read(unit);
       List<Certificate> beside = byUnit.computeIfAbsent(unit, _ -> new ArrayList<>());
       Optional<String> function =
@@ -333,35 +338,22 @@ public final class CertifyJob {
             solver.under(budget),
             options.timeoutMillis(),
             budget);
-    options.export().ifPresent(folder -> export(folder, stored, outcome));
-    List<Certificate.Claim> shown = new ArrayList<>();
+    options.export().ifPresent(folder -> new QuestionExport(folder, budget).write(stored.unit(), certificate.id(), outcome.refuted(), user));
+    List<CertifyResult.Claim> shown = new ArrayList<>();
     List<CertifyResult.Missing> missing = new ArrayList<>();
     for (Certificate.Claim claim : certificate.claims()) {
       String why = outcome.whyNot().get(claim.target());
       if (why == null) {
         shown.add(
-            new Certificate.Claim(
+            new CertifyResult.Claim(
                 claim.target(), claim.where(), agreement.target(claim).text(), claim.outcome()));
       } else {
-        missing.add(new CertifyResult.Missing(claim, why));
+        missing.add(new CertifyResult.Missing(new CertifyResult.Claim(claim.target(), claim.where(), claim.text(), claim.outcome()), why));
       }
     }
     return missing.isEmpty()
         ? new CertifyResult.Confirmed(
             solver.name(), shown, outcome.refuted().size(), agreement.assumptions())
         : new CertifyResult.NotConfirmed(shown, missing);
-  }
-
-  private void export(Path folder, Stored stored, Outcome outcome) {
-    int questions = outcome.refuted().size();
-    int proved =
-        new QuestionExport(folder, budget)
-            .write(stored.unit(), stored.certificate().id(), outcome.refuted());
-    if (proved < questions) {
-      user.note(
-          ("%s, %s: %d of %d exported queries have no DRAT proof: they use floating point, or are"
-                  + " too hard for a SAT solver")
-              .formatted(stored.unit(), stored.certificate().id(), questions - proved, questions));
-    }
   }
 }

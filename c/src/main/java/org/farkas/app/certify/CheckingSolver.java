@@ -13,6 +13,8 @@ import org.farkas.solve.smt.Z3TextSolver;
  * @param name as the user is told
  */
 record CheckingSolver(String name, TextSolver solver) {
+  static final String DEFAULT = "z3";
+
 
   /**
    * The one that the user names. Else one that did not find the proof: Z3, and where that had a
@@ -25,7 +27,7 @@ record CheckingSolver(String name, TextSolver solver) {
       return new CheckingSolver(
           "z3 and bitwuzla", both(new Z3TextSolver(), new BitwuzlaTextSolver()));
     }
-    String name = named.orElse("z3");
+    String name = named.orElse(DEFAULT);
     return new CheckingSolver(
         name,
         switch (name) {

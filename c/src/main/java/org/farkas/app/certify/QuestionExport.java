@@ -1,5 +1,6 @@
 package org.farkas.app.certify;
 
+import org.farkas.job.UserInterface;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,12 +25,8 @@ final class QuestionExport {
     this.budget = budget;
   }
 
-  /**
-   * Writes the questions of one certificate.
-   *
-   * @return how many of them have a DRAT proof
-   */
-  int write(String unit, String certificate, List<Query> questions) {
+  /** Writes the questions of one certificate, and says how many have no DRAT proof. */
+  void write(String unit, String certificate, List<Query> questions, UserInterface user) {
     Path target = folder.resolve(unit).resolve(certificate);
     int proved = 0;
     try {
@@ -48,6 +45,11 @@ final class QuestionExport {
           "can't write into " + target,
           "give a writable folder with --export");
     }
-    return proved;
+    if (proved < questions.size()) {
+      user.note(
+          ("%s, %s: %d of %d exported queries have no DRAT proof: they use floating point, or are"
+                  + " too hard for a SAT solver")
+              .formatted(unit, certificate, questions.size() - proved, questions.size()));
+    }
   }
 }

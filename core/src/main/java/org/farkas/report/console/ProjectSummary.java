@@ -45,7 +45,7 @@ public final class ProjectSummary {
     return new ProjectSummary(report, false, style).write(millis);
   }
 
-  /** The summary of a Java project, which has methods and no infeasible targets. */
+  /** The summary of a Java project, which has methods. */
   public static String ofJava(ProjectReport report, long millis, Style style) {
     return new ProjectSummary(report, true, style).write(millis);
   }
@@ -73,7 +73,7 @@ public final class ProjectSummary {
             .mapToInt(String::length)
             .reduce((report.untested().isEmpty() ? "total" : NOT_TESTED).length(), Math::max);
     String name = "%-" + width + "s";
-    String row = name + " %9s %7s %8s %12s" + (java ? "" : " %10s") + " %7$5s %8$6s";
+    String row = name + " %9s %7s %8s %12s" + (hasProofs() ? " %10s" : "") + " %7$5s %8$6s";
     line(
         style.bold(
             row.formatted(
@@ -107,6 +107,11 @@ public final class ProjectSummary {
         (int) functions().count() + outside,
         report.totals(),
         report.modules().stream().mapToInt(ModuleReport::tests).sum());
+  }
+
+  /** For Java, feasibility is shown only if a branch is dead. */
+  private boolean hasProofs() {
+    return !java || report.totals().infeasible() > 0;
   }
 
   private Stream<ModuleReport.FunctionEntry> functions() {
@@ -164,7 +169,7 @@ public final class ProjectSummary {
     return report.untested().stream().anyMatch(Untested::estimated)
         ? "at most %s %% of all targets; untested code of unknown size counts as one target"
             .formatted(totals.percentOfAll(totals.inSuite()))
-        : CoverageFigures.percentages(totals, !java);
+        : CoverageFigures.percentages(totals, hasProofs());
   }
 
   /** With more time, the search of a caller may reach these targets or prove them infeasible. */

@@ -84,9 +84,9 @@ public final class Summary {
     remarks();
   }
 
-  /** Farkas proves nothing about Java, so its summary does not speak of feasibility. */
+  /** Most Java classes have no dead branch; their summaries do not speak of feasibility. */
   private boolean hasProofs() {
-    return !report.header().language().equals("java");
+    return !report.header().language().equals("java") || report.totals().infeasible() > 0;
   }
 
   static String criterion(String name) {

@@ -1,5 +1,6 @@
 package org.farkas.app.jvm;
 
+import java.util.function.Supplier;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -39,18 +40,24 @@ final class ClassOutcome implements UnitOutcome {
   private final Report.Header header;
   private final OutputFile stored;
   private final List<String> notes;
+  private final List<OutputFile> certificates;
   private final List<SearchResult.Test> tests = new ArrayList<>();
   private final List<SuitePlan.PlannedTest> planned = new ArrayList<>();
   private final SequencedMap<String, SearchResult.Fault> findings = new LinkedHashMap<>();
 
-  /** Credits the ledger with the tests that passed. */
+  /**
+   * Credits the ledger with the tests that passed.
+   *
+   * @param proofs then decides the other targets, and returns the certificates
+   */
   ClassOutcome(
       OpenClass subject,
       Suite suite,
       Subject.Unit unit,
       Report.Header header,
       OutputFile stored,
-      List<String> notes) {
+      List<String> notes,
+      Supplier<List<OutputFile>> proofs) {
     Ledger ledger = unit.ledger();
     this.unit = unit;
     this.subject = subject;
@@ -88,6 +95,7 @@ final class ClassOutcome implements UnitOutcome {
             .ifPresent(key -> findings.put(name, finding(key, test, body, run)));
       }
     }
+    this.certificates = proofs.get();
   }
 
   private String body(Suite.Test test) {
@@ -170,6 +178,11 @@ final class ClassOutcome implements UnitOutcome {
   @Override
   public List<String> notes() {
     return notes;
+  }
+
+  @Override
+  public List<OutputFile> certificates() {
+    return certificates;
   }
 
   @Override

@@ -1,5 +1,7 @@
 package org.farkas.app.jvm;
 
+import java.util.Optional;
+import org.farkas.report.json.StoredResult;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -58,7 +60,8 @@ public final class ClassReplay implements AutoCloseable {
             .collect(Collectors.toSet());
     Set<List<String>> openBefore = new HashSet<>();
     Set<List<String>> known = new HashSet<>();
-    ResultReader.read(folder).stream()
+    Optional<StoredResult> before = ResultReader.read(folder);
+    before.stream()
         .flatMap(each -> each.items().stream())
         .forEach(
             item ->
@@ -88,7 +91,27 @@ public final class ClassReplay implements AutoCloseable {
                 .formatted(each.where(), each.text(), each.outcome()));
       }
     }
-    return new Result(text.toString(), changes.isEmpty() && open.isEmpty());
+    List<Target> contradicted =
+        before.map(each -> contradicted(each, subject, ledger)).orElse(List.of());
+    for (Target each : contradicted) {
+      text.append(
+          "  %s: `%s` %s is covered, but was proved infeasible\n"
+              .formatted(each.where(), each.text(), each.outcome()));
+    }
+    return new Result(
+        text.toString(), changes.isEmpty() && open.isEmpty() && contradicted.isEmpty());
+  }
+
+  /** The covered targets that a result for the same class files calls infeasible. */
+  private static List<Target> contradicted(StoredResult result, OpenClass subject, Ledger ledger) {
+    Set<String> proved =
+        result.items().stream()
+            .filter(StoredResult.Item::infeasible)
+            .map(StoredResult.Item::id)
+            .collect(Collectors.toSet());
+    return result.sourceHash().equals(Optional.of(subject.unit().hash()))
+        ? ledger.items().stream().filter(it -> ledger.covered(it) && proved.contains(it.id())).toList()
+        : List.of();
   }
 
   /** The tests of a stored suite that fail, or the places where it does not compile. */

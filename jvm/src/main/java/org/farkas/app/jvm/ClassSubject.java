@@ -1,5 +1,7 @@
 package org.farkas.app.jvm;
 
+import org.farkas.jvm.relaxed.DeadBranches;
+import org.farkas.schedule.Progress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -44,6 +46,11 @@ final class ClassSubject implements Subject, JobOptions {
   private static final int SHRINK_SHARE = 3;
 
   private static final long MIN_SHRINK_MILLIS = 3_000;
+
+  /** The same for the proofs after the search. */
+  private static final int PROOF_SHARE = 10;
+
+  private static final long MIN_PROOF_MILLIS = 2_000;
 
   private final JavaCode code;
   private final OpenClass subject;
@@ -90,6 +97,7 @@ final class ClassSubject implements Subject, JobOptions {
       return outcome(
           unit,
           kept.get(),
+          new DeadBranches(subject.unit(), user.warningOfFailures(unit.function(), Progress.NONE)),
           _ ->
               new OpenReason.NotTried("the stored suite is kept; --accept searches again")
                   .withRemedy(Remedy.Kind.ACCEPT),
@@ -107,7 +115,7 @@ final class ClassSubject implements Subject, JobOptions {
               jvm,
               budget,
               work().seed(),
-              user.progress(unit.function(), budget));
+              user.warningOfFailures(unit.function(), user.progress(unit.function(), budget)));
       Map<Integer, Evaluation<Candidate>> archive = search.run(options.strategy());
       user.status(
           unit.function(), "%s: minimising and checking the suite".formatted(unit.function()));
@@ -125,12 +133,12 @@ final class ClassSubject implements Subject, JobOptions {
       if (suite.tests().isEmpty()) {
         notes.add("there are no tests: " + search.fitness().obstacles().explainNoTests());
       }
-      return outcome(unit, suite, search.fitness().obstacles()::explain, notes);
+      return outcome(unit, suite, search.deadBranches(), search.fitness().obstacles()::explain, notes);
     }
   }
 
   private UnitOutcome outcome(
-      Unit unit, Suite suite, IntFunction<OpenReason> reasons, List<String> notes) {
+      Unit unit, Suite suite, DeadBranches dead, IntFunction<OpenReason> reasons, List<String> notes) {
     Optional<List<String>> missing = subject.launcher().missingProtection();
     missing
         .filter(each -> !each.isEmpty())
@@ -153,6 +161,8 @@ final class ClassSubject implements Subject, JobOptions {
     String stored =
         RecordJson.write(
             StoredClass.of(code.input(), unit.function(), criterion(), unit.folder().path()));
+    Work proofs =
+        work().withBudget(Math.max(MIN_PROOF_MILLIS, unit.allowed(work()).budgetMillis() / PROOF_SHARE));
     ClassOutcome outcome =
         new ClassOutcome(
             subject,
@@ -160,7 +170,8 @@ final class ClassSubject implements Subject, JobOptions {
             unit,
             header,
             OutputFile.text(StoredClass.FILE_NAME, stored, false),
-            notes);
+            notes,
+            () -> new ClassProofs(subject, unit, dead).conclude(proofs.budget(unit.whole())));
     unit.ledger()
         .undecided()
         .forEach(

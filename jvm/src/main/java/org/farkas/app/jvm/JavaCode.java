@@ -25,7 +25,10 @@ public final class JavaCode implements AutoCloseable {
       Pattern.compile(
           "(.*/)?(src/test/.*|(module|package)-info\\.java)|(test|build|target|out)/.*|.*Test\\.java");
 
+  private static final String CLASSES = "classes";
+
   private final JavaInput input;
+  private final boolean runsMaven;
   private final ScratchFolder scratch = ScratchFolder.create();
   private final List<ClassPath> classPaths = new ArrayList<>();
   private final List<Entry> classes = new ArrayList<>();
@@ -45,7 +48,17 @@ public final class JavaCode implements AutoCloseable {
    * @throws DiagnosticException if that fails, or there is none to test
    */
   public JavaCode(JavaInput input) {
+    this(input, true);
+  }
+
+  /** The same for commands that must not run the user's build. */
+  static JavaCode withoutMaven(JavaInput input) {
+    return new JavaCode(input, false);
+  }
+
+  private JavaCode(JavaInput input, boolean runsMaven) {
     this.input = input;
+    this.runsMaven = runsMaven;
     try {
       input.path().ifPresentOrElse(this::open, () -> addNamed(classPath(List.of())));
       if (classes.isEmpty()) {
@@ -68,6 +81,7 @@ public final class JavaCode implements AutoCloseable {
   /** One class that was found or built before. */
   JavaCode(JavaInput input, Entry entry) {
     this.input = input;
+    this.runsMaven = false;
     classPaths.add(entry.classPath());
     classes.add(entry);
   }
@@ -121,7 +135,7 @@ public final class JavaCode implements AutoCloseable {
               + " --class-path");
     } else if (name.endsWith(".java")) {
       openFile(path);
-    } else if (name.endsWith(MavenProject.POM) || Files.exists(path.resolve(MavenProject.POM))) {
+    } else if (runsMaven && (name.endsWith(MavenProject.POM) || Files.exists(path.resolve(MavenProject.POM)))) {
       Path root = Files.isDirectory(path) ? path : path.resolve("..").normalize();
       MavenModules maven = MavenProject.build(root, scratch.path());
       untested.putAll(maven.untested());
@@ -145,7 +159,7 @@ public final class JavaCode implements AutoCloseable {
     } catch (DiagnosticException e) {
       Path root = SourceBuild.rootOf(file).toAbsolutePath().normalize();
       Path module = root.resolve("../../..").normalize();
-      if (!root.endsWith("src/main/java")
+      if (!runsMaven || !root.endsWith("src/main/java")
           || !Files.exists(module.resolve(MavenProject.POM))
           || !input.classPath().isEmpty()) {
         throw e;
@@ -161,8 +175,13 @@ public final class JavaCode implements AutoCloseable {
     classes.removeIf(each -> !each.source().equals(file));
   }
 
+  /** Whether a class path entry is temporary, also if the driver of a campaign has made it. */
+  static boolean isCompiledByFarkas(Path entry) {
+    return entry.endsWith(CLASSES) && ScratchFolder.hasNameOfOne(entry.resolveSibling(""));
+  }
+
   private Path compiled(List<Path> sources, List<Path> classPath) {
-    Path folder = scratch.path().resolve("classes");
+    Path folder = scratch.path().resolve(CLASSES);
     SourceBuild.compile(sources, classPath, folder);
     return folder;
   }

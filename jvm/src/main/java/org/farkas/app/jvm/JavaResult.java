@@ -1,5 +1,7 @@
 package org.farkas.app.jvm;
 
+import org.farkas.app.certify.CertificateChecks;
+import org.farkas.report.coverage.Proof;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,7 +15,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** The stored result of a Java class, for reports. */
 @NullMarked
-public record JavaResult(Path folder) implements ResultLanguage {
+public record JavaResult(Path folder, CertificateChecks checks) implements ResultLanguage {
   /** Has no source hash, because the result's own is that of class files. */
   @Override
   public Origin origin() {
@@ -36,6 +38,16 @@ public record JavaResult(Path folder) implements ResultLanguage {
   @Override
   public String advice(RunFault.Kind fault) {
     return OTHER_TEST;
+  }
+
+  @Override
+  public Optional<String> argument(Path certificate) {
+    return JavaCertificate.read(certificate).map(JavaCertificate::argument);
+  }
+
+  @Override
+  public Proof.Check check(Path function, String id, String target) {
+    return checks.of(function, id, target);
   }
 
   @Override

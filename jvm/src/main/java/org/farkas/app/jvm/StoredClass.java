@@ -28,11 +28,7 @@ public record StoredClass(
   static final Path HOME = Path.of(System.getProperty("user.home"));
 
   static StoredClass of(JavaInput input, String className, Criterion criterion, Path folder) {
-    Function<Path, String> relative =
-        path ->
-            fromHome(path)
-                .orElseGet(
-                    () -> ProjectFiles.real(folder).relativize(ProjectFiles.real(path)).toString());
+    Function<Path, String> relative = path -> stored(path, folder);
     List<Path> classPath =
         input.classPath().isEmpty() && input.path().isEmpty()
             ? List.of(Path.of("."))
@@ -43,6 +39,19 @@ public record StoredClass(
         input.path().map(relative).orElse(""),
         classPath.stream().map(relative).toList(),
         criterion.name());
+  }
+
+  /** A path as the files in a class's output folder name it. */
+  static String stored(Path path, Path folder) {
+    return fromHome(path)
+        .orElseGet(() -> ProjectFiles.real(folder).relativize(ProjectFiles.real(path)).toString());
+  }
+
+  /** Reverses {@link #stored}. */
+  static Path resolved(String name, Path folder) {
+    return name.startsWith("~/")
+        ? HOME.resolve(name.substring(2))
+        : ProjectFiles.real(folder).resolve(name).normalize();
   }
 
   /** The name of a file in the local Maven repository, starting with {@code ~}. */
@@ -67,11 +76,7 @@ public record StoredClass(
 
   /** All classes of a source file or project are opened together. */
   JavaInput input(Path folder) {
-    Function<String, Path> absolute =
-        name ->
-            name.startsWith("~/")
-                ? HOME.resolve(name.substring(2))
-                : ProjectFiles.real(folder).resolve(name).normalize();
+    Function<String, Path> absolute = name -> resolved(name, folder);
     return new JavaInput(
         Optional.of(path).filter(each -> !each.isEmpty()).map(absolute),
         Optional.of(className).filter(_ -> path.isEmpty()),

@@ -19,10 +19,7 @@ import org.farkas.jvm.relaxed.RelaxedMethod.Decision;
 import org.farkas.jvm.relaxed.RelaxedMethod.Occurrence;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
-import org.objectweb.asm.tree.IincInsnNode;
-import org.objectweb.asm.tree.VarInsnNode;
 import org.objectweb.asm.tree.analysis.AnalyzerException;
 import org.objectweb.asm.tree.analysis.Frame;
 
@@ -65,41 +62,14 @@ final class MethodUnroller {
   RelaxedMethod unroll(Budget budget) {
     Place start = new Place(0, Arrays.stream(order.loopsAround(0)).mapToObj(_ -> 0).toList());
     pending.put(
-        start, List.of(new SymbolicState(entryFrame(), List.of(), Set.of(SymbolicState.ENTRY))));
+        start, List.of(new SymbolicState(interpreter.entryFrame(code.node(), parameters), List.of(), Set.of(SymbolicState.ENTRY))));
     for (int steps = 0; steps < MAX_STEPS && !pending.isEmpty(); steps++) {
       budget.spend(STEP_NANOS);
       Map.Entry<Place, List<SymbolicState>> next = pending.pollFirstEntry();
-      // The latest arrivals have the most conditions in common.
-      SymbolicState state =
-          next.getValue().reversed().stream()
-              .reduce((later, earlier) -> earlier.merge(later, terms))
-              .orElseThrow();
+      SymbolicState state = SymbolicState.merge(next.getValue(), terms);
       step(next.getKey(), opened(next.getKey(), state));
     }
     return new RelaxedMethod(parameters, decisions, occurrences);
-  }
-
-  private Frame<Symbol> entryFrame() {
-    Frame<Symbol> frame = new Frame<>(code.node().maxLocals, code.node().maxStack);
-    for (int i = 0; i < frame.getLocals(); i++) {
-      frame.setLocal(i, Symbol.UNUSED);
-    }
-    int slot = 0;
-    if ((code.node().access & Opcodes.ACC_STATIC) == 0) {
-      frame.setLocal(slot++, interpreter.unknown(Type.getType(Object.class)));
-    }
-    Type[] types = Type.getArgumentTypes(code.node().desc);
-    for (int i = 0; i < types.length; slot += types[i].getSize(), i++) {
-      if (SymbolicInterpreter.isModelled(types[i])) {
-        int widthBits = SymbolicInterpreter.widthBits(types[i]);
-        Term variable = terms.variable("parameter" + i, widthBits, Term.VariableKind.INPUT);
-        parameters.add(new Parameter(i, variable));
-        frame.setLocal(slot, interpreter.widened(variable, types[i]));
-      } else {
-        frame.setLocal(slot, interpreter.unknown(types[i]));
-      }
-    }
-    return frame;
   }
 
   /** Places are executed in the order of these ranks, so all paths to one arrive before. */
@@ -124,21 +94,13 @@ final class MethodUnroller {
     }
     Frame<Symbol> frame = new Frame<>(state.frame());
     order.loop(loops[loops.length - 1]).nodes().stream()
-        .map(index -> writtenSlot(code.node().instructions.get(index)))
+        .map(index -> SymbolicInterpreter.writtenSlot(code.node().instructions.get(index)))
         .filter(slot -> slot >= 0 && frame.getLocal(slot).term() != null)
         .distinct()
         .forEach(
             slot ->
                 frame.setLocal(slot, interpreter.unknown(frame.getLocal(slot).type().getType())));
     return state.with(frame);
-  }
-
-  private static int writtenSlot(AbstractInsnNode instruction) {
-    return switch (instruction) {
-      case IincInsnNode increment -> increment.var;
-      case VarInsnNode store when store.getOpcode() >= Opcodes.ISTORE -> store.var;
-      default -> -1;
-    };
   }
 
   private void step(Place place, SymbolicState state) {

@@ -1,5 +1,8 @@
 package org.farkas.jvm.relaxed;
 
+import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.VarInsnNode;
+import org.objectweb.asm.tree.analysis.Frame;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -50,12 +53,45 @@ final class SymbolicInterpreter extends Interpreter<Symbol> {
     this.terms = terms;
   }
 
-  static boolean isModelled(Type type) {
+  private static boolean isModelled(Type type) {
     return WIDTH_BITS.containsKey(type.getSort());
   }
 
-  static int widthBits(Type modelled) {
+  private static int widthBits(Type modelled) {
     return Objects.requireNonNull(WIDTH_BITS.get(modelled.getSort()));
+  }
+
+  /** The local variable that an instruction writes, or -1. */
+  static int writtenSlot(AbstractInsnNode instruction) {
+    return switch (instruction) {
+      case IincInsnNode increment -> increment.var;
+      case VarInsnNode store when store.getOpcode() >= Opcodes.ISTORE -> store.var;
+      default -> -1;
+    };
+  }
+
+  /** The frame at the start of a method. Adds the parameters that have terms to the list. */
+  Frame<Symbol> entryFrame(MethodNode method, List<Parameter> parameters) {
+    Frame<Symbol> frame = new Frame<>(method.maxLocals, method.maxStack);
+    for (int i = 0; i < frame.getLocals(); i++) {
+      frame.setLocal(i, Symbol.UNUSED);
+    }
+    int slot = 0;
+    if ((method.access & Opcodes.ACC_STATIC) == 0) {
+      frame.setLocal(slot++, unknown(Type.getType(Object.class)));
+    }
+    Type[] types = Type.getArgumentTypes(method.desc);
+    for (int i = 0; i < types.length; slot += types[i].getSize(), i++) {
+      if (isModelled(types[i])) {
+        int widthBits = widthBits(types[i]);
+        Term variable = terms.variable("parameter" + i, widthBits, Term.VariableKind.INPUT);
+        parameters.add(new Parameter(i, variable));
+        frame.setLocal(slot, widened(variable, types[i]));
+      } else {
+        frame.setLocal(slot, unknown(types[i]));
+      }
+    }
+    return frame;
   }
 
   /** A value of a modelled type as the JVM holds it: at least an {@code int}. */
@@ -187,7 +223,7 @@ final class SymbolicInterpreter extends Interpreter<Symbol> {
             terms.make(Operator.SLT, left, right),
             terms.constant(Integer.SIZE, -1),
             terms.convert(Operator.ZERO_EXTEND, terms.not(terms.eq(left, right)), Integer.SIZE));
-    return new Symbol(BasicValue.INT_VALUE, sign, List.of(left, right));
+    return new Symbol(BasicValue.INT_VALUE, sign, List.of(left, right), null);
   }
 
   @Override

@@ -35,11 +35,18 @@ record SymbolicState(Frame<Symbol> frame, List<Term> path, Set<Integer> after) {
     return new SymbolicState(frame, path, Set.of(edge));
   }
 
+  /** Joins the states that arrive at one place. The latest have the most conditions in common. */
+  static SymbolicState merge(List<SymbolicState> arrivals, TermContext terms) {
+    return arrivals.reversed().stream()
+        .reduce((later, earlier) -> earlier.merge(later, terms))
+        .orElseThrow();
+  }
+
   /**
    * Joins two states. Values are chosen only by the conditions in which the paths differ, so they
    * keep their meaning for arguments that fail an outer condition.
    */
-  SymbolicState merge(SymbolicState other, TermContext terms) {
+  private SymbolicState merge(SymbolicState other, TermContext terms) {
     int common = 0;
     while (common < Math.min(path.size(), other.path.size())
         && path.get(common).equals(other.path.get(common))) {
@@ -63,6 +70,9 @@ record SymbolicState(Frame<Symbol> frame, List<Term> path, Set<Integer> after) {
   private static Symbol choice(TermContext terms, Term condition, Symbol first, Symbol second) {
     if (!first.type().equals(second.type())) {
       return Symbol.UNUSED;
+    }
+    if (first.object() != null && !first.equals(second)) {
+      return Symbol.of(Reference.choice(terms, condition, first.reference(), second.reference()));
     }
     return first.term() == null || first.equals(second)
         ? first

@@ -1,6 +1,11 @@
 /**
- * Relaxed models of the integer and Boolean conditions of methods, and their solution by constraint
- * programming (CSB-STDG: Sakti, 2014, chapter 5). A model only suggests arguments. Neither a
- * solution nor the lack of one decides a target.
+ * Relaxed models of methods (CSB-STDG: Sakti, 2014, chapter 5), one for each solver.
+ *
+ * <p>{@link org.farkas.jvm.relaxed.RelaxedMethod} holds the integer conditions, for constraint
+ * programming in limited domains. It only suggests arguments.
+ *
+ * <p>{@link org.farkas.jvm.relaxed.OverApproximation} adds references, strings and exception
+ * handlers, for a SAT solver. It contains every run, so {@link org.farkas.jvm.relaxed.DeadBranches}
+ * can prove branches infeasible with it.
  */
 package org.farkas.jvm.relaxed;

@@ -1,5 +1,6 @@
 package org.farkas.jvm.search;
 
+import org.farkas.jvm.relaxed.DeadBranches;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -40,6 +41,11 @@ public final class ClassSearch {
   /** The portfolio asks the solver about a goal once this many offspring have missed it. */
   private static final int OFFSPRING_UNTIL_STALLED = 200;
 
+  /** After this many runs without progress, the prover gets a share of the time that is left. */
+  private static final int RUNS_UNTIL_PROOFS = 1_000;
+
+  private static final int PROOF_SHARE = 10;
+
   private static final long MIN_RUNS_PER_GOAL = 40;
   private static final long RUNS_UNTIL_RECHECK = 10_000;
 
@@ -52,6 +58,8 @@ public final class ClassSearch {
   private final GuidedChoices choices;
   private final ClassFitness fitness;
   private final Archive<Candidate> archive;
+  private final DeadBranches dead;
+  private boolean proofsTried;
   private int lastOpen = -1;
   private long runsAtProgress;
 
@@ -63,6 +71,7 @@ public final class ClassSearch {
     this.budget = budget;
     this.random = new SplittableRandom(seed);
     this.progress = progress;
+    this.dead = new DeadBranches(catalog.unit(), progress);
     this.choices = new GuidedChoices(catalog, random);
     this.fitness = new ClassFitness(catalog, goals, jvm, budget, choices::learn);
     this.archive =
@@ -73,6 +82,11 @@ public final class ClassSearch {
 
   public ClassFitness fitness() {
     return fitness;
+  }
+
+  /** The proofs so far. */
+  public DeadBranches deadBranches() {
+    return dead;
   }
 
   /** By goal, the cheapest test. The test of a goal that the static initialiser covers is empty. */
@@ -116,6 +130,9 @@ public final class ClassSearch {
       for (Budget part : List.of(budget.slice(millis * 3 / 5), budget)) {
         while (!part.exhausted() && !done()) {
           evolution.generation();
+          if (!proofsTried && fitness.runs() - runsAtProgress > RUNS_UNTIL_PROOFS) {
+            prove(strategy, evolution, variation);
+          }
         }
         if (part != budget && !budget.exhausted() && fitness.runs() > RUNS_UNTIL_RECHECK) {
           recheck();
@@ -123,6 +140,7 @@ public final class ClassSearch {
       }
       lookForFaults(evolution, variation);
     }
+    dead.checkAgainst(archive.tests().keySet());
     DebugLog.log(
         "search ends after %d runs: %d goals reached", fitness.runs(), archive.tests().size());
     return archive.tests();
@@ -146,6 +164,23 @@ public final class ClassSearch {
         goal = archive.open().nextSetBit(goal + 1)) {
       evolution.add(hybrid.population(goal));
     }
+  }
+
+  /** Stops the search for dead branches, and tries the string arguments that the prover finds. */
+  private void prove(
+      JavaStrategy strategy, DynaMosa<Candidate> evolution, Variation<Candidate> variation) {
+    proofsTried = true;
+    BitSet open = (BitSet) archive.open().clone();
+    archive.tests().keySet().forEach(open::clear);
+    Budget share = budget.slice(budget.remainingMillis() / PROOF_SHARE);
+    if (strategy.hybrid().populates()) {
+      List<Candidate> solved =
+          new SolvedCalls(catalog, goals, variation).of(dead.proveOrSolve(open, share));
+      evolution.add(solved);
+    } else {
+      dead.prove(open, share);
+    }
+    dead.proved().keySet().forEach(archive::close);
   }
 
   /** A class that is covered at once would otherwise get too few runs to show its faults. */
@@ -190,8 +225,8 @@ public final class ClassSearch {
       int covered = (int) goals.targets().stream().filter(archive.tests()::containsKey).count();
       progress.changed(
           covered,
-          0,
-          goals.targets().cardinality() - covered,
+          dead.proved().size(),
+          goals.targets().cardinality() - covered - dead.proved().size(),
           (int)
               archive.tests().values().stream()
                   .mapToInt(System::identityHashCode)

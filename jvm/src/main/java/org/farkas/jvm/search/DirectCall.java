@@ -1,5 +1,6 @@
 package org.farkas.jvm.search;
 
+import org.farkas.jvm.relaxed.Arguments;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,8 +39,8 @@ record DirectCall(Sequence test, int index) {
     return test.steps().get(index);
   }
 
-  private int position(Parameter parameter) {
-    return parameter.index() + (step().operation().hasReceiver() ? 1 : 0);
+  private int position(int parameter) {
+    return parameter + (step().operation().hasReceiver() ? 1 : 0);
   }
 
   Class<?> type(Parameter parameter) {
@@ -50,7 +51,7 @@ record DirectCall(Sequence test, int index) {
   Map<Parameter, Long> arguments(List<Parameter> parameters) {
     Map<Parameter, Long> values = new HashMap<>();
     for (Parameter each : parameters) {
-      if (step().arguments().get(position(each)) instanceof Value.Literal literal) {
+      if (step().arguments().get(position(each.index())) instanceof Value.Literal literal) {
         number(literal.value()).ifPresent(value -> values.put(each, value));
       }
     }
@@ -64,7 +65,15 @@ record DirectCall(Sequence test, int index) {
       Class<?> type = type(each.getKey());
       long value = each.getValue();
       Object literal = type == boolean.class ? (Object) (value != 0) : Numbers.as(type, value);
-      step = step.with(position(each.getKey()), new Value.Literal(literal));
+      step = step.with(position(each.getKey().index()), new Value.Literal(literal));
+    }
+    return test.with(index, step);
+  }
+
+  Sequence with(Arguments arguments) {
+    Step step = with(arguments.numbers()).steps().get(index);
+    for (Map.Entry<Integer, String> each : arguments.strings().entrySet()) {
+      step = step.with(position(each.getKey()), new Value.Literal(each.getValue()));
     }
     return test.with(index, step);
   }

@@ -1,7 +1,8 @@
 package org.farkas.app.certify;
 
 import java.util.List;
-import org.farkas.certificate.Certificate;
+import java.util.stream.Stream;
+import org.farkas.base.SourceSpan;
 import org.farkas.model.Assumption;
 
 /**
@@ -22,6 +23,9 @@ public record CertifyResult(List<Item> items, List<String> uncertified) {
    */
   public record Item(String unit, String id, Verdict verdict) {}
 
+  /** A target that a certificate calls infeasible. */
+  public record Claim(String target, SourceSpan where, String text, String outcome) {}
+
   /** What is said of a certificate. */
   public sealed interface Verdict {}
 
@@ -32,7 +36,7 @@ public record CertifyResult(List<Item> items, List<String> uncertified) {
    * @param questions how many were refuted
    */
   public record Confirmed(
-      String solver, List<Certificate.Claim> claims, int questions, List<Assumption> assumptions)
+      String solver, List<Claim> claims, int questions, List<Assumption> assumptions)
       implements Verdict {}
 
   /**
@@ -41,14 +45,21 @@ public record CertifyResult(List<Item> items, List<String> uncertified) {
    * @param claims those that were
    * @param missing those that were not
    */
-  public record NotConfirmed(List<Certificate.Claim> claims, List<Missing> missing)
+  public record NotConfirmed(List<Claim> claims, List<Missing> missing)
       implements Verdict {}
 
   /** A claim that was not shown, and why. */
-  public record Missing(Certificate.Claim claim, String why) {}
+  public record Missing(Claim claim, String why) {}
 
   /** It is not about this source, or says other things than the source gives. */
   public record Refused(String why) implements Verdict {}
+
+  /** This result, followed by another. */
+  public CertifyResult and(CertifyResult other) {
+    return new CertifyResult(
+        Stream.concat(items.stream(), other.items.stream()).toList(),
+        Stream.concat(uncertified.stream(), other.uncertified.stream()).toList());
+  }
 
   /** How many certificates are confirmed. */
   public long confirmed() {

@@ -1,0 +1,82 @@
+package org.farkas.app.jvm;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.farkas.base.Budget;
+import org.farkas.criteria.Ledger;
+import org.farkas.criteria.Target;
+import org.farkas.job.Subject;
+import org.farkas.job.Version;
+import org.farkas.job.output.OutputFile;
+import org.farkas.jvm.classes.LoopFact;
+import org.farkas.jvm.classes.MethodFacts;
+import org.farkas.jvm.relaxed.DeadBranches;
+import org.farkas.model.Assumption;
+import org.jspecify.annotations.NullMarked;
+
+/** Enters the dead branches of a class in its ledger, with a certificate for each method. */
+@NullMarked
+record ClassProofs(OpenClass subject, Subject.Unit unit, DeadBranches dead) {
+  /**
+   * Tries the targets that the suite leaves open, and records all proofs.
+   *
+   * @return the certificates
+   * @throws org.farkas.base.DiagnosticException if the suite covers a target that is proved
+   */
+  List<OutputFile> conclude(Budget budget) {
+    Ledger ledger = unit.ledger();
+    BitSet open = new BitSet();
+    ledger.undecided().forEach(target -> open.set(goal(target)));
+    dead.prove(open, budget);
+    Map<MethodFacts, List<Target>> byMethod =
+        ledger.targets().stream()
+            .filter(target -> dead.proved().containsKey(goal(target)))
+            .collect(
+                Collectors.groupingBy(
+                    target -> subject.unit().goals().get(goal(target)).method(),
+                    LinkedHashMap::new,
+                    Collectors.toList()));
+    List<OutputFile> files = new ArrayList<>();
+    byMethod.forEach(
+        (method, targets) -> files.add(record("relaxed-" + (files.size() + 1), method, targets)));
+    return files;
+  }
+
+  private OutputFile record(String id, MethodFacts method, List<Target> targets) {
+    List<Assumption> assumptions = JavaCertificate.assumptionsOf(method);
+    targets.forEach(target -> unit.ledger().markInfeasible(target, id, assumptions));
+    List<LoopFact> facts =
+        targets.stream()
+            .flatMap(target -> dead.proved().getOrDefault(goal(target), List.of()).stream())
+            .distinct()
+            .toList();
+    return new JavaCertificate(
+            JavaCertificate.FORMAT,
+            "java",
+            id,
+            subject.model().file().toString(),
+            unit.function(),
+            new JavaCertificate.Basis(Version.text(), subject.unit().hash(), classPath()),
+            targets.stream().map(JavaCertificate.Claim::of).toList(),
+            assumptions.stream().map(Assumption::toString).toList(),
+            new JavaCertificate.Relaxation(JavaCertificate.nameOf(method), facts))
+        .toFile();
+  }
+
+  /** Lets {@code certify} find the classes of a Maven project without running Maven. */
+  private List<String> classPath() {
+    List<Path> entries = subject.unit().classPath().entries();
+    return JavaCode.isCompiledByFarkas(entries.getFirst())
+        ? List.of()
+        : entries.stream().map(each -> StoredClass.stored(each, unit.folder().path())).toList();
+  }
+
+  private int goal(Target target) {
+    return subject.model().goalOf(target);
+  }
+}
