@@ -1,5 +1,6 @@
 package org.farkas.app.report;
 
+import org.farkas.app.certify.CertificateChecks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -35,7 +36,7 @@ class CoverageReaderTest {
 
   private Coverage read() {
     ResultLanguage.Choice c =
-        (_, folder, result) -> new CResult(folder, result, _ -> Optional.empty());
+        (_, folder, result) -> new CResult(folder, result, new CertificateChecks(folder, _ -> Optional.empty()));
     return CoverageReader.read(
         new ResultFolder(out, c), Optional.empty(), new Proofs(out, _ -> false));
   }

@@ -43,7 +43,7 @@ final class ClassReports {
             .toList();
     List<ModuleReport.Gap> gaps =
         report.items().stream()
-            .filter(item -> item.notInSuite() || item.verdict() instanceof Verdict.Open)
+            .filter(item -> item.notInSuite() || !(item.verdict() instanceof Verdict.Covered))
             .map(
                 item ->
                     new ModuleReport.Gap(
@@ -53,12 +53,16 @@ final class ClassReports {
                         item.text(),
                         item.outcome(),
                         criteria(item),
-                        item.notInSuite()
-                            ? ModuleReport.GapKind.NOT_IN_SUITE
-                            : ModuleReport.GapKind.OPEN,
-                        item.verdict() instanceof Verdict.Open open
-                            ? open.summary()
-                            : "only a test that faults reaches it",
+                        switch (item.verdict()) {
+ case Verdict.Covered _ -> ModuleReport.GapKind.NOT_IN_SUITE;
+ case Verdict.Infeasible _ -> ModuleReport.GapKind.INFEASIBLE;
+ case Verdict.Open _ -> ModuleReport.GapKind.OPEN;
+},
+switch (item.verdict()) {
+ case Verdict.Covered _ -> "only a test that faults reaches it";
+ case Verdict.Infeasible proof -> report.header().function() + "/" + proof.certificate();
+ case Verdict.Open open -> open.summary();
+},
                         item.verdict().unsupported()))
             .toList();
     List<ModuleReport.RankedFinding> findings =

@@ -53,7 +53,7 @@ final class ObjectLayout {
   }
 
   Term variable(int widthBits) {
-    return terms.variable("v" + variables++, widthBits, Term.VariableKind.INPUT);
+    return terms.variable("unknown" + variables++, widthBits, Term.VariableKind.INPUT);
   }
 
   Term integer(int value) {

@@ -173,7 +173,7 @@ public final class ClassSearch {
     BitSet open = (BitSet) archive.open().clone();
     archive.tests().keySet().forEach(open::clear);
     Budget share = budget.slice(budget.remainingMillis() / PROOF_SHARE);
-    if (strategy.hybrid().populates()) {
+    if (strategy.startsWithJtExpert() || strategy.hybrid().populates()) {
       List<Candidate> solved =
           new SolvedCalls(catalog, goals, variation).of(dead.proveOrSolve(open, share));
       evolution.add(solved);

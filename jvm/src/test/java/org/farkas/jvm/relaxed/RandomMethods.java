@@ -67,7 +67,7 @@ final class RandomMethods {
       case 2 -> "if (%s) { %s} else { %s}".formatted(condition(1), inner.get(), inner.get());
       case 3, 4 -> loop(depth);
       case 5 ->
-          "switch (%s) { case 0: case -1: %s case 2: %s break; case %s: break; default: %s}"
+          "switch ((int) %s) { case 0: case -1: %s case 2: %s break; case %s: break; default: %s}"
               .formatted(integer(1), inner.get(), block(0), any("1", "3", "900"), block(0));
       case 6 ->
           "switch (s) { case \"a\": %s break; case \"Aa\": case \"\": %s case \"BB\": }"
