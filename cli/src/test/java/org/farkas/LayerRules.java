@@ -196,7 +196,8 @@ final class LayerRules {
     Set<String> both = Set.of(root + ".jvm.proof", root + ".jvm.relaxed");
     return dependencies(
         "keep the checker for Java apart from the prover",
-        (from, to) -> !Set.copyOf(List.of(from.getPackageName(), to.getPackageName())).equals(both));
+        (from, to) ->
+            !Set.copyOf(List.of(from.getPackageName(), to.getPackageName())).equals(both));
   }
 
   /** Subpackages of a package in {@link #SIBLINGS_APART} never import each other. */

@@ -69,13 +69,13 @@ final class CertifyCommand implements Callable<ExitStatus> {
   public ExitStatus call() {
     CertifyResult result =
         Certification.run(
-                new CertifyOptions(
-                    FileArguments.path(folder),
-                    Optional.ofNullable(solver),
-                    Optional.ofNullable(export).map(FileArguments::path),
-                    timeoutMillis,
-                    trustFlags),
-session);
+            new CertifyOptions(
+                FileArguments.path(folder),
+                Optional.ofNullable(solver),
+                Optional.ofNullable(export).map(FileArguments::path),
+                timeoutMillis,
+                trustFlags),
+            session);
     session.console().print(text(result));
     if (session.budget().cancelled()) {
       return ExitStatus.INTERRUPTED;

@@ -12,8 +12,8 @@ import picocli.CommandLine.ScopeType;
     name = "farkas",
     customSynopsis = "farkas COMMAND [OPTION]... [-- CLANG-FLAG...]",
     description =
-        "Generates unit tests for C and Java that reach every reachable coverage target. For C, it"
-            + " also proves which targets no input can reach.",
+        "Generates unit tests for C, C++ and Java that reach every reachable coverage target,"
+            + " and proves which targets no input can reach.",
     sortOptions = false,
     mixinStandardHelpOptions = true,
     versionProvider = VersionText.class)

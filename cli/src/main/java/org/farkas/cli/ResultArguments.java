@@ -52,7 +52,9 @@ final class ResultArguments {
   static ResultLanguage.Choice languages(Function<Path, Optional<CertifyResult>> certify) {
     return (language, folder, result) -> {
       CertificateChecks checks = new CertificateChecks(folder, certify);
-      return language.equals("java") ? new JavaResult(folder, checks) : new CResult(folder, result, checks);
+      return language.equals("java")
+          ? new JavaResult(folder, checks)
+          : new CResult(folder, result, checks);
     };
   }
 
@@ -64,8 +66,7 @@ final class ResultArguments {
       }
       CertifyOptions options =
           new CertifyOptions(unit, Optional.empty(), Optional.empty(), CERTIFY_MILLIS, false);
-      return Optional.of(
-              Certification.run(options, session))
+      return Optional.of(Certification.run(options, session))
           .filter(_ -> !session.budget().cancelled());
     };
   }

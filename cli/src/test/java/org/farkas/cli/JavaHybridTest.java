@@ -32,15 +32,15 @@ class JavaHybridTest extends JavaFixture {
 
   @Test
   @InTier(Tier.ALL)
-  void theMotivatingUnitIsCoveredAndItsDeadBranchesStayOpen() throws IOException {
+  void theMotivatingUnitIsCoveredAndItsDeadBranchesAreProved() throws IOException {
     assertThat(generateFor(java("Foo", FOO), "--strategy", "evolve", "--budget", "1s"))
         .as(said())
-        .isEqualTo(1);
+        .isZero();
 
     JsonNode result = result("Foo");
     assertThat(result.get("strategy").asText()).isEqualTo("evolve");
-    assertThat(reasons(result)).containsOnlyKeys(4, 5);
-    assertThat(result.at("/targets/infeasible").asInt(-1)).isZero();
+    assertThat(reasons(result)).isEmpty();
+    assertThat(result.at("/targets/infeasible").asInt()).isEqualTo(2);
     assertThat(tests("Foo", "Test")).contains("Foo.foo(10, 10)");
   }
 

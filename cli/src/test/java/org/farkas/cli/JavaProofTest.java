@@ -53,7 +53,8 @@ class JavaProofTest extends JavaFixture {
   void aClassWithADeadBranchMeetsFullCoverage() throws IOException {
     assertThat(generateFor(java("Gate", GATE), "--require", "branch=100")).as(said()).isZero();
     assertThat(said())
-        .contains("3 of 4 targets covered", "1 infeasible, 0 open", "All proofs assume: (1) no agent");
+        .contains(
+            "3 of 4 targets covered", "1 infeasible, 0 open", "All proofs assume: (1) no agent");
     assertThat(notCovered(result("Gate"))).containsExactly("i >= 0 false infeasible");
 
     assertThat(certify()).as(said()).isZero();
@@ -90,7 +91,8 @@ class JavaProofTest extends JavaFixture {
     assertThat(said()).contains("refused: the class files have changed");
 
     java("Gate", GATE);
-    Files.writeString(certificate(), Files.readString(certificate()).replace("Gate.java", "Door.java"));
+    Files.writeString(
+        certificate(), Files.readString(certificate()).replace("Gate.java", "Door.java"));
     assertThat(certify()).isEqualTo(2);
     assertThat(said()).contains("refused: it was edited");
 
@@ -129,7 +131,9 @@ class JavaProofTest extends JavaFixture {
   @InTier(Tier.ALL)
   void aClassFolderIsCertifiedWithoutItsSources() throws IOException {
     Path classes = compiled(17, Map.of("Gate.java", GATE));
-    assertThat(generateFor(classes, "--strategy", "jtexpert", "--budget", "1s")).as(said()).isZero();
+    assertThat(generateFor(classes, "--strategy", "jtexpert", "--budget", "1s"))
+        .as(said())
+        .isZero();
     assertThat(certify()).as(said()).isZero();
 
     Files.delete(classes.resolve("Gate.class"));

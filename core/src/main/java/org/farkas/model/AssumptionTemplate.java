@@ -161,7 +161,8 @@ public enum AssumptionTemplate {
   JAVA_TYPES(
       Kind.OBJECTS,
       "classes keep their supertypes on this class path and JDK, and final ones stay final",
-      "classes keep the supertypes that they have on this class path and JDK, and final classes stay final"),
+      "classes keep the supertypes that they have on this class path and JDK, and final classes"
+          + " stay final"),
   JAVA_STRINGS(
       Kind.IMPLEMENTATION,
       "strings",

@@ -39,7 +39,6 @@ public final class CResult implements ResultLanguage {
   /** Whether the run accepts the options that only C has: to link files, and to repeat calls. */
   private final boolean plainC;
 
-
   /** Reads the files beside a result. */
   public CResult(Path folder, JsonNode result, CertificateChecks checks) {
     this.result = result;

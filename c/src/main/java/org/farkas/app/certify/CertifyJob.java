@@ -1,6 +1,5 @@
 package org.farkas.app.certify;
 
-import java.util.function.Predicate;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.farkas.app.GeneratedFrom;
 import org.farkas.app.ScratchFolder;
@@ -86,7 +86,10 @@ public final class CertifyJob {
    */
   public CertifyResult run(Predicate<Path> foreign) {
     Map<Request, List<Stored>> byProgram = new LinkedHashMap<>();
-    List<Path> modules = ResultFolders.holding(options.folder(), ModuleState.FILE_NAME).stream().filter(foreign.negate()).toList();
+    List<Path> modules =
+        ResultFolders.holding(options.folder(), ModuleState.FILE_NAME).stream()
+            .filter(foreign.negate())
+            .toList();
     Map<Path, List<Certificate>> byUnit = new HashMap<>();
     for (Path unit : units(modules).stream().filter(foreign.negate()).toList()) {
       Optional<StoredResult> result = ResultReader.read(unit);
@@ -338,7 +341,12 @@ public final class CertifyJob {
             solver.under(budget),
             options.timeoutMillis(),
             budget);
-    options.export().ifPresent(folder -> new QuestionExport(folder, budget).write(stored.unit(), certificate.id(), outcome.refuted(), user));
+    options
+        .export()
+        .ifPresent(
+            folder ->
+                new QuestionExport(folder, budget)
+                    .write(stored.unit(), certificate.id(), outcome.refuted(), user));
     List<CertifyResult.Claim> shown = new ArrayList<>();
     List<CertifyResult.Missing> missing = new ArrayList<>();
     for (Certificate.Claim claim : certificate.claims()) {
@@ -348,7 +356,11 @@ public final class CertifyJob {
             new CertifyResult.Claim(
                 claim.target(), claim.where(), agreement.target(claim).text(), claim.outcome()));
       } else {
-        missing.add(new CertifyResult.Missing(new CertifyResult.Claim(claim.target(), claim.where(), claim.text(), claim.outcome()), why));
+        missing.add(
+            new CertifyResult.Missing(
+                new CertifyResult.Claim(
+                    claim.target(), claim.where(), claim.text(), claim.outcome()),
+                why));
       }
     }
     return missing.isEmpty()

@@ -15,7 +15,6 @@ import org.farkas.solve.smt.Z3TextSolver;
 record CheckingSolver(String name, TextSolver solver) {
   static final String DEFAULT = "z3";
 
-
   /**
    * The one that the user names. Else one that did not find the proof: Z3, and where that had a
    * part in the search, Bitwuzla has to agree with each refutation.

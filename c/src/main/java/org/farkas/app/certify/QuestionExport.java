@@ -1,12 +1,12 @@
 package org.farkas.app.certify;
 
-import org.farkas.job.UserInterface;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.farkas.base.Budget;
 import org.farkas.base.DiagnosticException;
+import org.farkas.job.UserInterface;
 import org.farkas.proof.query.Query;
 import org.farkas.solve.sat.ClausalProof;
 

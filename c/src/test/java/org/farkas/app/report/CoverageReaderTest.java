@@ -1,6 +1,5 @@
 package org.farkas.app.report;
 
-import org.farkas.app.certify.CertificateChecks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -9,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.farkas.app.c.CResult;
+import org.farkas.app.certify.CertificateChecks;
 import org.farkas.report.coverage.Coverage;
 import org.farkas.report.coverage.Status;
 import org.farkas.report.coverage.TargetResult;
@@ -36,7 +36,8 @@ class CoverageReaderTest {
 
   private Coverage read() {
     ResultLanguage.Choice c =
-        (_, folder, result) -> new CResult(folder, result, new CertificateChecks(folder, _ -> Optional.empty()));
+        (_, folder, result) ->
+            new CResult(folder, result, new CertificateChecks(folder, _ -> Optional.empty()));
     return CoverageReader.read(
         new ResultFolder(out, c), Optional.empty(), new Proofs(out, _ -> false));
   }

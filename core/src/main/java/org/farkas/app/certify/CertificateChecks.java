@@ -39,8 +39,7 @@ public final class CertificateChecks {
     return certified.map(each -> check(each, function, id, target)).orElse(unchecked);
   }
 
-  private Proof.Check check(
-      CertifyResult result, Path function, String id, String target) {
+  private Proof.Check check(CertifyResult result, Path function, String id, String target) {
     Proof.Check check =
         result.items().stream()
             .filter(each -> each.unit().equals(folderName(function)) && each.id().equals(id))

@@ -45,8 +45,7 @@ public record CertifyResult(List<Item> items, List<String> uncertified) {
    * @param claims those that were
    * @param missing those that were not
    */
-  public record NotConfirmed(List<Claim> claims, List<Missing> missing)
-      implements Verdict {}
+  public record NotConfirmed(List<Claim> claims, List<Missing> missing) implements Verdict {}
 
   /** A claim that was not shown, and why. */
   public record Missing(Claim claim, String why) {}

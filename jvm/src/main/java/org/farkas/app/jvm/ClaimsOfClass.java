@@ -45,7 +45,10 @@ record ClaimsOfClass(ClassUnit unit, CertificateSolver solver) {
     branches.keySet().retainAll(certificate.claims());
     MethodFacts method = branches.values().iterator().next().method();
     List<Assumption> assumptions = JavaCertificate.assumptionsOf(method);
-    if (!assumptions.stream().map(Assumption::toString).toList().equals(certificate.assumptions())) {
+    if (!assumptions.stream()
+        .map(Assumption::toString)
+        .toList()
+        .equals(certificate.assumptions())) {
       return new CertifyResult.Refused("its assumptions are not those of this method");
     }
     Optional<MethodFormula> formula =
@@ -65,7 +68,10 @@ record ClaimsOfClass(ClassUnit unit, CertificateSolver solver) {
     for (JavaCertificate.Claim each : branches.keySet()) {
       CertifyResult.Claim claim =
           new CertifyResult.Claim(
-              each.target(), new SourceSpan(each.at(), each.line(), 0), each.text(), each.outcome());
+              each.target(),
+              new SourceSpan(each.at(), each.line(), 0),
+              each.text(),
+              each.outcome());
       whyNot(each.target(), unrefuted)
           .ifPresentOrElse(
               why -> missing.add(new CertifyResult.Missing(claim, why)), () -> shown.add(claim));

@@ -1,10 +1,9 @@
 package org.farkas.app.jvm;
 
-import java.util.Optional;
-import org.farkas.report.json.StoredResult;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,6 +14,7 @@ import org.farkas.criteria.Target;
 import org.farkas.jvm.suite.Suite;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.json.ResultReader;
+import org.farkas.report.json.StoredResult;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -110,7 +110,9 @@ public final class ClassReplay implements AutoCloseable {
             .map(StoredResult.Item::id)
             .collect(Collectors.toSet());
     return result.sourceHash().equals(Optional.of(subject.unit().hash()))
-        ? ledger.items().stream().filter(it -> ledger.covered(it) && proved.contains(it.id())).toList()
+        ? ledger.items().stream()
+            .filter(it -> ledger.covered(it) && proved.contains(it.id()))
+            .toList()
         : List.of();
   }
 

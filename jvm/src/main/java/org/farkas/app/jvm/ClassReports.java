@@ -54,15 +54,16 @@ final class ClassReports {
                         item.outcome(),
                         criteria(item),
                         switch (item.verdict()) {
- case Verdict.Covered _ -> ModuleReport.GapKind.NOT_IN_SUITE;
- case Verdict.Infeasible _ -> ModuleReport.GapKind.INFEASIBLE;
- case Verdict.Open _ -> ModuleReport.GapKind.OPEN;
-},
-switch (item.verdict()) {
- case Verdict.Covered _ -> "only a test that faults reaches it";
- case Verdict.Infeasible proof -> report.header().function() + "/" + proof.certificate();
- case Verdict.Open open -> open.summary();
-},
+                          case Verdict.Covered _ -> ModuleReport.GapKind.NOT_IN_SUITE;
+                          case Verdict.Infeasible _ -> ModuleReport.GapKind.INFEASIBLE;
+                          case Verdict.Open _ -> ModuleReport.GapKind.OPEN;
+                        },
+                        switch (item.verdict()) {
+                          case Verdict.Covered _ -> "only a test that faults reaches it";
+                          case Verdict.Infeasible proof ->
+                              report.header().function() + "/" + proof.certificate();
+                          case Verdict.Open open -> open.summary();
+                        },
                         item.verdict().unsupported()))
             .toList();
     List<ModuleReport.RankedFinding> findings =

@@ -1,7 +1,5 @@
 package org.farkas.app.jvm;
 
-import org.farkas.jvm.relaxed.DeadBranches;
-import org.farkas.schedule.Progress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,6 +22,7 @@ import org.farkas.job.UserInterface;
 import org.farkas.job.Version;
 import org.farkas.job.Work;
 import org.farkas.job.output.OutputFile;
+import org.farkas.jvm.relaxed.DeadBranches;
 import org.farkas.jvm.run.ChildJvm;
 import org.farkas.jvm.run.Environment;
 import org.farkas.jvm.run.Launcher;
@@ -37,6 +36,7 @@ import org.farkas.model.Remedy;
 import org.farkas.model.SourceFunction;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.Report;
+import org.farkas.schedule.Progress;
 import org.jspecify.annotations.NullMarked;
 
 /** A Java class in the shared pipeline. The whole class is one unit. */
@@ -133,12 +133,17 @@ final class ClassSubject implements Subject, JobOptions {
       if (suite.tests().isEmpty()) {
         notes.add("there are no tests: " + search.fitness().obstacles().explainNoTests());
       }
-      return outcome(unit, suite, search.deadBranches(), search.fitness().obstacles()::explain, notes);
+      return outcome(
+          unit, suite, search.deadBranches(), search.fitness().obstacles()::explain, notes);
     }
   }
 
   private UnitOutcome outcome(
-      Unit unit, Suite suite, DeadBranches dead, IntFunction<OpenReason> reasons, List<String> notes) {
+      Unit unit,
+      Suite suite,
+      DeadBranches dead,
+      IntFunction<OpenReason> reasons,
+      List<String> notes) {
     Optional<List<String>> missing = subject.launcher().missingProtection();
     missing
         .filter(each -> !each.isEmpty())
@@ -162,7 +167,9 @@ final class ClassSubject implements Subject, JobOptions {
         RecordJson.write(
             StoredClass.of(code.input(), unit.function(), criterion(), unit.folder().path()));
     Work proofs =
-        work().withBudget(Math.max(MIN_PROOF_MILLIS, unit.allowed(work()).budgetMillis() / PROOF_SHARE));
+        work()
+            .withBudget(
+                Math.max(MIN_PROOF_MILLIS, unit.allowed(work()).budgetMillis() / PROOF_SHARE));
     ClassOutcome outcome =
         new ClassOutcome(
             subject,

@@ -77,7 +77,8 @@ record JavaCertificate(
         new ArrayList<>(
             List.of(AssumptionTemplate.JAVA_CODE.of(), AssumptionTemplate.JAVA_VALUES.of()));
     if (code.stream()
-        .anyMatch(it -> it.getOpcode() == Opcodes.INSTANCEOF || it.getOpcode() == Opcodes.CHECKCAST)) {
+        .anyMatch(
+            it -> it.getOpcode() == Opcodes.INSTANCEOF || it.getOpcode() == Opcodes.CHECKCAST)) {
       assumptions.add(AssumptionTemplate.JAVA_TYPES.of());
     }
     if (code.stream().anyMatch(JavaCertificate::usesStrings)) {

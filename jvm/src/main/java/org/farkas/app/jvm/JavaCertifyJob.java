@@ -1,12 +1,12 @@
 package org.farkas.app.jvm;
 
-import java.util.Map;
-import java.util.HashMap;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.farkas.app.certify.CertificateSolver;

@@ -135,7 +135,8 @@ public final class JavaCode implements AutoCloseable {
               + " --class-path");
     } else if (name.endsWith(".java")) {
       openFile(path);
-    } else if (runsMaven && (name.endsWith(MavenProject.POM) || Files.exists(path.resolve(MavenProject.POM)))) {
+    } else if (runsMaven
+        && (name.endsWith(MavenProject.POM) || Files.exists(path.resolve(MavenProject.POM)))) {
       Path root = Files.isDirectory(path) ? path : path.resolve("..").normalize();
       MavenModules maven = MavenProject.build(root, scratch.path());
       untested.putAll(maven.untested());
@@ -159,7 +160,8 @@ public final class JavaCode implements AutoCloseable {
     } catch (DiagnosticException e) {
       Path root = SourceBuild.rootOf(file).toAbsolutePath().normalize();
       Path module = root.resolve("../../..").normalize();
-      if (!runsMaven || !root.endsWith("src/main/java")
+      if (!runsMaven
+          || !root.endsWith("src/main/java")
           || !Files.exists(module.resolve(MavenProject.POM))
           || !input.classPath().isEmpty()) {
         throw e;

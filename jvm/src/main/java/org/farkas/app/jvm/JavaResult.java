@@ -1,16 +1,16 @@
 package org.farkas.app.jvm;
 
-import org.farkas.app.certify.CertificateChecks;
-import org.farkas.report.coverage.Proof;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.farkas.app.certify.CertificateChecks;
 import org.farkas.app.report.ResultLanguage;
 import org.farkas.base.json.RecordJson;
 import org.farkas.model.OpenReason;
 import org.farkas.model.Remedy;
 import org.farkas.model.RunFault;
+import org.farkas.report.coverage.Proof;
 import org.jspecify.annotations.NullMarked;
 
 /** The stored result of a Java class, for reports. */

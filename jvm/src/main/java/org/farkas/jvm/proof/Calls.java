@@ -55,7 +55,9 @@ record Calls(ObjectLayout layout, TermContext terms, State state) {
     for (char tag : call.bsmArgs[0].toString().toCharArray()) {
       if (tag == 1 || tag == 2) {
         Slot part =
-            tag == 1 ? valueOf(arguments.get(used), types[used++]) : layout.anyObject(STRING, state);
+            tag == 1
+                ? valueOf(arguments.get(used), types[used++])
+                : layout.anyObject(STRING, state);
         text = append(STRING, append(STRING, text, literal(plain.toString())), part);
         plain.setLength(0);
       } else {

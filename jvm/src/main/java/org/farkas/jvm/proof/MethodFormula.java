@@ -81,7 +81,8 @@ public final class MethodFormula {
 
   /** That one of these edges is taken. */
   public Term taken(List<Integer> numbers) {
-    return terms.any(numbers.stream().map(it -> edges.getOrDefault(it, terms.bool(false))).toList());
+    return terms.any(
+        numbers.stream().map(it -> edges.getOrDefault(it, terms.bool(false))).toList());
   }
 
   private State entry(MethodFacts method) {

@@ -62,7 +62,12 @@ final class MethodUnroller {
   RelaxedMethod unroll(Budget budget) {
     Place start = new Place(0, Arrays.stream(order.loopsAround(0)).mapToObj(_ -> 0).toList());
     pending.put(
-        start, List.of(new SymbolicState(interpreter.entryFrame(code.node(), parameters), List.of(), Set.of(SymbolicState.ENTRY))));
+        start,
+        List.of(
+            new SymbolicState(
+                interpreter.entryFrame(code.node(), parameters),
+                List.of(),
+                Set.of(SymbolicState.ENTRY))));
     for (int steps = 0; steps < MAX_STEPS && !pending.isEmpty(); steps++) {
       budget.spend(STEP_NANOS);
       Map.Entry<Place, List<SymbolicState>> next = pending.pollFirstEntry();

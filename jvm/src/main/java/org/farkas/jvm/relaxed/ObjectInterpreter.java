@@ -100,7 +100,9 @@ final class ObjectInterpreter {
               switch (instruction.getOpcode()) {
                 case Opcodes.ACONST_NULL ->
                     Symbol.of(
-                        references.unknown(References.OBJECT).with(Basic.IS_NULL, terms.bool(true)));
+                        references
+                            .unknown(References.OBJECT)
+                            .with(Basic.IS_NULL, terms.bool(true)));
                 case Opcodes.NEW -> Symbol.of(references.nonNull(typeOf(instruction)));
                 case Opcodes.NEWARRAY, Opcodes.ANEWARRAY ->
                     Symbol.of(

@@ -16,7 +16,8 @@ import org.objectweb.asm.tree.analysis.Value;
  * @param object of a reference, in a model that keeps references
  */
 @NullMarked
-record Symbol(BasicValue type, @Nullable Term term, List<Term> compared, @Nullable Reference object) implements Value {
+record Symbol(BasicValue type, @Nullable Term term, List<Term> compared, @Nullable Reference object)
+    implements Value {
   static final Symbol UNUSED = dropped(BasicValue.UNINITIALIZED_VALUE);
 
   static Symbol of(Term term) {

@@ -1,6 +1,5 @@
 package org.farkas.jvm.search;
 
-import org.farkas.jvm.relaxed.DeadBranches;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -18,6 +17,7 @@ import org.farkas.evolve.Variation;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.generate.GuidedChoices;
 import org.farkas.jvm.generate.Mutator;
+import org.farkas.jvm.relaxed.DeadBranches;
 import org.farkas.jvm.run.ChildJvm;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.Sequence;

@@ -1,6 +1,5 @@
 package org.farkas.jvm.search;
 
-import org.farkas.jvm.relaxed.Arguments;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +7,7 @@ import java.util.Optional;
 import org.farkas.jvm.agent.Messages.Kind;
 import org.farkas.jvm.classes.MethodFacts;
 import org.farkas.jvm.generate.Numbers;
+import org.farkas.jvm.relaxed.Arguments;
 import org.farkas.jvm.relaxed.Parameter;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.Operation;

@@ -76,7 +76,9 @@ public class DeadBranchOracleTest {
           String where = "line %d, `%s` %s:\n".formatted(goal.line(), goal.text(), goal.outcome());
           assertThat(goal.probes().intersects(probes) && !taken).as(where + source).isFalse();
           assertThat(dead && taken).as("the prover is wrong in " + where + source).isFalse();
-          assertThat(refuted.get(i) && taken).as("the checker is wrong in " + where + source).isFalse();
+          assertThat(refuted.get(i) && taken)
+              .as("the checker is wrong in " + where + source)
+              .isFalse();
           assertThat(dead && satisfiable.get(i)).as("not confirmed: " + where + source).isFalse();
           count("branches", true);
           count("dead", !taken);
@@ -103,7 +105,8 @@ public class DeadBranchOracleTest {
     RuntimeData data = new RuntimeData();
     runtime.startup(data);
     try {
-      runAll(new Instrumenter(runtime).instrument(unit.classPath().bytes("Unit").orElseThrow(), ""));
+      runAll(
+          new Instrumenter(runtime).instrument(unit.classPath().bytes("Unit").orElseThrow(), ""));
     } finally {
       runtime.shutdown();
     }

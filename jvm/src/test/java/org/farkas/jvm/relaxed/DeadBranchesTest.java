@@ -230,7 +230,9 @@ class DeadBranchesTest {
           .map(proved.unit().goals()::get)
           .map(goal -> goal.method().name() + ": " + goal.text() + " " + goal.outcome())
           .containsExactly(
-              "foo: y == 0 true", "withoutOverflow: y == 0 true", "withoutOverflow: y > (3 * x) true");
+              "foo: y == 0 true",
+              "withoutOverflow: y == 0 true",
+              "withoutOverflow: y > (3 * x) true");
     }
   }
 

@@ -6,6 +6,7 @@ import java.util.Random;
 import java.util.function.Supplier;
 
 /** Writes classes of random methods {@code mN(int)} that read only the low bits of the argument. */
+@SuppressWarnings("InlineFormatString") // the templates are easier to read by themselves
 final class RandomMethods {
   static final int INPUT_BITS = 8;
 
@@ -82,7 +83,8 @@ final class RandomMethods {
                   inner.get());
       case 8 -> "try { %s%s} finally { %s}".formatted(inner.get(), block(0), inner.get());
       case 9, 10 -> "%s %s %s;".formatted(any("x", "y"), any("=", "=", "+=", "^="), integer(2));
-      case 11 -> any("x++;", "y--;", "z += x;", "z = -z;", "z >>>= y;", "x = call(x);", "y = x = y;");
+      case 11 ->
+          any("x++;", "y--;", "z += x;", "z = -z;", "z >>>= y;", "x = call(x);", "y = x = y;");
       case 12 -> "if (%s) return %s;".formatted(condition(1), integer(0));
       case 13 -> "assert %s;".formatted(condition(0));
       case 14 -> "o = %s;".formatted(any("s", "null", "a", "new Object()", "(Number) o"));
@@ -142,7 +144,8 @@ final class RandomMethods {
               .formatted(
                   integer(depth - 1), any("+", "-", "&", "|", "^", "<<", ">>", ">>>"), integer(0));
       case 5 -> "(%s %s)".formatted(variable, any("* 3", "* 99999", "/ 2", "% 4", "/ (y & 3)"));
-      case 6 -> "(%s %s)".formatted(any("(byte)", "(char)", "(short)", "-", "~"), integer(depth - 1));
+      case 6 ->
+          "(%s %s)".formatted(any("(byte)", "(char)", "(short)", "-", "~"), integer(depth - 1));
       case 7 -> any("a.length", "s.length()", "(int) s.charAt(y)", "(int) z");
       case 8 -> any("field", "a[x & 1]", "call(" + variable + ")");
       default -> "(%s ? %s : %s)".formatted(condition(0), integer(0), variable);
