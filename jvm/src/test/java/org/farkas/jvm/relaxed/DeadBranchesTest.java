@@ -255,6 +255,23 @@ class DeadBranchesTest {
   }
 
   @Test
+  void theConstantConditionOfARecordPatternHasADeadOutcome() throws IOException {
+    String source =
+        """
+        class Unit {
+          record Box(int size) {}
+          static int f(Object o) { return o instanceof Box(int size) ? size : 0; }
+        }
+        """;
+    try (ProvedUnit proved = ProvedUnit.of(source, 25, folder)) {
+      assertThat(proved.dead().proved().keySet())
+          .map(proved.unit().goals()::get)
+          .singleElement()
+          .matches(Goal::isConstant);
+    }
+  }
+
+  @Test
   void theCheckerRejectsALoopFactThatOverflowBreaks() throws IOException {
     String source = "class Unit { static void f(int n) { for (int i = 0; i < n; i += 2) {} } }";
     try (ProvedUnit proved = ProvedUnit.of(source, 8, folder)) {
