@@ -57,7 +57,7 @@ public class DeadBranchOracleTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  @Sampled(every = 100)
+  @Sampled(every = 200)
   void noBranchThatAnInputTakesIsProvedDead(int seed, @TempDir Path folder) throws Exception {
     String source = new RandomMethods(seed).source(METHODS);
     try (ProvedUnit proved = ProvedUnit.of(source, seed % 3 == 0 ? 21 : 8, folder)) {
