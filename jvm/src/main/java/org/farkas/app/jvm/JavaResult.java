@@ -4,16 +4,18 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.farkas.app.certify.CertificateChecks;
 import org.farkas.app.report.ResultLanguage;
 import org.farkas.base.json.RecordJson;
 import org.farkas.model.OpenReason;
 import org.farkas.model.Remedy;
 import org.farkas.model.RunFault;
+import org.farkas.report.coverage.Proof;
 import org.jspecify.annotations.NullMarked;
 
 /** The stored result of a Java class, for reports. */
 @NullMarked
-public record JavaResult(Path folder) implements ResultLanguage {
+public record JavaResult(Path folder, CertificateChecks checks) implements ResultLanguage {
   /** Has no source hash, because the result's own is that of class files. */
   @Override
   public Origin origin() {
@@ -36,6 +38,16 @@ public record JavaResult(Path folder) implements ResultLanguage {
   @Override
   public String advice(RunFault.Kind fault) {
     return OTHER_TEST;
+  }
+
+  @Override
+  public Optional<String> argument(Path certificate) {
+    return JavaCertificate.read(certificate).map(JavaCertificate::argument);
+  }
+
+  @Override
+  public Proof.Check check(Path function, String id, String target) {
+    return checks.of(function, id, target);
   }
 
   @Override
