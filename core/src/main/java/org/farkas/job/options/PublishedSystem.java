@@ -1,16 +1,17 @@
 package org.farkas.job.options;
 
-import java.util.stream.Collectors;
-import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
-import java.util.stream.Stream;
 import static org.farkas.job.options.Options.ALGORITHM;
 import static org.farkas.job.options.Options.CRITERION;
+import static org.farkas.job.options.Options.DISABLE;
 import static org.farkas.job.options.Options.FITNESS;
 import static org.farkas.job.options.Options.HYBRID;
 import static org.farkas.job.options.Options.STRATEGY;
 
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -34,16 +35,23 @@ public record PublishedSystem(
           c("tao", "TAO: execution trees as linear programs (Lapierre 1998)", "trees")
               .with(CRITERION, "unconstrained-edges"),
           c("cpa-stdg cpa", "CPA-STDG: constraint programming (Sakti 2014)", "constraints"),
-          of("csb-stdg csb", "CSB-STDG: search with a relaxed model (Sakti 2014)", true, true, "evolve")
+          of(
+                  "csb-stdg csb",
+                  "CSB-STDG: search with a relaxed model (Sakti 2014)",
+                  true,
+                  true,
+                  "evolve")
               .with(HYBRID, "both")
               .with(CRITERION, "branch"),
           c("cb-ff", "CB-FF: fitness by the difficulty of branches (Sakti 2014)", "evolve")
               .with(ALGORITHM, "annealing")
               .with(FITNESS, "dl")
+              .with(DISABLE, "extra-steps,seeding")
               .with(CRITERION, "branch"),
           c("egaf-stdg egaf", "EGAF-STDG: a genetic algorithm on schemas (Sakti 2014)", "evolve")
               .with(ALGORITHM, "egaf")
               .with(FITNESS, "rr")
+              .with(DISABLE, "extra-steps,seeding")
               .with(CRITERION, "branch"),
           java("jtexpert ig-pr-ioocc", "JTExpert: sequences of calls (Sakti 2014)"),
           java("jtexpert-exceptions", "exception-oriented JTExpert (Sakti 2014)")
@@ -77,11 +85,16 @@ public record PublishedSystem(
   private static PublishedSystem of(
       String names, String title, boolean forC, boolean forJava, String strategy) {
     return new PublishedSystem(
-        List.of(names.split(" ", -1)), title, forC, forJava, List.of(new Setting(STRATEGY, strategy)));
+        List.of(names.split(" ", -1)),
+        title,
+        forC,
+        forJava,
+        List.of(new Setting(STRATEGY, strategy)));
   }
 
   private PublishedSystem with(Option<?> option, String value) {
-    List<Setting> more = Stream.concat(options.stream(), Stream.of(new Setting(option, value))).toList();
+    List<Setting> more =
+        Stream.concat(options.stream(), Stream.of(new Setting(option, value))).toList();
     return new PublishedSystem(names, title, forC, forJava, more);
   }
 }
