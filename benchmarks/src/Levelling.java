@@ -15,7 +15,8 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class Levelling {
-  private static final List<String> TABLES = List.of("functions", "scanned", "suites", "wide", "portfolio");
+  private static final List<String> TABLES =
+      List.of("functions", "scanned", "suites", "wide", "portfolio");
 
   private Levelling() {}
 

@@ -22,7 +22,8 @@ final class TestsNeeded {
     List<Set<String>> tests = new ArrayList<>();
     for (JsonNode test : result.required("tests")) {
       if (test.required("program").asText().equals("compared")) {
-        tests.add(new HashSet<>(test.required("covers").valueStream().map(JsonNode::asText).toList()));
+        tests.add(
+            new HashSet<>(test.required("covers").valueStream().map(JsonNode::asText).toList()));
       }
     }
     List<Double> percents = new ArrayList<>();
@@ -50,7 +51,8 @@ final class TestsNeeded {
                     .filter(each -> !each.isEmpty() && each.getLast() >= percent)
                     .mapToLong(each -> each.stream().filter(it -> it < percent).count() + 1)
                     .summaryStatistics();
-            row.add(String.format(Locale.ROOT, "%.1f (%d)", needed.getAverage(), needed.getCount()));
+            row.add(
+                String.format(Locale.ROOT, "%.1f (%d)", needed.getAverage(), needed.getCount()));
           }
           Results.row(table, row.toArray());
         });

@@ -124,6 +124,7 @@ final class TiwariTable {
             feasible,
             100.0 * combinedCovered / feasible,
             100.0 * mcdcDecided / mcdcTargets)
- + "\nTests needed, with the number of functions that reach the coverage:\n\n" + needed.table();
+        + "\nTests needed, with the number of functions that reach the coverage:\n\n"
+        + needed.table();
   }
 }

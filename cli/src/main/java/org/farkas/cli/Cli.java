@@ -1,6 +1,5 @@
 package org.farkas.cli;
 
-import org.farkas.cli.strategy.StrategyHelp;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,6 +7,7 @@ import java.util.Optional;
 import org.farkas.app.UnitEngine;
 import org.farkas.base.Budget;
 import org.farkas.base.DiagnosticException;
+import org.farkas.cli.strategy.StrategyHelp;
 import org.farkas.frontend.clang.driver.BuildFlags;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.Interruption;

@@ -1,12 +1,11 @@
 package org.farkas.cli;
 
-import org.farkas.base.DiagnosticException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Objects;
 import org.farkas.app.jvm.JavaSettings;
+import org.farkas.base.DiagnosticException;
 import org.farkas.cli.strategy.StrategyArguments;
 import org.farkas.job.options.Options;
 import org.farkas.job.options.PublishedSystem;

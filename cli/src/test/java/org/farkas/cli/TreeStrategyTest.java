@@ -1,6 +1,5 @@
 package org.farkas.cli;
 
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -9,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
@@ -101,8 +101,7 @@ class TreeStrategyTest extends CommandLineFixture {
 
   @Test
   void aProgramWithoutSolutionLeavesTheTargetOpen() throws IOException {
-    assertThat(notCovered(trees(SQUARE)))
-        .containsExactly("x * y == 391 true open");
+    assertThat(notCovered(trees(SQUARE))).containsExactly("x * y == 391 true open");
     assertThat(said()).contains("non-linear", "--tree-solver smt");
   }
 

@@ -1,6 +1,5 @@
 package org.farkas.criteria;
 
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -18,6 +17,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -111,7 +111,8 @@ public final class Ledger {
         targets,
         criterion.auxiliary(source, functions),
         criterion.pairs(source, functions),
-        criteria, new ConcurrentHashMap<>());
+        criteria,
+        new ConcurrentHashMap<>());
   }
 
   /** An account of the same targets in which nothing is covered or decided. */
@@ -121,7 +122,8 @@ public final class Ledger {
         targets.stream().filter(target -> !auxiliary.contains(target)).toList(),
         targets.stream().filter(auxiliary::contains).toList(),
         pairs,
-        criteria, trees);
+        criteria,
+        trees);
   }
 
   /** A fresh account of some of the targets, and of the pairs in their functions. */
@@ -136,7 +138,8 @@ public final class Ledger {
         wanted.stream().filter(target -> !auxiliary.contains(target)).toList(),
         wanted.stream().filter(auxiliary::contains).toList(),
         pairs.stream().filter(pair -> functions.contains(pair.function())).toList(),
-        criteria, trees);
+        criteria,
+        trees);
   }
 
   /** The names of the criteria that ask for an item. */

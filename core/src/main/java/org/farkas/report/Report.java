@@ -1,6 +1,5 @@
 package org.farkas.report;
 
-import org.farkas.criteria.TargetTree;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.farkas.base.SourceSpan;
 import org.farkas.criteria.MissingRowExplanation;
+import org.farkas.criteria.TargetTree;
 import org.farkas.criteria.Verdict;
 import org.farkas.criteria.pairs.Coupling;
 import org.farkas.model.Assumption;

@@ -134,7 +134,7 @@ public final class ReportBuilder {
                   && Collections.disjoint(covered.tests(), suite),
               ledger.criteriaOf(target.id()),
               ProbeCriterion.probeOf(ledger.source(), target).flatMap(Probe::defUse),
- ledger.tree(target)));
+              ledger.tree(target)));
     }
     for (PairTarget pair : ledger.pairs()) {
       Verdict verdict = PairVerdicts.verdict(ledger, pair, names.keySet());

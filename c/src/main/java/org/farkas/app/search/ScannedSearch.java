@@ -1,17 +1,17 @@
 package org.farkas.app.search;
 
-import org.farkas.expr.Simplifier;
 import java.util.ArrayList;
-import java.util.stream.Collectors;
-import org.farkas.testcase.InputVector;
 import java.util.List;
 import java.util.Optional;
-import org.farkas.search.scanned.ScannedUnit;
 import java.util.Set;
-import org.farkas.search.StrategyResult;
-import org.farkas.strategy.simplify.SuiteSimplifier;
-import org.farkas.search.UnitTask;
+import java.util.stream.Collectors;
+import org.farkas.expr.Simplifier;
 import org.farkas.search.Candidate;
+import org.farkas.search.StrategyResult;
+import org.farkas.search.UnitTask;
+import org.farkas.search.scanned.ScannedUnit;
+import org.farkas.strategy.simplify.SuiteSimplifier;
+import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -41,7 +41,8 @@ final class ScannedSearch implements Route {
     UnitTask values = unit.task(task.ledger().fresh(), Route.share(task.budget(), 2, 3));
     StrategyResult found = next.search(values);
     // Numbers are simplified while they are numbers: short ones are also cheaper to confirm.
-    Set<Integer> all = found.candidates().stream().map(Candidate::number).collect(Collectors.toSet());
+    Set<Integer> all =
+        found.candidates().stream().map(Candidate::number).collect(Collectors.toSet());
     List<InputVector> plain =
         SuiteSimplifier.simplified(values, found, all, Route.share(task.budget(), 1, 2))
             .inputs()

@@ -1,6 +1,5 @@
 package org.farkas.replay.run;
 
-import org.farkas.testcase.InputObject;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -9,6 +8,7 @@ import java.util.List;
 import org.farkas.proof.query.Outcome;
 import org.farkas.replay.build.NativeProgram;
 import org.farkas.testcase.DistanceRunner;
+import org.farkas.testcase.InputObject;
 import org.jspecify.annotations.NullMarked;
 
 /** Runs batches on a build for searches; the protocol is in {@code batch.h}. */

@@ -2,15 +2,15 @@ package org.farkas.search.scanned;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.farkas.testcase.DistanceRunner;
 import org.farkas.testcase.InputVector;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.stream.LongStream;
 import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.NativeRunner;
 import org.farkas.testcase.ObjectValue;
-import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /** Runs the inputs of a {@link ScannedUnit} on the real program, whose runner it does not close. */
@@ -42,7 +42,8 @@ record PrintingRunner(NativeRunner real, ScannedUnit unit) implements NativeRunn
               .toArray();
       List<Cell> cells = new ArrayList<>();
       Arrays.stream(kept).forEach(i -> cells.add(batch.cells().get(i)));
-      LongStream.range(0, length).forEach(i -> cells.add(new Cell(place, i * Short.BYTES, Short.BYTES)));
+      LongStream.range(0, length)
+          .forEach(i -> cells.add(new Cell(place, i * Short.BYTES, Short.BYTES)));
       List<long[]> printed = new ArrayList<>();
       for (int i = 0; i < texts.size(); i++) {
         long[] bits = candidates.get(i);
@@ -70,7 +71,11 @@ record PrintingRunner(NativeRunner real, ScannedUnit unit) implements NativeRunn
                 .withBits(cell.offsetBytes() * Byte.SIZE, cell.sizeBytes() * Byte.SIZE, bits[i]));
       }
       return new InputVector(
-          base.layout(), base.dynamicObjects(), values, base.stubCalls(), base.failingAllocations());
+          base.layout(),
+          base.dynamicObjects(),
+          values,
+          base.stubCalls(),
+          base.failingAllocations());
     }
 
     @Override

@@ -2,15 +2,15 @@ package org.farkas.search.scanned;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import org.farkas.source.CType;
-import java.util.stream.Collectors;
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.PrimitiveIterator;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.source.CType;
 import org.jspecify.annotations.NullMarked;
 
 /** A format of {@code scanf} (C11 7.21.6.2), as far as its conversions can be plain inputs. */
@@ -59,7 +59,8 @@ record ScanFormat(List<Item> items) {
       return switch (kind) {
         case SIGNED, UNSIGNED ->
             new CType.Int("int", bits, kind == Kind.SIGNED, CType.IntKind.OTHER, bytes);
-        case REAL -> new CType.Floating(bits == Float.SIZE ? "float" : "double", bits, bytes, bytes);
+        case REAL ->
+            new CType.Floating(bits == Float.SIZE ? "float" : "double", bits, bytes, bytes);
         case CHARACTER, VISIBLE, WORD -> new CType.Int("char", bits, true, CType.IntKind.CHAR, 1);
       };
     }
@@ -125,9 +126,9 @@ record ScanFormat(List<Item> items) {
           default -> Kind.REAL;
         };
     boolean text = letter == 'c' || letter == 's';
-    if (text && !size.isEmpty()
-        || letter == 'c' && width > 1
-        || kind == Kind.REAL && !size.matches("l?")) {
+    if ((text && !size.isEmpty())
+        || (letter == 'c' && width > 1)
+        || (kind == Kind.REAL && !size.matches("l?"))) {
       return Optional.empty();
     }
     int bits =
@@ -159,7 +160,7 @@ record ScanFormat(List<Item> items) {
     for (Item item : items) {
       boolean blank =
           item instanceof Space
-              || !delimited && item instanceof Conversion it && it.kind() != Kind.CHARACTER;
+              || (!delimited && item instanceof Conversion it && it.kind() != Kind.CHARACTER);
       delimited = item instanceof Literal;
       if (blank && !text.isEmpty() && !Character.isWhitespace(text.charAt(text.length() - 1))) {
         text.append(separator);

@@ -1,24 +1,24 @@
 package org.farkas.search.scanned;
 
 import java.util.ArrayList;
-import org.farkas.ir.Block;
-import org.farkas.source.CType;
-import org.farkas.ir.Global;
 import java.util.IdentityHashMap;
-import org.farkas.testcase.InputObject;
-import org.farkas.ir.Instruction;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
-import org.farkas.ir.Type;
+import org.farkas.ir.Block;
 import org.farkas.ir.Function;
+import org.farkas.ir.Global;
+import org.farkas.ir.Instruction;
 import org.farkas.ir.Instruction.BinaryOperator;
 import org.farkas.ir.Instruction.Predicate;
 import org.farkas.ir.Module;
+import org.farkas.ir.Type;
 import org.farkas.ir.Value;
 import org.farkas.search.scanned.ScanFormat.Conversion;
+import org.farkas.source.CType;
+import org.farkas.testcase.InputObject;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -137,7 +137,8 @@ final class ScanLowering {
         int bytes = conversion.bits() / Byte.SIZE;
         Value from = code.element(values(first), turn, bytes * conversion.cells());
         for (int cell = 0; cell < conversion.cells(); cell++) {
-          Value value = readable(conversion, cell, code.load(typeOf(conversion), code.plus(from, cell)));
+          Value value =
+              readable(conversion, cell, code.load(typeOf(conversion), code.plus(from, cell)));
           log(value);
           if (site.returnsCharacter()) {
             result = code.widened(value, Type.I32);
@@ -146,7 +147,8 @@ final class ScanLowering {
           }
         }
         if (conversion.kind() == ScanFormat.Kind.WORD) {
-          code.store(constant(Type.I8, 0), code.plus(site.destinations().get(i), conversion.cells()));
+          code.store(
+              constant(Type.I8, 0), code.plus(site.destinations().get(i), conversion.cells()));
         }
       }
       if (site.checked()) {

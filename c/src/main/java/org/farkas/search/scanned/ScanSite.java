@@ -3,25 +3,25 @@ package org.farkas.search.scanned;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.stream.Collectors;
 import java.util.Deque;
-import org.farkas.cfg.FunctionGraph;
 import java.util.IdentityHashMap;
-import org.farkas.ir.Instruction;
-import org.farkas.exec.library.LibraryNames;
 import java.util.List;
-import org.farkas.cfg.Loops;
 import java.util.Map;
-import org.farkas.ir.Operands;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.farkas.ir.Type;
-import org.farkas.search.UnitCode;
+import org.farkas.cfg.FunctionGraph;
+import org.farkas.cfg.Loops;
+import org.farkas.exec.library.LibraryNames;
 import org.farkas.ir.Function;
+import org.farkas.ir.Instruction;
 import org.farkas.ir.Literals;
 import org.farkas.ir.Module;
+import org.farkas.ir.Operands;
+import org.farkas.ir.Type;
 import org.farkas.ir.Value;
+import org.farkas.search.UnitCode;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -33,7 +33,11 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 record ScanSite(
-    Instruction.Call call, ScanFormat format, List<Value> destinations, boolean checked, int turns) {
+    Instruction.Call call,
+    ScanFormat format,
+    List<Value> destinations,
+    boolean checked,
+    int turns) {
   /** A power of two. */
   private static final int REPEATED_TURNS = 16;
 

@@ -1,34 +1,33 @@
 package org.farkas.search.scanned;
 
 import java.util.ArrayList;
-import org.farkas.base.Budget;
-import org.farkas.source.CType;
-import org.farkas.cfg.CallGraph;
-import org.farkas.exec.machine.ConcreteRun;
-import org.farkas.search.Effort;
-import org.farkas.testcase.InputObject;
-import org.farkas.testcase.InputVector;
-import org.farkas.testcase.LayoutBuilder;
-import org.farkas.criteria.Ledger;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.stream.LongStream;
-import org.farkas.exec.machine.Machine;
-import org.farkas.testcase.NativeRunner;
-import org.farkas.testcase.ObjectValue;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.PrimitiveIterator;
 import java.util.Set;
-import org.farkas.expr.simplify.Simplifications;
-import org.farkas.base.SourceSpan;
-import org.farkas.exec.library.StreamFunctions;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
+import org.farkas.base.Budget;
+import org.farkas.base.SourceSpan;
+import org.farkas.cfg.CallGraph;
+import org.farkas.criteria.Ledger;
+import org.farkas.exec.library.StreamFunctions;
+import org.farkas.exec.machine.ConcreteRun;
+import org.farkas.exec.machine.Machine;
+import org.farkas.expr.simplify.Simplifications;
+import org.farkas.ir.Module;
+import org.farkas.search.Effort;
 import org.farkas.search.UnitCode;
 import org.farkas.search.UnitTask;
+import org.farkas.source.CType;
 import org.farkas.source.VariableInfo;
-import org.farkas.exec.machine.Snapshot;
-import org.farkas.ir.Module;
+import org.farkas.testcase.InputObject;
+import org.farkas.testcase.InputVector;
+import org.farkas.testcase.LayoutBuilder;
+import org.farkas.testcase.NativeRunner;
+import org.farkas.testcase.ObjectValue;
 import org.jspecify.annotations.NullMarked;
 
 /** A unit whose scanned numbers are plain inputs, and the way back to inputs of the real unit. */
@@ -108,7 +107,8 @@ public final class ScannedUnit {
     NativeRunner runner = new PrintingRunner(real.runner(), this);
     return real.with(code)
         .with(own, budget, List.of())
-        .with(new UnitTask.Tools(runner, real.testTimeoutMillis(), real.solvers(), real.progress()));
+        .with(
+            new UnitTask.Tools(runner, real.testTimeoutMillis(), real.solvers(), real.progress()));
   }
 
   /** The inputs of the real unit: standard input takes the place of the values. */
@@ -164,7 +164,8 @@ public final class ScannedUnit {
   /** Whether standard input was printed from values: no other has a size that is not guessed. */
   public static boolean isPrinted(InputVector inputs) {
     return inputs.layout().objects().stream()
-        .anyMatch(each -> each.origin() instanceof InputObject.StandardInput && !each.guessedCount());
+        .anyMatch(
+            each -> each.origin() instanceof InputObject.StandardInput && !each.guessedCount());
   }
 
   /** A character of standard input as its object holds it; zero behind the end. */

@@ -1,10 +1,10 @@
 package org.farkas.search.scanned;
 
-import java.util.ArrayList;
 import java.math.BigInteger;
-import org.farkas.ir.Instruction;
+import java.util.ArrayList;
 import java.util.List;
 import org.farkas.base.SourceSpan;
+import org.farkas.ir.Instruction;
 import org.farkas.ir.Type;
 import org.farkas.ir.Value;
 import org.jspecify.annotations.NullMarked;
@@ -59,7 +59,8 @@ final class StraightCode {
     Value other = constant(left.type(), right);
     return define(
         left.type(),
-        result -> new Instruction.Binary(result, operator, left, other, false, false, false, where));
+        result ->
+            new Instruction.Binary(result, operator, left, other, false, false, false, where));
   }
 
   Value compare(Instruction.Predicate predicate, Value left, Value right) {
@@ -77,7 +78,8 @@ final class StraightCode {
 
   Value element(Value array, Value index, int elementBytes) {
     var scaled = List.of(new Instruction.ScaledIndex(index, elementBytes));
-    return define(Type.POINTER, to -> new Instruction.PointerAdd(to, array, 0, scaled, true, where));
+    return define(
+        Type.POINTER, to -> new Instruction.PointerAdd(to, array, 0, scaled, true, where));
   }
 
   Value plus(Value pointer, int bytes) {

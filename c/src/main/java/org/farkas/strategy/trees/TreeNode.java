@@ -1,6 +1,5 @@
 package org.farkas.strategy.trees;
 
-import org.farkas.trace.Trace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +10,7 @@ import org.farkas.exec.machine.State;
 import org.farkas.expr.Term;
 import org.farkas.ir.CodePoint;
 import org.farkas.model.Assumption;
+import org.farkas.trace.Trace;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 

@@ -1,10 +1,10 @@
 package org.farkas.strategy.trees;
 
-import java.util.concurrent.ConcurrentHashMap;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.farkas.search.portfolio.Strategy;
 import org.farkas.search.spi.Search;
 import org.jspecify.annotations.NullMarked;

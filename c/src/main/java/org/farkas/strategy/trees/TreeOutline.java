@@ -1,35 +1,33 @@
 package org.farkas.strategy.trees;
 
-import org.farkas.trace.DecisionRow;
-import java.util.LinkedHashSet;
-import org.farkas.trace.Observations;
-import org.farkas.criteria.Target;
-import org.farkas.trace.Trace;
-import org.farkas.trace.TraceReader;
-import org.farkas.expr.Bits;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.farkas.ir.Terminator;
-import org.farkas.ir.Type;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import org.farkas.ir.Block;
-import org.farkas.ir.CodePoint;
 import java.util.Deque;
-import org.farkas.expr.eval.Evaluator;
-import org.farkas.source.FunctionInfo;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
-import org.farkas.ir.MarkCall;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.farkas.base.SourceSpan;
+import org.farkas.criteria.Target;
 import org.farkas.criteria.TargetTree;
-import org.farkas.search.UnitTask;
+import org.farkas.expr.Bits;
+import org.farkas.expr.eval.Evaluator;
+import org.farkas.ir.CodePoint;
 import org.farkas.ir.Function;
+import org.farkas.ir.Terminator;
+import org.farkas.ir.Type;
 import org.farkas.model.Decision;
+import org.farkas.search.UnitTask;
 import org.farkas.solve.Answer;
+import org.farkas.source.FunctionInfo;
+import org.farkas.trace.DecisionRow;
+import org.farkas.trace.Observations;
+import org.farkas.trace.Trace;
+import org.farkas.trace.TraceReader;
 import org.jspecify.annotations.NullMarked;
 
 /** Describes a partial tree by the decisions and switches of the source. */
@@ -93,8 +91,10 @@ final class TreeOutline {
       for (DecisionRow row : seen.rows()) {
         Decision decision = task.source().decisions().get(row.decision());
         String values = decision.conditions().size() > 1 ? " (" + row.pattern() + ")" : "";
-        places.add(
-            new Place(decision.where(), "`%s` %b%s".formatted(decision.text(), row.outcome(), values)));
+        String text = "`%s` %b%s".formatted(decision.text(), row.outcome(), values);
+        if (decision.counts()) {
+          places.add(new Place(decision.where(), text));
+        }
       }
       if (task.ledger().satisfiedBy(seen).contains(target)) {
         break;

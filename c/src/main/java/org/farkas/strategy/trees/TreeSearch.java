@@ -66,7 +66,12 @@ final class TreeSearch implements Search {
   /** The tree that is being solved, with the number of parts that it has had. */
   private record Attempt(Goal goal, PathSelector selector, long parts) {}
 
-  TreeSearch(UnitTask task, Confirmer confirmer, SolverStatistics statistics, TreeOptions options, Optional<ProgramExport> export) {
+  TreeSearch(
+      UnitTask task,
+      Confirmer confirmer,
+      SolverStatistics statistics,
+      TreeOptions options,
+      Optional<ProgramExport> export) {
     this.task = task;
     this.confirmer = confirmer;
     this.statistics = statistics;
@@ -142,7 +147,8 @@ final class TreeSearch implements Search {
                 .program()
                 .ifPresent(
                     program -> files.write(goal.target(), k, paths, program, solution.answer())));
-    task.ledger().explain(goal.target(), new TreeOutline(task, goal.target()).of(paths, k, solution));
+    task.ledger()
+        .explain(goal.target(), new TreeOutline(task, goal.target()).of(paths, k, solution));
     switch (solution.answer()) {
       case Answer.Sat sat -> {
         confirmer.confirm(tree.inputs(sat.model()));

@@ -60,7 +60,8 @@ final class TreeSolver {
       case MILP -> {
         MilpSolver.Result result = milp.solve(condition, optimise, limit);
         statistics.query(limit.spentNanos());
-        yield new Solution(result.answer(), Optional.of(result.program()), result.nonLinear(), result.guessed());
+        yield new Solution(
+            result.answer(), Optional.of(result.program()), result.nonLinear(), result.guessed());
       }
     };
   }

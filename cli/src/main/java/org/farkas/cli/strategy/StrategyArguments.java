@@ -51,7 +51,9 @@ public final class StrategyArguments {
     }
     throw bad(
         "there is no strategy '" + name + "'",
-        "use one of " + known.stream().map(Strategy::name).collect(Collectors.joining(", ")) + "; see farkas help strategies");
+        "use one of "
+            + known.stream().map(Strategy::name).collect(Collectors.joining(", "))
+            + "; see farkas help strategies");
   }
 
   private static LevellingOptions levelling(Settings settings) {

@@ -24,7 +24,10 @@ public final class StrategyHelp {
       text.append(
           "%s (%s)\n    %s\n    %s\n"
               .formatted(
-                  String.join(", ", each.names()), each.languages(), each.title(), each.commandLine()));
+                  String.join(", ", each.names()),
+                  each.languages(),
+                  each.title(),
+                  each.commandLine()));
     }
     return text.append("\nAll strategies and their options: farkas help generate\n").toString();
   }

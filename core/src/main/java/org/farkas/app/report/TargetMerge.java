@@ -1,6 +1,5 @@
 package org.farkas.app.report;
 
-import org.farkas.criteria.TargetTree;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.base.json.RecordJson;
+import org.farkas.criteria.TargetTree;
 import org.farkas.model.AssumptionTemplate;
 import org.farkas.model.OpenReason;
 import org.farkas.model.Remedy;

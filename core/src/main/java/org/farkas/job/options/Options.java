@@ -194,9 +194,9 @@ public final class Options {
           .help(
               "The search strategy. portfolio (default) runs these in time slices: explore"
                   + " (symbolic execution), bounded (bounded model checking), refine (abstraction"
-                  + " refinement), invariants and intervals (proofs only). Others: constraints (also"
-                  + " for paths) and, without proofs, levelling, cdg, levelling-cdg, trees and"
-                  + " evolve. Java: portfolio (default), jtexpert or evolve. For the names of"
+                  + " refinement), invariants and intervals (proofs only). Others: constraints"
+                  + " (also for paths) and, without proofs, levelling, cdg, levelling-cdg, trees"
+                  + " and evolve. Java: portfolio (default), jtexpert or evolve. For the names of"
                   + " published systems, see farkas help strategies.");
   public static final Option<String> MINIMISE =
       text("minimise", "auto|exact|greedy", SEARCH, C, new Default("auto"))

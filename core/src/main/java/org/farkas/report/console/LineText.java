@@ -1,6 +1,5 @@
 package org.farkas.report.console;
 
-import org.farkas.criteria.TargetTree;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.farkas.criteria.TargetTree;
 import org.farkas.report.coverage.Fault;
 import org.farkas.report.coverage.LineExplanation;
 import org.farkas.report.coverage.Printable;

@@ -1,8 +1,8 @@
 package org.farkas.report.coverage;
 
 import java.util.Optional;
-import org.farkas.criteria.TargetTree;
 import java.util.Set;
+import org.farkas.criteria.TargetTree;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -1,6 +1,5 @@
 package org.farkas.app.jvm;
 
-import org.farkas.job.options.PublishedSystem;
 import static org.farkas.job.options.Values.bad;
 
 import java.nio.file.Path;
@@ -15,6 +14,7 @@ import org.farkas.evolve.fitness.FitnessFunction;
 import org.farkas.evolve.fitness.Hybrid;
 import org.farkas.job.Work;
 import org.farkas.job.options.Options;
+import org.farkas.job.options.PublishedSystem;
 import org.farkas.job.options.RunOptions;
 import org.farkas.job.options.Settings;
 import org.farkas.jvm.generate.Component;

@@ -1,6 +1,5 @@
 package org.farkas.solve.milp;
 
-import org.farkas.expr.Term;
 import java.math.BigInteger;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -10,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.farkas.expr.Term;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -16,8 +16,8 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Translates bit-vector terms into linear formulas. The formula of a condition implies the
- * condition, but for the rounding of {@link Reals}. A comparison of non-linear values is false, and so is its negation: the alternative
- * that contains it is switched off, and the others remain.
+ * condition, but for the rounding of {@link Reals}. A comparison of non-linear values is false, and
+ * so is its negation: the alternative that contains it is switched off, and the others remain.
  *
  * <p>A term of width w becomes a sum that is congruent to it modulo 2^w. The sum is brought into
  * the signed or unsigned range only where an operator reads it as a number.

@@ -57,7 +57,11 @@ public final class MilpSolver {
   }
 
   private static Result solve(
-      ConditionTree tree, Lineariser lineariser, boolean relaxed, boolean optimise, WorkLimit limit) {
+      ConditionTree tree,
+      Lineariser lineariser,
+      boolean relaxed,
+      boolean optimise,
+      WorkLimit limit) {
     IntegerProgram program = BigMEncoder.encode(tree, lineariser, relaxed);
     Answer answer = OrTools.solve(program, optimise, limit);
     return new Result(
@@ -70,7 +74,9 @@ public final class MilpSolver {
   private static boolean hasWideInput(ConditionTree tree) {
     return Terms.reachable(conjuncts(tree).toList(), Term::operands).stream()
         .anyMatch(
-            term -> term.operator() == Operator.VARIABLE && term.widthBits() > Precision.SMALL.integerBits());
+            term ->
+                term.operator() == Operator.VARIABLE
+                    && term.widthBits() > Precision.SMALL.integerBits());
   }
 
   private static Stream<Term> conjuncts(ConditionTree tree) {

@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Objects;
 import org.farkas.base.NativeLibraries;
 import org.farkas.base.WorkLimit;
-import org.farkas.expr.Bits;
 import org.farkas.expr.Term;
 import org.farkas.expr.eval.Assignment;
 import org.farkas.solve.Answer;

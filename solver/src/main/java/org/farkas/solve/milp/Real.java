@@ -1,7 +1,7 @@
 package org.farkas.solve.milp;
 
-import java.math.BigInteger;
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.math.MathContext;
 import org.jspecify.annotations.NullMarked;
 
@@ -30,7 +30,8 @@ record Real(LinearValue numerator, BigInteger denominator) {
 
   static Real choice(Formula first, Real one, Formula second, Real other) {
     BigInteger common = one.common(other);
-    return new Real(LinearValue.choice(first, one.over(common), second, other.over(common)), common);
+    return new Real(
+        LinearValue.choice(first, one.over(common), second, other.over(common)), common);
   }
 
   Real plus(Real other) {

@@ -1,13 +1,13 @@
 package org.farkas.solve.milp;
 
+import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.farkas.expr.Term;
-import java.math.BigDecimal;
 import org.farkas.expr.Operator;
+import org.farkas.expr.Term;
 import org.jspecify.annotations.NullMarked;
 
 /** Translates the terms that floating-point operators read. An input is a decimal fraction. */
@@ -26,7 +26,9 @@ final class Reals {
     return Lineariser.cached(known, term, this::translated);
   }
 
-  /** The formulas of {@code FLOAT_LT}, {@code FLOAT_LE}, {@code FLOAT_EQ} and {@code FLOAT_IS_NAN}. */
+  /**
+   * The formulas of {@code FLOAT_LT}, {@code FLOAT_LE}, {@code FLOAT_EQ} and {@code FLOAT_IS_NAN}.
+   */
   Truth truth(Term term) {
     Real left = of(term.operands().getFirst());
     if (term.operator() == Operator.FLOAT_IS_NAN) {
@@ -47,6 +49,7 @@ final class Reals {
         difference.negated().plus(margin).notPositive(false));
   }
 
+  @SuppressWarnings("EnumOrdinal") // the parameter of FLOAT_ROUND is one
   private Real translated(Term term) {
     if (term.widthBits() != Float.SIZE && term.widthBits() != Double.SIZE) {
       return Real.NON_LINEAR;
@@ -65,7 +68,8 @@ final class Reals {
       case FLOAT_DIV ->
           constant(operands.get(1)).map(of(operands.get(0))::divided).orElse(Real.NON_LINEAR);
       case FLOAT_TO_FLOAT -> of(operands.get(0));
-      case FLOAT_ROUND -> rounded(of(operands.get(0)), Operator.Rounding.values()[term.parameter()]);
+      case FLOAT_ROUND ->
+          rounded(of(operands.get(0)), Operator.Rounding.values()[term.parameter()]);
       case SIGNED_TO_FLOAT -> Real.of(integers.signed(operands.get(0)));
       case UNSIGNED_TO_FLOAT -> Real.of(integers.unsigned(operands.get(0)));
       case ITE -> {

@@ -2,9 +2,9 @@ package org.farkas.solve.milp;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.util.Optional;
 import java.util.OptionalInt;
 import org.farkas.expr.Bits;
-import java.util.Optional;
 import org.farkas.expr.Term;
 import org.jspecify.annotations.NullMarked;
 
