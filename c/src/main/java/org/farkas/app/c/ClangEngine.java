@@ -73,6 +73,7 @@ import org.farkas.source.CppFunction;
 import org.farkas.source.EntryRequest;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
+import org.farkas.source.UnhashedText;
 import org.farkas.source.UnmarkedCode;
 import org.farkas.source.VolatileReads;
 import org.farkas.strategy.refine.InvariantHints;
@@ -281,7 +282,7 @@ public final class ClangEngine implements UnitEngine {
 
   private static String text(Path file) {
     try {
-      return Files.readString(file, StandardCharsets.ISO_8859_1);
+      return UnhashedText.removed(Files.readString(file, StandardCharsets.ISO_8859_1));
     } catch (IOException e) {
       throw DiagnosticException.user("file-unreadable", "can't read " + file, "");
     }

@@ -114,6 +114,16 @@ final class Expressions {
     return descriptor(compared).endsWith("C") ? JavaLiterals.of((char) key) : Integer.toString(key);
   }
 
+  /** The object that an instruction uses, also where the value of an assignment is kept. */
+  @Nullable AbstractInsnNode reference(AbstractInsnNode user, int position) {
+    AbstractInsnNode source = operand(user, position);
+    return source != null
+            && user.getOpcode() == Opcodes.PUTFIELD
+            && (source.getOpcode() == Opcodes.DUP_X1 || source.getOpcode() == Opcodes.DUP2_X1)
+        ? operand(source, 1)
+        : source;
+  }
+
   /** An operation that can fail. */
   String operation(AbstractInsnNode node) {
     int opcode = node.getOpcode();
@@ -126,12 +136,12 @@ final class Expressions {
       return text(operand(user, index + 1), 1) + "[" + text(operand(user, index), 0) + "]";
     }
     return switch (opcode) {
-      case Opcodes.PUTFIELD -> member(text(operand(node, 1), 1), ((FieldInsnNode) node).name);
+      case Opcodes.PUTFIELD -> member(text(reference(node, 1), 1), ((FieldInsnNode) node).name);
       case Opcodes.MONITORENTER -> "synchronized (" + text(operand(node, 0), 0) + ")";
       case Opcodes.CHECKCAST ->
           "(%s) %s".formatted(typeName(((TypeInsnNode) node).desc), text(operand(node, 0), 1));
       case Opcodes.NEWARRAY, Opcodes.ANEWARRAY, Opcodes.MULTIANEWARRAY ->
-          "new " + UNKNOWN + "[" + text(operand(node, 0), 0) + "]";
+          "new array[" + text(operand(node, 0), 0) + "]";
       default ->
           node instanceof MethodInsnNode call && call.name.equals("<init>")
               ? text(node, 0)

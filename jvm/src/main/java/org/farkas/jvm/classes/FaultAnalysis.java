@@ -79,7 +79,7 @@ final class FaultAnalysis {
     int opcode = node.getOpcode();
     Set<Fault> faults = EnumSet.noneOf(Fault.class);
     int position = referencePosition(node);
-    AbstractInsnNode reference = position < 0 ? null : expressions.operand(node, position);
+    AbstractInsnNode reference = position < 0 ? null : expressions.reference(node, position);
     if (position >= 0 && !isNonNull(reference, node)) {
       faults.add(Fault.NULL);
     }

@@ -35,7 +35,8 @@ final class UnshownFaults {
         .filter(all -> !all.isEmpty())
         .map(
             all ->
-                "one exception covers a branch, so more faults may remain; no test shows "
+                "a target counts as covered by its first exception, so more faults may remain; no"
+                    + " test shows "
                     + all.stream()
                         .limit(MAX_NAMED)
                         .map(

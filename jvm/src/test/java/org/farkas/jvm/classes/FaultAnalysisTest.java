@@ -37,6 +37,8 @@ class FaultAnalysisTest {
             while (n-- > 0) counts = new int[10 / n];
             return 0;
           }
+          int top;
+          int counted(Risks other) { return ++top + ++other.top; }
           void causes(Object o, int i) { counts[i] += ((String) o).charAt(i); }
         }
         """;
@@ -72,6 +74,11 @@ class FaultAnalysisTest {
     assertThat(goals(Goal.Kind.FAULT, "checked")).isEmpty();
     assertThat(goals(Goal.Kind.FAULT, "changed"))
         .contains("s.length() null", "10 / n a zero divisor");
+  }
+
+  @Test
+  void anIncrementOfAnOwnFieldCannotFail() {
+    assertThat(goals(Goal.Kind.FAULT, "counted")).containsExactly("other.top null");
   }
 
   @Test

@@ -53,6 +53,7 @@ import org.farkas.source.FunctionInfo;
 import org.farkas.source.Imports;
 import org.farkas.source.PointeeTypes;
 import org.farkas.source.SourceModel;
+import org.farkas.source.UnhashedText;
 import org.farkas.source.UnmarkedCode;
 import org.farkas.source.VariableInfo;
 import org.farkas.source.WeakDefinitions;
@@ -303,12 +304,15 @@ public final class CppSource {
     added
         .append(Resources.text(CppSource.class, "entries.cpp"))
         .append(StubText.of(doubles(), stubs));
+    StringBuilder unhashed = new StringBuilder(UnhashedText.REST + CppRuntime.streamChecks());
     for (FunctionInfo function : functions) {
+      StringBuilder part = function.name().equals("main") ? unhashed : added;
       function
           .cpp()
           .flatMap(CppFunction::entry)
-          .ifPresent(entry -> added.append(EntryText.of(function, entry)));
+          .ifPresent(entry -> part.append(EntryText.of(function, entry)));
     }
+    added.append(unhashed);
     return instrumented.text()
         + new String(
             added.toString().getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);

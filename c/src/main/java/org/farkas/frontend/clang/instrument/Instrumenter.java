@@ -11,6 +11,7 @@ import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.driver.BuildSettings;
 import org.farkas.frontend.clang.text.Columns;
+import org.farkas.source.UnhashedText;
 
 /**
  * Writes the instrumented copy of a preprocessed text, by insertions at byte offsets. The copy does
@@ -252,15 +253,19 @@ public final class Instrumenter {
   /** A function-try-block also ends where one of its handlers does. */
   private void returnZeroAfter(AstNode body) {
     if (body.kind() == CXCursor_CXXTryStmt) {
-      body.children().forEach(each -> returnZero(each.end()));
+      body.children().forEach(each -> returnZero(each.end(), UnhashedText.RETURN_ZERO));
     } else {
-      returnZero(body.end());
+      returnZero(body.end(), UnhashedText.RETURN_ZERO);
     }
   }
 
   private void returnZero(int end) {
+    returnZero(end, " return 0; ");
+  }
+
+  private void returnZero(int end, String statement) {
     int brace = end - (text.startsWith("%>", end - 2) ? 2 : 1);
-    edits.add(new Edit(brace, 0, 0, " return 0; "));
+    edits.add(new Edit(brace, 0, 0, statement));
   }
 
   private String apply(String declared) {

@@ -18,6 +18,11 @@ public final class CppRuntime {
         + Resources.text(CppRuntime.class, "input.cpp");
   }
 
+  /** The checks before a read of one of C's streams; they follow the models. */
+  public static String streamChecks() {
+    return Resources.text(CppRuntime.class, "stdin.cpp");
+  }
+
   /** Lets the native program feed the extraction operators of {@code std::cin}. */
   public static String linkFlag() {
     return EXTRACTION

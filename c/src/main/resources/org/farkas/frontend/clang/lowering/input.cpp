@@ -1,13 +1,3 @@
-/* Precedes a call that reads a stream which is not known to be stdin. */
-#ifdef FARKAS_BITCODE
-FARKAS_UNSUPPORTED(__farkas_other_file, "input from a FILE other than stdin")
-extern "C" void __farkas_cxx_require_stdin(const void *stream, const void *input) {
-  if (stream != input) {
-    __farkas_other_file(stream);
-  }
-}
-#endif
-
 /* std::cin. The input is a value and an outcome for each extraction, so no search has to parse
    digits. The machine assigns the value. The native program writes it as text and calls the real
    operator, and so does a suite, which finds the text by what is left in the two arrays. */
@@ -119,14 +109,6 @@ extern "C" {
 static const long __farkas_cxx_cin_table[4] = {sizeof(void *)};
 extern const Stream __farkas_cxx__ZSt3cin = {__farkas_cxx_cin_table + 3, 0};
 static bool __farkas_cxx_cin_failed, __farkas_cxx_cin_ended;
-}
-
-/* Precedes each read of stdin. Tests give std::cin a text of its own, but a program's is shared. */
-extern "C" void __farkas_presume(const char *) noexcept;
-extern "C" void __farkas_cxx_after_cin() {
-  if (__farkas_cxx_extractions != 0) {
-    __farkas_presume("std::cin does not consume what stdin holds");
-  }
 }
 
 static void require(const void *stream, const void *expected) {
