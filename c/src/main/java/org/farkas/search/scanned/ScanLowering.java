@@ -76,7 +76,7 @@ final class ScanLowering {
   /** The program with the sites replaced. Blocks and registers keep their numbers. */
   Module applied(Module module, boolean logging) {
     SequencedMap<String, Function> functions = new LinkedHashMap<>(module.functions());
-    Map<Instruction, Integer> numbers = new IdentityHashMap<>();
+    IdentityHashMap<Instruction, Integer> numbers = new IdentityHashMap<>();
     sites.forEach(site -> numbers.put(site.call(), numbers.size()));
     functions.replaceAll((_, function) -> new Code(function, logging).replacing(numbers));
     SequencedMap<String, Global> globals = new LinkedHashMap<>(module.globals());
@@ -105,7 +105,7 @@ final class ScanLowering {
       this.code = new StraightCode(function.registerCount());
     }
 
-    Function replacing(Map<Instruction, Integer> numbers) {
+    Function replacing(IdentityHashMap<Instruction, Integer> numbers) {
       List<Block> blocks = new ArrayList<>();
       for (Block block : function.blocks()) {
         for (Instruction each : block.instructions()) {
