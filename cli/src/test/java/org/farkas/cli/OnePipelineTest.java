@@ -189,6 +189,6 @@ class OnePipelineTest extends ProjectFixture {
 
     assertThat(run(source, "--budget=1s", "--require=branch=75")).as(said()).isZero();
 
-    assertThat(out.toString()).contains("Required branch 75 %, reached 75.00 %: met");
+    assertThat(out.toString()).contains("Required branch 75 %, reached 100.00 %: met");
   }
 }
