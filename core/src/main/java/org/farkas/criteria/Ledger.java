@@ -58,6 +58,8 @@ public final class Ledger {
   private final Map<Integer, Coupling> couplings = new HashMap<>();
   private final Map<Target, Set<Integer>> preferred = new HashMap<>();
 
+  private final ExpectedKills kills = new ExpectedKills();
+
   /** They are no verdicts, so all accounts that are made from one share them. */
   private final Map<Target, TargetTree> trees;
 
@@ -356,6 +358,11 @@ public final class Ledger {
 
   public synchronized boolean prefers(Target target, int test) {
     return preferred.getOrDefault(target, Set.of()).contains(test);
+  }
+
+  /** The mutants that the tests are expected to kill. */
+  public ExpectedKills expectedKills() {
+    return kills;
   }
 
   /** Notes a target's execution tree, unless it has one that was solved. */

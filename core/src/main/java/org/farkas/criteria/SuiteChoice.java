@@ -96,6 +96,9 @@ final class SuiteChoice {
                 Set<Object> own = new LinkedHashSet<>(ledger.servedBy(test));
                 own.removeAll(done);
                 seen.rows().stream().filter(rows::contains).forEach(own::add);
+                if (regular(test)) {
+                  own.addAll(ledger.expectedKills().of(test));
+                }
                 if (sets.kept().contains(test)) {
                   own.add(test); // what no other test does
                 }

@@ -14,6 +14,7 @@ import org.jspecify.annotations.NullMarked;
  * @param jobs units that are processed at the same time
  * @param workers searches of one unit that run at the same time
  * @param minimisation what is done after the search to make the suite small
+ * @param strengthen whether values are changed and tests are added, so that the suite kills mutants
  */
 @NullMarked
 public record Work(
@@ -22,10 +23,11 @@ public record Work(
     long seed,
     int jobs,
     int workers,
-    Minimisation minimisation) {
-  /** With the default minimisation. */
+    Minimisation minimisation,
+    boolean strengthen) {
+  /** With the default minimisation, and without strengthening. */
   public Work(long budgetMillis, boolean deterministic, long seed, int jobs, int workers) {
-    this(budgetMillis, deterministic, seed, jobs, workers, Minimisation.DEFAULT);
+    this(budgetMillis, deterministic, seed, jobs, workers, Minimisation.DEFAULT, false);
   }
 
   /** Real time on one thread. */
@@ -35,12 +37,12 @@ public record Work(
 
   /** The same with another seed and minimisation, on one thread. */
   public Work alone(long otherSeed, Minimisation otherMinimisation) {
-    return new Work(budgetMillis, deterministic, otherSeed, 1, 1, otherMinimisation);
+    return new Work(budgetMillis, deterministic, otherSeed, 1, 1, otherMinimisation, strengthen);
   }
 
   /** The same with another budget. */
   public Work withBudget(long millis) {
-    return new Work(millis, deterministic, seed, jobs, workers, minimisation);
+    return new Work(millis, deterministic, seed, jobs, workers, minimisation, strengthen);
   }
 
   /** The budget of a unit, starting now, as a part of the budget of the whole run. */

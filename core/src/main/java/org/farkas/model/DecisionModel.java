@@ -29,6 +29,13 @@ public interface DecisionModel {
   /** All switches, indexed by {@link SwitchInfo#id}. */
   List<SwitchInfo> switches();
 
+  /**
+   * The mutants of its functions, indexed by {@link Mutant#id}; empty unless they were asked for.
+   */
+  default List<Mutant> mutants() {
+    return List.of();
+  }
+
   /** Whether its suites can hold tests whose call does not return, or whose allocations fail. */
   default boolean testsAbnormalRuns() {
     return true;

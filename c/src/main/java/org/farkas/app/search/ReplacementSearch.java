@@ -61,7 +61,8 @@ public final class ReplacementSearch {
             work.seed() + leftOut.size(),
             work.jobs(),
             work.workers(),
-            Minimisation.GREEDY);
+            Minimisation.GREEDY,
+            false);
     // The new tests are not simplified: that could turn them into the refused ones.
     UnitEngine.Task task =
         new UnitEngine.Task(

@@ -204,6 +204,11 @@ public final class Options {
               "How to minimise the suite. exact: search for tests that cover several targets, then"
                   + " choose the fewest; can take as long as --budget again. greedy: choose quickly"
                   + " among the tests found. auto (default): exact, limited to one second.");
+  public static final Option<String> STRENGTHEN =
+      text("strengthen", "on|off", SEARCH, new Default("on"))
+          .help(
+              "on (default): choose values, and add tests, so that the suite fails when the code"
+                  + " has a small mistake. off: the smallest suite, with the simplest values.");
   public static final Option<String> SEEDS =
       text("seeds", "FOLDER", SEARCH, PATH, C)
           .help(

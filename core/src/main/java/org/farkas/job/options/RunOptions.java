@@ -49,7 +49,16 @@ public final class RunOptions {
         settings.get(Options.SEED),
         jobs,
         workers,
-        minimisation(settings.get(Options.MINIMISE), budgetMillis));
+        minimisation(settings.get(Options.MINIMISE), budgetMillis),
+        strengthen(settings.get(Options.STRENGTHEN)));
+  }
+
+  private static boolean strengthen(String name) {
+    return switch (name) {
+      case "on" -> true;
+      case "off" -> false;
+      default -> throw bad("there is no --strengthen '" + name + "'", "use on or off");
+    };
   }
 
   public static int jobs(Settings settings, int otherwise) {
