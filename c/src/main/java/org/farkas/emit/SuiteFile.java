@@ -182,7 +182,7 @@ public final class SuiteFile {
     }
     out.raw(style.beforeExpectations(suite)).blank();
     if (request.replacesAllocations()) {
-      out.raw(AllocationWrappers.of(request));
+      out.raw(style.helper("allocations.c").orElseGet(() -> AllocationWrappers.of(request)));
     }
     for (Helper helper : Helper.values()) {
       if (helper != Helper.LIMITS && helper.usedBy(body)) {

@@ -1,4 +1,6 @@
 package org.farkas.emit.body;
+import org.farkas.emit.request.Workarounds;
+import org.farkas.source.constants.NamedConstants;
 
 import java.util.List;
 import java.util.Set;
@@ -36,6 +38,13 @@ public final class SourceInclude {
   /** A function's name in the emitted file. */
   public static String nameOf(String function) {
     return function.equals("main") ? OwnNames.mark("farkas_user_main") : function;
+  }
+
+  /** The source's constants that are still defined where the tests stand. */
+  public static NamedConstants constants(EmissionRequest request) {
+    Workarounds workarounds = request.workarounds();
+    return NamedConstants.NONE //HOOK
+        .without(name -> request.words().undefined().contains(name) || workarounds.macros().contains(name));
   }
 
   /**
@@ -94,6 +103,7 @@ public final class SourceInclude {
     hidden.addAll(WordsOfText.of(behind));
     hidden.removeIf(word -> STANDARD.matcher(word).matches());
     hidden.retainAll(request.words().macros());
+    hidden.removeAll(constants(request).names());
     hidden.forEach(word -> out.line("#undef " + word));
   }
 

@@ -1,4 +1,5 @@
 package org.farkas.emit.body;
+import org.farkas.emit.values.InputSpellings;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,17 +36,19 @@ final class TestObjects {
   private static final Set<String> STANDARD_STREAMS = Set.of("stdin", "stdout", "stderr");
 
   private final InputVector inputs;
+  private final InputSpellings spellings;
   private final Map<Integer, Place> places = new HashMap<>();
   private final List<Integer> locals = new ArrayList<>();
   private final List<Integer> variables = new ArrayList<>();
   private final Set<Integer> readOnly = new HashSet<>();
 
-  private TestObjects(InputVector inputs) {
-    this.inputs = inputs;
+  private TestObjects(InputSpellings spellings) {
+    this.inputs = spellings.inputs();
+    this.spellings = spellings;
   }
 
   static TestObjects of(EmissionRequest request, InputVector inputs, Names names) {
-    TestObjects objects = new TestObjects(inputs);
+    TestObjects objects = new TestObjects(new InputSpellings(request.source(), SourceInclude.constants(request), inputs));
     Map<String, VariableInfo> fileScope = new LinkedHashMap<>();
     request.source().variables().stream()
         .filter(v -> v.enclosingFunction().isEmpty() && !v.irName().equals(RepeatedCalls.TIMES))
@@ -90,6 +93,7 @@ final class TestObjects {
       call.result().ifPresent(id -> objects.visitTargets(id, names, seen));
       call.outputs().values().forEach(id -> objects.visitTargets(id, names, seen));
     }
+    objects.places.replaceAll((id, place) -> place.spelled(objects.spellings.of(id)));
     return objects;
   }
 
@@ -101,6 +105,10 @@ final class TestObjects {
             .orElseThrow(() -> new IllegalStateException("the front end names its type"));
     String name = "(*(%s)0x%x)".formatted(pointer, fixed.address());
     return new Place(name, object.elementType(), object.count(), array);
+  }
+
+  InputSpellings spellings() {
+    return spellings;
   }
 
   /** By object id, the objects with a name. */

@@ -1,4 +1,6 @@
 package org.farkas.emit.values;
+import java.util.stream.LongStream;
+import org.farkas.emit.syntax.ValueSpelling;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -33,6 +35,7 @@ public final class ObjectInitialisers {
   private final ObjectValue value;
   private final List<String> late = new ArrayList<>();
   private final List<String> unionClearings = new ArrayList<>();
+  private ValueSpelling spelling = ValueSpelling.PLAIN;
 
   /**
    * @param declared whether an object's declaration stands before this one
@@ -49,6 +52,7 @@ public final class ObjectInitialisers {
 
   /** The initialiser of an object at a place. */
   public Initialiser of(Place place) {
+    spelling = place.spelling();
     Optional<Initialiser> whole =
         place.array()
             ? array(place.element(), place.count(), 0, new Lvalue(place.name(), 0), false)
@@ -57,7 +61,7 @@ public final class ObjectInitialisers {
         () ->
             place.array() || place.element() instanceof CType.Record
                 ? zeroAggregate(place)
-                : new Initialiser.Zero(zero(place.element())));
+                : new Initialiser.Zero(scalarZero(place.element())));
   }
 
   /** Where the first member has no room for a bare 0, another one must be named. */
@@ -102,7 +106,7 @@ public final class ObjectInitialisers {
         int width = Math.toIntExact(type.sizeBytes() * 8);
         yield isZero(offset, type.sizeBytes())
             ? Optional.empty()
-            : Optional.of(new Initialiser.Text(Literals.scalar(type, value, offset * 8, width)));
+            : Optional.of(new Initialiser.Text(spelling.scalar(type, value, offset * 8, width)));
       }
       case CType.Floating floating -> floating(floating, offset, lvalue);
       case CType.Pointer pointer -> pointer(pointer, offset, lvalue);
@@ -189,7 +193,7 @@ public final class ObjectInitialisers {
           field.bitWidth() == 0 || value.number(at, field.bitWidth()).signum() == 0
               ? Optional.empty()
               : Optional.of(
-                  new Initialiser.Text(Literals.scalar(field.type(), value, at, field.bitWidth())));
+                  new Initialiser.Text(spelling.scalar(field.type(), value, at, field.bitWidth())));
     } else {
       long start = offset + field.offsetBits() / 8;
       one = any(field.type(), start, lvalue.member(field, start));
@@ -267,7 +271,9 @@ public final class ObjectInitialisers {
   private Optional<Initialiser> array(
       CType element, long count, long offset, Lvalue lvalue, boolean whole) {
     long size = element.sizeBytes();
-    boolean characters = element instanceof CType.Int i && i.kind() == CType.IntKind.CHAR;
+    boolean characters =
+        element instanceof CType.Int i
+            && (i.kind() == CType.IntKind.CHAR || isText(i, offset, count));
     if (characters && count > 0 && !LargeValues.mostlyZero(value, offset, count)) {
       Optional<Initialiser> text = text(Math.toIntExact(offset), Math.toIntExact(count), whole);
       if (text.isPresent()) {
@@ -313,6 +319,15 @@ public final class ObjectInitialisers {
     return Optional.of(new Initialiser.Braces(items));
   }
 
+  /** Whether the source treats an array of bytes as text, and all of them are readable. */
+  private boolean isText(CType.Int element, long offset, long count) {
+    return element.widthBits() == Byte.SIZE
+        && element.kind() == CType.IntKind.OTHER
+        && spelling.holdsCharacters(element, offset * 8)
+        && LongStream.range(offset, offset + count)
+            .allMatch(at -> CharacterText.readable(value.byteAt((int) at)));
+  }
+
   /** A string literal, if the characters end with a NUL (or are all zero: empty). */
   private Optional<Initialiser> text(int offset, int count, boolean whole) {
     int length = count;
@@ -324,6 +339,11 @@ public final class ObjectInitialisers {
     }
     byte[] bytes = Arrays.copyOfRange(value.bytes(), offset, offset + length);
     return Optional.of(new Initialiser.Characters(CharacterText.strings(bytes)));
+  }
+
+  /** The zero of an object that is one scalar, by its name in the source if it has one. */
+  private String scalarZero(CType type) {
+    return spelling.named(type, value, 0, Math.toIntExact(type.sizeBytes() * 8)).orElseGet(() -> zero(type));
   }
 
   /** Zeros with braces at every level, for compilers warn where some are missing. */

@@ -1,5 +1,6 @@
 package org.farkas.emit.values;
 
+import org.farkas.emit.syntax.ValueSpelling;
 import org.farkas.source.CType;
 
 /**
@@ -9,7 +10,22 @@ import org.farkas.source.CType;
  * @param element the type of its elements
  * @param array whether it is declared as an array of elements; otherwise it is one element
  */
-public record Place(String name, CType element, long count, boolean array) {
+public record Place(String name, CType element, long count, boolean array, ValueSpelling spelling) {
+  /** An object whose values are spelled by their types alone. */
+  public Place(String name, CType element, long count, boolean array) {
+    this(name, element, count, array, ValueSpelling.PLAIN);
+  }
+
+  /** The same object with another spelling of its values. */
+  public Place spelled(ValueSpelling other) {
+    return new Place(name, element, count, array, other);
+  }
+
+  /** Another object for the same values. */
+  public Place named(String other) {
+    return new Place(other, element, count, array, spelling);
+  }
+
 
   /** One element as an lvalue. */
   public String elementAt(long index) {

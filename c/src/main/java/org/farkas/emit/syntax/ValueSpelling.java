@@ -1,0 +1,74 @@
+package org.farkas.emit.syntax;
+
+import java.math.BigInteger;
+import java.util.Optional;
+import org.farkas.source.CType;
+import org.farkas.source.constants.NamedConstants;
+import org.farkas.source.constants.SlotNames;
+import org.farkas.source.constants.ValueSlot;
+import org.farkas.testcase.ObjectValue;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Spells the scalars of one object as the source does: with its macros, enumerators and characters.
+ * A spelling may contain operators, such as {@code MAX + 1}.
+ *
+ * @param slot that of the object; its members have their own
+ * @param element the object's type, or that of its elements
+ */
+@NullMarked
+public record ValueSpelling(NamedConstants constants, ValueSlot slot, CType element) {
+  /** Spells values by their types alone. */
+  public static final ValueSpelling PLAIN =
+      new ValueSpelling(NamedConstants.NONE, ValueSlot.NONE, new CType.Void());
+
+  /** The scalar at a place of the object; see {@link Literals#scalar}. */
+  public String scalar(CType type, ObjectValue value, long bitOffset, int bitWidth) {
+    return named(type, value, bitOffset, bitWidth)
+        .orElseGet(() -> Literals.scalar(type, value, bitOffset, bitWidth));
+  }
+
+  /** The source's spelling of an integer; empty if it has none, or if the type's own is as good. */
+  public Optional<String> named(CType type, ObjectValue value, long bitOffset, int bitWidth) {
+    CType stored = type instanceof CType.Enumeration it ? it.underlying() : type;
+    if (!(stored instanceof CType.Int integer)
+        || integer.kind() == CType.IntKind.BOOL
+        || bitWidth > Long.SIZE) {
+      return Optional.empty();
+    }
+    long bits = value.bits(bitOffset, bitWidth);
+    BigInteger number =
+        integer.signed()
+            ? BigInteger.valueOf(Literals.extended(bits, bitWidth))
+            : new BigInteger(Long.toUnsignedString(bits));
+    SlotNames names = names(type, bitOffset);
+    if (type instanceof CType.Enumeration enumeration) {
+      // Compilers warn of the enumerators of other types, but not of a combination of flags.
+      boolean listed =
+          enumeration.constants().stream().anyMatch(each -> each.value() == number.longValue());
+      return names.spell(number).filter(text -> !listed && text.contains("|"));
+    }
+    boolean character =
+        names.holdsCharacters()
+            && number.signum() > 0
+            && number.bitLength() < Byte.SIZE
+            && CharacterText.readable(number.intValue());
+    return names
+        .spell(number)
+        .or(() -> Optional.of(number.intValue()).filter(_ -> character).map(CharacterText::character));
+  }
+
+  /** Whether the source treats the integers at a place of the object as characters. */
+  public boolean holdsCharacters(CType type, long bitOffset) {
+    return names(type, bitOffset).holdsCharacters();
+  }
+
+  /** The spelling for the elements of an array within the object, taken as an object. */
+  public ValueSpelling ofPart(CType leaf, long bitOffset) {
+    return new ValueSpelling(constants, slot.at(element, bitOffset, leaf), leaf);
+  }
+
+  private SlotNames names(CType type, long bitOffset) {
+    return constants.of(slot.at(element, bitOffset, type));
+  }
+}

@@ -1,0 +1,80 @@
+package org.farkas.emit.values;
+
+import java.util.Optional;
+import org.farkas.emit.syntax.ValueSpelling;
+import org.farkas.source.CType;
+import org.farkas.source.CallSequence;
+import org.farkas.source.FunctionInfo;
+import org.farkas.source.Preparation;
+import org.farkas.source.SourceModel;
+import org.farkas.source.constants.NamedConstants;
+import org.farkas.source.constants.ValueSlot;
+import org.farkas.testcase.InputObject;
+import org.farkas.testcase.InputVector;
+import org.jspecify.annotations.NullMarked;
+
+/** How the source spells the values of one test: its inputs, results and stub arguments. */
+@NullMarked
+public record InputSpellings(SourceModel source, NamedConstants constants, InputVector inputs) {
+  /** Of an input object, before and after the call. */
+  public ValueSpelling of(int id) {
+    InputObject object = inputs.object(id);
+    return new ValueSpelling(constants, slotOf(object), object.contents().element());
+  }
+
+  /** Of what a function returns. */
+  public ValueSpelling ofResult(FunctionInfo function) {
+    return new ValueSpelling(constants, ValueSlot.result(function.spelling()), function.type().result());
+  }
+
+  /** Of what the source passes to the function of an IR name. */
+  public ValueSpelling ofArgument(String function, int index, CType type) {
+    return new ValueSpelling(constants, ValueSlot.argument(spelled(function), index), type);
+  }
+
+  private ValueSlot slotOf(InputObject object) {
+    return switch (object.origin()) {
+      case InputObject.Parameter(int index) -> parameter(index).orElse(ValueSlot.NONE);
+      case InputObject.Pointee(int id, long offset) ->
+          inputs.object(id).slots().stream()
+              .filter(pointer -> pointer.offsetBytes() == offset)
+              .findFirst()
+              .map(
+                  pointer ->
+                      slotOf(inputs.object(id))
+                          .at(inputs.object(id).contents().element(), offset * Byte.SIZE, pointer.type()))
+              .orElse(ValueSlot.NONE);
+      case InputObject.Global _, InputObject.InitialVariable _ ->
+          source.variables().stream()
+              .filter(each -> object.variable().equals(Optional.of(each.irName())))
+              .findFirst()
+              .map(each -> ValueSlot.variable(each.name()))
+              .orElse(ValueSlot.NONE);
+      case InputObject.StubResult result -> ValueSlot.result(spelled(result.function()));
+      case InputObject.StubOutput output ->
+          ValueSlot.argument(spelled(output.function()), output.parameter());
+      case InputObject.Fixed _, InputObject.StandardInput _, InputObject.EnvironmentVariable _ ->
+          ValueSlot.NONE;
+    };
+  }
+
+  /** The parameters of a C++ entry are not those of its unit. */
+  private Optional<ValueSlot> parameter(int index) {
+    String entry = inputs.layout().function();
+    Optional<Preparation> preparation = Preparation.named(entry, source);
+    if (preparation.isPresent()) {
+      return preparation.get().parameters().stream()
+          .filter(input -> input.index() == index)
+          .findFirst()
+          .map(input -> ValueSlot.parameter(input.owner().spelling(), input.position()));
+    }
+    return source
+        .function(CallSequence.unitOf(entry))
+        .filter(unit -> unit.cpp().isEmpty() && !unit.parameters().isEmpty())
+        .map(unit -> ValueSlot.parameter(unit.spelling(), index % unit.parameters().size()));
+  }
+
+  private String spelled(String irName) {
+    return source.function(irName).map(FunctionInfo::spelling).orElse(irName);
+  }
+}
