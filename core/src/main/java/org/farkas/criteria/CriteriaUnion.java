@@ -12,6 +12,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.farkas.model.Decision;
 import org.farkas.model.DecisionModel;
+import org.farkas.model.Mutant;
 
 /**
  * Several criteria in one run: one search over the union of what they ask for. A target that two of
@@ -55,6 +56,11 @@ record CriteriaUnion(List<Criterion> parts) implements Criterion {
   @Override
   public List<PairTarget> pairs(DecisionModel source, Set<String> functions) {
     return parts.stream().flatMap(part -> part.pairs(source, functions).stream()).toList();
+  }
+
+  @Override
+  public List<Mutant> mutants(DecisionModel source, Set<String> functions) {
+    return parts.stream().flatMap(part -> part.mutants(source, functions).stream()).toList();
   }
 
   @Override

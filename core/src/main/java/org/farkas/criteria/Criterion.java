@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.farkas.model.Decision;
 import org.farkas.model.DecisionModel;
+import org.farkas.model.Mutant;
 
 /** Turns a unit into targets. */
 public interface Criterion {
@@ -31,6 +32,11 @@ public interface Criterion {
    */
   List<Target> targets(DecisionModel source, Set<String> functions);
 
+  /** Whether its {@link #targets} are items of a result, and not only a means to other items. */
+  default boolean showsTargets() {
+    return true;
+  }
+
   /** What is searched for only to decide {@link #pairs}, and is no item of a result. */
   default List<Target> auxiliary(DecisionModel source, Set<String> functions) {
     return List.of();
@@ -38,6 +44,11 @@ public interface Criterion {
 
   /** What takes two rows to cover, by place in the source. */
   default List<PairTarget> pairs(DecisionModel source, Set<String> functions) {
+    return List.of();
+  }
+
+  /** The mutants that a suite is to kill. */
+  default List<Mutant> mutants(DecisionModel source, Set<String> functions) {
     return List.of();
   }
 
@@ -53,7 +64,13 @@ public interface Criterion {
 
   /** How many items a result has for these functions. */
   default int count(DecisionModel source, Set<String> functions) {
-    return targets(source, functions).size() + pairs(source, functions).size();
+    long shown =
+        parts().stream()
+            .filter(Criterion::showsTargets)
+            .flatMap(part -> part.targets(source, functions).stream())
+            .distinct()
+            .count();
+    return (int) shown + pairs(source, functions).size() + mutants(source, functions).size();
   }
 
   /** The criterion of this name, or the union of several whose names are parted by commas. */
@@ -68,6 +85,11 @@ public interface Criterion {
     return ALL.stream()
         .filter(criterion -> criterion.name().equals(name))
         .findFirst()
-        .or(() -> ProbeCriterion.parse(name));
+        .or(() -> ProbeCriterion.parse(name))
+        .or(
+            () ->
+                name.equals(MutationCriterion.NAME)
+                    ? Optional.of(new MutationCriterion())
+                    : Optional.empty());
   }
 }

@@ -26,6 +26,7 @@ import org.farkas.base.SourceSpan;
 import org.farkas.criteria.pairs.Coupling;
 import org.farkas.model.Assumption;
 import org.farkas.model.DecisionModel;
+import org.farkas.model.Mutant;
 import org.farkas.model.OpenReason;
 import org.farkas.trace.DecisionRow;
 import org.farkas.trace.Observations;
@@ -48,6 +49,7 @@ public final class Ledger {
   private final List<Target> targets;
   private final Set<Target> auxiliary;
   private final List<PairTarget> pairs;
+  private final List<Mutant> mutants;
   private final Map<String, List<String>> criteria;
   private final TraceReader reader;
   private final TargetIndex index;
@@ -75,7 +77,7 @@ public final class Ledger {
   private Observations lastObservations;
 
   public Ledger(DecisionModel source, List<Target> targets) {
-    this(source, targets, List.of(), List.of(), Map.of(), new ConcurrentHashMap<>());
+    this(source, targets, List.of(), List.of(), List.of(), Map.of(), new ConcurrentHashMap<>());
   }
 
   private Ledger(
@@ -83,9 +85,11 @@ public final class Ledger {
       List<Target> targets,
       List<Target> auxiliary,
       List<PairTarget> pairs,
+      List<Mutant> mutants,
       Map<String, List<String>> criteria,
       Map<Target, TargetTree> trees) {
     this.criteria = criteria;
+    this.mutants = mutants;
     this.trees = trees;
     this.source = source;
     this.targets = Stream.concat(targets.stream(), auxiliary.stream()).toList();
@@ -100,19 +104,26 @@ public final class Ledger {
   public static Ledger of(DecisionModel source, Criterion criterion, Set<String> functions) {
     Map<String, List<String>> criteria = new HashMap<>();
     for (Criterion part : criterion.parts()) {
+      if (!part.showsTargets()) {
+        continue;
+      }
       Stream.concat(
               part.targets(source, functions).stream().map(Target::id),
               part.pairs(source, functions).stream().map(PairTarget::id))
           .forEach(id -> criteria.computeIfAbsent(id, _ -> new ArrayList<>()).add(part.name()));
     }
-    // Entries come last, so that tests are ordered and named by their more telling targets.
+    // Probes of mutants and entries come last, so that tests are ordered and named by their more
+    // telling targets.
     List<Target> targets = new ArrayList<>(criterion.targets(source, functions));
-    targets.sort(Comparator.comparing(target -> target.kind() == Target.Kind.ENTRY));
+    targets.sort(
+        Comparator.comparing((Target target) -> target.kind() == Target.Kind.ENTRY)
+            .thenComparing(target -> target.kind() == Target.Kind.MUTANT));
     return new Ledger(
         source,
         targets,
         criterion.auxiliary(source, functions),
         criterion.pairs(source, functions),
+        criterion.mutants(source, functions),
         criteria,
         new ConcurrentHashMap<>());
   }
@@ -124,6 +135,7 @@ public final class Ledger {
         targets.stream().filter(target -> !auxiliary.contains(target)).toList(),
         targets.stream().filter(auxiliary::contains).toList(),
         pairs,
+        mutants,
         criteria,
         trees);
   }
@@ -140,6 +152,7 @@ public final class Ledger {
         wanted.stream().filter(target -> !auxiliary.contains(target)).toList(),
         wanted.stream().filter(auxiliary::contains).toList(),
         pairs.stream().filter(pair -> functions.contains(pair.function())).toList(),
+        mutants,
         criteria,
         trees);
   }
@@ -171,7 +184,7 @@ public final class Ledger {
     return targets;
   }
 
-  /** The targets that a result shows. */
+  /** The targets that a suite is to cover. A result shows those that have {@link #criteriaOf}. */
   public List<Target> items() {
     return targets.stream().filter(target -> !auxiliary.contains(target)).toList();
   }
@@ -179,6 +192,11 @@ public final class Ledger {
   /** What takes two rows to cover. */
   public List<PairTarget> pairs() {
     return pairs;
+  }
+
+  /** The mutants that are items of the result; none unless the criterion asks for them. */
+  public List<Mutant> mutants() {
+    return mutants;
   }
 
   /** What crediting this trace would add. */

@@ -39,6 +39,8 @@ public record Target(
     EXCEPTION,
     DEF_USE,
     BOUNDARY,
-    POSTCONDITION
+    POSTCONDITION,
+    /** The probe of a mutant. */
+    MUTANT
   }
 }

@@ -1,6 +1,8 @@
 package org.farkas.job;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -8,9 +10,14 @@ import java.util.stream.Collectors;
 import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.FullDisk;
+import org.farkas.criteria.Ledger;
+import org.farkas.criteria.MutantRun;
+import org.farkas.criteria.MutationCriterion;
 import org.farkas.criteria.SuitePlan;
 import org.farkas.criteria.VerdictExplanation;
+import org.farkas.model.OpenReason;
 import org.farkas.model.RunEnd;
+import org.farkas.report.MutationReport;
 import org.farkas.report.Remark;
 import org.farkas.report.Report;
 import org.farkas.report.ReportBuilder;
@@ -87,7 +94,33 @@ public final class UnitJob {
       last = attempt(next.get(), measured);
       best = last.supersedes(best) ? last : best;
     }
-    return best;
+    return best.report.criteria().contains(MutationCriterion.NAME)
+        ? withMutants(best, measured)
+        : best;
+  }
+
+  private static Suite withMutants(Suite suite, UnaryOperator<Report.Effort> measured) {
+    Ledger ledger = suite.outcome.unit().ledger();
+    Map<Integer, MutantRun> runs = new HashMap<>();
+    try {
+      if (!ledger.mutants().isEmpty() && suite.report.testsInSuite() > 0) {
+        runs.putAll(suite.outcome.runMutants(suite.plan, suite.delivered));
+      } else {
+        ledger.mutants().forEach(each -> runs.put(each.id(), new MutantRun.NotReached()));
+      }
+    } catch (DiagnosticException e) {
+      if (e.diagnostic().code().equals(FullDisk.CODE)) {
+        throw e;
+      }
+      OpenReason reason =
+          new OpenReason.Unsupported(
+              "the suite could not be run on mutants: " + e.diagnostic().message());
+      ledger.mutants().forEach(each -> runs.put(each.id(), new MutantRun.NotRun(reason)));
+    }
+    Report report =
+        MutationReport.of(
+            suite.report, ledger, suite.plan, runs, measured.apply(suite.outcome.found().effort()));
+    return new Suite(suite.outcome, suite.plan, suite.delivered, report);
   }
 
   private static Suite attempt(UnitOutcome outcome, UnaryOperator<Report.Effort> measured) {

@@ -2,8 +2,10 @@ package org.farkas.job;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.farkas.criteria.MutantRun;
 import org.farkas.criteria.SuitePlan;
 import org.farkas.job.output.OutputFile;
 import org.farkas.report.Report;
@@ -45,6 +47,17 @@ public interface UnitOutcome {
    */
   default Optional<UnitOutcome> replacing(Set<Integer> leftOut, Report report) {
     return Optional.empty();
+  }
+
+  /**
+   * Runs the delivered suite on the mutants of the unit's ledger, also on those that are proved
+   * equivalent. Called once, for the final suite, and only if there are mutants.
+   *
+   * @return by the number of a mutant; one that is missing was not run
+   * @throws org.farkas.base.DiagnosticException if the suite cannot be run on any mutant
+   */
+  default Map<Integer, MutantRun> runMutants(SuitePlan plan, Delivered delivered) {
+    return Map.of();
   }
 
   /** The certificates of the infeasible targets. */

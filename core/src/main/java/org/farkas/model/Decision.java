@@ -72,7 +72,9 @@ public record Decision(
     /** The same with three iterations. */
     DU_PATH_3,
     /** A probe: the unit violates its postcondition. */
-    POSTCONDITION;
+    POSTCONDITION,
+    /** A probe: a {@link Mutant} may behave differently from the program. */
+    MUTANT;
 
     /** The kinds of du-paths, by their number of iterations. */
     public static final List<Kind> DU_PATHS = List.of(DU_PATH_1, DU_PATH_2, DU_PATH_3);

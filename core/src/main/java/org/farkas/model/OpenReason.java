@@ -23,6 +23,8 @@ public sealed interface OpenReason {
       case UndefinedBehaviour _ -> Kind.UNDEFINED_BEHAVIOUR;
       case Approximation _ -> Kind.APPROXIMATION;
       case NotTried _ -> Kind.NOT_TRIED;
+      case Survived _ -> Kind.SURVIVED;
+      case NotReached _ -> Kind.NOT_REACHED;
       case Reworded reworded -> reworded.cause().kind();
       case Stored stored -> stored.kind();
     };
@@ -136,6 +138,12 @@ public sealed interface OpenReason {
   /** No strategy searched for it. */
   record NotTried(String text) implements OpenReason {}
 
+  /** All tests of the suite pass on a mutant. */
+  record Survived(String text) implements OpenReason {}
+
+  /** No test of the suite executes a mutant's code. */
+  record NotReached(String text) implements OpenReason {}
+
   /** A reason that an earlier run found. */
   record Stored(Kind kind, String text, Remedy remedy) implements OpenReason {}
 
@@ -164,7 +172,9 @@ public sealed interface OpenReason {
     REPLAY_MISMATCH("replay mismatch"),
     UNDEFINED_BEHAVIOUR("undefined behaviour"),
     APPROXIMATION("approximation"),
-    NOT_TRIED("not tried");
+    NOT_TRIED("not tried"),
+    SURVIVED("survived"),
+    NOT_REACHED("not reached");
 
     private final String label;
 

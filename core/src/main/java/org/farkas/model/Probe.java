@@ -1,6 +1,7 @@
 package org.farkas.model;
 
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -10,9 +11,20 @@ import org.jspecify.annotations.NullMarked;
  * @param outcome the objective in words, such as {@code at the boundary}
  * @param obstacle why the program may meet the objective without passing the mark, if it may; a
  *     proof that the mark is unreachable then says nothing
+ * @param mutant the number of the mutant that can only differ in runs that pass the mark
  */
 @NullMarked
-public record Probe(String outcome, Optional<DefUse> defUse, Optional<String> obstacle) {
+public record Probe(
+    String outcome, Optional<DefUse> defUse, Optional<String> obstacle, OptionalInt mutant) {
+  /** A probe of no mutant. */
+  public Probe(String outcome, Optional<DefUse> defUse, Optional<String> obstacle) {
+    this(outcome, defUse, obstacle, OptionalInt.empty());
+  }
+
+  public static Probe of(Mutant mutant) {
+    return new Probe("differs", Optional.empty(), Optional.empty(), OptionalInt.of(mutant.id()));
+  }
+
   public static Probe of(String outcome) {
     return new Probe(outcome, Optional.empty(), Optional.empty());
   }

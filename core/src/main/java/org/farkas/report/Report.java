@@ -193,6 +193,7 @@ public record Report(
     DEF_USE("def-use"),
     BOUNDARY("boundary"),
     POSTCONDITION("postcondition"),
+    MUTANT("mutant"),
     PAIR("pair"),
     PATH("path");
 
@@ -290,6 +291,10 @@ public record Report(
     /** Whether only the instrumented text can run it. */
     public boolean instrumented() {
       return remark.filter(Remark.Instrumented.class::isInstance).isPresent();
+    }
+
+    TestEntry covering(List<String> ids) {
+      return new TestEntry(id, calls, inputs, outcome, ids, clean, fault, remark, oracle);
     }
 
     /** A test without an oracle. */

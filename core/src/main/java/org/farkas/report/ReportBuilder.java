@@ -176,6 +176,7 @@ public final class ReportBuilder {
       case DEF_USE -> Report.Kind.DEF_USE;
       case BOUNDARY -> Report.Kind.BOUNDARY;
       case POSTCONDITION -> Report.Kind.POSTCONDITION;
+      case MUTANT -> Report.Kind.MUTANT;
     };
   }
 

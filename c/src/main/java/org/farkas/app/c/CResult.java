@@ -93,6 +93,8 @@ public final class CResult implements ResultLanguage {
             default -> link("to link the real function");
           };
       case NOT_TRIED -> "--strategy portfolio, which searches and proves";
+      case SURVIVED -> STRONGER_TEST;
+      case NOT_REACHED -> OTHER_TEST;
     };
   }
 

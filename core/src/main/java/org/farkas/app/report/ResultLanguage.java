@@ -19,6 +19,11 @@ public interface ResultLanguage {
   /** How the advice starts for a target that only tests outside the suite reach. */
   String OTHER_TEST = "a longer --budget to find another test; or fix the fault";
 
+  /** The advice for a mutant that survives. */
+  String STRONGER_TEST =
+      "a test of your own that fails on this change; if no test can, a justification in"
+          + " farkas.yaml";
+
   /** Chooses the language of a result. */
   @FunctionalInterface
   interface Choice {

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.criteria.Criterion;
 import org.farkas.criteria.ExceptionsCriterion;
+import org.farkas.criteria.MutationCriterion;
 import org.farkas.criteria.ProbeCriterion;
 import org.farkas.criteria.cover.Minimisation;
 import org.farkas.evolve.fitness.Adaptation;
@@ -83,7 +84,8 @@ public final class RunOptions {
 
   /** The names of the criteria that have targets and no argument. */
   public static Stream<String> criterionNames() {
-    return Stream.concat(Criterion.ALL.stream(), ProbeCriterion.PLAIN.stream())
+    return Stream.of(Criterion.ALL, ProbeCriterion.PLAIN, List.of(new MutationCriterion()))
+        .<Criterion>flatMap(List::stream)
         .map(Criterion::name);
   }
 

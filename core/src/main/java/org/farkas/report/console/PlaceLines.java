@@ -64,7 +64,17 @@ final class PlaceLines {
 
   private static String subject(Report.Item item) {
     return switch (item.kind()) {
-      case CONDITION, DECISION, CASE, ROW, PAIR, VALUE, STATEMENT, EXCEPTION, DEF_USE, BOUNDARY ->
+      case CONDITION,
+          DECISION,
+          CASE,
+          ROW,
+          PAIR,
+          VALUE,
+          STATEMENT,
+          EXCEPTION,
+          DEF_USE,
+          BOUNDARY,
+          MUTANT ->
           "`" + item.text() + "`";
       case POSTCONDITION -> "a violation of postcondition `" + item.text() + "`";
       case ENTRY -> "function `" + item.text() + "`";
@@ -96,7 +106,7 @@ final class PlaceLines {
 
   private static Outcome outcome(Report.Item item) {
     return switch (item.kind()) {
-      case CONDITION, DECISION, VALUE, STATEMENT, ENTRY, EXCEPTION, DEF_USE, BOUNDARY ->
+      case CONDITION, DECISION, VALUE, STATEMENT, ENTRY, EXCEPTION, DEF_USE, BOUNDARY, MUTANT ->
           new Outcome(" ", item.outcome());
       case CASE -> new Outcome(" ", "taken");
       case ROW -> new Outcome(" evaluated as ", item.outcome());

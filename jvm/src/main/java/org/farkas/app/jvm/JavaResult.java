@@ -27,7 +27,8 @@ public record JavaResult(Path folder, CertificateChecks checks) implements Resul
   @Override
   public String advice(OpenReason.Kind kind, Remedy remedy) {
     return switch (kind) {
-      case BUDGET -> "a longer --budget, or another --seed";
+      case SURVIVED -> STRONGER_TEST;
+      case BUDGET, NOT_REACHED -> "a longer --budget, or another --seed";
       case NOT_TRIED ->
           remedy.kind() == Remedy.Kind.ACCEPT ? "--accept, to search again" : "a longer --budget";
       case UNSUPPORTED -> "a --class-path that has the missing classes; else " + JUSTIFY;
