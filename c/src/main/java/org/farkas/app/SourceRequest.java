@@ -35,7 +35,7 @@ public record SourceRequest(
 
   /** The same with other marks. */
   public SourceRequest withMarks(Set<Decision.Kind> kinds) {
-    MarkRequest other = new MarkRequest(kinds, marks.postcondition());
+    MarkRequest other = new MarkRequest(kinds, marks.postcondition(), marks.mutants());
     return new SourceRequest(file, others, clangFlags, other, entries, wrap, allowUncontained);
   }
 

@@ -16,6 +16,9 @@ public final class MutantSwitch {
   /** A number that no probe has. */
   public static final int OFF = 0x7a5c_3e19;
 
+  /** In the text with all mutants: tells whether the mutant of a number is to run. */
+  public static final String FUNCTION = "__farkas_mutant";
+
   private MutantSwitch() {}
 
   /** The mutant for a probe in a function, by the probe's condition number. */

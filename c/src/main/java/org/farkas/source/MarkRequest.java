@@ -9,13 +9,19 @@ import org.jspecify.annotations.NullMarked;
  * What the front end marks in a file besides decisions.
  *
  * @param postcondition a check after each call of one function
+ * @param mutants whether to find the file's mutants, which does not change the instrumented text
  */
 @NullMarked
-public record MarkRequest(Set<Decision.Kind> kinds, Optional<Postcondition> postcondition) {
+public record MarkRequest(
+    Set<Decision.Kind> kinds, Optional<Postcondition> postcondition, boolean mutants) {
   public static final MarkRequest NONE = new MarkRequest(Set.of());
 
   public MarkRequest {
     kinds = Set.copyOf(kinds);
+  }
+
+  public MarkRequest(Set<Decision.Kind> kinds, Optional<Postcondition> postcondition) {
+    this(kinds, postcondition, false);
   }
 
   public MarkRequest(Set<Decision.Kind> kinds) {

@@ -14,6 +14,7 @@ import org.farkas.model.Condition;
 import org.farkas.model.Decision;
 import org.farkas.model.DecisionModel;
 import org.farkas.model.EdgeModel;
+import org.farkas.model.Mutant;
 import org.farkas.model.SwitchInfo;
 import org.farkas.source.Language.Trait;
 
@@ -58,7 +59,8 @@ public record SourceModel(
     Set<String> hiddenVariables,
     List<FunctionInfo> sequences,
     Imports imports,
-    EdgeModel edges)
+    EdgeModel edges,
+    List<Mutant> mutants)
     implements DecisionModel {
 
   public SourceModel {
@@ -99,7 +101,8 @@ public record SourceModel(
         Set.of(),
         List.of(),
         Imports.NONE,
-        EdgeModel.NONE);
+        EdgeModel.NONE,
+        List.of());
   }
 
   public Language language() {
@@ -182,7 +185,8 @@ public record SourceModel(
         hiddenVariables,
         sequences,
         imports,
-        edges);
+        edges,
+        mutants);
   }
 
   /** The same with one variable more. */
@@ -217,7 +221,8 @@ public record SourceModel(
         hiddenVariables,
         sequences,
         theirs,
-        edges);
+        edges,
+        mutants);
   }
 
   /** The same with definitions that other files might replace. */
@@ -254,7 +259,8 @@ public record SourceModel(
         hiddenVariables,
         sequences,
         imports,
-        edges);
+        edges,
+        mutants);
   }
 
   /** The same with sequences of calls of its functions. */
@@ -285,7 +291,8 @@ public record SourceModel(
         theirHiddenVariables,
         itsSequences,
         imports,
-        edges);
+        edges,
+        mutants);
   }
 
   /** The function, or sequence of calls, of this name. */

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.farkas.app.FlagPaths;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.SourceRequest;
@@ -184,7 +185,11 @@ record CRunOptions(
         file,
         general.all(Options.WITH),
         flags(file),
-        new MarkRequest(marks, GenerateArguments.postcondition(tested, functions)),
+        new MarkRequest(
+            marks,
+            GenerateArguments.postcondition(tested, functions),
+            Stream.concat(Stream.of(general), own.values().stream())
+                .anyMatch(each -> !each.get(Options.STRENGTHEN).equals("off"))),
         new EntryRequest(
             Set.copyOf(functions),
             new CallCounts(general.get(Options.CALLS), calls),

@@ -1,6 +1,7 @@
 package org.farkas.exec.machine;
 
 import org.farkas.ir.Function;
+import org.farkas.ir.MutantSwitch;
 
 /** What a call runs. */
 sealed interface Callee {
@@ -75,7 +76,8 @@ sealed interface Callee {
      * Four numbers: the iterations of a loop that are complete, how many may be, 1 if one begins
      * here, and how many instructions are there for this mark.
      */
-    ITERATION("__farkas_iteration");
+    ITERATION("__farkas_iteration"),
+    MUTANT(MutantSwitch.FUNCTION);
 
     private final String function;
 

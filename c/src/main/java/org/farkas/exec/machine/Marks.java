@@ -1,6 +1,7 @@
 package org.farkas.exec.machine;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -25,8 +26,18 @@ final class Marks {
   /** Knows the evaluations of decisions; made on first use. */
   private TraceReader reader;
 
+  private int mutant = -1;
+  private BitSet reachedMutants = new BitSet();
+
   Marks(Execution x) {
     this.x = x;
+  }
+
+  /** Switches to a mutant, or to none for -1. The result collects those that runs then reach. */
+  BitSet select(int number) {
+    mutant = number;
+    reachedMutants = new BitSet();
+    return reachedMutants;
   }
 
   void sendTo(MarkListener newListener) {
@@ -62,6 +73,10 @@ final class Marks {
         x.set(op.result(), number & 1, null);
       }
       case SWITCH -> switchOn(number, op.arguments()[1]);
+      case MUTANT -> {
+        reachedMutants.set(number);
+        x.set(op.result(), number == mutant ? 1 : 0, null);
+      }
       case ITERATION -> {
         if (number >= x.bits(op.arguments()[1])) {
           throw x.cut(PathEnd.Limit.LOOP_ITERATIONS, "a loop's limit of iterations");

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.Background;
@@ -42,6 +43,8 @@ import org.farkas.source.SourceModel;
 
 /** From a C or C++ file and its flags to a {@link Program}. */
 public final class ClangFrontEnd {
+  private static final List<String> DEFINES = List.of(BuildSettings.RENAMED_MAIN + "=main");
+
   private final ClangTools tools;
   private final ClangDriver driver;
   private final Path scratchDir;
@@ -138,7 +141,7 @@ public final class ClangFrontEnd {
     compile(driver, instrumented, flags, model, bitcode);
     List<Program.Companion> companions = new ArrayList<>();
     List<Path> bitcodeFiles = new ArrayList<>(List.of(bitcode));
-    List<Columns> columns = new ArrayList<>(List.of(source.columns()));
+    List<Columns> columns = new ArrayList<>();
     List<SourceModel> models = new ArrayList<>();
     Set<String> yielding = new LinkedHashSet<>();
     for (Path other : others) {
@@ -158,12 +161,15 @@ public final class ClangFrontEnd {
       columns.add(read.columns());
       yielding.addAll(inline(read.model()));
     }
-    ModuleLinker.Linked linked =
-        BitcodeReader.link(
-            bitcodeFiles,
-            columns,
-            new ModuleLinker.Inline(inline(model), yielding),
-            missing -> LibraryBitcode.files(tools, flags.original(), missing));
+    ModuleLinker.Inline inline = new ModuleLinker.Inline(inline(model), yielding);
+    BiFunction<Path, Columns, ModuleLinker.Linked> link =
+        (own, places) ->
+            BitcodeReader.link(
+                Stream.concat(Stream.of(own), bitcodeFiles.stream().skip(1)).toList(),
+                Stream.concat(Stream.of(places), columns.stream()).toList(),
+                inline,
+                missing -> LibraryBitcode.files(tools, flags.original(), missing));
+    ModuleLinker.Linked linked = link.apply(bitcode, source.columns());
     Module module = linked.module();
     SourceModel named =
         Companions.withAliases(withNamedStaticLocals(model, source, bitcode), linked.aliases());
@@ -187,7 +193,23 @@ public final class ClangFrontEnd {
         sources.clangRefusal(),
         sources.copies(),
         CppDoubles.NONE,
-        List.of());
+        List.of(),
+        new MutatedProgram(
+            source.mutated(),
+            new MutatedProgram.Recipe(
+                driver,
+                compilerFlags(flags, model),
+                DEFINES,
+                text.substring(source.instrumented().length()),
+                link.andThen(ModuleLinker.Linked::module)),
+            scratchDir.resolve(stem + ".mutated.c"),
+            scratchDir.resolve(stem + ".mutated.c" + BitcodeFile.SUFFIX)));
+  }
+
+  private static List<String> compilerFlags(ClangFlags flags, SourceModel model) {
+    List<String> all = new ArrayList<>(flags.preprocessed());
+    all.addAll(Program.semanticsFlags(model));
+    return all;
   }
 
   private static Set<String> inline(SourceModel model) {
@@ -229,11 +251,8 @@ public final class ClangFrontEnd {
   /** The user's text has been checked, so an error in ours is a bug of ours. */
   private static void compile(
       ClangDriver driver, Path instrumented, ClangFlags flags, SourceModel model, Path bitcode) {
-    List<String> defines = List.of(BuildSettings.RENAMED_MAIN + "=main");
-    List<String> all = new ArrayList<>(flags.preprocessed());
-    all.addAll(Program.semanticsFlags(model));
     try {
-      driver.compileToBitcode(instrumented, all, defines, bitcode);
+      driver.compileToBitcode(instrumented, compilerFlags(flags, model), DEFINES, bitcode);
     } catch (DiagnosticException e) {
       if (e.diagnostic().code().equals("compile-error")) {
         throw DiagnosticException.internal(

@@ -9,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.DiagnosticException;
@@ -25,6 +26,7 @@ import org.farkas.frontend.clang.link.ModuleLinker;
 import org.farkas.frontend.clang.link.SettableVariables;
 import org.farkas.frontend.clang.lowering.CppModules;
 import org.farkas.frontend.clang.lowering.Startup;
+import org.farkas.frontend.clang.text.Columns;
 import org.farkas.ir.Global;
 import org.farkas.ir.Module;
 import org.farkas.model.Decision;
@@ -44,6 +46,8 @@ final class CppFrontEnd {
 
   /** With it, libstdc++ compiles all of std::string into the program, and checks preconditions. */
   private static final List<String> LIBRARY_FLAGS = List.of("-D_GLIBCXX_ASSERTIONS");
+
+  private static final List<String> DEFINES = List.of("FARKAS_BITCODE");
 
   private final ClangTools tools;
   private final ClangDriver driver;
@@ -70,15 +74,19 @@ final class CppFrontEnd {
     Path bitcode = scratch.resolve(stem + BitcodeFile.CPP_SUFFIX);
     List<String> flags = sources.flags().with(LIBRARY_FLAGS).preprocessed();
     compile(source, instrumented, flags, bitcode);
-    Module lowered =
-        BitcodeReader.link(
-                List.of(bitcode),
-                List.of(source.columns()),
-                ModuleLinker.Inline.NONE,
-                missing -> LibraryBitcode.files(tools, given.original(), missing))
-            .module();
-    Startup startup =
-        new Startup(declaring(lowered, source.doubles().variables().keySet()), source.model(file));
+    BiFunction<Path, Columns, Startup> link =
+        (own, places) -> {
+          Module lowered =
+              BitcodeReader.link(
+                      List.of(own),
+                      List.of(places),
+                      ModuleLinker.Inline.NONE,
+                      missing -> LibraryBitcode.files(tools, given.original(), missing))
+                  .module();
+          return new Startup(
+              declaring(lowered, source.doubles().variables().keySet()), source.model(file));
+        };
+    Startup startup = link.apply(bitcode, source.columns());
     Module module = startup.module();
     return new Program(
         settled(startup.described(source.model(file)), module),
@@ -94,7 +102,13 @@ final class CppFrontEnd {
         sources.clangRefusal(),
         HostCopies.NONE,
         source.doubles(),
-        source.unmarked());
+        source.unmarked(),
+        new MutatedProgram(
+            source.mutated(),
+            new MutatedProgram.Recipe(
+                driver, flags, DEFINES, source.entries(), link.andThen(Startup::module)),
+            scratch.resolve(stem + ".mutated.cpp"),
+            scratch.resolve(stem + ".mutated" + BitcodeFile.CPP_SUFFIX)));
   }
 
   /** A project run would skip such a file as one without code. */
@@ -131,8 +145,7 @@ final class CppFrontEnd {
     try {
       do {
         Files.writeString(instrumented, source.text(), StandardCharsets.ISO_8859_1);
-      } while (!driver.compileOrRepair(
-          instrumented, flags, List.of("FARKAS_BITCODE"), bitcode, source::dropRefused));
+      } while (!driver.compileOrRepair(instrumented, flags, DEFINES, bitcode, source::dropRefused));
     } catch (DiagnosticException e) {
       if (!e.diagnostic().code().equals("compile-error")) {
         throw e;

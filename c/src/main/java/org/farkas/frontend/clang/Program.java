@@ -38,6 +38,7 @@ import org.farkas.source.UnmarkedCode;
  * @param copies what suites compile in place of the original files
  * @param doubles the stubs and fakes of a C++ file
  * @param unmarked the code of a C++ file that has no targets
+ * @param mutated the same program with a switch for each of {@link SourceModel#mutants}
  */
 public record Program(
     SourceModel source,
@@ -53,7 +54,8 @@ public record Program(
     Optional<String> clangRefusal,
     HostCopies copies,
     CppDoubles doubles,
-    List<UnmarkedCode> unmarked) {
+    List<UnmarkedCode> unmarked,
+    MutatedProgram mutated) {
 
   /**
    * The same of a program; what a file defines by itself, the compiler must not take for what it

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bytedeco.javacpp.PointerScope;
@@ -46,6 +47,8 @@ import org.farkas.frontend.clang.instrument.DecisionFinder;
 import org.farkas.frontend.clang.instrument.Instrumenter;
 import org.farkas.frontend.clang.instrument.Site;
 import org.farkas.frontend.clang.instrument.VolatileAccesses;
+import org.farkas.frontend.clang.mutants.MutantFinder;
+import org.farkas.frontend.clang.mutants.MutatedText;
 import org.farkas.frontend.clang.probes.Probes;
 import org.farkas.frontend.clang.text.Columns;
 import org.farkas.frontend.clang.text.PreprocessedText;
@@ -129,7 +132,8 @@ final class SourceReader {
       SourceModel model,
       Map<VariableInfo, Integer> staticLocalLines,
       String instrumented,
-      Columns columns) {}
+      Columns columns,
+      MutatedText mutated) {}
 
   /**
    * Reads a file that has been checked to compile.
@@ -155,7 +159,7 @@ final class SourceReader {
           try (TranslationUnit original =
               TranslationUnit.parseAsWritten(file, arguments(sources.flagsFor(file)))) {
             OriginalText places = new OriginalText(unit, original, sources.overlay()::text);
-            return CppSource.read(unit, places, text, onRequest.kinds(), flags);
+            return CppSource.read(unit, places, text, onRequest, flags);
           }
         });
   }
@@ -284,7 +288,12 @@ final class SourceReader {
         new DecisionFinder(original, text, onRequest.kinds(), volatileReads > 0);
     Probes probes =
         new Probes(original, text, onRequest.kinds(), onRequest.postcondition(), entries.units());
-    finder.observe(probes::look);
+    MutantFinder mutants = new MutantFinder(original, text, onRequest.mutants());
+    finder.observe(
+        node -> {
+          probes.look(node);
+          mutants.look(node);
+        });
     List<Instrumenter.Definition> definitions = new ArrayList<>();
     Set<String> wideBitFields = new LinkedHashSet<>();
     Set<String> wideEnumerators = new LinkedHashSet<>();
@@ -305,6 +314,7 @@ final class SourceReader {
           idioms.add(node, DeclarationDescriber.irName(node));
           if (node.kind() == CXCursor_FunctionDecl && DeclarationDescriber.definition(node)) {
             finder.function(DeclarationDescriber.irName(node), node);
+            mutants.function(DeclarationDescriber.irName(node), node);
             probes.function(DeclarationDescriber.irName(node), node, finder);
             definitions.add(Instrumenter.Definition.of(node));
             flow.add(DeclarationDescriber.irName(node), node);
@@ -355,7 +365,8 @@ final class SourceReader {
             Set.of(),
             List.of(),
             Imports.NONE,
-            flow.graphs(finder));
+            flow.graphs(finder),
+            mutants.mutants());
     Probes.Text probed = probes.finish(finder, model, whole);
     SourceModel marked = model.withMarks(finder.decisions(), finder.conditions());
     List<Site> sites =
@@ -364,20 +375,23 @@ final class SourceReader {
             : finder.sites().stream()
                 .filter(each -> each instanceof Site.Operand || VolatileAccesses.ofVolatile(each))
                 .toList();
-    Instrumenter.Instrumented instrumented =
-        Instrumenter.instrument(
-            text,
-            sites,
-            declarations.namesOfMain(),
-            definitions,
-            volatileReads,
-            probed.before()
-                + VolatileReads.declarations(volatileReads, marks)
-                + (marks ? "" : yielding(definitions)));
+    BiFunction<List<Site>, String, Instrumenter.Instrumented> instrumenter =
+        (wrapped, declared) ->
+            Instrumenter.instrument(
+                text,
+                wrapped,
+                declarations.namesOfMain(),
+                definitions,
+                volatileReads,
+                declared
+                    + VolatileReads.declarations(volatileReads, marks)
+                    + (marks ? "" : yielding(definitions)));
+    Instrumenter.Instrumented instrumented = instrumenter.apply(sites, probed.before());
     return new ReadSource(
         furtherTypes.map(each -> each.added(marked, unit, types)).orElse(marked),
         declarations.staticLocalLines(),
         instrumented.text() + probed.after(),
-        instrumented.columns());
+        instrumented.columns(),
+        MutatedText.ofC(text, mutants.changes(), sites, volatileReads, instrumenter));
   }
 }

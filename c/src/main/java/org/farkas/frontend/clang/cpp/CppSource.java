@@ -40,8 +40,10 @@ import org.farkas.frontend.clang.flow.FlowGraphReader;
 import org.farkas.frontend.clang.instrument.DecisionFinder;
 import org.farkas.frontend.clang.instrument.Instrumenter;
 import org.farkas.frontend.clang.lowering.CppRuntime;
+import org.farkas.frontend.clang.mutants.MutantFinder;
+import org.farkas.frontend.clang.mutants.MutatedText;
 import org.farkas.frontend.clang.text.Columns;
-import org.farkas.model.Decision;
+import org.farkas.model.Mutant;
 import org.farkas.source.CType;
 import org.farkas.source.CompilerChoices;
 import org.farkas.source.CppDoubles;
@@ -51,6 +53,7 @@ import org.farkas.source.CppStub;
 import org.farkas.source.DataModel;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.Imports;
+import org.farkas.source.MarkRequest;
 import org.farkas.source.PointeeTypes;
 import org.farkas.source.SourceModel;
 import org.farkas.source.UnhashedText;
@@ -82,6 +85,8 @@ public final class CppSource {
   private final Map<String, String> fakes;
   private final DecisionFinder finder;
   private final Instrumenter.Instrumented instrumented;
+  private final List<Mutant> mutants;
+  private final MutatedText mutated;
   private final FlowGraphs graphs;
   private final List<String> notes;
 
@@ -95,7 +100,7 @@ public final class CppSource {
       TranslationUnit unit,
       OriginalText original,
       String text,
-      Set<Decision.Kind> onRequest,
+      MarkRequest onRequest,
       ClangFlags flags) {
     CppDeclarations declarations = new CppDeclarations(unit);
     dataModel =
@@ -109,7 +114,9 @@ public final class CppSource {
     PlainTypes types = new PlainTypes(unit, dataModel);
     ThrownTypes thrown = new ThrownTypes(types);
     finder =
-        DecisionFinder.ofCpp(original, DIGIT_SEPARATOR.matcher(text).replaceAll("0"), onRequest);
+        DecisionFinder.ofCpp(
+            original, DIGIT_SEPARATOR.matcher(text).replaceAll("0"), onRequest.kinds());
+    MutantFinder mutantFinder = new MutantFinder(original, text, onRequest.mutants());
     MemberUses uses = new MemberUses();
     OutsideEffects seen = new OutsideEffects();
     finder.observe(
@@ -117,6 +124,7 @@ public final class CppSource {
           thrown.look(node);
           uses.look(node);
           seen.look(node);
+          mutantFinder.look(node);
         });
     FlowGraphReader flow = FlowGraphReader.ofCpp(text, original, declarations.definitions());
     Map<String, AstNode> named = new LinkedHashMap<>();
@@ -126,6 +134,7 @@ public final class CppSource {
       uses.enter(node);
       seen.enter(node);
       finder.function(name, node);
+      mutantFinder.function(name, node);
       flow.add(name, node);
     }
     declarations
@@ -154,7 +163,14 @@ public final class CppSource {
     declarations.variables().forEach(each -> addVariable(each, file, original));
     stubs = new LinkedHashMap<>(plan.stubs());
     fakes = new LinkedHashMap<>(plan.declarations());
-    instrumented = Instrumenter.instrumentCpp(text, finder.sites(), main);
+    List<Integer> ends = main.map(Instrumenter::ends).orElse(List.of());
+    instrumented = Instrumenter.instrumentCpp(text, finder.sites(), ends, "");
+    mutants = mutantFinder.mutants();
+    mutated =
+        MutatedText.ofCpp(
+            text,
+            mutantFinder.changes(),
+            (sites, declared) -> Instrumenter.instrumentCpp(text, sites, ends, declared));
     effectiveTypes = flags.effectiveTypes() && !text.contains("may_alias");
   }
 
@@ -163,7 +179,7 @@ public final class CppSource {
       TranslationUnit unit,
       OriginalText original,
       String text,
-      Set<Decision.Kind> onRequest,
+      MarkRequest onRequest,
       ClangFlags flags) {
     return new CppSource(unit, original, text, onRequest, flags);
   }
@@ -292,11 +308,22 @@ public final class CppSource {
         Set.of(),
         List.of(),
         Imports.NONE,
-        graphs);
+        graphs,
+        mutants);
   }
 
   /** The instrumented text, the run-time functions and the entries, with one byte a char. */
   public String text() {
+    return instrumented.text() + entries();
+  }
+
+  /** The text with all mutants, to which the {@link #entries} must be added. */
+  public MutatedText mutated() {
+    return mutated;
+  }
+
+  /** The run-time functions and the entries. */
+  public String entries() {
     StringBuilder added =
         new StringBuilder("\n# 1 \"farkas-runtime\"\n")
             .append(Resources.text(CppSource.class, "runtime.cpp"));
@@ -313,9 +340,8 @@ public final class CppSource {
           .ifPresent(entry -> part.append(EntryText.of(function, entry)));
     }
     added.append(unhashed);
-    return instrumented.text()
-        + new String(
-            added.toString().getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
+    return new String(
+        added.toString().getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
   }
 
   /** The stubs, fakes and variables that stand for the rest of the program. */

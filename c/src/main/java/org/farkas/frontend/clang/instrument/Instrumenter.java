@@ -5,7 +5,6 @@ import static org.bytedeco.llvm.global.clang.*;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeMap;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
@@ -124,15 +123,28 @@ public final class Instrumenter {
   }
 
   /** Instruments a C++ text, which may have a definition of {@code main}. */
-  public static Instrumented instrumentCpp(String text, List<Site> sites, Optional<AstNode> main) {
+  public static Instrumented instrumentCpp(
+      String text, List<Site> sites, List<Integer> endsOfMain, String declared) {
     Instrumenter instrumenter = new Instrumenter(text, 0);
     for (int i = 0; i < sites.size(); i++) {
       instrumenter.wrap(forCpp(sites.get(i)), i + 1);
     }
-    main.ifPresent(each -> instrumenter.returnZeroAfter(each.lastChild()));
+    endsOfMain.forEach(end -> instrumenter.returnZero(end, UnhashedText.RETURN_ZERO));
     String marks = DECLARATIONS.replace(");", ") noexcept;");
-    String instrumented = instrumenter.apply("extern \"C\" { " + marks + "}\n" + CPP_DECLARATIONS);
+    String instrumented =
+        instrumenter.apply("extern \"C\" { " + marks + "}\n" + CPP_DECLARATIONS + declared);
     return new Instrumented(instrumented, new Columns(text, instrumented, instrumenter.origins));
+  }
+
+  /** Instruments a stretch of a C text with those of the sites that lie in it. */
+  public static String excerpt(String text, int start, int end, List<Site> sites, int reads) {
+    Instrumenter instrumenter = new Instrumenter(text, reads);
+    for (int i = 0; i < sites.size(); i++) {
+      if (start <= sites.get(i).start() && sites.get(i).end() <= end) {
+        instrumenter.wrap(sites.get(i), i + 1);
+      }
+    }
+    return instrumenter.apply("", start, end);
   }
 
   private static Site forCpp(Site site) {
@@ -250,13 +262,12 @@ public final class Instrumenter {
     edits.add(new Edit(offset, "main".length(), Integer.MAX_VALUE, BuildSettings.RENAMED_MAIN));
   }
 
-  /** A function-try-block also ends where one of its handlers does. */
-  private void returnZeroAfter(AstNode body) {
-    if (body.kind() == CXCursor_CXXTryStmt) {
-      body.children().forEach(each -> returnZero(each.end(), UnhashedText.RETURN_ZERO));
-    } else {
-      returnZero(body.end(), UnhashedText.RETURN_ZERO);
-    }
+  /** The offsets at which a C++ function ends. A function-try-block also ends with its handlers. */
+  public static List<Integer> ends(AstNode function) {
+    AstNode body = function.lastChild();
+    return body.kind() == CXCursor_CXXTryStmt
+        ? body.children().stream().map(AstNode::end).toList()
+        : List.of(body.end());
   }
 
   private void returnZero(int end) {
@@ -269,15 +280,19 @@ public final class Instrumenter {
   }
 
   private String apply(String declared) {
+    return apply(declared, 0, text.length());
+  }
+
+  private String apply(String declared, int start, int end) {
     edits.sort(Comparator.comparingInt(Edit::offset).thenComparingInt(Edit::rank));
-    StringBuilder out = new StringBuilder(text.length() * 2).append(declared);
-    int at = 0;
+    StringBuilder out = new StringBuilder((end - start) * 2).append(declared);
+    int at = start;
     for (Edit edit : edits) {
       origins.put(out.length(), at);
       out.append(text, at, edit.offset()).append(edit.text());
       at = edit.offset() + edit.removed();
     }
     origins.put(out.length(), at);
-    return out.append(text, at, text.length()).append(declarations).toString();
+    return out.append(text, at, end).append(declarations).toString();
   }
 }
