@@ -1,4 +1,7 @@
 package org.farkas.app;
+import org.farkas.source.SourceModel;
+import org.farkas.ir.Module;
+import org.farkas.exec.observe.AssertedCalls;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -24,6 +27,7 @@ import org.farkas.testcase.ShapeOptions;
  * @param paths which paths are wanted, if the criterion is about paths
  * @param format of the suites; none for plain programs
  * @param contract what the user says of the inputs beside their shapes
+ * @param assertsAllCalls whether tests also count the stub calls of queries and of their set-up
  */
 public record GenerateOptions(
     SourceRequest source,
@@ -39,10 +43,21 @@ public record GenerateOptions(
     boolean force,
     Optional<AllPathsOptions> paths,
     Optional<SuiteFormat> format,
-    Contract contract)
+    Contract contract,
+    boolean assertsAllCalls)
     implements JobOptions {
   public GenerateOptions {
     functions = List.copyOf(functions);
+  }
+
+  /** With the default checks of stub calls. */
+  public GenerateOptions(SourceRequest source, List<String> functions, boolean all, Scope scope, Criterion criterion, Strategy strategy, ShapeOptions shapes, Work work, boolean countPaths, Path out, boolean force, Optional<AllPathsOptions> paths, Optional<SuiteFormat> format, Contract contract) {
+    this(source, functions, all, scope, criterion, strategy, shapes, work, countPaths, out, force, paths, format, contract, false);
+  }
+
+  /** The stubs of a program whose calls the tests count. */
+  public AssertedCalls assertedCalls(Module module, SourceModel model) {
+    return assertsAllCalls ? AssertedCalls.ALL : AssertedCalls.commandsOf(module, model);
   }
 
   /**
@@ -95,7 +110,8 @@ public record GenerateOptions(
         force,
         paths,
         format,
-        contract);
+        contract,
+        assertsAllCalls);
   }
 
   /** The same with another budget or seed. */
@@ -119,7 +135,8 @@ public record GenerateOptions(
         force,
         paths,
         format,
-        contract);
+        contract,
+        assertsAllCalls);
   }
 
   /** How often a test may call the function. */

@@ -62,7 +62,16 @@ final class GenerateArguments {
             CallArguments.precondition(settings),
             seeds(settings),
             settings.get(Options.CALLS),
-            CallArguments.variadic(settings)));
+            CallArguments.variadic(settings)),
+        assertsAllCalls(settings.get(Options.ASSERT_CALLS)));
+  }
+
+  private static boolean assertsAllCalls(String name) {
+    return switch (name) {
+      case "all" -> true;
+      case "commands" -> false;
+      default -> throw bad("there is no --assert-calls '" + name + "'", "use commands or all");
+    };
   }
 
   /** The postcondition of the only function that is chosen. */

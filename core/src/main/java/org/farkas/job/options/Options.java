@@ -60,9 +60,9 @@ public final class Options {
           .help(
               "What to cover; separate several with commas. C: mcdc (default), mcdc-unique-cause,"
                   + " statement, branch, condition, condition-decision, multiple-condition, values,"
-                  + " unconstrained-edges, boundary, all-defs, all-uses, all-du-paths and other"
+                  + " unconstrained-edges, boundary, mutation, all-defs, all-uses, all-du-paths and other"
                   + " all-... data-flow criteria; or alone: paths, k-paths=K. Java: branch"
-                  + " (default), exceptions.");
+                  + " (default), exceptions, mutation.");
   public static final Option<Long> BUDGET =
       declare("budget", "TIME", Values::millis, COMMON, new Default("30s"))
           .help("Search time per function or class, such as 2m (default: 30s).");
@@ -209,6 +209,11 @@ public final class Options {
           .help(
               "on (default): choose values, and add tests, so that the suite fails when the code"
                   + " has a small mistake. off: the smallest suite, with the simplest values.");
+  public static final Option<String> ASSERT_CALLS =
+      text("assert-calls", "commands|all", SEARCH, C, new Default("commands"))
+          .help(
+              "Which stub calls the tests count. commands (default): not those of stubs that only"
+                  + " return a value, nor those of a test's set-up. all: every call.");
   public static final Option<String> SEEDS =
       text("seeds", "FOLDER", SEARCH, PATH, C)
           .help(

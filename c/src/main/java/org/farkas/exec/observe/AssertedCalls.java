@@ -1,0 +1,73 @@
+package org.farkas.exec.observe;
+
+import java.util.HashSet;
+import java.util.Set;
+import org.farkas.ir.Block;
+import org.farkas.ir.Function;
+import org.farkas.ir.Instruction;
+import org.farkas.ir.Module;
+import org.farkas.ir.Operands;
+import org.farkas.ir.Value;
+import org.farkas.source.CType;
+import org.farkas.source.SourceModel;
+import org.farkas.testcase.InputVector;
+import org.farkas.testcase.StubNames;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Divides stubs into commands, whose calls a test counts and checks in order, and queries, which
+ * the code may call as often as it likes.
+ *
+ * @param all whether every stub counts as a command
+ * @param commands functions that return nothing, or whose result some call ignores
+ * @param indirectCommands whether some call through a pointer ignores its result
+ */
+@NullMarked
+public record AssertedCalls(boolean all, Set<String> commands, boolean indirectCommands) {
+  public static final AssertedCalls ALL = new AssertedCalls(true, Set.of(), true);
+
+  /** The commands of a program. */
+  public static AssertedCalls commandsOf(Module module, SourceModel source) {
+    Set<String> commands = new HashSet<>();
+    source.functions().stream()
+        .filter(each -> each.type().result() instanceof CType.Void)
+        .forEach(each -> commands.add(each.name()));
+    boolean indirect = false;
+    for (Function function : module.functions().values()) {
+      Set<Value> used = usedValues(function);
+      for (Block block : function.blocks()) {
+        for (Instruction instruction : block.instructions()) {
+          if (instruction instanceof Instruction.Call call
+              && call.result().filter(result -> !used.contains(result)).isPresent()) {
+            if (call.callee() instanceof Value.FunctionAddress callee) {
+              commands.add(callee.name());
+            } else {
+              indirect = true;
+            }
+          }
+        }
+      }
+    }
+    return new AssertedCalls(false, Set.copyOf(commands), indirect);
+  }
+
+  private static Set<Value> usedValues(Function function) {
+    Set<Value> used = new HashSet<>();
+    for (Block block : function.blocks()) {
+      block.phis().forEach(phi -> used.addAll(phi.incoming().values()));
+      block.instructions().forEach(each -> used.addAll(Operands.of(each)));
+      used.addAll(Operands.of(block.terminator()));
+    }
+    return used;
+  }
+
+  /** Whether a test with these inputs asserts the number and the order of a stub's calls. */
+  public boolean isCommand(String stub, InputVector inputs) {
+    return all
+        || commands.contains(stub)
+        || (indirectCommands && StubNames.isPointerStub(stub))
+        || inputs.stubCalls().stream()
+            .filter(call -> call.function().equals(stub))
+            .anyMatch(call -> call.result().isEmpty() || !call.outputs().isEmpty());
+  }
+}
