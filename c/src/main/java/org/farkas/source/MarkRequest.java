@@ -18,6 +18,7 @@ public record MarkRequest(
 
   public MarkRequest {
     kinds = Set.copyOf(kinds);
+    mutants = mutants || kinds.contains(Decision.Kind.MUTANT);
   }
 
   public MarkRequest(Set<Decision.Kind> kinds, Optional<Postcondition> postcondition) {

@@ -80,6 +80,11 @@ public interface Criterion {
         .or(() -> CriteriaUnion.parse(name));
   }
 
+  /** Several criteria in one run. */
+  static Criterion union(List<Criterion> parts) {
+    return parts.size() == 1 ? parts.getFirst() : new CriteriaUnion(parts);
+  }
+
   /** The single criterion of this name, unless it is about paths. */
   static Optional<Criterion> withTargets(String name) {
     return ALL.stream()

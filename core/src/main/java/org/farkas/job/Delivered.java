@@ -1,5 +1,7 @@
 package org.farkas.job;
 
+import org.farkas.ir.Function;
+import org.farkas.criteria.MutantRun;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,13 +17,23 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param remarks by the name of a test, why it is missing or not compared
  * @param problem why a test program is missing
+ * @param mutants runs the suite on the mutants of a unit; see {@link UnitOutcome#runMutants}
  */
 @NullMarked
 public record Delivered(
-    List<OutputFile> files, Map<String, Remark> remarks, Optional<DiagnosticException> problem) {
+    List<OutputFile> files, Map<String, Remark> remarks, Optional<DiagnosticException> problem, Function<Subject.Unit, Map<Integer, MutantRun>> mutants) {
   public Delivered {
     files = List.copyOf(files);
     remarks = Map.copyOf(remarks);
+  }
+
+  /** A suite that cannot run itself on mutants. */
+  public Delivered(List<OutputFile> files, Map<String, Remark> remarks, Optional<DiagnosticException> problem) {
+    this(files, remarks, problem, _ -> Map.of());
+  }
+
+  public Delivered withFiles(List<OutputFile> others) {
+    return new Delivered(others, remarks, problem, mutants);
   }
 
   /** A suite for which no test program could be written. */

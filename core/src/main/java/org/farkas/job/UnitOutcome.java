@@ -57,7 +57,7 @@ public interface UnitOutcome {
    * @throws org.farkas.base.DiagnosticException if the suite cannot be run on any mutant
    */
   default Map<Integer, MutantRun> runMutants(SuitePlan plan, Delivered delivered) {
-    return Map.of();
+    return delivered.mutants().apply(unit());
   }
 
   /** The certificates of the infeasible targets. */

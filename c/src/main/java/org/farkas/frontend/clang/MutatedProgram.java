@@ -45,10 +45,16 @@ public final class MutatedProgram {
     this.bitcode = bitcode;
   }
 
-  /** The text, which takes the flags of the instrumented one, and lacks the switch's definition. */
+  /** The text with the entries. It lacks the switch's definition. */
   public Path file() {
     module();
     return file;
+  }
+
+  /** The text, without the mutants that do not compile. */
+  public MutatedText text() {
+    module();
+    return text;
   }
 
   /**

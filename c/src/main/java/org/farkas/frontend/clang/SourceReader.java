@@ -80,6 +80,9 @@ final class SourceReader {
   private final boolean whole;
   private final EntryRequest entries;
 
+  /** The definitions of the user's macros in the file that is being read. */
+  private String macros = "";
+
   private SourceReader(
       ClangTools tools,
       ClangDriver driver,
@@ -159,7 +162,7 @@ final class SourceReader {
           try (TranslationUnit original =
               TranslationUnit.parseAsWritten(file, arguments(sources.flagsFor(file)))) {
             OriginalText places = new OriginalText(unit, original, sources.overlay()::text);
-            return CppSource.read(unit, places, text, onRequest, flags);
+            return CppSource.read(unit, places, text, macros, onRequest, flags);
           }
         });
   }
@@ -171,6 +174,7 @@ final class SourceReader {
 
   private <T> T parsed(Path file, Path preprocessed, Reading<T> reading) throws IOException {
     String raw = preprocess(file, preprocessed);
+    macros = onRequest.mutants() ? PreprocessedText.macros(raw) : "";
     ClangTools.loadLibraries();
     synchronized (SourceReader.class) {
       return LargeStack.call(
@@ -392,6 +396,6 @@ final class SourceReader {
         declarations.staticLocalLines(),
         instrumented.text() + probed.after(),
         instrumented.columns(),
-        MutatedText.ofC(text, mutants.changes(), sites, volatileReads, instrumenter));
+        MutatedText.ofC(text, macros, mutants.changes(), sites, volatileReads, instrumenter));
   }
 }

@@ -99,7 +99,7 @@ public final class CppSource {
   private CppSource(
       TranslationUnit unit,
       OriginalText original,
-      String text,
+      String text, String macros,
       MarkRequest onRequest,
       ClangFlags flags) {
     CppDeclarations declarations = new CppDeclarations(unit);
@@ -168,7 +168,7 @@ public final class CppSource {
     mutants = mutantFinder.mutants();
     mutated =
         MutatedText.ofCpp(
-            text,
+            text, macros,
             mutantFinder.changes(),
             (sites, declared) -> Instrumenter.instrumentCpp(text, sites, ends, declared));
     effectiveTypes = flags.effectiveTypes() && !text.contains("may_alias");
@@ -178,10 +178,10 @@ public final class CppSource {
   public static CppSource read(
       TranslationUnit unit,
       OriginalText original,
-      String text,
+      String text, String macros,
       MarkRequest onRequest,
       ClangFlags flags) {
-    return new CppSource(unit, original, text, onRequest, flags);
+    return new CppSource(unit, original, text, macros, onRequest, flags);
   }
 
   private static FunctionInfo describe(

@@ -1,5 +1,6 @@
 package org.farkas.frontend.clang.mutants;
 
+import org.farkas.model.Mutant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -35,20 +36,24 @@ public final class MutatedText {
   /** An error may be reported so many lines away from the start of its expression. */
   private static final int NEARBY_LINES = 5;
 
+  private final String text;
+  private final String macros;
   private final List<Change> changes;
   private final List<Site> others;
   private final Function<Change.Excerpt, String> excerpts;
   private final BiFunction<List<Site>, String, Instrumenter.Instrumented> instrumenter;
   private final String declaration;
 
-  private MutatedText(
+  private MutatedText(String text, String macros,
       List<Change> changes,
       List<Site> others,
       Function<Change.Excerpt, String> excerpts,
       BiFunction<List<Site>, String, Instrumenter.Instrumented> instrumenter,
       String declaration) {
     this.changes = new ArrayList<>(changes);
-    this.others = others;
+    this.text = text;
+ this.macros = macros;
+   this.others = others;
     this.excerpts = excerpts;
     this.instrumenter = instrumenter;
     this.declaration = declaration;
@@ -57,17 +62,18 @@ public final class MutatedText {
   /**
    * The text of a C file.
    *
+   * @param macros the definitions of the user's macros, which suites may use
    * @param sites of the instrumented text, of which those of volatile objects stay
    * @param instrumenter writes the text with some sites and one more declaration
    */
   public static MutatedText ofC(
-      String text,
+      String text, String macros,
       List<Change> changes,
       List<Site> sites,
       int volatileReads,
       BiFunction<List<Site>, String, Instrumenter.Instrumented> instrumenter) {
     List<Site> reads = sites.stream().filter(VolatileAccesses::ofVolatile).toList();
-    return new MutatedText(
+    return new MutatedText(text, macros,
         changes,
         reads,
         each -> Instrumenter.excerpt(text, each.start(), each.end(), reads, volatileReads),
@@ -77,10 +83,10 @@ public final class MutatedText {
 
   /** The text of a C++ file. */
   public static MutatedText ofCpp(
-      String text,
+      String text, String macros,
       List<Change> changes,
       BiFunction<List<Site>, String, Instrumenter.Instrumented> instrumenter) {
-    return new MutatedText(
+    return new MutatedText(text, macros,
         changes,
         List.of(),
         each -> text.substring(each.start(), each.end()),
@@ -90,17 +96,33 @@ public final class MutatedText {
 
   /** Writes the text, without the entries. */
   public Instrumenter.Instrumented write() {
+    List<Site> sites = switches(excerpts);
+    sites.addAll(others);
+    return instrumenter.apply(VolatileAccesses.nested(sites), declaration);
+  }
+
+  /** Writes a text that a suite can include in place of the user's file: it has only switches. */
+  public String forSuites() {
+    List<Site> sites = switches(each -> text.substring(each.start(), each.end()));
+    return declaration + Instrumenter.excerpt(text, 0, text.length(), VolatileAccesses.nested(sites), 0) + "\n" + macros;
+  }
+
+  /** Whether the text has a mutant, which it does not if the compiler refused it. */
+  public boolean has(Mutant mutant) {
+    return changes.stream().anyMatch(each -> each.mutant().id() == mutant.id());
+  }
+
+  private List<Site> switches(Function<Change.Excerpt, String> copies) {
     List<Site> sites = new ArrayList<>();
     for (Change change : changes) {
       String test = "(%s(%d) ? ".formatted(MutantSwitch.FUNCTION, change.mutant().id());
       String before =
           change.replacement().isEmpty()
               ? test + "(void)0 : (void)("
-              : test + "(" + change.text(excerpts) + ") : (";
+              : test + "(" + change.text(copies) + ") : (";
       sites.add(new Site.Text(change.start(), change.end(), before, "))"));
     }
-    sites.addAll(others);
-    return instrumenter.apply(VolatileAccesses.nested(sites), declaration);
+    return sites;
   }
 
   /**

@@ -1,5 +1,6 @@
 package org.farkas.frontend.clang.text;
 
+import java.util.stream.Collectors;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -38,6 +39,11 @@ public final class PreprocessedText {
    */
   public static String of(String raw, Set<String> conflicts) {
     return new PreprocessedText(conflicts).clean(userLines(raw));
+  }
+
+  /** The user's {@code #define} and {@code #undef} lines in the preprocessor's output. */
+  public static String macros(String raw) {
+    return userLines(raw).stream().filter(MACRO.asMatchPredicate()).map(line -> line + "\n").collect(Collectors.joining());
   }
 
   /** The lines, with everything from {@code <built-in>} and {@code <command line>} left out. */

@@ -1,0 +1,158 @@
+package org.farkas.app.c;
+
+import org.farkas.ir.Function;
+import org.farkas.replay.trial.CppTrial;
+import org.farkas.emit.frameworks.SuiteFormat;
+import org.farkas.replay.trial.MutantTrial;
+import java.util.regex.Pattern;
+import org.farkas.frontend.clang.mutants.MutatedText;
+import org.farkas.job.Subject;
+import org.farkas.source.Language;
+import java.util.stream.Stream;
+import java.util.HashMap;
+import org.farkas.criteria.MutantRun;
+import org.farkas.emit.SharedRuntimeStyle;
+import org.farkas.emit.frameworks.PlainCpp;
+import java.util.ArrayList;
+import java.util.Map;
+import org.farkas.frontend.clang.Program;
+import org.farkas.replay.build.NativeBuild;
+import org.farkas.job.Delivered;
+import java.nio.file.Files;
+import org.farkas.report.Remark;
+import org.farkas.app.delivery.TriedSuite;
+import org.farkas.model.Mutant;
+import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.NullMarked;
+import java.io.IOException;
+import org.farkas.base.DiagnosticException;
+import org.farkas.app.ScratchFolder;
+import org.farkas.app.delivery.SuiteOrder;
+import java.nio.file.Path;
+import org.farkas.frontend.clang.ClangFrontEnd;
+import org.farkas.base.Diagnostic;
+import org.farkas.app.delivery.SuiteBuild;
+import java.util.List;
+import java.util.regex.Matcher;
+import org.farkas.base.Category;
+import org.farkas.model.OpenReason;
+import org.farkas.app.GenerateOptions;
+import java.util.Optional;
+
+/** Finds the mutants that a delivered C or C++ suite kills. */
+@NullMarked
+final class SuiteMutants {
+  /** Delivered suites are built without it, so the crashes that it adds would be no kills. */
+  private static final String LIBRARY_CHECKS = "-D_GLIBCXX_ASSERTIONS";
+
+  private final Program program;
+  private final boolean cpp;
+  private final Path work;
+
+  private SuiteMutants(Program program, Path work) {
+    this.program = program;
+    this.cpp = program.source().language() == Language.CPP;
+    this.work = work;
+  }
+
+  /**
+   * Writes a suite that can be run on mutants later. It then runs as a plain program, which has the same tests
+   * and checks as the suite for any framework.
+   */
+  static TriedSuite write(SuiteWriter writer, Program program, SuiteOrder order, GenerateOptions options) {
+    TriedSuite suite = writer.write(order, options);
+    Delivered delivered = suite.delivered();
+    Function<Subject.Unit, Map<Integer, MutantRun>> run =
+        unit -> {
+          try (ScratchFolder scratch = ScratchFolder.create()) {
+            SuiteMutants mutants = new SuiteMutants(program, scratch.path());
+            TriedSuite plain = mutants.isPlain(suite, options) ? suite : writer.write(order, mutants.plain(options));
+            if (plain.build().isEmpty() || !plain.delivered().remarks().keySet().equals(delivered.remarks().keySet())) {
+              throw unsupported("it has other tests as a plain program");
+            }
+            try {
+              return mutants.run(order, plain, unit);
+            } catch (IOException e) {
+              throw NativeBuild.scratchFailure(scratch.path(), e);
+            }
+          }
+        };
+    return new TriedSuite(new Delivered(delivered.files(), delivered.remarks(), delivered.problem(), run), suite.build());
+  }
+
+  private boolean isPlain(TriedSuite suite, GenerateOptions options) {
+    return cpp ? suite.build().filter(each -> each.libraries().containsAll(CppTrial.GOOGLE_TEST)).isEmpty() : options.format().isEmpty();
+  }
+
+  private GenerateOptions plain(GenerateOptions it) {
+    Optional<SuiteFormat> format = cpp ? Optional.of(new PlainCpp()) : Optional.empty();
+    return new GenerateOptions(it.source(), it.functions(), it.all(), it.scope(), it.criterion(), it.strategy(), it.shapes(), it.work(), it.countPaths(), it.out(), it.force(), it.paths(), format, it.contract(), it.assertsAllCalls());
+  }
+
+  private Map<Integer, MutantRun> run(SuiteOrder order, TriedSuite plain, Subject.Unit unit) throws IOException {
+    MutatedText text = program.mutated().text();
+    Map<Integer, MutantRun> runs = new HashMap<>();
+    List<Integer> compiled = new ArrayList<>();
+    for (Mutant mutant : unit.ledger().mutants()) {
+      if (text.has(mutant)) {
+        compiled.add(mutant.id());
+      } else {
+        runs.put(mutant.id(), new MutantRun.NotRun(new OpenReason.Unsupported("a mutant in this line does not compile")));
+      }
+    }
+    // The order has the planned tests first, and then those of findings.
+    List<String> tests = new ArrayList<>();
+    for (int i = 0; i < order.plan().tests().size(); i++) {
+      String name = order.plan().tests().get(i).name();
+      if (order.tests().get(i).finding().isEmpty() && !(plain.delivered().remarks().get(name) instanceof Remark.LeftOut)) {
+        tests.add(name);
+      }
+    }
+    runs.putAll(built(plain, text).run(compiled, tests, unit.whole()));
+    return runs;
+  }
+
+  private MutantTrial built(TriedSuite plain, MutatedText text) throws IOException {
+    SuiteBuild build = plain.build().orElseThrow();
+    List<String> flags = new ArrayList<>(program.instrumentedFlags());
+    if (!program.clangFlags().contains(LIBRARY_CHECKS)) {
+      flags.remove(LIBRARY_CHECKS);
+    }
+    flags.addAll(Program.semanticsFlags(program.source()));
+    MutantTrial trial = new MutantTrial(program.clangExecutable(), work);
+    trial.compile(written(plain.delivered(), build.parts().getFirst().source(), text), flags);
+    List<Program.Companion> others = program.companions();
+    for (int i = 0; i < others.size(); i++) {
+      List<String> renamings = build.parts().get(build.parts().size() - others.size() + i).flags();
+      trial.compile(others.get(i).instrumentedFile(), Stream.concat(flags.stream(), renamings.stream()).toList());
+    }
+    List<String> libraries = new ArrayList<>(build.libraries());
+    if (cpp) {
+      libraries.add("-lstdc++");
+    }
+    trial.link(program.source().mutants().size(), ClangFrontEnd.widthFlags(flags), libraries, work);
+    return trial;
+  }
+
+  /** Writes the suite so that it includes the text with the switches in place of the source. */
+  private Path written(Delivered delivered, String name, MutatedText text) throws IOException {
+    String suite =
+        delivered.files().stream()
+            .filter(each -> each.path().equals("tests/" + name))
+            .map(each -> new String(each.content(), StandardCharsets.UTF_8))
+            .findFirst()
+            .orElseThrow();
+    String source = Pattern.quote(String.valueOf(program.originalFile().getFileName()));
+    Matcher include = Pattern.compile("(?m)^#include \"(.*/)?" + source + "\"$").matcher(suite);
+    if (!include.find()) {
+      throw unsupported("it does not include the source");
+    }
+    Files.writeString(work.resolve("farkas_mutated.h"), text.forSuites(), StandardCharsets.ISO_8859_1);
+    Files.writeString(work.resolve(SharedRuntimeStyle.HEADER), SharedRuntimeStyle.header());
+    return Files.writeString(work.resolve(name), include.replaceFirst("#include \"farkas_mutated.h\""));
+  }
+
+  private static DiagnosticException unsupported(String message) {
+    return new DiagnosticException(Diagnostic.of(Category.UNSUPPORTED, "mutants-not-run", message, ""));
+  }
+}

@@ -1,0 +1,167 @@
+package org.farkas.replay.trial;
+
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.farkas.base.Resources;
+import java.util.stream.Stream;
+import java.util.HashMap;
+import org.farkas.criteria.MutantRun;
+import org.farkas.base.Budget;
+import java.util.ArrayList;
+import java.util.Map;
+import org.farkas.replay.build.NativeBuild;
+import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.NullMarked;
+import java.io.IOException;
+import org.farkas.replay.build.ReplayRuntime;
+import org.farkas.base.DiagnosticException;
+import java.nio.file.Path;
+import org.farkas.replay.build.LinkCommand;
+import org.farkas.base.Diagnostic;
+import java.util.List;
+import java.util.regex.Matcher;
+import org.farkas.base.ToolRun;
+import org.farkas.base.Category;
+import org.farkas.model.OpenReason;
+import java.util.stream.Collectors;
+import org.farkas.base.ChildProcess;
+
+/**
+ * Runs a plain test program on mutants, in the container. The program is built once, with a switch
+ * for each mutant; {@code mutants.c} describes the runs and their output.
+ */
+@NullMarked
+public final class MutantTrial {
+  /** One process runs so many mutants. Each batch starts with a run without a mutant. */
+  private static final int BATCH = 40;
+
+  private static final long BATCH_MILLIS = 120_000;
+  private static final Pattern RUN = Pattern.compile("(?ms)^@mutant (-?\\d+)$(.*?)^@status (\\d+)$");
+  private static final Pattern UNREACHED = Pattern.compile("(?m)^@unreached (\\d+)$");
+  private static final Pattern RESULT = Pattern.compile("(?m)^(not )?ok (\\d+) - ");
+
+  private final Path clang;
+  private final Path work;
+  private final Path program;
+  private final Path log;
+  private final List<String> objects = new ArrayList<>();
+
+  /** Prepares a trial in an empty folder. */
+  public MutantTrial(Path clang, Path work) {
+    this.clang = clang;
+    this.work = work;
+    this.program = work.resolve("program");
+    this.log = work.resolve("output.txt");
+  }
+
+  /**
+   * Adds a file to the program.
+   *
+   * @throws DiagnosticException if it does not compile
+   */
+  public void compile(Path file, List<String> flags) {
+    String object = work.resolve(objects.size() + ".o").toString();
+    List<String> command = new ArrayList<>(List.of(clang.toString()));
+    command.addAll(flags);
+    command.addAll(List.of("-w", "-fno-pie", TrialSource.SECONDS, "-c", file.toString(), "-o", object));
+    require(ToolRun.run(command, log, NativeBuild.TIMEOUT_MILLIS));
+    objects.add(object);
+  }
+
+  /**
+   * Links the program.
+   *
+   * @param mutants how many the file has
+   * @param width the flags that choose the size of pointers
+   */
+  public void link(int mutants, List<String> width, List<String> libraries, Path scratch) throws IOException {
+    // The order of the objects is that of their start-up code: the container comes first.
+    objects.addFirst(ReplayRuntime.object(ReplayRuntime.TRIAL_FILE, clang, width, scratch).toString());
+    compile(
+        Files.writeString(work.resolve("mutants.c"), Resources.text(MutantTrial.class, "mutants.c")),
+        Stream.concat(width.stream(), Stream.of("-ffreestanding", "-DFARKAS_MUTANTS=" + mutants)).toList());
+    objects.addAll(libraries);
+    require(new LinkCommand(clang, width).run(objects, program, log));
+  }
+
+  private static void require(ToolRun built) {
+    if (!built.succeeded()) {
+      throw failure("it does not build: " + TrialSource.reason(built.output()));
+    }
+  }
+
+  private static DiagnosticException failure(String message) {
+    return new DiagnosticException(Diagnostic.of(Category.UNSUPPORTED, "mutants-not-run", message, ""));
+  }
+
+  /**
+   * Runs the program on mutants until the user interrupts.
+   *
+   * @param tests the names of the program's tests, in its order
+   * @throws DiagnosticException if no test passes without a mutant
+   */
+  public Map<Integer, MutantRun> run(List<Integer> mutants, List<String> tests, Budget whole) throws IOException {
+    Map<Integer, MutantRun> runs = new HashMap<>();
+    List<Integer> left = new ArrayList<>(mutants);
+    while (!left.isEmpty() && !whole.cancelled()) {
+      List<Integer> batch = left.subList(0, Math.min(BATCH, left.size()));
+      runs.putAll(read(output(batch), tests));
+      // A batch that ends early ends in its first mutant without a result.
+      batch.stream()
+          .filter(each -> !runs.containsKey(each))
+          .findFirst()
+          .ifPresent(each -> runs.put(each, new MutantRun.NotRun(new OpenReason.OutOfBudget("the suite's run on it gave no result"))));
+      left.removeIf(runs::containsKey);
+    }
+    return runs;
+  }
+
+  private String output(List<Integer> batch) throws IOException {
+    ProcessBuilder builder =
+        ChildProcess.builder(List.of(program.toString()))
+            .directory(work.toFile())
+            .redirectOutput(log.toFile())
+            .redirectError(ProcessBuilder.Redirect.DISCARD);
+    builder.environment().put("LC_ALL", "C");
+    builder.environment().put("FARKAS_MUTANTS", batch.stream().map(each -> each + ",").collect(Collectors.joining()));
+    try {
+      ChildProcess.run(builder, BATCH_MILLIS);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      throw failure("it was interrupted");
+    }
+    return Files.readString(log, StandardCharsets.ISO_8859_1);
+  }
+
+  /** Only tests that pass without a mutant can kill one. */
+  private static Map<Integer, MutantRun> read(String output, List<String> tests) {
+    Matcher run = RUN.matcher(output);
+    Map<Integer, Boolean> original = run.find() ? results(run.group(2)) : Map.of();
+    if (original.size() != tests.size() || !original.containsValue(true)) {
+      throw failure("it does not pass when all mutants are switched off");
+    }
+    Map<Integer, MutantRun> runs = new HashMap<>();
+    while (run.find()) {
+      Map<Integer, Boolean> passed = results(run.group(2));
+      if (!run.group(3).equals("0") && !passed.containsValue(false)) {
+        passed.put(passed.size() + 1, false); // the whole program has ended in this test
+      }
+      Set<String> killers =
+          passed.entrySet().stream()
+              .filter(each -> !each.getValue() && original.getOrDefault(each.getKey(), false))
+              .map(each -> tests.get(each.getKey() - 1))
+              .collect(Collectors.toSet());
+      runs.put(Integer.valueOf(run.group(1)), killers.isEmpty() ? new MutantRun.Survived() : new MutantRun.Killed(killers));
+    }
+    UNREACHED.matcher(output).results().forEach(each -> runs.put(Integer.valueOf(each.group(1)), new MutantRun.NotReached()));
+    return runs;
+  }
+
+  /** By the number of a test, from 1, whether it passed. */
+  private static Map<Integer, Boolean> results(String tap) {
+    Map<Integer, Boolean> passed = new HashMap<>();
+    RESULT.matcher(tap).results().forEach(each -> passed.put(Integer.valueOf(each.group(2)), each.group(1) == null));
+    return passed;
+  }
+}
