@@ -1,4 +1,5 @@
 package org.farkas.emit;
+import java.util.List;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -15,18 +16,21 @@ final class AllocationWrappers {
   private AllocationWrappers() {}
 
   static String of(EmissionRequest request) {
-    CodeText out = new CodeText().raw(Helper.read("allocations.c"));
     ReplacedFunctions replaced = ReplacedFunctions.of(request);
-    replaced
-        .allocators()
-        .forEach(name -> out.blank().raw(Helper.read("allocation/" + name + ".c")));
-    String text = out.blank().toString();
+    String text = of(replaced.allocators());
     for (String name : replaced.allocators()) {
       if (request.source().function(name).filter(each -> !each.fromSystemHeader()).isPresent()) {
         text = labelled(text, name);
       }
     }
     return text;
+  }
+
+  /** The wrappers of these functions, for a source that takes their declarations from the library. */
+  static String of(List<String> allocators) {
+    CodeText out = new CodeText().raw(Helper.read("allocations.c"));
+    allocators.forEach(name -> out.blank().raw(Helper.read("allocation/" + name + ".c")));
+    return out.blank().toString();
   }
 
   /**

@@ -1,4 +1,5 @@
 package org.farkas.emit;
+import org.farkas.emit.stubs.ReplacedFunctions;
 
 import java.util.List;
 import java.util.Optional;
@@ -25,27 +26,39 @@ public final class SharedRuntimeStyle implements SuiteStyle {
                               Helper.SET,
                               Helper.WATCH,
                               Helper.WRITE,
-                              Helper.KEEP_TEXT,
+Helper.KEEP_TEXT, Helper.KEEP_BYTES, Helper.PLAN, Helper.SKIP_ROWS, Helper.NEAR, Helper.OUTPUT,
                               Helper.FROM_BITS)
                           .contains(each))
           .toList();
 
   private static final String TEXT = text();
+  private static final String WRAPPERS = AllocationWrappers.of(ReplacedFunctions.ALLOCATORS);
+  private static final String WANTS_WRAPPERS = "FARKAS_WRAP_ALLOCATIONS";
 
   private final PlainStyle plain = new PlainStyle();
 
-  private SharedRuntimeStyle() {}
+  private final boolean sharesWrappers;
+
+  private SharedRuntimeStyle(boolean sharesWrappers) {
+    this.sharesWrappers = sharesWrappers;
+  }
 
   /** This style, or a self-contained one if the source uses a name of the header otherwise. */
   public static SuiteStyle orPlain(EmissionRequest request) {
     String adapted =
         OwnNames.resolve(LibraryDeclarations.apart(TEXT, request), request.words().all());
-    return adapted.equals(header()) ? new SharedRuntimeStyle() : new PlainStyle();
+    if (!adapted.equals(OwnNames.resolve(TEXT, Set.of()))) {
+      return new PlainStyle();
+    }
+    return new SharedRuntimeStyle(
+        request.replacesAllocations()
+            && OwnNames.resolve(LibraryDeclarations.apart(AllocationWrappers.of(request), request), request.words().all())
+                .equals(OwnNames.resolve(WRAPPERS, Set.of())));
   }
 
   /** The contents of {@link #HEADER}. */
   public static String header() {
-    return OwnNames.resolve(TEXT, Set.of());
+    return OwnNames.resolve(TEXT + "\n#ifdef " + WANTS_WRAPPERS + "\n" + WRAPPERS + "#endif\n", Set.of());
   }
 
   private static String text() {
@@ -70,7 +83,7 @@ public final class SharedRuntimeStyle implements SuiteStyle {
 
   @Override
   public String included() {
-    return TEXT;
+    return sharesWrappers ? TEXT + WRAPPERS : TEXT;
   }
 
   @Override
@@ -85,12 +98,12 @@ public final class SharedRuntimeStyle implements SuiteStyle {
 
   @Override
   public String beforeExpectations(SuiteTests suite) {
-    return ProgramUsage.oneProcess(suite) + "#include \"" + HEADER + "\"\n";
+    return ProgramUsage.oneProcess(suite) + (sharesWrappers ? "#define " + WANTS_WRAPPERS + "\n" : "") + "#include \"" + HEADER + "\"\n";
   }
 
   @Override
   public Optional<String> helper(String resource) {
-    return SHARED.stream().anyMatch(each -> each.resource().equals(resource))
+    return (sharesWrappers && resource.equals("allocations.c")) || SHARED.stream().anyMatch(each -> each.resource().equals(resource))
         ? Optional.of("")
         : Optional.empty();
   }

@@ -1,6 +1,8 @@
 package org.farkas.testcase;
 
+import java.util.BitSet;
 import java.util.Collections;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -9,11 +11,25 @@ import java.util.TreeMap;
  * A call of a function without source, as a run made it.
  *
  * @param function the stub's IR name
- * @param arguments by parameter index, the scalars and pointers that are known for certain
+ * @param arguments by parameter index, the scalars and pointers that are known for certain; none if
+ *     a parameter is a structure
+ * @param values by parameter index, all arguments, as far as they are known
+ * @param pointees by parameter index, the first bytes that a pointer points to during the call
+ * @param setUp whether the test's set-up makes the call, before the function under test runs
  */
-public record ObservedCall(String function, SortedMap<Integer, Argument> arguments) {
+public record ObservedCall(
+    String function,
+    SortedMap<Integer, Argument> arguments,
+    Map<Integer, Contents> values,
+    Map<Integer, Contents> pointees,
+    boolean setUp) {
   public ObservedCall {
     arguments = Collections.unmodifiableSortedMap(new TreeMap<>(arguments));
+  }
+
+  /** The same call, of whose arguments nothing is known. */
+  public ObservedCall withoutArguments() {
+    return new ObservedCall(function, new TreeMap<>(), Map.of(), Map.of(), setUp);
   }
 
   /**
@@ -23,4 +39,37 @@ public record ObservedCall(String function, SortedMap<Integer, Argument> argumen
    *     NUL; empty for others, and where there is no NUL soon
    */
   public record Argument(ObjectValue value, Optional<String> text) {}
+
+  /**
+   * A value or a piece of memory, without a type. The sets are not to be changed.
+   *
+   * @param unknown bytes that cannot be compared exactly
+   * @param computed bytes that depend on results of {@code sin}, {@code exp} and the like, and on
+   *     nothing else that is unknown; those that small errors in these results change are unknown
+   * @param single whether such a result has only the precision of {@code float}
+   */
+  public record Contents(ObjectValue value, BitSet unknown, BitSet computed, boolean single) {
+    /** How many bytes from an offset on are known, and are no part of a pointer. */
+    public int knownBytes(int from) {
+      int end = unknown.nextSetBit(from);
+      end = end < 0 ? value.sizeBytes() : end;
+      for (Map.Entry<Long, PointerTarget> each : value.pointers().tailMap((long) from).entrySet()) {
+        if (!(each.getValue() instanceof PointerTarget.Null)) {
+          end = Math.min(end, each.getKey().intValue());
+        }
+      }
+      return Math.max(0, end - from);
+    }
+
+    /** The length of the string at an offset; empty if its bytes or its NUL are not known. */
+    public Optional<Integer> stringLength(int from) {
+      int known = knownBytes(from);
+      for (int i = 0; i < known; i++) {
+        if (value.byteAt(from + i) == 0) {
+          return Optional.of(i);
+        }
+      }
+      return Optional.empty();
+    }
+  }
 }

@@ -1,4 +1,7 @@
 package org.farkas.app.c;
+import org.farkas.expr.simplify.Simplifications;
+import org.farkas.exec.machine.MachineOptions;
+import org.farkas.exec.machine.Machine;
 
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
@@ -33,6 +36,8 @@ import org.jspecify.annotations.NullMarked;
 /** The suites of a C file. What a trial shows about the file is kept for its later suites. */
 @NullMarked
 final class CSuiteWriter implements SuiteWriter {
+  private static final long MAX_OBSERVED_INSTRUCTIONS = 2_000_000;
+
   private final ClangEngine engine;
   private final Program program;
   private final CallGraph calls;
@@ -85,12 +90,20 @@ final class CSuiteWriter implements SuiteWriter {
             program,
             options.format().map(format -> output(format, options.criterion())),
             engine.replaySource().endingStubs(),
-            engine::calls,
+            inputs -> machine(options).observe(inputs, MAX_OBSERVED_INSTRUCTIONS),
             compilers,
             warnings,
             scratch)
         .programs(
-            order, stubs, releasesMemory, PointerNumbers.areMadeBy(program.module(), reached));
+            order, stubs, releasesMemory, PointerNumbers.areMadeBy(program.module(), reached), options.assertedCalls(program.module(), program.source()));
+  }
+
+  private Machine machine(GenerateOptions options) {
+    return new Machine(
+        program.module(),
+        program.source(),
+        Simplifications.newContext(),
+        MachineOptions.DEFAULT.withWrap(options.source().wrap()));
   }
 
   @Override

@@ -29,7 +29,8 @@ import org.farkas.replay.trial.TrialSource;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceWords;
 import org.farkas.testcase.InputVector;
-import org.farkas.testcase.ObservedCall;
+import org.farkas.exec.observe.Observation;
+import org.farkas.exec.observe.AssertedCalls;
 
 /** Turns a planned suite into test programs. */
 public final class TestDelivery {
@@ -38,7 +39,7 @@ public final class TestDelivery {
   private final Program program;
   private final Optional<SuiteOutput> output;
   private final Set<String> endingStubs;
-  private final Function<InputVector, List<ObservedCall>> observer;
+  private final Function<InputVector, Observation> observer;
   private final AtomicReference<SuiteCompilers> compilers;
   private final AtomicReference<QuietWarnings> warnings;
   private final Path scratch;
@@ -46,7 +47,7 @@ public final class TestDelivery {
   /**
    * @param output in which form the suite is written, if not as a plain program
    * @param endingStubs functions without source that never return
-   * @param observer tells the calls of functions without source in a run
+   * @param observer tells what the machine sees of a run
    * @param compilers which take the file, as far as is known: all its suites are for the same
    * @param warnings about the file, as earlier suites met them: knowing them saves a trial
    */
@@ -54,7 +55,7 @@ public final class TestDelivery {
       Program program,
       Optional<SuiteOutput> output,
       Set<String> endingStubs,
-      Function<InputVector, List<ObservedCall>> observer,
+      Function<InputVector, Observation> observer,
       AtomicReference<SuiteCompilers> compilers,
       AtomicReference<QuietWarnings> warnings,
       Path scratch) {
@@ -85,15 +86,18 @@ public final class TestDelivery {
    * @param seesAddresses whether it turns pointers into numbers
    */
   public Result programs(
-      SuiteOrder order, Set<String> stubs, boolean releasesMemory, boolean seesAddresses) {
+      SuiteOrder order, Set<String> stubs, boolean releasesMemory, boolean seesAddresses, AssertedCalls assertedCalls) {
     Path folder = order.folder();
     Path source = program.originalFile().toAbsolutePath().normalize();
     List<EmissionTest> suite =
-        order.tests().stream().map(test -> TestStates.observed(test, observer)).toList();
+        order.tests().stream().map(test -> TestStates.observing(test, observer)).toList();
     Set<String> replaced = StreamStubs.needed(stubs, suite);
     // Other files are compiled alike for tests and findings, so both replace what either needs.
     boolean allocations =
         releasesMemory
+            || suite.stream()
+                .flatMap(test -> test.skipped().observed().stream())
+                .anyMatch(end -> end.allocations() > 0)
             || !program.companions().isEmpty()
                 && suite.stream().anyMatch(test -> !test.inputs().failingAllocations().isEmpty());
     SuiteSources sources = SuiteSources.delivered(program.copies(), order);
@@ -124,7 +128,8 @@ public final class TestDelivery {
             seesAddresses,
             program.words(),
             warnings.get(),
-            Workarounds.NONE);
+            Workarounds.NONE,
+            assertedCalls);
     TestStates tests = new TestStates(suite);
     CSuiteTrials trials = new CSuiteTrials(whole, tests, tried, output);
     SuiteReduction.Result<List<EmittedFile>> regular = trials.ofTests();

@@ -1,4 +1,5 @@
 package org.farkas.app.delivery;
+import org.farkas.exec.observe.Observation;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -45,6 +46,19 @@ final class TestStates {
     }
   }
 
+  /** The test with what the machine sees of its run; as it is if the observer fails. */
+  static EmissionTest observing(EmissionTest test, Function<InputVector, Observation> observer) {
+    if (test.obstacle().isPresent()) {
+      return test;
+    }
+    try {
+      return test.observing(observer.apply(test.inputs()));
+    } catch (RuntimeException e) {
+      DebugLog.failure("the state after a test cannot be observed", e);
+      return test;
+    }
+  }
+
   /** The tests of these names that are not left out, in their order. */
   List<EmissionTest> among(Set<String> names) {
     return matching(test -> names.contains(SuiteParts.test(test)));
@@ -56,12 +70,13 @@ final class TestStates {
   }
 
   /**
-   * A test that fails loses the checks of its stubs' arguments, then all checks, then its place.
+   * A test that fails loses the checks that the machine supplies, then all checks, then its place.
    */
   void weaken(EmissionTest test, String reason) {
     String name = SuiteParts.test(test);
-    if (!test.calls().isEmpty()) {
-      tests.put(name, test.observing(List.of()));
+    if (test.isObserved()) {
+      DebugLog.log("%s loses the checks that the machine supplies: %s", name, reason);
+      tests.put(name, test.unobserved());
     } else if (remarks.putIfAbsent(name, new Remark.NotCompared(reason)) == null) {
       tests.put(name, withoutComparison(test));
     } else {

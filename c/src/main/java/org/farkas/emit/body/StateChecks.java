@@ -1,4 +1,11 @@
 package org.farkas.emit.body;
+import org.farkas.exec.observe.Observation;
+import org.farkas.emit.values.PointeeChecks;
+import org.farkas.emit.syntax.ValueSpelling;
+import org.farkas.emit.syntax.CharacterText;
+import org.farkas.emit.stubs.ReplacedFunctions;
+import org.farkas.emit.stubs.CallChecks;
+import java.nio.charset.StandardCharsets;
 
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -9,8 +16,6 @@ import java.util.Set;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.emit.request.SkippedBytes;
-import org.farkas.emit.stubs.Stub;
-import org.farkas.emit.stubs.StubRecord;
 import org.farkas.emit.stubs.Stubs;
 import org.farkas.emit.syntax.CodeText;
 import org.farkas.emit.syntax.Names;
@@ -36,6 +41,7 @@ final class StateChecks {
   private final Addresses addresses;
   private final Names names;
   private final CodeText out;
+  private final PointeeChecks pointees;
   private final Set<Integer> watched = new HashSet<>();
 
   StateChecks(
@@ -51,6 +57,10 @@ final class StateChecks {
     this.addresses = addresses;
     this.names = names;
     this.out = out;
+    this.pointees =
+        new PointeeChecks(
+            test.skipped().observed().map(Observation.End::objects).orElse(Map.of()),
+            request.includePath());
   }
 
   /** The statements before the call that watch the objects that the test has set. */
@@ -59,7 +69,7 @@ final class StateChecks {
     for (int id = 0; request.ofModule() && id < test.inputs().objectCount(); id++) {
       boolean set = !(test.inputs().object(id).origin() instanceof InputObject.InitialVariable);
       Place place = objects.places().get(id);
-      if (place != null && set && compared(id).isPresent()) {
+      if (place != null && set && !freed(id) && compared(id).isPresent()) {
         Optional<String> statement = watches.statement(place);
         if (statement.isPresent()) {
           statements.add(statement.get());
@@ -70,40 +80,68 @@ final class StateChecks {
     return statements;
   }
 
+  /** The statement that starts to capture standard output, if the test checks it. */
+  Optional<String> capture() {
+    return printed().map(_ -> OwnNames.mark("farkas_capture_output();"));
+  }
+
+  /** The first check after the call: a failure of another one may print a message. */
+  void output() {
+    printed()
+        .map(text -> CharacterText.strings(text.getBytes(StandardCharsets.ISO_8859_1)))
+        .map(pieces -> String.join("\n" + " ".repeat(out.indent() + "expect_output(".length()), pieces))
+        .ifPresent(text -> out.line(OwnNames.mark("expect_output(") + text + ");"));
+  }
+
+  private Optional<String> printed() {
+    return test.skipped()
+        .observed()
+        .flatMap(Observation.End::printed)
+        .filter(text -> !text.isEmpty())
+        .filter(
+            text ->
+                !PointeeChecks.namesSource(
+                    text.getBytes(StandardCharsets.ISO_8859_1), request.includePath()));
+  }
+
   void write(Stubs stubs) {
     for (int id = 0; id < test.inputs().objectCount(); id++) {
       object(id);
     }
-    int allCalls = 0;
-    for (Stub stub : stubs.all()) {
-      int calls = callsIn(test, stub);
-      allCalls += calls;
-      if (request.ofModule()
-          ? calls > 0
-          : request.tests().stream().anyMatch(each -> callsIn(each, stub) > 0)) {
-        out.line(OwnNames.mark("expect_int(%s, %d);").formatted(stub.calls(), calls));
-        new StubRecord(stub)
-            .compare(
-                test.callsOf(stub.irName()),
-                value -> comparisons(value, SkippedBytes.NONE.ofReturned()),
-                out);
-      }
-    }
-    if (request.ofModule() && !stubs.all().isEmpty()) {
-      out.line(OwnNames.markAll("expect_int(farkas_stub_calls(), %d);").formatted(allCalls));
-    }
+    new CallChecks(request, test, addresses, objects.spellings(), names, out).write(stubs);
     if (!watched.isEmpty()) {
       out.line(OwnNames.mark("expect_rest_unchanged();"));
     }
   }
 
-  private static int callsIn(EmissionTest test, Stub stub) {
-    return test.run().stubCalls().getOrDefault(stub.irName(), 0);
+  /** Frees the blocks that the source has allocated, and checks that there are no more than before. */
+  void freeBlocks() {
+    Optional<Integer> left =
+        test.skipped().observed().filter(end -> end.allocations() > 0).map(Observation.End::liveBlocks);
+    if (left.isPresent() && ReplacedFunctions.of(request).tracksBlocks()) {
+      out.line(
+          OwnNames.markAll(
+              left.get() == 0
+                  ? "expect_int(farkas_free_blocks(), 0);"
+                  : "expect_true(farkas_free_blocks() <= %d);".formatted(left.get())));
+    }
+  }
+
+  /** Whether the source has freed an object of the test, and the test can see that. */
+  private boolean freed(int id) {
+    return test.skipped().observed().filter(end -> end.freed().contains(id)).isPresent()
+        && test.inputs().object(id).origin() instanceof InputObject.Pointee
+        && !TestObjects.isStream(test.inputs().object(id))
+        && ReplacedFunctions.of(request).tracksBlocks();
   }
 
   private void object(int id) {
     Place place = objects.places().get(id);
     Optional<ObjectValue> after = compared(id);
+    if (place != null && freed(id)) {
+      out.line(OwnNames.mark("expect_freed(") + place.name() + ");");
+      return;
+    }
     if (place == null || after.isEmpty()) {
       return;
     }
@@ -114,7 +152,7 @@ final class StateChecks {
             .filter(_ -> id >= test.run().after().size())
             .map(test.skipped()::ofVariable)
             .orElse(test.skipped().ofObject(id));
-    Comparisons comparisons = comparisons(after.get(), skipped);
+    Comparisons comparisons = comparisons(out, after.get(), skipped, place.spelling());
     if (watched.contains(id)) {
       ChangeChecks.write(
           place, test.inputs().values().get(id), after.get(), skipped, comparisons, out);
@@ -154,7 +192,8 @@ final class StateChecks {
     };
   }
 
-  private Comparisons comparisons(ObjectValue value, SkippedBytes.Mask skipped) {
-    return new Comparisons(addresses, names, out, value, skipped);
+  Comparisons comparisons(
+      CodeText text, ObjectValue value, SkippedBytes.Mask skipped, ValueSpelling spelling) {
+    return new Comparisons(addresses, names, text, value, skipped, spelling, pointees);
   }
 }

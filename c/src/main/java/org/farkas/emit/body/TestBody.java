@@ -1,4 +1,6 @@
 package org.farkas.emit.body;
+import org.farkas.emit.stubs.CallChecks;
+import java.util.regex.Pattern;
 
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -12,7 +14,6 @@ import org.farkas.base.SourceSpan;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.emit.request.OracleCheck;
-import org.farkas.emit.request.SkippedBytes;
 import org.farkas.emit.stubs.StubRows;
 import org.farkas.emit.stubs.Stubs;
 import org.farkas.emit.syntax.CharacterText;
@@ -21,7 +22,6 @@ import org.farkas.emit.syntax.FloatingLiterals;
 import org.farkas.emit.syntax.Names;
 import org.farkas.emit.syntax.OwnNames;
 import org.farkas.emit.values.Addresses;
-import org.farkas.emit.values.Comparisons;
 import org.farkas.emit.values.FlexibleArrays;
 import org.farkas.emit.values.LargeValues;
 import org.farkas.emit.values.ObjectDeclaration;
@@ -42,6 +42,10 @@ import org.farkas.testcase.PointerTarget;
  * their kind of function and define the {@code expect_...} and {@code farkas_...} that it uses.
  */
 public final class TestBody {
+  /** Any check but the one that no stub was called. */
+  private static final Pattern ASSERTION =
+      Pattern.compile(OwnNames.mark("expect_") + "(?!int\\(.?\\w+_calls(\\(\\))?, 0\\))");
+
   private final EmissionRequest request;
   private final EmissionTest test;
   private final Stubs stubs;
@@ -83,7 +87,7 @@ public final class TestBody {
     TestBody body = new TestBody(request, test, stubs, fileNames.nested(), out);
     body.declareLocals();
     body.setVariables();
-    StubRows rows = StubRows.of(test.inputs(), stubs, body.addresses, body.names, out.indent());
+    StubRows rows = StubRows.of(body.objects.spellings(), stubs, body.addresses, body.names, out.indent());
     out.lines(rows.declarations());
     body.statements.addAll(rows.statements());
     body.failAllocations();
@@ -188,7 +192,7 @@ public final class TestBody {
                     : place.name() + "_before");
         declare(
             ObjectDeclaration.of(
-                new Place(name, place.element(), place.count(), place.array()),
+                place.named(name),
                 value,
                 Optional.of(place.elementAt(0)),
                 false,
@@ -283,6 +287,12 @@ public final class TestBody {
       out.blank();
     }
     prepared.ifPresent(each -> each.write(out, returns));
+    if (returns && CallChecks.forgetsSetUp(request, test)) {
+      out.line(OwnNames.mark("farkas_forget_calls();"));
+    }
+    if (compare && test.run().undefinedOperations() > 0) {
+      out.line("/* UBSan reports undefined behaviour in the source. No similar input avoids it. */");
+    }
     if (!test.inputs().stop().none()) {
       calls.writeUntil(test.inputs().stop(), out);
       if (stops) {
@@ -296,6 +306,7 @@ public final class TestBody {
             .filter(_ -> returns || test.finding().isPresent())
             .map(check -> oracle(check, calls));
     oracle.ifPresent(call -> out.lines(call.copies()));
+    state.capture().filter(_ -> returns).ifPresent(out::line);
     if (mayReturnImplicitZero()) {
       calls.writeWithImplicitZero(out);
     } else {
@@ -303,10 +314,16 @@ public final class TestBody {
     }
     if (returns) {
       out.blank();
-      compare(calls);
+      int start = out.toString().length();
+      state.output();
+      compare(calls, state);
       state.write(stubs);
       if (oracle.isPresent()) {
         out.line(oracle.get().statement(calls.lastResult()));
+      }
+      state.freeBlocks();
+      if (!ASSERTION.matcher(out.toString().substring(start)).find()) {
+        out.line("/* No result to check. The suite needs this test for the code that it covers. */");
       }
     } else {
       calls.results().forEach(each -> out.line("(void)" + each + ";"));
@@ -329,7 +346,7 @@ public final class TestBody {
   }
 
   /** Compares what the run has left. */
-  private void compare(UnitCalls calls) {
+  private void compare(UnitCalls calls, StateChecks state) {
     NativeRun run = test.run();
     CType type = function.type().result();
     for (String result : calls.results()) {
@@ -339,7 +356,7 @@ public final class TestBody {
           .filter(_ -> !mayReturnImplicitZero())
           .ifPresent(
               value ->
-                  comparisons(checks, value, test.skipped().ofReturned())
+                  state.comparisons(checks, value, test.skipped().ofReturned(), objects.spellings().ofResult(function))
                       .part(type, offset, result));
       String text = checks.toString();
       out.raw(text);
@@ -347,9 +364,5 @@ public final class TestBody {
         out.line("(void)" + result + ";");
       }
     }
-  }
-
-  private Comparisons comparisons(CodeText text, ObjectValue value, SkippedBytes.Mask skipped) {
-    return new Comparisons(addresses, names, text, value, skipped);
   }
 }

@@ -1,4 +1,5 @@
 package org.farkas.emit.request;
+import org.farkas.exec.observe.AssertedCalls;
 
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -25,8 +26,8 @@ import org.farkas.source.SourceWords;
  *     user's ({@code -I}, {@code -D}, {@code -std}), then those that fix the semantics
  * @param stubs functions without source that the file refers to, in the order of their definitions
  * @param endingStubs those of them that never return: to call one ends the process
- * @param releasesMemory whether the unit may call {@code free} or {@code realloc}: then the tests'
- *     objects must count as allocated
+ * @param releasesMemory whether the unit allocates or frees memory: then the tests' objects must
+ *     count as allocated, and the tests free what is left
  * @param seesAddresses whether the unit turns pointers into numbers: then the tests' objects are
  *     aligned as they are when they cover something
  * @param words of the source, which the emitted file must not use for something else
@@ -47,7 +48,8 @@ public record EmissionRequest(
     boolean seesAddresses,
     SourceWords words,
     QuietWarnings quiet,
-    Workarounds workarounds) {
+    Workarounds workarounds,
+    AssertedCalls assertedCalls) {
   public EmissionRequest {
     tests = List.copyOf(tests);
     others = List.copyOf(others);
@@ -93,7 +95,8 @@ public record EmissionRequest(
         seesAddresses,
         words,
         warnings,
-        workarounds);
+        workarounds,
+        assertedCalls);
   }
 
   private EmissionRequest with(
@@ -113,7 +116,8 @@ public record EmissionRequest(
         seesAddresses,
         words,
         quiet,
-        someWorkarounds);
+        someWorkarounds,
+        assertedCalls);
   }
 
   /** Whether the emitted file must replace the allocation functions. */

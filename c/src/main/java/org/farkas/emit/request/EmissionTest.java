@@ -1,4 +1,5 @@
 package org.farkas.emit.request;
+import org.farkas.exec.observe.Observation;
 
 import java.util.List;
 import java.util.Optional;
@@ -79,6 +80,23 @@ public record EmissionTest(
   /** The same test with the calls of its run. */
   public EmissionTest observing(List<ObservedCall> seen) {
     return new EmissionTest(id, title, inputs, run, skipped, comments, oracle, finding, seen);
+  }
+
+  /** The same test with all that the machine has seen of its run. */
+  public EmissionTest observing(Observation seen) {
+    boolean returns = finding.isEmpty() && run.end().kind() == RunEnd.Kind.RETURNED;
+    return observing(seen.calls()).skipping(skipped.observing(seen.end().filter(_ -> returns)));
+  }
+
+  /** Whether the test asserts something that only the machine has seen. */
+  public boolean isObserved() {
+    return skipped.observed().isPresent() || calls.stream().anyMatch(call -> !call.values().isEmpty());
+  }
+
+  /** The same test without that. */
+  public EmissionTest unobserved() {
+    return observing(calls.stream().map(ObservedCall::withoutArguments).toList())
+        .skipping(skipped.observing(Optional.empty()));
   }
 
   /** The calls of one function, in their order. */

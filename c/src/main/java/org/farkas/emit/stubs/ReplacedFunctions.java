@@ -26,7 +26,7 @@ import org.farkas.source.SourceWords;
  * which headers would have declared by the new.
  */
 public final class ReplacedFunctions {
-  private static final List<String> ALLOCATORS =
+  public static final List<String> ALLOCATORS =
       List.of(
           "malloc",
           "calloc",
@@ -116,6 +116,11 @@ public final class ReplacedFunctions {
   /** The allocation functions among them; each needs a definition {@code farkas_<name>}. */
   public List<String> allocators() {
     return allocators;
+  }
+
+  /** Whether the wrappers see every block that is freed, so that tests can free the others. */
+  public boolean tracksBlocks() {
+    return allocators.containsAll(List.of("free", "realloc"));
   }
 
   /** Lines that switch the new names on. */

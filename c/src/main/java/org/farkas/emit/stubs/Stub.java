@@ -2,7 +2,7 @@ package org.farkas.emit.stubs;
 
 import java.util.List;
 import java.util.SortedMap;
-import java.util.SortedSet;
+import java.util.Map;
 import org.farkas.emit.syntax.Names;
 import org.farkas.source.CType;
 import org.farkas.testcase.VerifierFunctions;
@@ -19,7 +19,8 @@ import org.farkas.testcase.VerifierFunctions;
  * @param declaredTypes the parameters' types with arrays as they are declared
  * @param outputs by index, the parameters through which some test's call writes, with what they
  *     write
- * @param texts by index, the parameters that the tests' calls give texts that end, or NULL
+ * @param pointees by index, the parameters whose memory it copies
+ * @param command whether tests count its calls
  * @param ending whether it never returns
  * @param fileLocal whether only pointers lead to it
  * @param readsInput whether it does what the C library does if its stream is an input
@@ -34,7 +35,8 @@ public record Stub(
     List<String> parameterNames,
     List<CType> declaredTypes,
     SortedMap<Integer, Output> outputs,
-    SortedSet<Integer> texts,
+    Map<Integer, KeptPointee> pointees,
+    boolean command,
     boolean ending,
     boolean fileLocal,
     boolean readsInput,

@@ -52,6 +52,16 @@ public final class StubDefinitions {
 
       """;
 
+  private static final String ABOUT_STUBS =
+      """
+      /*
+       * Stubs for functions that have no source here. Each counts its calls, and records the arguments
+       * of the first %d. A call returns and writes what its row in the test's plan says.
+       * Calls beyond the plan return zero and write nothing.
+       */
+      """
+          .formatted(StubRecord.CALLS);
+
   private StubDefinitions() {}
 
   /**
@@ -71,6 +81,9 @@ public final class StubDefinitions {
     }
     List<String> count =
         stubs.stopTests() ? List.of(OwnNames.mark("farkas_count_down();")) : List.of();
+    if (!stubs.all().isEmpty()) {
+      out.raw(ABOUT_STUBS).blank();
+    }
     for (Stub stub : stubs.all()) {
       CodeText own = new CodeText();
       if (stub.planned()) {
@@ -83,6 +96,9 @@ public final class StubDefinitions {
       }
       out.raw(own.toString()).blank();
     }
+    if (stubs.forgetCalls()) {
+      forgetCalls(stubs, out);
+    }
     if (flexible) {
       out.raw(LOUD_ABOUT_FLEXIBLE_ARRAYS);
     }
@@ -90,6 +106,19 @@ public final class StubDefinitions {
       out.raw("#pragma GCC diagnostic pop\n\n");
     }
     return out.toString();
+  }
+
+  private static void forgetCalls(Stubs stubs, CodeText out) {
+    out.line("/* Forgets the stub calls of a test's set-up. The plans go on with their next rows. */");
+    out.line(OwnNames.markAll("static __attribute__((unused)) void farkas_forget_calls(void)"));
+    out.open("{");
+    for (Stub stub : stubs.all()) {
+      out.line(
+          stub.planned()
+              ? OwnNames.mark("farkas_skip_rows(") + stub.stem() + ");"
+              : stub.calls() + " = 0;");
+    }
+    out.close("}").blank();
   }
 
   /** Lets the program link without the omitted stubs. These definitions name no type. */
@@ -108,13 +137,14 @@ public final class StubDefinitions {
     return out.toString();
   }
 
-  /** A function that counts the calls of all stubs. */
+  /** A function that counts the calls of all stubs that are commands. */
   public static String total(Stubs stubs) {
     CodeText out = new CodeText();
-    out.line("/* The calls of all stubs in the running test. */");
+    out.line("/* The stub calls of the running test, except those of stubs that only return a value. */");
     out.line("static int " + OwnNames.mark("farkas_stub_calls(void)")).open("{");
     out.line(
         stubs.all().stream()
+            .filter(Stub::command)
             .map(Stub::calls)
             .collect(Collectors.joining("\n        + ", "return ", ";")));
     return out.close("}").toString();
@@ -124,11 +154,7 @@ public final class StubDefinitions {
   public static List<String> resets(Stubs stubs) {
     List<String> statements = new ArrayList<>();
     for (Stub stub : stubs.all()) {
-      statements.add(stub.calls() + " = 0;");
-      if (stub.planned()) {
-        statements.add(stub.plannedCalls() + " = 0;");
-      }
-      statements.addAll(new StubRecord(stub).reset());
+      statements.add(stub.calls() + (stub.planned() ? " = " + stub.plannedCalls() : "") + " = 0;");
     }
     return statements;
   }
@@ -166,14 +192,10 @@ public final class StubDefinitions {
   }
 
   private static void planned(Stub stub, List<String> count, CodeText out) {
-    out.line("/*");
     out.line(
         stub.fileLocal()
-            ? " * Stub for function pointers that do not point to a function of the source."
-            : " * Stub for " + stub.calledAs() + "(), which has no source here.");
-    out.line(" * Each call follows the plan of the running test. Calls beyond the plan");
-    out.line(" * return zero and write nothing.");
-    out.line(" */");
+            ? "/* Stub for function pointers that do not point to a function of the source. */"
+            : "/* Stub for " + stub.calledAs() + "(). */");
     out.open(stub.rowType() + " {");
     if (stub.returnsValue()) {
       out.line(declare(stub, stub.type().result(), "returns") + ";");
@@ -184,10 +206,9 @@ public final class StubDefinitions {
               out.line("int " + stub.writesMember(parameter) + ";");
               out.line(declare(stub, output.type(), stub.outputMember(parameter)) + ";");
             });
-    out.close("};").blank();
+    out.close("};");
     out.line("static const " + stub.rowType() + " *" + stub.plan() + ";");
-    out.line("static int " + stub.plannedCalls() + ";");
-    out.line("static int " + stub.calls() + ";");
+    out.line("static int %s, %s;".formatted(stub.plannedCalls(), stub.calls()));
     StubRecord arguments = new StubRecord(stub);
     arguments.declare(out);
     out.blank();

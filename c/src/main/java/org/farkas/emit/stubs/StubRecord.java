@@ -1,44 +1,33 @@
 package org.farkas.emit.stubs;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
-import org.farkas.emit.syntax.CharacterText;
 import org.farkas.emit.syntax.CodeText;
 import org.farkas.emit.syntax.Declarators;
 import org.farkas.emit.syntax.OwnNames;
-import org.farkas.emit.values.Comparisons;
 import org.farkas.source.CType;
-import org.farkas.testcase.ObjectValue;
-import org.farkas.testcase.ObservedCall;
 
 /**
- * What an emitted stub records of its first calls: the arguments that are scalars, and texts. Tests
- * expect what is known of them.
+ * What an emitted stub records of its first calls: the arguments, and some of what they point to.
+ * {@link CallChecks} compares it.
  */
-public final class StubRecord {
+final class StubRecord {
   /** So many calls are recorded; more are only counted. */
-  private static final int CALLS = 16;
+  static final int CALLS = 16;
 
-  /** Bytes for a text, the NUL included. */
-  private static final int TEXT_BYTES = 60;
+  private static final int MAX_STRUCTURE_BYTES = 128;
 
   private final Stub stub;
   private final List<Integer> recorded = new ArrayList<>();
 
-  public StubRecord(Stub stub) {
+  StubRecord(Stub stub) {
     this.stub = stub;
     for (int i = 0; i < stub.parameterNames().size(); i++) {
       if (member(i).isPresent()) {
         recorded.add(i);
       }
     }
-  }
-
-  boolean isEmpty() {
-    return recorded.isEmpty();
   }
 
   /** Whether a parameter is recorded. */
@@ -52,88 +41,87 @@ public final class StubRecord {
     return switch (type) {
       case CType.Int _, CType.Enumeration _, CType.Floating _ -> Declarators.declare(type, name);
       case CType.Pointer _ -> Optional.of("const void *" + name);
-      case CType.Void _, CType.Array _, CType.Record _, CType.Function _, CType.Opaque _ ->
-          Optional.empty();
+      case CType.Record record ->
+          Declarators.declare(type, name)
+              .filter(_ -> record.sizeBytes() > 0 && record.sizeBytes() <= MAX_STRUCTURE_BYTES)
+              .filter(_ -> !record.flexible() && !record.union());
+      case CType.Void _, CType.Array _, CType.Function _, CType.Opaque _ -> Optional.empty();
     };
   }
 
   /** The array that holds the arguments. */
   void declare(CodeText out) {
-    if (isEmpty()) {
+    if (recorded.isEmpty()) {
       return;
     }
-    out.line("/* The arguments of its first " + CALLS + " calls. */");
-    out.open("static struct {");
+    List<String> members = new ArrayList<>();
     for (int parameter : recorded) {
-      out.line(member(parameter).orElseThrow() + ";");
-      if (stub.texts().contains(parameter)) {
-        out.line("char %s[%d];".formatted(textMember(parameter), TEXT_BYTES));
+      members.add(member(parameter).orElseThrow() + ";");
+      KeptPointee kept = stub.pointees().get(parameter);
+      if (kept != null) {
+        String name = pointeeMember(parameter);
+        members.add(
+            kept.kind() == KeptPointee.Kind.VALUE
+                ? Declarators.declare(pointee(parameter), name).orElseThrow() + ";"
+                : "char %s[%d];".formatted(name, kept.sizeBytes()));
       }
     }
-    out.close("} %s[%d];".formatted(stub.arguments(), CALLS));
+    String end = "} %s[%d];".formatted(stub.arguments(), CALLS);
+    String flat = "static struct { " + String.join(" ", members) + " " + end;
+    if (flat.length() <= CodeText.WIDTH) {
+      out.line(flat);
+    } else {
+      out.open("static struct {").lines(members).close(end);
+    }
   }
 
   /** Statements of the stub's body, before the call is counted. */
   void record(CodeText out) {
-    if (isEmpty()) {
+    if (recorded.isEmpty()) {
       return;
     }
+    String call = "%s[%s].".formatted(stub.arguments(), stub.calls());
     out.open("if (%s < %d) {".formatted(stub.calls(), CALLS));
     for (int parameter : recorded) {
       String name = stub.parameterNames().get(parameter);
-      boolean pointer = stub.type().parameters().get(parameter) instanceof CType.Pointer;
-      out.line(
-          "%s[%s].%s = %s%s;"
-              .formatted(
-                  stub.arguments(), stub.calls(), name, pointer ? "(const void *)" : "", name));
-      if (stub.texts().contains(parameter)) {
-        String to = "%s[%s].%s".formatted(stub.arguments(), stub.calls(), textMember(parameter));
-        out.call(OwnNames.mark("farkas_keep_text"), List.of(to, "sizeof " + to, name), ";");
+      switch (stub.type().parameters().get(parameter)) {
+        case CType.Pointer _ -> out.line(call + name + " = (const void *)" + name + ";");
+        case CType.Record _ -> keep("bytes", out, call + name, "&" + name, "sizeof " + name);
+        default -> out.line(call + name + " = " + name + ";");
+      }
+      KeptPointee kept = stub.pointees().get(parameter);
+      if (kept != null) {
+        String to = call + pointeeMember(parameter);
+        switch (kept.kind()) {
+          case TEXT -> keep("text", out, to, "sizeof " + to, "(const char *)" + name);
+          case COUNTED_BYTES -> keep("bytes", out, to, name, stub.parameterNames().get(parameter + 1));
+          case BYTES, VALUE -> keep("bytes", out, to, name, Integer.toString(kept.sizeBytes()));
+        }
       }
     }
     out.close("}");
   }
 
-  private String textMember(int parameter) {
-    String name = stub.parameterNames().get(parameter) + "_text";
+  private static void keep(String what, CodeText out, String... arguments) {
+    out.call(OwnNames.mark("farkas_keep_" + what), List.of(arguments), ";");
+  }
+
+  CType pointee(int parameter) {
+    return ((CType.Pointer) stub.type().parameters().get(parameter)).pointee();
+  }
+
+  /** The member that holds what a parameter points to. */
+  String pointeeMember(int parameter) {
+    String name =
+        stub.parameterNames().get(parameter)
+            + switch (stub.pointees().get(parameter).kind()) {
+              case TEXT -> "_text";
+              case COUNTED_BYTES, BYTES -> "_bytes";
+              case VALUE -> "_value";
+            };
     while (stub.parameterNames().contains(name)) {
       name += "_";
     }
     return name;
-  }
-
-  /**
-   * Compares what is known of a test's calls with what was recorded.
-   *
-   * @param comparisons writes comparisons with a value
-   */
-  public void compare(
-      List<ObservedCall> calls, Function<ObjectValue, Comparisons> comparisons, CodeText out) {
-    for (int i = 0; i < Math.min(calls.size(), CALLS); i++) {
-      for (int parameter : recorded) {
-        ObservedCall.Argument argument = calls.get(i).arguments().get(parameter);
-        String call = "%s[%d].".formatted(stub.arguments(), i);
-        if (argument != null && argument.text().isPresent() && stub.texts().contains(parameter)) {
-          byte[] text = argument.text().get().getBytes(StandardCharsets.ISO_8859_1);
-          out.call(
-              OwnNames.mark("expect_chars"),
-              List.of(call + textMember(parameter), CharacterText.string(text)),
-              ";");
-        } else if (argument != null) {
-          comparisons
-              .apply(argument.value())
-              .value(
-                  stub.type().parameters().get(parameter),
-                  call + stub.parameterNames().get(parameter));
-        }
-      }
-    }
-  }
-
-  /** The statement that forgets them. */
-  List<String> reset() {
-    return isEmpty()
-        ? List.of()
-        : List.of("__builtin_memset(%1$s, 0, sizeof %1$s);".formatted(stub.arguments()));
   }
 }

@@ -1,4 +1,6 @@
 package org.farkas.emit.stubs;
+import org.farkas.emit.values.InputSpellings;
+import org.farkas.emit.syntax.OwnNames;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,11 +23,16 @@ public final class StubRows {
   private final List<String> declarations = new ArrayList<>();
   private final List<String> statements = new ArrayList<>();
 
-  private StubRows() {}
+  private final InputSpellings spellings;
+
+  private StubRows(InputSpellings spellings) {
+    this.spellings = spellings;
+  }
 
   public static StubRows of(
-      InputVector inputs, Stubs stubs, Addresses addresses, Names names, int indent) {
-    StubRows rows = new StubRows();
+      InputSpellings spellings, Stubs stubs, Addresses addresses, Names names, int indent) {
+    InputVector inputs = spellings.inputs();
+    StubRows rows = new StubRows(spellings);
     Map<String, List<StubCall>> calls = new LinkedHashMap<>();
     for (StubCall call : inputs.stubCalls()) {
       calls.computeIfAbsent(call.function(), _ -> new ArrayList<>()).add(call);
@@ -79,8 +86,7 @@ public final class StubRows {
     String head = "%s %s[] = ".formatted(stub.rowType(), name);
     Initialiser all = new Initialiser.Braces(rows);
     declarations.add(head + all.layOut(indent + head.length(), indent) + ";");
-    statements.add("%s = %s;".formatted(stub.plan(), name));
-    statements.add("%s = %d;".formatted(stub.plannedCalls(), last + 1));
+    statements.add(OwnNames.mark("farkas_plan(%s, %s);").formatted(stub.stem(), name));
   }
 
   /** Repeated calls share the objects of their stubs' answers. */
@@ -105,7 +111,7 @@ public final class StubRows {
               addresses, declared, false, inputs.values().get(call.result().get()));
       items.add(
           new Initialiser.Item(
-              ".returns", writer.of(new Place(row + ".returns", stub.type().result(), 1, false))));
+              ".returns", writer.of(new Place(row + ".returns", stub.type().result(), 1, false, spellings.of(call.result().get())))));
       statements.addAll(writer.late());
     }
     for (Map.Entry<Integer, Integer> output : call.outputs().entrySet()) {
@@ -123,7 +129,7 @@ public final class StubRows {
           new Initialiser.Item(
               "." + member,
               writer.of(
-                  new Place(row + "." + member, object.elementType(), object.count(), array))));
+                  new Place(row + "." + member, object.elementType(), object.count(), array, spellings.of(output.getValue())))));
       statements.addAll(writer.late());
     }
     return items.isEmpty() ? Initialiser.ZERO : new Initialiser.Braces(items);

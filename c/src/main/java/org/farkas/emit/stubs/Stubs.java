@@ -6,9 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.farkas.base.SourceSpan;
@@ -25,7 +23,6 @@ import org.farkas.source.SourceModel;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObjectValue;
-import org.farkas.testcase.ObservedCall;
 import org.farkas.testcase.PointerSlot;
 import org.farkas.testcase.PointerTarget;
 import org.farkas.testcase.StubCall;
@@ -41,9 +38,11 @@ public final class Stubs {
   private final Map<String, Stub> byIrName = new LinkedHashMap<>();
 
   private final boolean stopTests;
+  private final boolean forgetCalls;
 
-  private Stubs(boolean stopTests) {
-    this.stopTests = stopTests;
+  private Stubs(EmissionRequest request) {
+    this.stopTests = request.tests().stream().anyMatch(test -> test.inputs().stop().stubCall() > 0);
+    this.forgetCalls = request.tests().stream().anyMatch(test -> CallChecks.forgetsSetUp(request, test));
   }
 
   /** Whether some test ends in a stub call, so that all stubs count down to it. */
@@ -51,10 +50,14 @@ public final class Stubs {
     return stopTests;
   }
 
+  /** Whether some test forgets the calls of its set-up. */
+  boolean forgetCalls() {
+    return forgetCalls;
+  }
+
   /** The stubs that a request's tests need. */
   public static Stubs of(EmissionRequest request, Names fileNames) {
-    Stubs stubs =
-        new Stubs(request.tests().stream().anyMatch(test -> test.inputs().stop().stubCall() > 0));
+    Stubs stubs = new Stubs(request);
     for (String name : request.stubs()) {
       if (request.workarounds().omitted().contains(SuiteParts.stub(name))) {
         continue;
@@ -130,7 +133,10 @@ public final class Stubs {
             List.copyOf(parameters),
             List.copyOf(declaredTypes),
             outputs(request, irName),
-            texts(request, irName, parameters.size()),
+            pointees(request, irName, function.type()),
+            function.type().result() instanceof CType.Void
+                || request.tests().stream()
+                    .anyMatch(test -> request.assertedCalls().isCommand(irName, test.inputs())),
             request.endingStubs().contains(irName),
             fileLocal,
             StreamFunctions.contains(irName) && readsInput(request),
@@ -171,31 +177,15 @@ public final class Stubs {
     return outputs;
   }
 
-  private static SortedSet<Integer> texts(EmissionRequest request, String irName, int parameters) {
-    SortedSet<Integer> texts = new TreeSet<>();
-    List<ObservedCall> calls =
-        request.tests().stream().flatMap(test -> test.callsOf(irName).stream()).toList();
-    for (int i = 0; i < parameters; i++) {
-      int index = i;
-      List<Optional<ObservedCall.Argument>> given =
-          calls.stream().map(call -> Optional.ofNullable(call.arguments().get(index))).toList();
-      boolean some = given.stream().anyMatch(each -> each.flatMap(a -> a.text()).isPresent());
-      boolean all =
-          given.stream()
-              .allMatch(each -> each.isPresent() && (isNull(each.get()) || hasText(each.get())));
-      if (some && all) {
-        texts.add(i);
-      }
+  private static Map<Integer, KeptPointee> pointees(
+      EmissionRequest request, String irName, CType.Function type) {
+    Map<Integer, KeptPointee> pointees = new TreeMap<>();
+    for (int i = 0; i < type.parameters().size(); i++) {
+      int parameter = i;
+      KeptPointee.of(irName, type, i, request.tests())
+          .ifPresent(kept -> pointees.put(parameter, kept));
     }
-    return texts;
-  }
-
-  private static boolean hasText(ObservedCall.Argument argument) {
-    return argument.text().isPresent();
-  }
-
-  private static boolean isNull(ObservedCall.Argument argument) {
-    return argument.value().pointers().get(0L) instanceof PointerTarget.Null;
+    return pointees;
   }
 
   /** What the source says of a function; one that it never declares is {@code int f()}. */

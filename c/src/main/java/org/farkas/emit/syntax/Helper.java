@@ -20,6 +20,11 @@ public enum Helper {
   WATCH("farkas_watch.c", "farkas_watch(", "farkas_watch_padded("),
   WRITE("farkas_write.c", "farkas_write("),
   KEEP_TEXT("farkas_keep_text.c", "farkas_keep_text("),
+  KEEP_BYTES("farkas_keep_bytes.c", "farkas_keep_bytes("),
+  PLAN("farkas_plan.c", "farkas_plan("),
+  SKIP_ROWS("farkas_skip_rows.c", "farkas_skip_rows("),
+  NEAR("farkas_near.c", "expect_near(", "farkas_with_near("),
+  OUTPUT("farkas_output.c", "expect_output("),
   END("farkas_end.c", "farkas_end("),
   STOP("farkas_stop.c", "farkas_count_down(", "FARKAS_UNTIL_IDLE("),
   STOP_IN_STUB("farkas_stop_in_stub.c", "farkas_count_down("),
@@ -34,7 +39,11 @@ public enum Helper {
   EXPECT_NOT_NULL("expect_not_null.c", "expect_not_null("),
   EXPECT_CHARS("expect_chars.c", "expect_chars("),
   EXPECT_BYTES("expect_bytes.c", "expect_bytes("),
-  EXPECT_INTS("expect_ints.c", "expect_ints("),
+  EXPECT_INTS("expect_ints.c", "expect_ints(", "expect_array("),
+  EXPECT_TEXT("expect_text.c", "expect_text("),
+  EXPECT_OBJECT("expect_object.c", "expect_object("),
+  EXPECT_NEAR("expect_near.c", "expect_near("),
+  EXPECT_CALL("expect_call.c", "expect_call("),
   EXPECT_DOUBLES("expect_doubles.c", "expect_doubles(");
 
   private final String resource;

@@ -84,12 +84,16 @@ public final class ChangeChecks {
         long at = offset + i * array.element().sizeBytes();
         part(array.element(), at, actual.element(i, at));
       }
-    } else if (isScalar(type) && !skipped.touches(offset, type.sizeBytes())) {
-      comparisons.part(type, offset, OwnNames.mark("farkas_changed(") + actual.text() + ")");
+    } else if (isScalar(type) && (!skipped.touches(offset, type.sizeBytes()) || isInexact(type, offset))) {
+      comparisons.changed(type, offset, actual.text());
     } else {
       out.line(OwnNames.mark("farkas_ignore(") + actual.text() + ");");
       comparisons.part(type, offset, actual.text());
     }
+  }
+
+  private boolean isInexact(CType type, long offset) {
+    return type instanceof CType.Floating && skipped.tolerance(offset, type.sizeBytes()).isPresent();
   }
 
   /** Bit-fields and unnamed members have no address, so their whole structure is compared. */

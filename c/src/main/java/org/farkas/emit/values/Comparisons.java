@@ -11,7 +11,10 @@ import org.farkas.emit.syntax.CharacterText;
 import org.farkas.emit.syntax.CodeText;
 import org.farkas.emit.syntax.Declarators;
 import org.farkas.emit.syntax.FloatingLiterals;
-import org.farkas.emit.syntax.Literals;
+import java.util.OptionalDouble;
+import org.farkas.emit.syntax.Initialiser;
+import org.farkas.emit.syntax.ValueSpelling;
+import org.farkas.testcase.ObservedCall.Contents;
 import org.farkas.emit.syntax.Names;
 import org.farkas.emit.syntax.OwnNames;
 import org.farkas.source.CType;
@@ -30,12 +33,14 @@ import org.farkas.testcase.PointerTarget;
  *   <li>{@code expect_chars(array, "text")}: the text, then zeros until the array's end
  *   <li>{@code expect_bytes(address, size, "text")}: as many bytes
  *   <li>{@code expect_ints(array, expected, element size)}, {@code expect_doubles}
+ *   <li>{@code expect_array(array, type, {expected})}, for integers in one dimension
+ *   <li>{@code expect_near(actual, expected, relative tolerance)}
  *   <li>{@code expect_true(expression)}
  * </ul>
  *
  * <p>A variable {@code farkas_index} says which element is being compared; -1 outside of loops.
  */
-public final class Comparisons {
+public final class Comparisons implements ValueChecks {
   /** Arrays of at least so many scalars are compared as a table. */
   private static final long TABLE_ELEMENTS = 4;
 
@@ -47,6 +52,8 @@ public final class Comparisons {
   private final CodeText out;
   private final ObjectValue value;
   private final SkippedBytes.Mask skipped;
+  private final ValueSpelling spelling;
+  private final PointeeChecks pointees;
 
   /**
    * @param names of the scope into which {@code out} writes
@@ -56,12 +63,16 @@ public final class Comparisons {
       Names names,
       CodeText out,
       ObjectValue value,
-      SkippedBytes.Mask skipped) {
+      SkippedBytes.Mask skipped,
+      ValueSpelling spelling,
+      PointeeChecks pointees) {
     this.addresses = addresses;
     this.names = names;
     this.out = out;
     this.value = value;
     this.skipped = skipped;
+    this.spelling = spelling;
+    this.pointees = pointees;
   }
 
   /** Checks of a whole object. */
@@ -73,7 +84,7 @@ public final class Comparisons {
     }
   }
 
-  /** Checks of a value that an expression yields. */
+  @Override
   public void value(CType type, String expression) {
     any(type, 0, new Lvalue(expression, 0));
   }
@@ -83,12 +94,59 @@ public final class Comparisons {
     any(type, offset, new Lvalue(expression, offset));
   }
 
+  @Override
+  public void knownBytes(String array, int from, int to) {
+    for (int start = from, end; start < to; start = end + 1) {
+      end = start;
+      while (end < to && !skipped.touches(end, 1) && !holdsPointer(end)) {
+        end++;
+      }
+      if (end > start) {
+        bytes(start == from ? array : array + " + " + (start - from), start, end);
+      }
+    }
+  }
+
+  /** Checks of a scalar of a watched object, which also mark it as changed. */
+  void changed(CType type, long offset, String expression) {
+    String checked = OwnNames.mark("farkas_changed(") + expression + ")";
+    if (type instanceof CType.Pointer pointer) {
+      pointer(pointer, offset, new Lvalue(expression, offset), checked);
+    } else {
+      part(type, offset, checked);
+    }
+  }
+
+  /** Checks of the elements that a pointer points to, which start at an offset. */
+  void pointee(CType element, long count, long offset, String pointer) {
+    if (count == 1 && !(element instanceof CType.Array)) {
+      any(element, offset, new Lvalue("*" + pointer, offset));
+    } else {
+      array(element, count, offset, new Lvalue(pointer, offset));
+    }
+  }
+
+  /** A tolerance as a C constant. */
+  static String tolerance(double relative) {
+    return "1e" + Math.round(Math.log10(relative));
+  }
+
+  /** Whether a byte may be a part of an address. */
+  private boolean holdsPointer(long offset) {
+    return value.pointers().subMap(offset - Long.BYTES + 1, offset + 1).values().stream()
+        .anyMatch(Comparisons::isAddress);
+  }
+
+  private static boolean isAddress(PointerTarget target) {
+    return target != null && !(target instanceof PointerTarget.Null);
+  }
+
   private void any(CType type, long offset, Lvalue actual) {
     switch (type) {
       case CType.Int _, CType.Enumeration _ ->
           integer(type, offset * 8, Math.toIntExact(type.sizeBytes() * 8), actual);
       case CType.Floating floating -> floating(floating, offset, actual);
-      case CType.Pointer pointer -> pointer(pointer, offset, actual);
+      case CType.Pointer pointer -> pointer(pointer, offset, actual, actual.text());
       case CType.Array array -> array(array.element(), array.count(), offset, actual);
       case CType.Record record -> {
         if (record.union()) {
@@ -130,10 +188,10 @@ public final class Comparisons {
 
   private void integer(CType type, long bit, int width, Lvalue actual) {
     long first = bit / 8;
-    if (skipped.touches(first, (bit + width - 1) / 8 - first + 1)) {
+    if (skipped.touches(first, (bit + width - 1) / 8 - first + 1) || isAddress(value.pointers().get(first))) {
       return;
     }
-    String expected = Literals.scalar(type, value, bit, width);
+    String expected = spelling.scalar(type, value, bit, width);
     CType.Int representation =
         switch (type) {
           case CType.Int integer -> integer;
@@ -151,6 +209,14 @@ public final class Comparisons {
 
   private void floating(CType.Floating type, long offset, Lvalue actual) {
     if (skipped.touches(offset, (type.valueBits() + 7) / 8)) {
+      OptionalDouble tolerance = skipped.tolerance(offset, (type.valueBits() + 7) / 8);
+      if (tolerance.isPresent() && FloatingLiterals.supports(type)) {
+        String expected = FloatingLiterals.withoutPayload(type, value, offset * 8);
+        out.call(
+            OwnNames.mark("expect_near"),
+            List.of(actual.text(), expected, tolerance(tolerance.getAsDouble())),
+            ";");
+      }
       return;
     }
     if (!FloatingLiterals.supports(type)) {
@@ -163,17 +229,25 @@ public final class Comparisons {
     out.line("%s(%s, %s);".formatted(check, actual.text(), expected));
   }
 
-  private void pointer(CType.Pointer type, long offset, Lvalue actual) {
+  private void pointer(CType.Pointer type, long offset, Lvalue actual, String checked) {
     if (skipped.touches(offset, type.sizeBytes())) {
       return;
     }
     PointerTarget target = value.pointers().getOrDefault(offset, new PointerTarget.Null());
+    if (target instanceof PointerTarget.Null && value.bits(offset * 8, 8 * (int) type.sizeBytes()) != 0) {
+      return; // a number in untyped memory
+    }
     Optional<String> expected = addresses.of(target, type);
     if (expected.isPresent()) {
-      out.line(OwnNames.mark("expect_pointer(%s, %s);").formatted(actual.text(), expected.get()));
-    } else {
-      out.line(OwnNames.mark("expect_not_null(%s);").formatted(actual.text()));
+      out.line(OwnNames.mark("expect_pointer(%s, %s);").formatted(checked, expected.get()));
+    } else if (!(skipped.pointer(offset).orElse(target) instanceof PointerTarget.Into into
+        && pointees.write(type, into, actual.operand(), checked, this::ofPointee, out))) {
+      out.line(OwnNames.mark("expect_not_null(%s);").formatted(checked));
     }
+  }
+
+  private Comparisons ofPointee(Contents contents, SkippedBytes.Mask mask) {
+    return new Comparisons(addresses, names, out, contents.value(), mask, ValueSpelling.PLAIN, pointees);
   }
 
   private void union(CType.Record type, long offset, Lvalue actual) {
@@ -204,11 +278,12 @@ public final class Comparisons {
     }
   }
 
-  private void bytes(String address, int from, int to) {
+  void bytes(String address, int from, int to) {
     byte[] expected = Arrays.copyOfRange(value.bytes(), from, to);
-    out.line(
-        OwnNames.mark("expect_bytes(%s, %d, %s);")
-            .formatted(address, to - from, CharacterText.string(expected)));
+    out.call(
+        OwnNames.mark("expect_bytes"),
+        List.of(address, Integer.toString(to - from), CharacterText.string(expected)),
+        ";");
   }
 
   private void array(CType element, long count, long offset, Lvalue actual) {
@@ -222,6 +297,10 @@ public final class Comparisons {
     boolean runs = whole && LargeValues.hasFewRuns(value, offset, count * size, size);
     if (whole && characters && !runs) {
       characters(Math.toIntExact(offset), Math.toIntExact(count), actual);
+      return;
+    }
+    if (!whole && size == 1 && element instanceof CType.Int && count >= TABLE_ELEMENTS) {
+      knownBytes(actual.text(), Math.toIntExact(offset), Math.toIntExact(offset + count));
       return;
     }
     if (whole
@@ -250,7 +329,8 @@ public final class Comparisons {
   private boolean sameElements(long one, long other, long size) {
     for (long i = 0; i < size; i++) {
       if (value.byteAt(Math.toIntExact(one + i)) != value.byteAt(Math.toIntExact(other + i))
-          || !Objects.equals(value.pointers().get(one + i), value.pointers().get(other + i))) {
+          || !Objects.equals(value.pointers().get(one + i), value.pointers().get(other + i))
+          || !skipped.pointer(one + i).equals(skipped.pointer(other + i))) {
         return false;
       }
     }
@@ -265,8 +345,8 @@ public final class Comparisons {
     out.line("int " + index + ";").blank();
     out.open("for (%1$s = %2$d; %1$s < %3$d; %1$s++) {".formatted(index, from, to));
     out.line(OwnNames.mark("farkas_index = ") + index + ";");
-    new Comparisons(addresses, inside, out, value, skipped)
-        .any(element, offset, new Lvalue(actual.text() + "[" + index + "]", offset));
+    new Comparisons(addresses, inside, out, value, skipped, spelling, PointeeChecks.NONE)
+        .any(element, offset, new Lvalue(actual.operand() + "[" + index + "]", offset));
     out.close("}");
     out.line(OwnNames.mark("farkas_index = -1;"));
     out.close("}");
@@ -318,14 +398,20 @@ public final class Comparisons {
                 ? FloatingLiterals.withoutPayloads(floating, part)
                 : part,
             new TreeMap<>());
-    Place place = new Place(name, element, count, true);
+    Place place = new Place(name, element, count, true, spelling.ofPart(leaf, offset * 8));
+    Initialiser elements = new ObjectInitialisers(addresses, id -> true, true, expected).of(place);
+    if (!(element instanceof CType.Array || element instanceof CType.Floating)) {
+      String start =
+          OwnNames.mark("expect_array(%s, %s, ")
+              .formatted(actual.text(), Declarators.spell(type).orElseThrow());
+      out.line(start + elements.layOut(out.indent() + start.length(), out.indent()) + ");");
+      return;
+    }
     out.open("{");
     String head = "static " + Declarators.declare(type, name, true).orElseThrow() + " = ";
     out.line(
         head
-            + new ObjectInitialisers(addresses, id -> true, true, expected)
-                .of(place)
-                .layOut(out.indent() + head.length(), out.indent())
+            + elements.layOut(out.indent() + head.length(), out.indent())
             + ";");
     out.blank();
     out.line(

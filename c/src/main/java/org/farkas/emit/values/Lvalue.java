@@ -1,7 +1,6 @@
 package org.farkas.emit.values;
 
 import org.farkas.source.CType;
-import org.farkas.testcase.ScalarCell;
 
 /**
  * An expression for a part of an object.
@@ -33,7 +32,12 @@ record Lvalue(String text, long startBytes, boolean readOnly) {
   }
 
   Lvalue element(long index, long offsetBytes) {
-    return new Lvalue(text + "[" + index + "]", offsetBytes, readOnly);
+    return new Lvalue(operand() + "[" + index + "]", offsetBytes, readOnly);
+  }
+
+  /** The text as the operand of a postfix operator. */
+  String operand() {
+    return text.startsWith("*") ? "(" + text + ")" : text;
   }
 
   /** A member; an unnamed one has no expression of its own, so this one stays. */
@@ -41,7 +45,10 @@ record Lvalue(String text, long startBytes, boolean readOnly) {
     boolean constant = readOnly || field.constant();
     return field.name().isEmpty()
         ? new Lvalue(text, startBytes, constant)
-        : new Lvalue(text + ScalarCell.memberName("", field.name()), offsetBytes, constant);
+        : new Lvalue(
+            (text.startsWith("*") ? text.substring(1) + "->" : text + ".") + field.name(),
+            offsetBytes,
+            constant);
   }
 
   /** The address of the byte at an offset of the object, as an untyped pointer. */

@@ -1,55 +1,174 @@
 package org.farkas.exec.machine;
 
-import java.util.BitSet;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.farkas.exec.memory.MemoryObject;
 import org.farkas.exec.memory.ValueSlot;
+import org.farkas.exec.observe.PrintFormat;
+import org.farkas.ir.Type;
 import org.farkas.source.CType;
-import org.farkas.testcase.ObjectValue;
+import org.farkas.source.CallSequence;
+import org.farkas.source.PreparedEntry;
 import org.farkas.testcase.ObservedCall;
-import org.farkas.testcase.PointerTarget;
+import org.farkas.testcase.ObservedCall.Contents;
 
-/** Notes what functions without source are given, in concrete runs. */
+/** Notes what functions without source are given, and what is printed, in one concrete run. */
 final class CallObserver {
-  /** Longer texts are not kept. */
+  /** Longer texts are not kept as {@link ObservedCall.Argument}. */
   private static final int TEXT_CHARACTERS = 59;
 
+  private static final int POINTEE_BYTES = 128;
+
+  /** Longer output is not kept. A pipe holds at least twice as much. */
+  private static final int PRINTED_CHARACTERS = 2_000;
+
   private final Execution x;
+  private final List<ObservedCall> calls = new ArrayList<>();
+  private Optional<String> printed = Optional.of("");
 
   CallObserver(Execution x) {
     this.x = x;
   }
 
-  /**
-   * The call that is being made.
-   *
-   * @param first the operand that holds the first parameter
-   */
-  ObservedCall observe(String name, Optional<CType.Function> type, Op.Call op, int first) {
-    TreeMap<Integer, ObservedCall.Argument> arguments = new TreeMap<>();
-    int parameters = type.map(each -> each.parameters().size()).orElse(0);
-    boolean oneEach =
-        type.isPresent()
-            && type.get().parameters().stream().allMatch(CallObserver::isScalar)
-            && op.arguments().length - first >= parameters;
-    Snapshots snapshots = new Snapshots(x, x.state);
-    for (int i = 0; oneEach && i < parameters; i++) {
-      int operand = op.arguments()[first + i];
-      ValueSlot slot = new ValueSlot();
-      slot.set(x.bits(operand), x.reference(operand));
-      Snapshot value = snapshots.value(op.argumentTypes()[first + i], slot);
-      CType parameter = type.get().parameters().get(i);
-      boolean fits =
-          value.value().sizeBytes() == parameter.sizeBytes() && value.unknownBytes().isEmpty();
-      if (fits && (parameter instanceof CType.Pointer || value.value().pointers().isEmpty())) {
-        arguments.put(
-            i,
-            new ObservedCall.Argument(
-                value.value(), isText(parameter) ? text(slot, snapshots) : Optional.empty()));
-      }
+  List<ObservedCall> calls() {
+    return List.copyOf(calls);
+  }
+
+  /** What the function under test has written to standard output; empty if that is not known. */
+  Optional<String> printed() {
+    return printed;
+  }
+
+  /** Notes the call of a stub that is being made. */
+  void called(String name, Optional<CType.Function> type, Op.Call op) {
+    if (calls.size() >= Machine.MAX_OBSERVED_CALLS) {
+      return;
     }
-    return new ObservedCall(name, arguments);
+    List<CType> parameters = type.map(CType.Function::parameters).orElse(List.of());
+    boolean hidden =
+        type.isPresent() && type.get().result() instanceof CType.Record && op.result() < 0;
+    boolean scalars = parameters.stream().allMatch(CallObserver::isScalar);
+    TreeMap<Integer, ObservedCall.Argument> arguments = new TreeMap<>();
+    Map<Integer, Contents> values = new HashMap<>();
+    Map<Integer, Contents> pointees = new HashMap<>();
+    Snapshots snapshots = new Snapshots(x, x.state);
+    int at = hidden ? 1 : 0;
+    for (int i = 0; i < parameters.size() && at < op.arguments().length; i++) {
+      CType parameter = parameters.get(i);
+      int size = Math.toIntExact(parameter.sizeBytes());
+      // A small structure is passed in one or two registers, a larger one in memory.
+      boolean inMemory = op.byValueBytes()[at] > 0;
+      int count = inMemory || isScalar(parameter) ? 1 : Math.ceilDiv(size, x.program.pointerBits() / 8);
+      if (!(isScalar(parameter) || parameter instanceof CType.Record)
+          || at + count > op.arguments().length) {
+        break;
+      }
+      Optional<Contents> value =
+          inMemory
+              ? snapshots.pointee(slot(op, at), size)
+              : Optional.of(registers(snapshots, op, at, count, isScalar(parameter) ? 0 : size));
+      if (value.isPresent() && fits(parameter, value.get())) {
+        values.put(i, value.get());
+        Optional<Contents> pointee =
+            parameter instanceof CType.Pointer
+                ? snapshots.pointee(slot(op, at), POINTEE_BYTES)
+                : Optional.empty();
+        if (pointee.isPresent()) {
+          pointees.put(i, pointee.get());
+        }
+        if (scalars && value.get().unknown().isEmpty() && value.get().computed().isEmpty()) {
+          Optional<String> text =
+              pointee
+                  .filter(_ -> isText(parameter))
+                  .flatMap(CallObserver::text)
+                  .filter(all -> all.length() <= TEXT_CHARACTERS);
+          arguments.put(i, new ObservedCall.Argument(value.get().value(), text));
+        }
+      }
+      at += count;
+    }
+    calls.add(new ObservedCall(name, arguments, values, pointees, inSetUp()));
+  }
+
+  /** Notes the call of an output function that is being made. */
+  void printing(String name, Op.Call op) {
+    Optional<MemoryObject> output = x.program.standardStreamOf("puts");
+    boolean toOutput =
+        name.matches("(__)?v?[wd]?printf.*|puts|putchar.*")
+            || Arrays.stream(op.arguments())
+                .anyMatch(each -> output.isPresent() && x.reference(each) == output.get());
+    if (toOutput && printed.isPresent() && !name.startsWith("fflush") && !inSetUp()) {
+      printed =
+          output(name, op).map(printed.get()::concat).filter(all -> all.length() <= PRINTED_CHARACTERS);
+    }
+  }
+
+  private Optional<String> output(String name, Op.Call op) {
+    Snapshots snapshots = new Snapshots(x, x.state);
+    List<PrintFormat.Argument> all = new ArrayList<>();
+    for (int i = 0; i < op.arguments().length; i++) {
+      Contents value = registers(snapshots, op, i, 1, 0);
+      int size = value.value().sizeBytes();
+      all.add(
+          new PrintFormat.Argument(
+              Optional.of(value.value().bits(0, 8 * size))
+                  .filter(_ -> size <= Long.BYTES && value.knownBytes(0) == size),
+              8 * size,
+              snapshots.pointee(slot(op, i), PRINTED_CHARACTERS).flatMap(CallObserver::text)));
+    }
+    int format = name.equals("fprintf") ? 1 : 0;
+    return switch (name) {
+      case "printf", "fprintf" ->
+          all.stream()
+              .skip(format)
+              .findFirst()
+              .flatMap(PrintFormat.Argument::text)
+              .flatMap(text -> PrintFormat.of(text, all.subList(format + 1, all.size())));
+      case "puts" -> PrintFormat.of("%s\n", all);
+      case "fputs" -> PrintFormat.of("%s", all);
+      case "putchar", "putc", "fputc" -> PrintFormat.of("%c", all);
+      default -> Optional.empty();
+    };
+  }
+
+  /** Whether the run is that of a prepared entry, which has not yet made its last call. */
+  private boolean inSetUp() {
+    Frame entry = x.state.frame(0);
+    String name = entry.code.function().name();
+    return PreparedEntry.isEntry(name)
+        && Arrays.stream(entry.code.operations())
+            .skip(entry.position)
+            .anyMatch(
+                each ->
+                    each instanceof Op.Call call
+                        && call.callee() != null
+                        && call.callee().name().equals(CallSequence.unitOf(name)));
+  }
+
+  private ValueSlot slot(Op.Call op, int argument) {
+    ValueSlot slot = new ValueSlot();
+    slot.set(x.bits(op.arguments()[argument]), x.reference(op.arguments()[argument]));
+    return slot;
+  }
+
+  private Contents registers(Snapshots snapshots, Op.Call op, int first, int count, int size) {
+    List<Type> types = Arrays.asList(op.argumentTypes()).subList(first, first + count);
+    List<ValueSlot> slots = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      slots.add(slot(op, first + i));
+    }
+    return snapshots.registers(types, slots, size);
+  }
+
+  private static boolean fits(CType parameter, Contents value) {
+    return value.value().sizeBytes() == parameter.sizeBytes()
+        && (parameter.containsPointer() || value.value().pointers().isEmpty());
   }
 
   private static boolean isScalar(CType type) {
@@ -67,25 +186,9 @@ final class CallObserver {
         && integer.kind() == CType.IntKind.CHAR;
   }
 
-  private static Optional<String> text(ValueSlot slot, Snapshots snapshots) {
-    if (!(slot.reference instanceof MemoryObject object) || !object.hasContents()) {
-      return Optional.empty();
-    }
-    Snapshot contents = snapshots.of(object);
-    ObjectValue value = contents.value();
-    BitSet unknown = contents.unknownBytes();
-    StringBuilder text = new StringBuilder();
-    for (long at = slot.bits; at >= 0 && at < value.sizeBytes(); at++) {
-      PointerTarget pointer = value.pointers().get(at);
-      if (unknown.get((int) at) || pointer != null || text.length() > TEXT_CHARACTERS) {
-        return Optional.empty();
-      }
-      int character = value.byteAt((int) at) & 0xff;
-      if (character == 0) {
-        return Optional.of(text.toString()).filter(all -> all.length() <= TEXT_CHARACTERS);
-      }
-      text.append((char) character);
-    }
-    return Optional.empty();
+  private static Optional<String> text(Contents contents) {
+    return contents
+        .stringLength(0)
+        .map(length -> new String(contents.value().bytes(), 0, length, StandardCharsets.ISO_8859_1));
   }
 }

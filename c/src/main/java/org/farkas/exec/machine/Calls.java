@@ -84,6 +84,7 @@ final class Calls {
         presumeInputUntouched(function.name(), op);
         variableArguments.given(function.name(), op);
         unmodelled.output(function.name(), op);
+        x.state.inputState().observed().ifPresent(each -> each.printing(function.name(), op));
       }
       case Callee.Unsupported function ->
           throw x.unsupported("function '" + LibraryNames.spelled(function.name()) + "'");

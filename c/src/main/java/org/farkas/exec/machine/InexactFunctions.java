@@ -1,4 +1,8 @@
 package org.farkas.exec.machine;
+import org.farkas.expr.eval.Assignment;
+import java.util.HashMap;
+import java.util.ArrayList;
+import java.util.List;
 
 import java.math.BigInteger;
 import java.util.Map;
@@ -38,18 +42,50 @@ final class InexactFunctions {
     int number = x.state.inputState().takeUnknownResult();
     Term result =
         x.terms.variable(name + "#" + number + "." + width, width, Term.VariableKind.APPROXIMATE);
-    long bits =
-        width == 32
-            ? ConcreteFloats.bits((float) likely.getAsDouble())
-            : ConcreteFloats.bits(likely.getAsDouble());
-    x.state.suggest(
-        Map.of(
-            result,
-            width == ExtendedFloat.BITS
-                ? ExtendedFloat.of(likely.getAsDouble()).bits()
-                : new BigInteger(Long.toUnsignedString(bits))));
+    x.state.suggest(Map.of(result, bitsOf(likely.getAsDouble(), width)));
     x.set(op.result(), 0, result);
     return true;
+  }
+
+  /** Whether a variable is the result of such a function, which Java computes nearly exactly. */
+  static boolean isResult(Term variable) {
+    String name = variable.name().substring(0, Math.max(0, variable.name().indexOf('#')));
+    return variable.kind() == Term.VariableKind.APPROXIMATE
+        && !name.isEmpty()
+        && !name.startsWith("erf")
+        && value(variable.widthBits() == 64 ? name : name.substring(0, name.length() - 1), 0, 0)
+            .isPresent();
+  }
+
+  /** Values of results that differ from a model's by more than those of any C library do. */
+  static List<Assignment> perturbed(List<Term> results, Assignment model) {
+    List<Assignment> all = new ArrayList<>();
+    for (int pattern = 0; pattern < 4; pattern++) {
+      Map<Term, BigInteger> values = new HashMap<>();
+      for (int i = 0; i < results.size(); i++) {
+        Term result = results.get(i);
+        BigInteger bits = model.value(result);
+        int width = result.widthBits();
+        // Zeros, infinities and NaN are exact.
+        double number =
+            width == ExtendedFloat.BITS
+                ? ExtendedFloat.ofBits(bits).approximately()
+                : ConcreteFloats.value(width, bits.longValue());
+        if (Double.isFinite(number) && number != 0) {
+          double error = (width == 32 ? 1e-6 : 1e-12) * ((pattern >> (i & 1) & 1) == 0 ? 1 : -1);
+          values.put(result, bitsOf(number * (1 + error), width));
+        }
+      }
+      all.add(model.overriddenBy(new Assignment(values, Map.of())));
+    }
+    return all;
+  }
+
+  private static BigInteger bitsOf(double number, int width) {
+    long bits = width == 32 ? ConcreteFloats.bits((float) number) : ConcreteFloats.bits(number);
+    return width == ExtendedFloat.BITS
+        ? ExtendedFloat.of(number).bits()
+        : new BigInteger(Long.toUnsignedString(bits));
   }
 
   private double argument(Op.Call op, int index, int width) {

@@ -13,7 +13,6 @@ import org.farkas.exec.memory.MemoryObject;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
-import org.farkas.testcase.ObservedCall;
 import org.farkas.testcase.StubCall;
 
 /** What a path's inputs are so far: the layout's objects, then what stub calls added. */
@@ -41,7 +40,7 @@ final class InputState {
   private int unknownResults;
 
   /** The calls of a concrete run that is observed; shared by copies, since such a run has none. */
-  private Optional<List<ObservedCall>> observed = Optional.empty();
+  private Optional<CallObserver> observed = Optional.empty();
 
   private record PlannedCall(String function, int number) {}
 
@@ -259,12 +258,12 @@ final class InputState {
     callCounts = counts;
   }
 
-  /** From here on, calls of functions without source are kept in a list. */
-  void observe(List<ObservedCall> calls) {
-    observed = Optional.of(calls);
+  /** From here on, calls of functions without source are shown to an observer. */
+  void observe(CallObserver observer) {
+    observed = Optional.of(observer);
   }
 
-  Optional<List<ObservedCall>> observed() {
+  Optional<CallObserver> observed() {
     return observed;
   }
 

@@ -1,4 +1,5 @@
 package org.farkas.exec.machine;
+import org.farkas.exec.observe.Observation;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -281,9 +282,20 @@ public final class Machine {
 
   /** The first calls of functions without source in a run on given inputs, in their order. */
   public List<ObservedCall> calls(InputVector inputs, long maxInstructions) {
-    List<ObservedCall> calls = new ArrayList<>();
-    end(inputs, maxInstructions, Optional.of(calls));
-    return List.copyOf(calls);
+    CallObserver observer = new CallObserver(execution);
+    end(inputs, maxInstructions, Optional.of(observer));
+    return observer.calls();
+  }
+
+  /** What a test with these inputs can assert beyond the values of a native run. */
+  public Observation observe(InputVector inputs, long maxInstructions) {
+    CallObserver observer = new CallObserver(execution);
+    Ended run = end(inputs, maxInstructions, Optional.of(observer));
+    return new Observation(
+        observer.calls(),
+        run.end() instanceof PathEnd.Returned
+            ? Optional.of(new Snapshots(execution, run.state()).end(observer.printed()))
+            : Optional.empty());
   }
 
   /**
@@ -308,7 +320,7 @@ public final class Machine {
   }
 
   private Ended end(
-      InputVector inputs, long maxInstructions, Optional<List<ObservedCall>> observed) {
+      InputVector inputs, long maxInstructions, Optional<CallObserver> observed) {
     State state = entry(inputs.layout(), Optional.of(inputs));
     InputState inputState = state.inputState();
     observed.ifPresent(inputState::observe);

@@ -1,6 +1,13 @@
 package org.farkas.exec.machine;
 
+import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Set;
+import org.farkas.exec.observe.Observation;
+import org.farkas.testcase.ObservedCall;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,10 +30,23 @@ import org.farkas.testcase.PointerTarget;
 
 /** Reads objects and values of a state as its model has them. */
 final class Snapshots {
+  /** Larger objects, and more of them, are not {@linkplain #end observed}. */
+  private static final int MAX_OBSERVED_BYTES = 1 << 16;
+
+  private static final int MAX_OBSERVED_BLOCKS = 200;
+
   private final Execution x;
   private final State state;
   private final Evaluator evaluator;
   private final Map<MemoryObject, Integer> inputIds = new IdentityHashMap<>();
+
+  /** By offset, the terms of the last snapshot that do not depend on the inputs alone. */
+  private final Map<Integer, Term> tainted = new HashMap<>();
+
+  /** By id, the objects to be observed. Reading a pointer adds its object, up to a limit. */
+  private final List<MemoryObject> observed = new ArrayList<>();
+
+  private int maxObserved;
 
   Snapshots(Execution x, State state) {
     this.x = x;
@@ -58,6 +78,101 @@ final class Snapshots {
                 .filter(StreamStates::hasState)
                 .map(InputObject::sizeBytes)
                 .orElse(used)); // without what has been done with it
+    return part(object, 0, size);
+  }
+
+  /** The first bytes that a pointer points to; empty if it points to no readable memory. */
+  Optional<ObservedCall.Contents> pointee(ValueSlot pointer, int maxBytes) {
+    if (!(pointer.reference instanceof MemoryObject object)
+        || !readable(object)
+        || pointer.bits < 0
+        || pointer.bits >= object.sizeBytes()) {
+      return Optional.empty();
+    }
+    int size = (int) Math.min(maxBytes, object.sizeBytes() - pointer.bits);
+    return Optional.of(observed(part(object, (int) pointer.bits, size)));
+  }
+
+  /** A value that is passed in consecutive registers, and has at least so many bytes. */
+  ObservedCall.Contents registers(List<Type> types, List<ValueSlot> values, int minBytes) {
+    int step = x.program.pointerBits() / 8;
+    int used = types.isEmpty() ? 0 : (types.size() - 1) * step + sizeBytes(types.getLast());
+    byte[] bytes = new byte[Math.max(minBytes, used)];
+    BitSet unknown = new BitSet();
+    unknown.set(used, bytes.length);
+    TreeMap<Long, PointerTarget> pointers = new TreeMap<>();
+    tainted.clear();
+    for (int i = 0; i < types.size(); i++) {
+      ValueSlot value = values.get(i);
+      lay(types.get(i), value.bits, value.reference, i * step, bytes, unknown, pointers);
+    }
+    return observed(new Snapshot(new ObjectValue(bytes, pointers), unknown));
+  }
+
+  /** The state of a run that has returned, with all that its pointers point to. */
+  Observation.End end(Optional<String> printed) {
+    observed.addAll(state.inputState().objects());
+    maxObserved = observed.size() + MAX_OBSERVED_BLOCKS;
+    Type result = state.frame(0).code.function().result();
+    Optional<ObservedCall.Contents> returned =
+        state.hiddenResult().isPresent() || result instanceof Type.Void
+            ? state.hiddenResult().map(object -> observed(of(object)))
+            : Optional.of(registers(List.of(result), List.of(state.returned()), 0));
+    Map<Integer, ObservedCall.Contents> objects = new HashMap<>();
+    Set<Integer> freed = new HashSet<>();
+    for (int id = 0; id < observed.size(); id++) {
+      MemoryObject object = observed.get(id);
+      if (state.memory().find(object) == null) {
+        freed.add(id);
+      } else if (readable(object) && object.sizeBytes() <= MAX_OBSERVED_BYTES) {
+        objects.put(id, observed(of(object)));
+      }
+    }
+    return new Observation.End(
+        returned,
+        objects,
+        freed,
+        state.inputState().allocations(),
+        state.memory().heapObjects(),
+        printed);
+  }
+
+  private boolean readable(MemoryObject object) {
+    return object.hasContents()
+        && state.memory().find(object) != null
+        && x.program.unreadable(state.memory(), object).isEmpty();
+  }
+
+  /** The last snapshot, with what small errors in results of sin and the like do to it. */
+  private ObservedCall.Contents observed(Snapshot snapshot) {
+    BitSet unknown = snapshot.unknownBytes();
+    BitSet computed = new BitSet();
+    boolean single = false;
+    Map<List<Term>, List<Evaluator>> perturbed = new HashMap<>();
+    for (Map.Entry<Integer, Term> each : tainted.entrySet()) {
+      Term term = each.getValue();
+      List<Term> results = x.taints.of(term).variables();
+      if (!results.stream().allMatch(InexactFunctions::isResult)) {
+        continue;
+      }
+      single |= results.stream().anyMatch(result -> result.widthBits() == Float.SIZE);
+      BigInteger changes = BigInteger.ZERO;
+      for (Evaluator other :
+          perturbed.computeIfAbsent(
+              results,
+              _ -> InexactFunctions.perturbed(results, state.model()).stream().map(Evaluator::new).toList())) {
+        changes = changes.or(other.value(term).xor(evaluator.value(term)));
+      }
+      for (int i = 0; i < (term.widthBits() + 7) / 8; i++) {
+        computed.set(each.getKey() + i);
+        unknown.set(each.getKey() + i, changes.shiftRight(8 * i).byteValue() != 0);
+      }
+    }
+    return new ObservedCall.Contents(snapshot.value(), unknown, computed, single);
+  }
+
+  private Snapshot part(MemoryObject object, int from, int size) {
+    tainted.clear();
     byte[] bytes = new byte[size];
     BitSet unknown = new BitSet(size);
     TreeMap<Long, PointerTarget> pointers = new TreeMap<>();
@@ -69,15 +184,15 @@ final class Snapshots {
     ValueSlot slot = new ValueSlot();
     int pointerBytes = x.program.pointerBits() / 8;
     for (int i = 0; i < size; i++) {
-      if (contents.get().plain(i, 1)) {
-        bytes[i] = contents.get().rawByte(i);
-      } else if (contents.get().isIndeterminate(i)) {
+      if (contents.get().plain(from + i, 1)) {
+        bytes[i] = contents.get().rawByte(from + i);
+      } else if (contents.get().isIndeterminate(from + i)) {
         unknown.set(i);
-      } else if (x.access.pointerAt(state.memory(), object, i, slot)) {
+      } else if (x.access.pointerAt(state.memory(), object, from + i, slot)) {
         pointer(slot.bits, slot.reference, i, unknown, pointers);
         i += pointerBytes - 1;
       } else {
-        x.access.load(state.memory(), object, i, 8, false, slot);
+        x.access.load(state.memory(), object, from + i, 8, false, slot);
         scalar(slot.bits, slot.reference, 8, bytes, i, unknown);
       }
     }
@@ -95,8 +210,9 @@ final class Snapshots {
     Term term = x.addresses.number(state.memory(), bits, reference, width);
     if (term.tainted()) {
       unknown.set(offset, offset + size);
+      tainted.put(offset, term);
     }
-    java.math.BigInteger value = evaluator.value(term);
+    BigInteger value = evaluator.value(term);
     for (int i = 0; i < size; i++) {
       bytes[offset + i] = value.shiftRight(8 * i).byteValue();
     }
@@ -190,6 +306,15 @@ final class Snapshots {
   }
 
   private PointerTarget target(MemoryObject object, long offset) {
+    boolean nameless =
+        observed.size() < maxObserved
+            && readable(object)
+            && x.program.source().variables().stream()
+                .noneMatch(
+                    each -> each.irName().equals(object.name()) && each.enclosingFunction().isEmpty());
+    if (nameless && inputIds.putIfAbsent(object, observed.size()) == null) {
+      observed.add(object);
+    }
     Integer id = inputIds.get(object);
     if (id != null) {
       return new PointerTarget.Into(id, offset);

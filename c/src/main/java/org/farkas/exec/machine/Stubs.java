@@ -18,7 +18,6 @@ import org.farkas.source.CType;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObjectValue;
-import org.farkas.testcase.ObservedCall;
 import org.farkas.testcase.PointerTarget;
 import org.farkas.testcase.ScalarCell;
 import org.farkas.testcase.ShapeOptions;
@@ -62,7 +61,7 @@ final class Stubs {
 
   void call(String name, Op.Call op) {
     x.state.count(COST_OF_A_CALL);
-    observe(name, op);
+    x.state.inputState().observed().ifPresent(each -> each.called(name, objects.typeOf(name), op));
     if (x.state.placeSaved() && !effects.ofLibrary(name)) {
       x.decisions.presume(
           "%s does not jump back to where setjmp was called"
@@ -101,16 +100,6 @@ final class Stubs {
     }
     effects.happen(unknown);
     repeated.ifPresent(question -> equalResults.answered(question, op));
-  }
-
-  private void observe(String name, Op.Call op) {
-    Optional<List<ObservedCall>> observed = x.state.inputState().observed();
-    if (observed.isPresent() && observed.get().size() < Machine.MAX_OBSERVED_CALLS) {
-      Optional<CType.Function> type = objects.typeOf(name);
-      boolean hidden =
-          type.isPresent() && type.get().result() instanceof CType.Record && op.result() < 0;
-      observed.get().add(new CallObserver(x).observe(name, type, op, hidden ? 1 : 0));
-    }
   }
 
   /** Gives the value of an environment variable that is an input; whether it is one. */

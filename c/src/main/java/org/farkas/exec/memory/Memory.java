@@ -81,6 +81,16 @@ public final class Memory {
     return heapBytes;
   }
 
+  /** The number of heap objects that are not freed. */
+  public int heapObjects() {
+    int count = 0;
+    for (int i = 0; i < lasting.size(); i++) {
+      Contents each = lasting.get(i);
+      count += each != null && each.object().kind() == MemoryObject.Kind.HEAP ? 1 : 0;
+    }
+    return count;
+  }
+
   /** Makes an object whose bytes are indeterminate. */
   public MemoryObject allocate(MemoryObject.Builder builder) {
     MemoryObject object = place(builder);

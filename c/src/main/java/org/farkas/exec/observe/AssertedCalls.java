@@ -1,4 +1,5 @@
 package org.farkas.exec.observe;
+import org.farkas.testcase.StubCall;
 
 import java.util.HashSet;
 import java.util.Set;
@@ -68,6 +69,15 @@ public record AssertedCalls(boolean all, Set<String> commands, boolean indirectC
         || (indirectCommands && StubNames.isPointerStub(stub))
         || inputs.stubCalls().stream()
             .filter(call -> call.function().equals(stub))
-            .anyMatch(call -> call.result().isEmpty() || !call.outputs().isEmpty());
+            .anyMatch(call -> call.result().isEmpty() || writesOutput(call, inputs));
+  }
+
+  /** A structure that is the first argument is taken for a handle, which getters have too. */
+  private static boolean writesOutput(StubCall call, InputVector inputs) {
+    return call.outputs().entrySet().stream()
+        .anyMatch(
+            output ->
+                output.getKey() > 0
+                    || !(inputs.object(output.getValue()).elementType() instanceof CType.Record));
   }
 }

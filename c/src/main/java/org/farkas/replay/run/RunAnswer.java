@@ -40,7 +40,9 @@ final class RunAnswer {
   NativeRun read(MessageReader answer, String function) {
     int end = (int) answer.number();
     int code = (int) answer.number();
-    boolean truncated = answer.number() != 0;
+    long flags = answer.number();
+    boolean truncated = (flags & 1) != 0;
+    int undefined = (int) Math.min(flags >>> 1, Integer.MAX_VALUE);
     int wordCount = (int) answer.number();
     long nanos = answer.number();
     long resultBytes = answer.number();
@@ -62,7 +64,7 @@ final class RunAnswer {
       variables = readVariables(answer);
     }
     return new NativeRun(
-        runEnd, Trace.of(words, truncated), returned, after, variables, stubCalls(calls), nanos);
+        runEnd, Trace.of(words, truncated), returned, after, variables, stubCalls(calls), nanos, undefined);
   }
 
   /** The unit wrote over the memory that records the run. */

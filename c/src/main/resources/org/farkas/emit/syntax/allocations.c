@@ -1,5 +1,6 @@
 /* Allocation wrappers. A test lists the allocations that fail, numbered from 0.
  * The test's own objects count as allocated: free() ignores them and realloc() copies them.
+ * The wrappers note the blocks that the source allocates, so that the test can free them.
  * As in glibc, realloc() to size 0 frees the block and does not count as an allocation. */
 #include <errno.h>
 
@@ -15,8 +16,9 @@ static int farkas_failing_count;
 static int farkas_allocations;
 static struct {
     char *address;
-    __SIZE_TYPE__ size;
-} farkas_inputs[1024];
+    __SIZE_TYPE__ size; /* of an object of the test; 0 for a block of the source */
+    int freed;
+} farkas_inputs[4096];
 static int farkas_input_count;
 
 #define farkas_input(object) farkas_add_input((char *)&(object), sizeof(object))
@@ -26,12 +28,13 @@ static __attribute__((unused)) void farkas_add_input(char *address, __SIZE_TYPE_
     if (farkas_input_count < (int)(sizeof farkas_inputs / sizeof farkas_inputs[0])) {
         farkas_inputs[farkas_input_count].address = address;
         farkas_inputs[farkas_input_count].size = size;
+        farkas_inputs[farkas_input_count].freed = 0;
         farkas_input_count++;
     }
 }
 
 /* The number of bytes from the pointer to the end of its test object; 0 if it is in none. */
-static __SIZE_TYPE__ farkas_input_size(const void *block)
+static __attribute__((unused)) __SIZE_TYPE__ farkas_input_size(const void *block)
 {
     const char *address = block;
     int i;
@@ -46,7 +49,56 @@ static __SIZE_TYPE__ farkas_input_size(const void *block)
     return 0;
 }
 
-static int farkas_allocation_fails(void)
+static __attribute__((unused)) void *farkas_allocated(void *block)
+{
+    if (block != NULL) {
+        farkas_add_input(block, 0);
+    }
+    return block;
+}
+
+static __attribute__((unused)) void farkas_released(const void *block)
+{
+    int i;
+
+    for (i = farkas_input_count - 1; i >= 0; i--) {
+        if (farkas_inputs[i].address == block && farkas_inputs[i].size > 0) {
+            farkas_inputs[i].freed++;
+        } else if (farkas_inputs[i].address == block) {
+            farkas_inputs[i] = farkas_inputs[--farkas_input_count];
+        }
+    }
+}
+
+/* Frees the blocks that the source has allocated and not freed. Returns their number. */
+static __attribute__((unused)) int farkas_free_blocks(void)
+{
+    int count = 0;
+
+    for (; farkas_input_count > 0; farkas_input_count--) {
+        if (farkas_inputs[farkas_input_count - 1].size == 0) {
+            free(farkas_inputs[farkas_input_count - 1].address);
+            count++;
+        }
+    }
+    return count;
+}
+
+/* Checks that the source has freed an object of the test once. */
+#define expect_freed(object) (farkas_line = __LINE__, farkas_expect_freed(#object, &(object)))
+
+static __attribute__((unused)) void farkas_expect_freed(const char *what, const volatile void *object)
+{
+    int i;
+
+    for (i = 0; i < farkas_input_count; i++) {
+        if (farkas_inputs[i].address == object && farkas_inputs[i].freed != 1) {
+            farkas_differs(what, ": expected to be freed once, but freed %d times", farkas_inputs[i].freed);
+        }
+    }
+}
+
+static __attribute__((unused)) int farkas_allocation_fails(void)
 {
     int number = farkas_allocations++;
     int i;

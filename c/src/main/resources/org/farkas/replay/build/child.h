@@ -103,6 +103,16 @@ void __farkas_exit(int code) {
   farkas_finish(farkas_end_exited, code & 0xff);
 }
 
+/* Called by the checks of UBSan in the unit; the run goes on. */
+#define farkas_count_failures_of(check) \
+  void __ubsan_handle_##check##_minimal(void) { \
+    farkas_recorder.shared->undefined++; \
+  }
+farkas_count_failures_of(shift_out_of_bounds)
+farkas_count_failures_of(out_of_bounds)
+farkas_count_failures_of(type_mismatch)
+farkas_count_failures_of(vla_bound_not_positive)
+
 static void farkas_stop(int signal) {
   (void)signal;
   farkas_finish(farkas_end_stopped, 0);
@@ -222,6 +232,7 @@ int __wrap_main(void) {
 #endif
   farkas_recorder.shared->word_count = 0;
   farkas_recorder.shared->truncated = 0;
+  farkas_recorder.shared->undefined = 0;
   farkas_log_word(farkas_kind_enter, 0);
   if (farkas_timed) {
     farkas_start_timer();

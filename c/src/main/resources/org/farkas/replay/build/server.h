@@ -194,7 +194,7 @@ static void farkas_answer(int status, int timed_out, uint64_t guard, uint64_t na
       6 * 8 + counts + farkas_padded(4 * words) + results,
       end,
       code,
-      shared->truncated != 0 || end == farkas_end_damaged,
+      shared->undefined << 1 | (shared->truncated != 0 || end == farkas_end_damaged),
       words,
       nanos,
       results};
@@ -249,7 +249,7 @@ static void farkas_serve(void) {
     uint64_t timeout_millis = farkas_parse_head(&result_capacity);
     farkas_share(result_capacity);
     uint64_t guard = (run * UINT64_C(0x9e3779b97f4a7c15)) ^ farkas_nanos();
-    struct farkas_shared fresh = {guard, farkas_end_none, 0, 0, 0, 0, guard};
+    struct farkas_shared fresh = {guard, farkas_end_none, 0, 0, 0, 0, 0, guard};
     *farkas_recorder.shared = fresh;
     farkas_fill(farkas_recorder.stub_counts, 0, 4 * farkas_stub_count);
     uint64_t start = farkas_nanos();

@@ -15,7 +15,8 @@
  *   call that ends the run (0 for none), whether a timer ends it, failing
  *   allocations (count, numbers), environment variables (count, then address of the pointer to the
  *   value, bytes of the name with its NUL, they).
- * Answer to a run: end, code, truncated, trace words, nanoseconds, bytes of results, then the calls
+ * Answer to a run: end, code, truncated (bit 0; above it the failed checks of UBSan), trace words,
+ *   nanoseconds, bytes of results, then the calls
  *   of each stub (32 bits each, padded), the trace (likewise), the results.
  * Results: bytes returned (all ones for none) and the bytes, for each read its bytes, number of
  *   changed variables, then index and bytes of each; everything padded to 8.
@@ -49,6 +50,7 @@ struct farkas_shared {
   int32_t code;
   uint32_t word_count;
   uint32_t truncated;
+  uint64_t undefined; /* failed checks of UBSan */
   uint64_t result_size; /* 0 until the results are complete */
   uint64_t guard_after;
 };

@@ -97,12 +97,14 @@ public final class Makefile {
           "obj/" + suite.program() + (objects.isEmpty() ? "" : "-" + objects.size()) + ".o";
       objects.add(object);
       out.append(
-          "\n%s: Makefile | obj\n\t%s%s%s -MMD -MP -c %s -o $@\n"
+          "\n%s: Makefile | obj\n\t%s%s%s%s -MMD -MP -c %s -o $@\n"
               .formatted(
                   object,
                   part.cpp() ? cpp : compiler,
                   words(suite.flagsOf(part)),
                   headers,
+                  // The last -O counts, so the user's comes after the suite's -O0.
+                  " $(filter -O%," + (part.cpp() ? "$(CFLAGS) $(CXXFLAGS))" : "$(CFLAGS))"),
                   word(part.source())));
     }
     String framework =

@@ -4,6 +4,7 @@ __attribute__((noinline)) void *farkas_realloc(void *old, __SIZE_TYPE__ size)
     void *fresh;
 
     if (old != NULL && size == 0) {
+        farkas_released(old);
         if (input == 0) {
             free(old);
         }
@@ -12,12 +13,17 @@ __attribute__((noinline)) void *farkas_realloc(void *old, __SIZE_TYPE__ size)
     if (farkas_allocation_fails()) {
         return NULL;
     }
+    farkas_released(old);
     if (input == 0) {
-        return realloc(old, size);
+        void *volatile kept = old; /* gcc warns of any use of old after realloc() */
+
+        fresh = realloc(old, size);
+        farkas_allocated(fresh != NULL ? fresh : kept);
+        return fresh;
     }
     fresh = malloc(size);
     if (fresh != NULL) {
         __builtin_memcpy(fresh, old, input < size ? input : size);
     }
-    return fresh;
+    return farkas_allocated(fresh);
 }

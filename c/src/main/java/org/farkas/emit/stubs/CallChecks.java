@@ -1,0 +1,173 @@
+package org.farkas.emit.stubs;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.farkas.emit.request.EmissionRequest;
+import org.farkas.emit.request.EmissionTest;
+import org.farkas.emit.request.SkippedBytes;
+import org.farkas.emit.syntax.CharacterText;
+import org.farkas.emit.syntax.CodeText;
+import org.farkas.emit.syntax.Names;
+import org.farkas.emit.syntax.OwnNames;
+import org.farkas.emit.syntax.ValueSpelling;
+import org.farkas.emit.values.Addresses;
+import org.farkas.emit.values.Comparisons;
+import org.farkas.emit.values.InputSpellings;
+import org.farkas.emit.values.PointeeChecks;
+import org.farkas.source.CType;
+import org.farkas.testcase.ObservedCall;
+import org.farkas.testcase.ObservedCall.Contents;
+import org.farkas.emit.values.CallConditions;
+import org.farkas.emit.values.ValueChecks;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks the stub calls of one test. Commands must be called as often as in the recorded run, with
+ * the same arguments in the same order. A query must be called at least once with each recorded list
+ * of arguments.
+ */
+@NullMarked
+public record CallChecks(
+    EmissionRequest request,
+    EmissionTest test,
+    Addresses addresses,
+    InputSpellings spellings,
+    Names names,
+    CodeText out) {
+  /** Structures are compared for so many calls of a stub. */
+  private static final int CALLS_WITH_STRUCTURES = 4;
+
+  /** Whether a test forgets the calls of its set-up before it calls the function under test. */
+  public static boolean forgetsSetUp(EmissionRequest request, EmissionTest test) {
+    return !request.assertedCalls().all()
+        && test.finding().isEmpty()
+        && test.inputs().stop().none()
+        && test.calls().stream().anyMatch(ObservedCall::setUp)
+        && test.calls().size() == test.run().stubCalls().values().stream().mapToInt(n -> n).sum();
+  }
+
+  /** Writes the checks of all stubs. */
+  public void write(Stubs stubs) {
+    int allCalls = 0;
+    for (Stub stub : stubs.all()) {
+      List<ObservedCall> calls = new ArrayList<>(test.callsOf(stub.irName()));
+      int count = callsIn(test, stub) - calls.size();
+      if (forgetsSetUp(request, test)) {
+        calls.removeIf(ObservedCall::setUp);
+      }
+      count += calls.size();
+      calls = calls.subList(0, Math.min(calls.size(), StubRecord.CALLS));
+      if (!stub.command()) {
+        query(stub, calls);
+        continue;
+      }
+      allCalls += count;
+      if (request.ofModule()
+          ? count > 0
+          : request.tests().stream().anyMatch(each -> callsIn(each, stub) > 0)) {
+        out.line(OwnNames.mark("expect_int(%s, %d);").formatted(stub.calls(), count));
+        for (int i = 0; i < calls.size(); i++) {
+          arguments(stub, calls.get(i), i, "%s[%d].".formatted(stub.arguments(), i), null);
+        }
+      }
+    }
+    if (request.ofModule() && stubs.all().stream().anyMatch(Stub::command)) {
+      out.line(OwnNames.markAll("expect_int(farkas_stub_calls(), %d);").formatted(allCalls));
+    }
+  }
+
+  private static int callsIn(EmissionTest test, Stub stub) {
+    return test.run().stubCalls().getOrDefault(stub.irName(), 0);
+  }
+
+  private void query(Stub stub, List<ObservedCall> calls) {
+    Set<List<String>> written = new HashSet<>();
+    for (ObservedCall call : calls) {
+      List<String> conditions = new ArrayList<>();
+      arguments(stub, call, written.size(), "", conditions);
+      if (!conditions.isEmpty() && written.add(conditions)) {
+        String head = OwnNames.mark("expect_call(") + stub.stem() + ", ";
+        StringBuilder line = new StringBuilder(head).append(conditions.getFirst());
+        for (String each : conditions.subList(1, conditions.size())) {
+          if (out.indent() + line.length() + each.length() + " && );".length() > CodeText.WIDTH) {
+            out.line(line.toString());
+            line = new StringBuilder(" ".repeat(2 * CodeText.INDENT - 1));
+          }
+          line.append(" && ").append(each);
+        }
+        out.line(line + ");");
+      }
+    }
+  }
+
+  /**
+   * Compares the arguments of a call.
+   *
+   * @param number of the call among those that are checked
+   * @param record what stands before the members of the stub's record
+   * @param conditions if not null, it gets the comparisons as conditions, and nothing is written
+   */
+  private void arguments(
+      Stub stub, ObservedCall call, int number, String record, @Nullable List<String> conditions) {
+    StubRecord recorded = new StubRecord(stub);
+    for (int i = 0; i < stub.parameterNames().size(); i++) {
+      Contents value = call.values().get(i);
+      if (value == null || !recorded.holds(i)) {
+        continue;
+      }
+      CType type = stub.type().parameters().get(i);
+      KeptPointee kept = stub.pointees().get(i);
+      Contents pointee = call.pointees().get(i);
+      boolean follow =
+          kept != null && kept.worthChecking(test, call, i, (CType.Pointer) type);
+      boolean named =
+          type instanceof CType.Pointer pointer
+              && value.value().pointers().values().stream()
+                  .anyMatch(target -> addresses.of(target, pointer).isPresent());
+      if (!follow || (named && !(kept != null && kept.kind() == KeptPointee.Kind.TEXT))) {
+        comparisons(value, spellings.ofArgument(stub.irName(), i, type), conditions)
+            .value(type, record + stub.parameterNames().get(i));
+      }
+      if (!follow || kept == null || pointee == null) {
+        continue;
+      }
+      String member = record + recorded.pointeeMember(i);
+      int length = kept.length(call, i).orElse(0);
+      ValueChecks contents =
+          comparisons(pointee, spellings.ofArgument(stub.irName(), i, recorded.pointee(i)), conditions);
+      switch (kept.kind()) {
+        case TEXT -> text(member, Arrays.copyOf(pointee.value().bytes(), length), conditions);
+        case COUNTED_BYTES, BYTES -> contents.knownBytes(member, 0, length);
+        case VALUE -> {
+          if (number < CALLS_WITH_STRUCTURES || !(recorded.pointee(i) instanceof CType.Record)) {
+            contents.value(recorded.pointee(i), member);
+          }
+        }
+      }
+    }
+  }
+
+  private void text(String member, byte[] text, @Nullable List<String> conditions) {
+    if (PointeeChecks.namesSource(text, request.includePath())) {
+      return;
+    }
+    String expected = CharacterText.string(text);
+    if (conditions == null) {
+      out.call(OwnNames.mark("expect_chars"), List.of(member, expected), ";");
+    } else {
+      conditions.add(OwnNames.mark("farkas_with_text(%s, %s)").formatted(member, expected));
+    }
+  }
+
+  private ValueChecks comparisons(
+      Contents contents, ValueSpelling spelling, @Nullable List<String> conditions) {
+    SkippedBytes.Mask mask = SkippedBytes.Mask.of(contents);
+    return conditions == null
+        ? new Comparisons(addresses, names, out, contents.value(), mask, spelling, PointeeChecks.NONE)
+        : new CallConditions(addresses, contents, spelling, conditions);
+  }
+}

@@ -1,0 +1,38 @@
+package org.farkas.exec.observe;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.farkas.testcase.ObservedCall;
+import org.farkas.testcase.ObservedCall.Contents;
+import org.farkas.testcase.PointerTarget;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * What the machine sees of a run and a native run does not report. The trial of a suite confirms
+ * what tests assert of it.
+ *
+ * @param calls the first stub calls, in their order
+ * @param end empty if the function did not return
+ */
+@NullMarked
+public record Observation(List<ObservedCall> calls, Optional<End> end) {
+  /**
+   * The state after the function has returned.
+   *
+   * @param objects by id, the input objects, and the blocks, literals and static locals that
+   *     pointers point to; a {@link PointerTarget.Into} may name any of them
+   * @param freed ids of the input objects that the run has freed
+   * @param allocations how many allocations the run has asked for
+   * @param liveBlocks how many of them it has not freed
+   * @param printed what it wrote to standard output, one char for each byte; empty if not known
+   */
+  public record End(
+      Optional<Contents> returned,
+      Map<Integer, Contents> objects,
+      Set<Integer> freed,
+      int allocations,
+      int liveBlocks,
+      Optional<String> printed) {}
+}
