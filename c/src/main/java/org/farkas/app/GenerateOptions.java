@@ -1,7 +1,4 @@
 package org.farkas.app;
-import org.farkas.source.SourceModel;
-import org.farkas.ir.Module;
-import org.farkas.exec.observe.AssertedCalls;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -9,9 +6,12 @@ import java.util.Optional;
 import org.farkas.criteria.Criterion;
 import org.farkas.criteria.Scope;
 import org.farkas.emit.frameworks.SuiteFormat;
+import org.farkas.exec.observe.AssertedCalls;
+import org.farkas.ir.Module;
 import org.farkas.job.JobOptions;
 import org.farkas.job.Work;
 import org.farkas.search.portfolio.Strategy;
+import org.farkas.source.SourceModel;
 import org.farkas.strategy.allpaths.AllPathsOptions;
 import org.farkas.testcase.ShapeOptions;
 
@@ -51,8 +51,37 @@ public record GenerateOptions(
   }
 
   /** With the default checks of stub calls. */
-  public GenerateOptions(SourceRequest source, List<String> functions, boolean all, Scope scope, Criterion criterion, Strategy strategy, ShapeOptions shapes, Work work, boolean countPaths, Path out, boolean force, Optional<AllPathsOptions> paths, Optional<SuiteFormat> format, Contract contract) {
-    this(source, functions, all, scope, criterion, strategy, shapes, work, countPaths, out, force, paths, format, contract, false);
+  public GenerateOptions(
+      SourceRequest source,
+      List<String> functions,
+      boolean all,
+      Scope scope,
+      Criterion criterion,
+      Strategy strategy,
+      ShapeOptions shapes,
+      Work work,
+      boolean countPaths,
+      Path out,
+      boolean force,
+      Optional<AllPathsOptions> paths,
+      Optional<SuiteFormat> format,
+      Contract contract) {
+    this(
+        source,
+        functions,
+        all,
+        scope,
+        criterion,
+        strategy,
+        shapes,
+        work,
+        countPaths,
+        out,
+        force,
+        paths,
+        format,
+        contract,
+        false);
   }
 
   /** The stubs of a program whose calls the tests count. */

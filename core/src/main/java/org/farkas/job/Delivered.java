@@ -1,12 +1,12 @@
 package org.farkas.job;
 
-import org.farkas.ir.Function;
-import org.farkas.criteria.MutantRun;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.farkas.base.DiagnosticException;
+import org.farkas.criteria.MutantRun;
 import org.farkas.criteria.SuitePlan;
 import org.farkas.job.output.OutputFile;
 import org.farkas.report.Remark;
@@ -21,14 +21,18 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record Delivered(
-    List<OutputFile> files, Map<String, Remark> remarks, Optional<DiagnosticException> problem, Function<Subject.Unit, Map<Integer, MutantRun>> mutants) {
+    List<OutputFile> files,
+    Map<String, Remark> remarks,
+    Optional<DiagnosticException> problem,
+    Function<Subject.Unit, Map<Integer, MutantRun>> mutants) {
   public Delivered {
     files = List.copyOf(files);
     remarks = Map.copyOf(remarks);
   }
 
   /** A suite that cannot run itself on mutants. */
-  public Delivered(List<OutputFile> files, Map<String, Remark> remarks, Optional<DiagnosticException> problem) {
+  public Delivered(
+      List<OutputFile> files, Map<String, Remark> remarks, Optional<DiagnosticException> problem) {
     this(files, remarks, problem, _ -> Map.of());
   }
 

@@ -1,43 +1,43 @@
 package org.farkas.app.c;
 
-import org.farkas.ir.Function;
-import org.farkas.replay.trial.CppTrial;
-import org.farkas.emit.frameworks.SuiteFormat;
-import org.farkas.replay.trial.MutantTrial;
-import java.util.regex.Pattern;
-import org.farkas.frontend.clang.mutants.MutatedText;
-import org.farkas.job.Subject;
-import org.farkas.source.Language;
-import java.util.stream.Stream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.farkas.app.GenerateOptions;
+import org.farkas.app.ScratchFolder;
+import org.farkas.app.delivery.SuiteBuild;
+import org.farkas.app.delivery.SuiteOrder;
+import org.farkas.app.delivery.TriedSuite;
+import org.farkas.base.Category;
+import org.farkas.base.Diagnostic;
+import org.farkas.base.DiagnosticException;
 import org.farkas.criteria.MutantRun;
 import org.farkas.emit.SharedRuntimeStyle;
 import org.farkas.emit.frameworks.PlainCpp;
-import java.util.ArrayList;
-import java.util.Map;
-import org.farkas.frontend.clang.Program;
-import org.farkas.replay.build.NativeBuild;
-import org.farkas.job.Delivered;
-import java.nio.file.Files;
-import org.farkas.report.Remark;
-import org.farkas.app.delivery.TriedSuite;
-import org.farkas.model.Mutant;
-import java.nio.charset.StandardCharsets;
-import org.jspecify.annotations.NullMarked;
-import java.io.IOException;
-import org.farkas.base.DiagnosticException;
-import org.farkas.app.ScratchFolder;
-import org.farkas.app.delivery.SuiteOrder;
-import java.nio.file.Path;
+import org.farkas.emit.frameworks.SuiteFormat;
 import org.farkas.frontend.clang.ClangFrontEnd;
-import org.farkas.base.Diagnostic;
-import org.farkas.app.delivery.SuiteBuild;
-import java.util.List;
-import java.util.regex.Matcher;
-import org.farkas.base.Category;
+import org.farkas.frontend.clang.Program;
+import org.farkas.frontend.clang.mutants.MutatedText;
+import org.farkas.job.Delivered;
+import org.farkas.job.Subject;
+import org.farkas.model.Mutant;
 import org.farkas.model.OpenReason;
-import org.farkas.app.GenerateOptions;
-import java.util.Optional;
+import org.farkas.replay.build.NativeBuild;
+import org.farkas.replay.trial.CppTrial;
+import org.farkas.replay.trial.MutantTrial;
+import org.farkas.report.Remark;
+import org.farkas.source.Language;
+import org.jspecify.annotations.NullMarked;
 
 /** Finds the mutants that a delivered C or C++ suite kills. */
 @NullMarked
@@ -56,18 +56,23 @@ final class SuiteMutants {
   }
 
   /**
-   * Writes a suite that can be run on mutants later. It then runs as a plain program, which has the same tests
-   * and checks as the suite for any framework.
+   * Writes a suite that can be run on mutants later. It then runs as a plain program, which has the
+   * same tests and checks as the suite for any framework.
    */
-  static TriedSuite write(SuiteWriter writer, Program program, SuiteOrder order, GenerateOptions options) {
+  static TriedSuite write(
+      SuiteWriter writer, Program program, SuiteOrder order, GenerateOptions options) {
     TriedSuite suite = writer.write(order, options);
     Delivered delivered = suite.delivered();
     Function<Subject.Unit, Map<Integer, MutantRun>> run =
         unit -> {
           try (ScratchFolder scratch = ScratchFolder.create()) {
             SuiteMutants mutants = new SuiteMutants(program, scratch.path());
-            TriedSuite plain = mutants.isPlain(suite, options) ? suite : writer.write(order, mutants.plain(options));
-            if (plain.build().isEmpty() || !plain.delivered().remarks().keySet().equals(delivered.remarks().keySet())) {
+            TriedSuite plain =
+                mutants.isPlain(suite, options)
+                    ? suite
+                    : writer.write(order, mutants.plain(options));
+            if (plain.build().isEmpty()
+                || !plain.delivered().remarks().keySet().equals(delivered.remarks().keySet())) {
               throw unsupported("it has other tests as a plain program");
             }
             try {
@@ -77,19 +82,39 @@ final class SuiteMutants {
             }
           }
         };
-    return new TriedSuite(new Delivered(delivered.files(), delivered.remarks(), delivered.problem(), run), suite.build());
+    return new TriedSuite(
+        new Delivered(delivered.files(), delivered.remarks(), delivered.problem(), run),
+        suite.build());
   }
 
   private boolean isPlain(TriedSuite suite, GenerateOptions options) {
-    return cpp ? suite.build().filter(each -> each.libraries().containsAll(CppTrial.GOOGLE_TEST)).isEmpty() : options.format().isEmpty();
+    return cpp
+        ? suite.build().filter(each -> each.libraries().containsAll(CppTrial.GOOGLE_TEST)).isEmpty()
+        : options.format().isEmpty();
   }
 
   private GenerateOptions plain(GenerateOptions it) {
     Optional<SuiteFormat> format = cpp ? Optional.of(new PlainCpp()) : Optional.empty();
-    return new GenerateOptions(it.source(), it.functions(), it.all(), it.scope(), it.criterion(), it.strategy(), it.shapes(), it.work(), it.countPaths(), it.out(), it.force(), it.paths(), format, it.contract(), it.assertsAllCalls());
+    return new GenerateOptions(
+        it.source(),
+        it.functions(),
+        it.all(),
+        it.scope(),
+        it.criterion(),
+        it.strategy(),
+        it.shapes(),
+        it.work(),
+        it.countPaths(),
+        it.out(),
+        it.force(),
+        it.paths(),
+        format,
+        it.contract(),
+        it.assertsAllCalls());
   }
 
-  private Map<Integer, MutantRun> run(SuiteOrder order, TriedSuite plain, Subject.Unit unit) throws IOException {
+  private Map<Integer, MutantRun> run(SuiteOrder order, TriedSuite plain, Subject.Unit unit)
+      throws IOException {
     MutatedText text = program.mutated().text();
     Map<Integer, MutantRun> runs = new HashMap<>();
     List<Integer> compiled = new ArrayList<>();
@@ -97,14 +122,18 @@ final class SuiteMutants {
       if (text.has(mutant)) {
         compiled.add(mutant.id());
       } else {
-        runs.put(mutant.id(), new MutantRun.NotRun(new OpenReason.Unsupported("a mutant in this line does not compile")));
+        runs.put(
+            mutant.id(),
+            new MutantRun.NotRun(
+                new OpenReason.Unsupported("a mutant in this line does not compile")));
       }
     }
     // The order has the planned tests first, and then those of findings.
     List<String> tests = new ArrayList<>();
     for (int i = 0; i < order.plan().tests().size(); i++) {
       String name = order.plan().tests().get(i).name();
-      if (order.tests().get(i).finding().isEmpty() && !(plain.delivered().remarks().get(name) instanceof Remark.LeftOut)) {
+      if (order.tests().get(i).finding().isEmpty()
+          && !(plain.delivered().remarks().get(name) instanceof Remark.LeftOut)) {
         tests.add(name);
       }
     }
@@ -124,7 +153,9 @@ final class SuiteMutants {
     List<Program.Companion> others = program.companions();
     for (int i = 0; i < others.size(); i++) {
       List<String> renamings = build.parts().get(build.parts().size() - others.size() + i).flags();
-      trial.compile(others.get(i).instrumentedFile(), Stream.concat(flags.stream(), renamings.stream()).toList());
+      trial.compile(
+          others.get(i).instrumentedFile(),
+          Stream.concat(flags.stream(), renamings.stream()).toList());
     }
     List<String> libraries = new ArrayList<>(build.libraries());
     if (cpp) {
@@ -147,12 +178,15 @@ final class SuiteMutants {
     if (!include.find()) {
       throw unsupported("it does not include the source");
     }
-    Files.writeString(work.resolve("farkas_mutated.h"), text.forSuites(), StandardCharsets.ISO_8859_1);
+    Files.writeString(
+        work.resolve("farkas_mutated.h"), text.forSuites(), StandardCharsets.ISO_8859_1);
     Files.writeString(work.resolve(SharedRuntimeStyle.HEADER), SharedRuntimeStyle.header());
-    return Files.writeString(work.resolve(name), include.replaceFirst("#include \"farkas_mutated.h\""));
+    return Files.writeString(
+        work.resolve(name), include.replaceFirst("#include \"farkas_mutated.h\""));
   }
 
   private static DiagnosticException unsupported(String message) {
-    return new DiagnosticException(Diagnostic.of(Category.UNSUPPORTED, "mutants-not-run", message, ""));
+    return new DiagnosticException(
+        Diagnostic.of(Category.UNSUPPORTED, "mutants-not-run", message, ""));
   }
 }

@@ -1,31 +1,31 @@
 package org.farkas.replay.trial;
 
-import java.util.Set;
-import java.util.regex.Pattern;
-import org.farkas.base.Resources;
-import java.util.stream.Stream;
-import java.util.HashMap;
-import org.farkas.criteria.MutantRun;
-import org.farkas.base.Budget;
-import java.util.ArrayList;
-import java.util.Map;
-import org.farkas.replay.build.NativeBuild;
-import java.nio.file.Files;
-import java.nio.charset.StandardCharsets;
-import org.jspecify.annotations.NullMarked;
 import java.io.IOException;
-import org.farkas.replay.build.ReplayRuntime;
-import org.farkas.base.DiagnosticException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import org.farkas.replay.build.LinkCommand;
-import org.farkas.base.Diagnostic;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
-import org.farkas.base.ToolRun;
-import org.farkas.base.Category;
-import org.farkas.model.OpenReason;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.farkas.base.Budget;
+import org.farkas.base.Category;
 import org.farkas.base.ChildProcess;
+import org.farkas.base.Diagnostic;
+import org.farkas.base.DiagnosticException;
+import org.farkas.base.Resources;
+import org.farkas.base.ToolRun;
+import org.farkas.criteria.MutantRun;
+import org.farkas.model.OpenReason;
+import org.farkas.replay.build.LinkCommand;
+import org.farkas.replay.build.NativeBuild;
+import org.farkas.replay.build.ReplayRuntime;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Runs a plain test program on mutants, in the container. The program is built once, with a switch
@@ -37,7 +37,8 @@ public final class MutantTrial {
   private static final int BATCH = 40;
 
   private static final long BATCH_MILLIS = 120_000;
-  private static final Pattern RUN = Pattern.compile("(?ms)^@mutant (-?\\d+)$(.*?)^@status (\\d+)$");
+  private static final Pattern RUN =
+      Pattern.compile("(?ms)^@mutant (-?\\d+)$(.*?)^@status (\\d+)$");
   private static final Pattern UNREACHED = Pattern.compile("(?m)^@unreached (\\d+)$");
   private static final Pattern RESULT = Pattern.compile("(?m)^(not )?ok (\\d+) - ");
 
@@ -64,7 +65,8 @@ public final class MutantTrial {
     String object = work.resolve(objects.size() + ".o").toString();
     List<String> command = new ArrayList<>(List.of(clang.toString()));
     command.addAll(flags);
-    command.addAll(List.of("-w", "-fno-pie", TrialSource.SECONDS, "-c", file.toString(), "-o", object));
+    command.addAll(
+        List.of("-w", "-fno-pie", TrialSource.SECONDS, "-c", file.toString(), "-o", object));
     require(ToolRun.run(command, log, NativeBuild.TIMEOUT_MILLIS));
     objects.add(object);
   }
@@ -75,12 +77,16 @@ public final class MutantTrial {
    * @param mutants how many the file has
    * @param width the flags that choose the size of pointers
    */
-  public void link(int mutants, List<String> width, List<String> libraries, Path scratch) throws IOException {
+  public void link(int mutants, List<String> width, List<String> libraries, Path scratch)
+      throws IOException {
     // The order of the objects is that of their start-up code: the container comes first.
-    objects.addFirst(ReplayRuntime.object(ReplayRuntime.TRIAL_FILE, clang, width, scratch).toString());
+    objects.addFirst(
+        ReplayRuntime.object(ReplayRuntime.TRIAL_FILE, clang, width, scratch).toString());
     compile(
-        Files.writeString(work.resolve("mutants.c"), Resources.text(MutantTrial.class, "mutants.c")),
-        Stream.concat(width.stream(), Stream.of("-ffreestanding", "-DFARKAS_MUTANTS=" + mutants)).toList());
+        Files.writeString(
+            work.resolve("mutants.c"), Resources.text(MutantTrial.class, "mutants.c")),
+        Stream.concat(width.stream(), Stream.of("-ffreestanding", "-DFARKAS_MUTANTS=" + mutants))
+            .toList());
     objects.addAll(libraries);
     require(new LinkCommand(clang, width).run(objects, program, log));
   }
@@ -92,7 +98,8 @@ public final class MutantTrial {
   }
 
   private static DiagnosticException failure(String message) {
-    return new DiagnosticException(Diagnostic.of(Category.UNSUPPORTED, "mutants-not-run", message, ""));
+    return new DiagnosticException(
+        Diagnostic.of(Category.UNSUPPORTED, "mutants-not-run", message, ""));
   }
 
   /**
@@ -101,7 +108,8 @@ public final class MutantTrial {
    * @param tests the names of the program's tests, in its order
    * @throws DiagnosticException if no test passes without a mutant
    */
-  public Map<Integer, MutantRun> run(List<Integer> mutants, List<String> tests, Budget whole) throws IOException {
+  public Map<Integer, MutantRun> run(List<Integer> mutants, List<String> tests, Budget whole)
+      throws IOException {
     Map<Integer, MutantRun> runs = new HashMap<>();
     List<Integer> left = new ArrayList<>(mutants);
     while (!left.isEmpty() && !whole.cancelled()) {
@@ -111,7 +119,12 @@ public final class MutantTrial {
       batch.stream()
           .filter(each -> !runs.containsKey(each))
           .findFirst()
-          .ifPresent(each -> runs.put(each, new MutantRun.NotRun(new OpenReason.OutOfBudget("the suite's run on it gave no result"))));
+          .ifPresent(
+              each ->
+                  runs.put(
+                      each,
+                      new MutantRun.NotRun(
+                          new OpenReason.OutOfBudget("the suite's run on it gave no result"))));
       left.removeIf(runs::containsKey);
     }
     return runs;
@@ -124,7 +137,10 @@ public final class MutantTrial {
             .redirectOutput(log.toFile())
             .redirectError(ProcessBuilder.Redirect.DISCARD);
     builder.environment().put("LC_ALL", "C");
-    builder.environment().put("FARKAS_MUTANTS", batch.stream().map(each -> each + ",").collect(Collectors.joining()));
+    builder
+        .environment()
+        .put(
+            "FARKAS_MUTANTS", batch.stream().map(each -> each + ",").collect(Collectors.joining()));
     try {
       ChildProcess.run(builder, BATCH_MILLIS);
     } catch (InterruptedException _) {
@@ -152,16 +168,24 @@ public final class MutantTrial {
               .filter(each -> !each.getValue() && original.getOrDefault(each.getKey(), false))
               .map(each -> tests.get(each.getKey() - 1))
               .collect(Collectors.toSet());
-      runs.put(Integer.valueOf(run.group(1)), killers.isEmpty() ? new MutantRun.Survived() : new MutantRun.Killed(killers));
+      runs.put(
+          Integer.valueOf(run.group(1)),
+          killers.isEmpty() ? new MutantRun.Survived() : new MutantRun.Killed(killers));
     }
-    UNREACHED.matcher(output).results().forEach(each -> runs.put(Integer.valueOf(each.group(1)), new MutantRun.NotReached()));
+    UNREACHED
+        .matcher(output)
+        .results()
+        .forEach(each -> runs.put(Integer.valueOf(each.group(1)), new MutantRun.NotReached()));
     return runs;
   }
 
   /** By the number of a test, from 1, whether it passed. */
   private static Map<Integer, Boolean> results(String tap) {
     Map<Integer, Boolean> passed = new HashMap<>();
-    RESULT.matcher(tap).results().forEach(each -> passed.put(Integer.valueOf(each.group(2)), each.group(1) == null));
+    RESULT
+        .matcher(tap)
+        .results()
+        .forEach(each -> passed.put(Integer.valueOf(each.group(2)), each.group(1) == null));
     return passed;
   }
 }

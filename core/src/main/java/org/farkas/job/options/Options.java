@@ -60,8 +60,8 @@ public final class Options {
           .help(
               "What to cover; separate several with commas. C: mcdc (default), mcdc-unique-cause,"
                   + " statement, branch, condition, condition-decision, multiple-condition, values,"
-                  + " unconstrained-edges, boundary, mutation, all-defs, all-uses, all-du-paths and other"
-                  + " all-... data-flow criteria; or alone: paths, k-paths=K. Java: branch"
+                  + " unconstrained-edges, boundary, mutation, all-defs, all-uses, all-du-paths and"
+                  + " other all-... data-flow criteria; or alone: paths, k-paths=K. Java: branch"
                   + " (default), exceptions, mutation.");
   public static final Option<Long> BUDGET =
       declare("budget", "TIME", Values::millis, COMMON, new Default("30s"))

@@ -99,7 +99,8 @@ public final class CppSource {
   private CppSource(
       TranslationUnit unit,
       OriginalText original,
-      String text, String macros,
+      String text,
+      String macros,
       MarkRequest onRequest,
       ClangFlags flags) {
     CppDeclarations declarations = new CppDeclarations(unit);
@@ -168,7 +169,8 @@ public final class CppSource {
     mutants = mutantFinder.mutants();
     mutated =
         MutatedText.ofCpp(
-            text, macros,
+            text,
+            macros,
             mutantFinder.changes(),
             (sites, declared) -> Instrumenter.instrumentCpp(text, sites, ends, declared));
     effectiveTypes = flags.effectiveTypes() && !text.contains("may_alias");
@@ -178,7 +180,8 @@ public final class CppSource {
   public static CppSource read(
       TranslationUnit unit,
       OriginalText original,
-      String text, String macros,
+      String text,
+      String macros,
       MarkRequest onRequest,
       ClangFlags flags) {
     return new CppSource(unit, original, text, macros, onRequest, flags);

@@ -1,6 +1,5 @@
 package org.farkas.frontend.clang.mutants;
 
-import org.farkas.model.Mutant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -11,6 +10,7 @@ import org.farkas.frontend.clang.instrument.Instrumenter;
 import org.farkas.frontend.clang.instrument.Site;
 import org.farkas.frontend.clang.instrument.VolatileAccesses;
 import org.farkas.ir.MutantSwitch;
+import org.farkas.model.Mutant;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -44,7 +44,9 @@ public final class MutatedText {
   private final BiFunction<List<Site>, String, Instrumenter.Instrumented> instrumenter;
   private final String declaration;
 
-  private MutatedText(String text, String macros,
+  private MutatedText(
+      String text,
+      String macros,
       List<Change> changes,
       List<Site> others,
       Function<Change.Excerpt, String> excerpts,
@@ -52,8 +54,8 @@ public final class MutatedText {
       String declaration) {
     this.changes = new ArrayList<>(changes);
     this.text = text;
- this.macros = macros;
-   this.others = others;
+    this.macros = macros;
+    this.others = others;
     this.excerpts = excerpts;
     this.instrumenter = instrumenter;
     this.declaration = declaration;
@@ -67,13 +69,16 @@ public final class MutatedText {
    * @param instrumenter writes the text with some sites and one more declaration
    */
   public static MutatedText ofC(
-      String text, String macros,
+      String text,
+      String macros,
       List<Change> changes,
       List<Site> sites,
       int volatileReads,
       BiFunction<List<Site>, String, Instrumenter.Instrumented> instrumenter) {
     List<Site> reads = sites.stream().filter(VolatileAccesses::ofVolatile).toList();
-    return new MutatedText(text, macros,
+    return new MutatedText(
+        text,
+        macros,
         changes,
         reads,
         each -> Instrumenter.excerpt(text, each.start(), each.end(), reads, volatileReads),
@@ -83,10 +88,13 @@ public final class MutatedText {
 
   /** The text of a C++ file. */
   public static MutatedText ofCpp(
-      String text, String macros,
+      String text,
+      String macros,
       List<Change> changes,
       BiFunction<List<Site>, String, Instrumenter.Instrumented> instrumenter) {
-    return new MutatedText(text, macros,
+    return new MutatedText(
+        text,
+        macros,
         changes,
         List.of(),
         each -> text.substring(each.start(), each.end()),
@@ -104,7 +112,10 @@ public final class MutatedText {
   /** Writes a text that a suite can include in place of the user's file: it has only switches. */
   public String forSuites() {
     List<Site> sites = switches(each -> text.substring(each.start(), each.end()));
-    return declaration + Instrumenter.excerpt(text, 0, text.length(), VolatileAccesses.nested(sites), 0) + "\n" + macros;
+    return declaration
+        + Instrumenter.excerpt(text, 0, text.length(), VolatileAccesses.nested(sites), 0)
+        + "\n"
+        + macros;
   }
 
   /** Whether the text has a mutant, which it does not if the compiler refused it. */

@@ -1,12 +1,12 @@
 package org.farkas.frontend.clang.text;
 
-import java.util.stream.Collectors;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Makes of clang's preprocessor output ({@code -E -dD -fkeep-system-includes}) a text that gcc and
@@ -43,7 +43,10 @@ public final class PreprocessedText {
 
   /** The user's {@code #define} and {@code #undef} lines in the preprocessor's output. */
   public static String macros(String raw) {
-    return userLines(raw).stream().filter(MACRO.asMatchPredicate()).map(line -> line + "\n").collect(Collectors.joining());
+    return userLines(raw).stream()
+        .filter(MACRO.asMatchPredicate())
+        .map(line -> line + "\n")
+        .collect(Collectors.joining());
   }
 
   /** The lines, with everything from {@code <built-in>} and {@code <command line>} left out. */
