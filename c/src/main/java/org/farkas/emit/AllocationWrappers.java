@@ -1,6 +1,6 @@
 package org.farkas.emit;
-import java.util.List;
 
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.farkas.emit.request.EmissionRequest;
@@ -8,6 +8,7 @@ import org.farkas.emit.stubs.ReplacedFunctions;
 import org.farkas.emit.syntax.CodeText;
 import org.farkas.emit.syntax.Helper;
 import org.farkas.emit.syntax.OwnNames;
+import org.farkas.source.FunctionInfo;
 import org.jspecify.annotations.NullMarked;
 
 /** The functions that a suite calls in place of {@code malloc} and its relatives. */
@@ -26,7 +27,23 @@ final class AllocationWrappers {
     return text;
   }
 
-  /** The wrappers of these functions, for a source that takes their declarations from the library. */
+  /** Whether the source takes all allocation functions that it uses from the library's headers. */
+  static boolean areUsual(EmissionRequest request) {
+    return ReplacedFunctions.ALLOCATORS.stream()
+        .allMatch(
+            name ->
+                !request.source().otherFunctions().contains(name)
+                    && !request.stubs().contains(name)
+                    && request
+                        .source()
+                        .function(name)
+                        .map(FunctionInfo::fromSystemHeader)
+                        .orElse(true));
+  }
+
+  /**
+   * The wrappers of these functions, for a source that takes their declarations from the library.
+   */
   static String of(List<String> allocators) {
     CodeText out = new CodeText().raw(Helper.read("allocations.c"));
     allocators.forEach(name -> out.blank().raw(Helper.read("allocation/" + name + ".c")));

@@ -1,11 +1,11 @@
 package org.farkas.emit;
-import org.farkas.emit.stubs.ReplacedFunctions;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.farkas.emit.request.EmissionRequest;
+import org.farkas.emit.stubs.ReplacedFunctions;
 import org.farkas.emit.syntax.CodeText;
 import org.farkas.emit.syntax.Helper;
 import org.farkas.emit.syntax.OwnNames;
@@ -26,7 +26,12 @@ public final class SharedRuntimeStyle implements SuiteStyle {
                               Helper.SET,
                               Helper.WATCH,
                               Helper.WRITE,
-Helper.KEEP_TEXT, Helper.KEEP_BYTES, Helper.PLAN, Helper.SKIP_ROWS, Helper.NEAR, Helper.OUTPUT,
+                              Helper.KEEP_TEXT,
+                              Helper.KEEP_BYTES,
+                              Helper.PLAN,
+                              Helper.SKIP_ROWS,
+                              Helper.NEAR,
+                              Helper.OUTPUT,
                               Helper.FROM_BITS)
                           .contains(each))
           .toList();
@@ -45,20 +50,24 @@ Helper.KEEP_TEXT, Helper.KEEP_BYTES, Helper.PLAN, Helper.SKIP_ROWS, Helper.NEAR,
 
   /** This style, or a self-contained one if the source uses a name of the header otherwise. */
   public static SuiteStyle orPlain(EmissionRequest request) {
-    String adapted =
-        OwnNames.resolve(LibraryDeclarations.apart(TEXT, request), request.words().all());
-    if (!adapted.equals(OwnNames.resolve(TEXT, Set.of()))) {
+    if (!fits(TEXT, request)) {
       return new PlainStyle();
     }
     return new SharedRuntimeStyle(
         request.replacesAllocations()
-            && OwnNames.resolve(LibraryDeclarations.apart(AllocationWrappers.of(request), request), request.words().all())
-                .equals(OwnNames.resolve(WRAPPERS, Set.of())));
+            && AllocationWrappers.areUsual(request)
+            && fits(WRAPPERS, request));
+  }
+
+  private static boolean fits(String text, EmissionRequest request) {
+    return OwnNames.resolve(LibraryDeclarations.apart(text, request), request.words().all())
+        .equals(OwnNames.resolve(text, Set.of()));
   }
 
   /** The contents of {@link #HEADER}. */
   public static String header() {
-    return OwnNames.resolve(TEXT + "\n#ifdef " + WANTS_WRAPPERS + "\n" + WRAPPERS + "#endif\n", Set.of());
+    return OwnNames.resolve(
+        TEXT + "\n#ifdef " + WANTS_WRAPPERS + "\n" + WRAPPERS + "#endif\n", Set.of());
   }
 
   private static String text() {
@@ -98,12 +107,17 @@ Helper.KEEP_TEXT, Helper.KEEP_BYTES, Helper.PLAN, Helper.SKIP_ROWS, Helper.NEAR,
 
   @Override
   public String beforeExpectations(SuiteTests suite) {
-    return ProgramUsage.oneProcess(suite) + (sharesWrappers ? "#define " + WANTS_WRAPPERS + "\n" : "") + "#include \"" + HEADER + "\"\n";
+    return ProgramUsage.oneProcess(suite)
+        + (sharesWrappers ? "#define " + WANTS_WRAPPERS + "\n" : "")
+        + "#include \""
+        + HEADER
+        + "\"\n";
   }
 
   @Override
   public Optional<String> helper(String resource) {
-    return (sharesWrappers && resource.equals("allocations.c")) || SHARED.stream().anyMatch(each -> each.resource().equals(resource))
+    return (sharesWrappers && resource.equals("allocations.c"))
+            || SHARED.stream().anyMatch(each -> each.resource().equals(resource))
         ? Optional.of("")
         : Optional.empty();
   }

@@ -14,7 +14,8 @@ import org.farkas.trace.Trace;
  *     exited)
  * @param variables by IR name, the mutable variables with static storage duration after the run
  * @param stubCalls number of calls per stub
- * @param undefinedOperations how often a check of UBSan failed, for undefined behaviour that the machine does not detect
+ * @param undefinedOperations how often a check of UBSan failed, for undefined behaviour that the
+ *     machine does not detect
  */
 public record NativeRun(
     RunEnd end,
@@ -26,7 +27,14 @@ public record NativeRun(
     long nanos,
     int undefinedOperations) {
   /** A run in which no check of UBSan failed. */
-  public NativeRun(RunEnd end, Trace trace, Optional<ObjectValue> returned, List<ObjectValue> after, SortedMap<String, ObjectValue> variables, SortedMap<String, Integer> stubCalls, long nanos) {
+  public NativeRun(
+      RunEnd end,
+      Trace trace,
+      Optional<ObjectValue> returned,
+      List<ObjectValue> after,
+      SortedMap<String, ObjectValue> variables,
+      SortedMap<String, Integer> stubCalls,
+      long nanos) {
     this(end, trace, returned, after, variables, stubCalls, nanos, 0);
   }
 }

@@ -25,6 +25,7 @@ import org.farkas.emit.request.SuiteCompilers;
 import org.farkas.emit.request.Workarounds;
 import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.MachineOptions;
+import org.farkas.exec.observe.AssertedCalls;
 import org.farkas.expr.simplify.Simplifications;
 import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.frontend.clang.Program;
@@ -171,7 +172,8 @@ public final class EmissionTrial implements AutoCloseable {
         false,
         program.words(),
         quiet,
-        Workarounds.NONE);
+        Workarounds.NONE,
+        AssertedCalls.ALL);
   }
 
   /** Tests of a function whose snapshots come from native runs. */

@@ -1,7 +1,4 @@
 package org.farkas.app.c;
-import org.farkas.expr.simplify.Simplifications;
-import org.farkas.exec.machine.MachineOptions;
-import org.farkas.exec.machine.Machine;
 
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
@@ -29,6 +26,9 @@ import org.farkas.emit.frameworks.TestComp;
 import org.farkas.emit.frameworks.TestFramework;
 import org.farkas.emit.request.QuietWarnings;
 import org.farkas.emit.request.SuiteCompilers;
+import org.farkas.exec.machine.Machine;
+import org.farkas.exec.machine.MachineOptions;
+import org.farkas.expr.simplify.Simplifications;
 import org.farkas.frontend.clang.Program;
 import org.farkas.replay.trial.FrameworkLibrary;
 import org.jspecify.annotations.NullMarked;
@@ -95,7 +95,11 @@ final class CSuiteWriter implements SuiteWriter {
             warnings,
             scratch)
         .programs(
-            order, stubs, releasesMemory, PointerNumbers.areMadeBy(program.module(), reached), options.assertedCalls(program.module(), program.source()));
+            order,
+            stubs,
+            releasesMemory,
+            PointerNumbers.areMadeBy(program.module(), reached),
+            options.assertedCalls(program.module(), program.source()));
   }
 
   private Machine machine(GenerateOptions options) {

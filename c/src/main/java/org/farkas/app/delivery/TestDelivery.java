@@ -22,6 +22,8 @@ import org.farkas.emit.request.SuiteCompilers;
 import org.farkas.emit.request.SuiteParts;
 import org.farkas.emit.request.Workarounds;
 import org.farkas.emit.stubs.ReplacedFunctions;
+import org.farkas.exec.observe.AssertedCalls;
+import org.farkas.exec.observe.Observation;
 import org.farkas.frontend.clang.Program;
 import org.farkas.job.Delivered;
 import org.farkas.job.output.OutputFile;
@@ -29,8 +31,6 @@ import org.farkas.replay.trial.TrialSource;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceWords;
 import org.farkas.testcase.InputVector;
-import org.farkas.exec.observe.Observation;
-import org.farkas.exec.observe.AssertedCalls;
 
 /** Turns a planned suite into test programs. */
 public final class TestDelivery {
@@ -86,7 +86,11 @@ public final class TestDelivery {
    * @param seesAddresses whether it turns pointers into numbers
    */
   public Result programs(
-      SuiteOrder order, Set<String> stubs, boolean releasesMemory, boolean seesAddresses, AssertedCalls assertedCalls) {
+      SuiteOrder order,
+      Set<String> stubs,
+      boolean releasesMemory,
+      boolean seesAddresses,
+      AssertedCalls assertedCalls) {
     Path folder = order.folder();
     Path source = program.originalFile().toAbsolutePath().normalize();
     List<EmissionTest> suite =

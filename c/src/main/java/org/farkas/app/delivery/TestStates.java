@@ -1,5 +1,4 @@
 package org.farkas.app.delivery;
-import org.farkas.exec.observe.Observation;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,6 +14,7 @@ import org.farkas.base.DebugLog;
 import org.farkas.criteria.SuitePlan;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.emit.request.SuiteParts;
+import org.farkas.exec.observe.Observation;
 import org.farkas.report.Remark;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObservedCall;

@@ -1,12 +1,6 @@
 package org.farkas.emit.body;
-import org.farkas.exec.observe.Observation;
-import org.farkas.emit.values.PointeeChecks;
-import org.farkas.emit.syntax.ValueSpelling;
-import org.farkas.emit.syntax.CharacterText;
-import org.farkas.emit.stubs.ReplacedFunctions;
-import org.farkas.emit.stubs.CallChecks;
-import java.nio.charset.StandardCharsets;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -16,15 +10,21 @@ import java.util.Set;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.emit.request.SkippedBytes;
+import org.farkas.emit.stubs.CallChecks;
+import org.farkas.emit.stubs.ReplacedFunctions;
 import org.farkas.emit.stubs.Stubs;
+import org.farkas.emit.syntax.CharacterText;
 import org.farkas.emit.syntax.CodeText;
 import org.farkas.emit.syntax.Names;
 import org.farkas.emit.syntax.OwnNames;
+import org.farkas.emit.syntax.ValueSpelling;
 import org.farkas.emit.values.Addresses;
 import org.farkas.emit.values.ChangeChecks;
 import org.farkas.emit.values.Comparisons;
 import org.farkas.emit.values.Place;
+import org.farkas.emit.values.PointeeChecks;
 import org.farkas.emit.values.Watches;
+import org.farkas.exec.observe.Observation;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.ObjectValue;
 import org.jspecify.annotations.NullMarked;
@@ -89,7 +89,9 @@ final class StateChecks {
   void output() {
     printed()
         .map(text -> CharacterText.strings(text.getBytes(StandardCharsets.ISO_8859_1)))
-        .map(pieces -> String.join("\n" + " ".repeat(out.indent() + "expect_output(".length()), pieces))
+        .map(
+            pieces ->
+                String.join("\n" + " ".repeat(out.indent() + "expect_output(".length()), pieces))
         .ifPresent(text -> out.line(OwnNames.mark("expect_output(") + text + ");"));
   }
 
@@ -114,10 +116,15 @@ final class StateChecks {
     }
   }
 
-  /** Frees the blocks that the source has allocated, and checks that there are no more than before. */
+  /**
+   * Frees the blocks that the source has allocated, and checks that there are no more than before.
+   */
   void freeBlocks() {
     Optional<Integer> left =
-        test.skipped().observed().filter(end -> end.allocations() > 0).map(Observation.End::liveBlocks);
+        test.skipped()
+            .observed()
+            .filter(end -> end.allocations() > 0)
+            .map(Observation.End::liveBlocks);
     if (left.isPresent() && ReplacedFunctions.of(request).tracksBlocks()) {
       out.line(
           OwnNames.markAll(

@@ -1,12 +1,11 @@
 package org.farkas.emit.body;
-import org.farkas.emit.stubs.CallChecks;
-import java.util.regex.Pattern;
 
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.farkas.base.Category;
 import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
@@ -14,6 +13,7 @@ import org.farkas.base.SourceSpan;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.emit.request.OracleCheck;
+import org.farkas.emit.stubs.CallChecks;
 import org.farkas.emit.stubs.StubRows;
 import org.farkas.emit.stubs.Stubs;
 import org.farkas.emit.syntax.CharacterText;
@@ -87,7 +87,8 @@ public final class TestBody {
     TestBody body = new TestBody(request, test, stubs, fileNames.nested(), out);
     body.declareLocals();
     body.setVariables();
-    StubRows rows = StubRows.of(body.objects.spellings(), stubs, body.addresses, body.names, out.indent());
+    StubRows rows =
+        StubRows.of(body.objects.spellings(), stubs, body.addresses, body.names, out.indent());
     out.lines(rows.declarations());
     body.statements.addAll(rows.statements());
     body.failAllocations();
@@ -111,7 +112,11 @@ public final class TestBody {
         out.line(StreamDeclaration.of(object, objects, test.inputs()));
         continue;
       }
-      if (request.replacesAllocations() && object.origin() instanceof InputObject.Pointee) {
+      boolean mayBeFreed =
+          test.skipped().observed().map(end -> end.freed().contains(id)).orElse(true);
+      if (request.replacesAllocations()
+          && mayBeFreed
+          && object.origin() instanceof InputObject.Pointee) {
         Place place = objects.places().get(id);
         statements.add(
             FlexibleArrays.in(place.element())
@@ -256,11 +261,8 @@ public final class TestBody {
   private void failAllocations() {
     List<Integer> failing = test.inputs().failingAllocations();
     if (!failing.isEmpty()) {
-      String name = names.fresh("failing");
       List<String> numbers = failing.stream().map(String::valueOf).toList();
-      out.line("static const int %s[] = {%s};".formatted(name, String.join(", ", numbers)));
-      statements.add(OwnNames.mark("farkas_failing = ") + name + ";");
-      statements.add(OwnNames.mark("farkas_failing_count = ") + failing.size() + ";");
+      statements.add(OwnNames.mark("farkas_fail_allocations(") + String.join(", ", numbers) + ");");
     }
   }
 
@@ -291,7 +293,7 @@ public final class TestBody {
       out.line(OwnNames.mark("farkas_forget_calls();"));
     }
     if (compare && test.run().undefinedOperations() > 0) {
-      out.line("/* UBSan reports undefined behaviour in the source. No similar input avoids it. */");
+      out.line("/* UBSan reports undefined behaviour in the source during this test. */");
     }
     if (!test.inputs().stop().none()) {
       calls.writeUntil(test.inputs().stop(), out);
@@ -323,7 +325,8 @@ public final class TestBody {
       }
       state.freeBlocks();
       if (!ASSERTION.matcher(out.toString().substring(start)).find()) {
-        out.line("/* No result to check. The suite needs this test for the code that it covers. */");
+        out.line(
+            "/* No result to check. The suite needs this test for the code that it covers. */");
       }
     } else {
       calls.results().forEach(each -> out.line("(void)" + each + ";"));
@@ -356,7 +359,12 @@ public final class TestBody {
           .filter(_ -> !mayReturnImplicitZero())
           .ifPresent(
               value ->
-                  state.comparisons(checks, value, test.skipped().ofReturned(), objects.spellings().ofResult(function))
+                  state
+                      .comparisons(
+                          checks,
+                          value,
+                          test.skipped().ofReturned(),
+                          objects.spellings().ofResult(function))
                       .part(type, offset, result));
       String text = checks.toString();
       out.raw(text);

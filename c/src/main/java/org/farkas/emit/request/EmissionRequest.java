@@ -1,5 +1,4 @@
 package org.farkas.emit.request;
-import org.farkas.exec.observe.AssertedCalls;
 
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -8,6 +7,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.Predicate;
 import org.farkas.base.DiagnosticException;
+import org.farkas.exec.observe.AssertedCalls;
 import org.farkas.source.CallSequence;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;

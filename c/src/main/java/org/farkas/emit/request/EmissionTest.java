@@ -1,8 +1,8 @@
 package org.farkas.emit.request;
-import org.farkas.exec.observe.Observation;
 
 import java.util.List;
 import java.util.Optional;
+import org.farkas.exec.observe.Observation;
 import org.farkas.model.RunEnd;
 import org.farkas.source.VolatileReads;
 import org.farkas.testcase.InputVector;
@@ -90,7 +90,8 @@ public record EmissionTest(
 
   /** Whether the test asserts something that only the machine has seen. */
   public boolean isObserved() {
-    return skipped.observed().isPresent() || calls.stream().anyMatch(call -> !call.values().isEmpty());
+    return skipped.observed().isPresent()
+        || calls.stream().anyMatch(call -> !call.values().isEmpty());
   }
 
   /** The same test without that. */

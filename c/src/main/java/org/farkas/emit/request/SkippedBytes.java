@@ -1,13 +1,13 @@
 package org.farkas.emit.request;
-import org.farkas.testcase.PointerTarget;
-import org.farkas.testcase.ObservedCall.Contents;
-import org.farkas.exec.observe.Observation;
-import java.util.OptionalDouble;
-import java.util.Optional;
 
 import java.util.BitSet;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.TreeMap;
+import org.farkas.exec.observe.Observation;
+import org.farkas.testcase.ObservedCall.Contents;
+import org.farkas.testcase.PointerTarget;
 
 /**
  * Bytes of a run's results that are not compared, because they are indeterminate or differ between
@@ -60,7 +60,8 @@ public final class SkippedBytes {
   }
 
   public Mask ofObject(int id) {
-    return new Mask(objects.getOrDefault(id, new BitSet()), observed.map(end -> end.objects().get(id)));
+    return new Mask(
+        objects.getOrDefault(id, new BitSet()), observed.map(end -> end.objects().get(id)));
   }
 
   public Mask ofVariable(String irName) {
@@ -77,7 +78,8 @@ public final class SkippedBytes {
       this.bytes = (BitSet) skipped.clone();
       this.observed = observed;
       observed.ifPresent(
-          each -> each.computed().stream().filter(i -> !each.unknown().get(i)).forEach(bytes::clear));
+          each ->
+              each.computed().stream().filter(i -> !each.unknown().get(i)).forEach(bytes::clear));
     }
 
     /** The mask of something that only the machine has seen. */
@@ -91,8 +93,8 @@ public final class SkippedBytes {
     }
 
     /**
-     * The relative error to allow in a floating-point number that is skipped only because it depends
-     * on {@code sin}, {@code exp} and the like; empty for all others.
+     * The relative error to allow in a floating-point number that is skipped only because it
+     * depends on {@code sin}, {@code exp} and the like; empty for all others.
      */
     public OptionalDouble tolerance(long offset, long sizeBytes) {
       int from = Math.toIntExact(offset);

@@ -14,21 +14,21 @@ import org.farkas.emit.syntax.Names;
 import org.farkas.emit.syntax.OwnNames;
 import org.farkas.emit.syntax.ValueSpelling;
 import org.farkas.emit.values.Addresses;
+import org.farkas.emit.values.CallConditions;
 import org.farkas.emit.values.Comparisons;
 import org.farkas.emit.values.InputSpellings;
 import org.farkas.emit.values.PointeeChecks;
+import org.farkas.emit.values.ValueChecks;
 import org.farkas.source.CType;
 import org.farkas.testcase.ObservedCall;
 import org.farkas.testcase.ObservedCall.Contents;
-import org.farkas.emit.values.CallConditions;
-import org.farkas.emit.values.ValueChecks;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Checks the stub calls of one test. Commands must be called as often as in the recorded run, with
- * the same arguments in the same order. A query must be called at least once with each recorded list
- * of arguments.
+ * the same arguments in the same order. A query must be called at least once with each recorded
+ * list of arguments.
  */
 @NullMarked
 public record CallChecks(
@@ -122,8 +122,7 @@ public record CallChecks(
       CType type = stub.type().parameters().get(i);
       KeptPointee kept = stub.pointees().get(i);
       Contents pointee = call.pointees().get(i);
-      boolean follow =
-          kept != null && kept.worthChecking(test, call, i, (CType.Pointer) type);
+      boolean follow = kept != null && kept.worthChecking(test, call, i, (CType.Pointer) type);
       boolean named =
           type instanceof CType.Pointer pointer
               && value.value().pointers().values().stream()
@@ -138,7 +137,8 @@ public record CallChecks(
       String member = record + recorded.pointeeMember(i);
       int length = kept.length(call, i).orElse(0);
       ValueChecks contents =
-          comparisons(pointee, spellings.ofArgument(stub.irName(), i, recorded.pointee(i)), conditions);
+          comparisons(
+              pointee, spellings.ofArgument(stub.irName(), i, recorded.pointee(i)), conditions);
       switch (kept.kind()) {
         case TEXT -> text(member, Arrays.copyOf(pointee.value().bytes(), length), conditions);
         case COUNTED_BYTES, BYTES -> contents.knownBytes(member, 0, length);
@@ -167,7 +167,8 @@ public record CallChecks(
       Contents contents, ValueSpelling spelling, @Nullable List<String> conditions) {
     SkippedBytes.Mask mask = SkippedBytes.Mask.of(contents);
     return conditions == null
-        ? new Comparisons(addresses, names, out, contents.value(), mask, spelling, PointeeChecks.NONE)
+        ? new Comparisons(
+            addresses, names, out, contents.value(), mask, spelling, PointeeChecks.NONE)
         : new CallConditions(addresses, contents, spelling, conditions);
   }
 }

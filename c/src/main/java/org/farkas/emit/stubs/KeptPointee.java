@@ -46,7 +46,8 @@ record KeptPointee(Kind kind, int sizeBytes) {
             .flatMap(test -> test.callsOf(stub).stream())
             .filter(call -> !call.values().isEmpty() && !passesNull(call, parameter))
             .toList();
-    if (calls.isEmpty() || !calls.stream().allMatch(call -> call.pointees().containsKey(parameter))) {
+    if (calls.isEmpty()
+        || !calls.stream().allMatch(call -> call.pointees().containsKey(parameter))) {
       return Optional.empty();
     }
     return candidates(pointer, type, parameter, calls).stream()
@@ -58,13 +59,15 @@ record KeptPointee(Kind kind, int sizeBytes) {
                     .anyMatch(
                         test ->
                             test.callsOf(stub).stream()
-                                .anyMatch(call -> kept.worthChecking(test, call, parameter, pointer))));
+                                .anyMatch(
+                                    call -> kept.worthChecking(test, call, parameter, pointer))));
   }
 
   private static List<KeptPointee> candidates(
       CType.Pointer pointer, CType.Function type, int parameter, List<ObservedCall> calls) {
     CType pointee = pointer.pointee();
-    if (!(pointee instanceof CType.Void || (pointee instanceof CType.Int && pointee.sizeBytes() == 1))) {
+    if (!(pointee instanceof CType.Void
+        || (pointee instanceof CType.Int && pointee.sizeBytes() == 1))) {
       boolean plain =
           switch (pointee) {
             case CType.Int _, CType.Enumeration _, CType.Floating _ -> true;
@@ -72,7 +75,8 @@ record KeptPointee(Kind kind, int sizeBytes) {
             default -> false;
           };
       return plain && !RunTimeLengths.in(pointee) && Declarators.spell(pointee).isPresent()
-          ? List.of(new KeptPointee(Kind.VALUE, (int) Math.min(pointee.sizeBytes(), Integer.MAX_VALUE)))
+          ? List.of(
+              new KeptPointee(Kind.VALUE, (int) Math.min(pointee.sizeBytes(), Integer.MAX_VALUE)))
           : List.of();
     }
     KeptPointee text = new KeptPointee(Kind.TEXT, TEXT_BYTES);
@@ -141,7 +145,8 @@ record KeptPointee(Kind kind, int sizeBytes) {
             .filter(i -> !contents.unknown().get(i))
             .toArray();
     if (pointer.value().pointers().get(0L) instanceof PointerTarget.Into(int id, long offset)) {
-      ObjectValue before = test.inputs().values().get(Math.min(id, test.inputs().objectCount() - 1));
+      ObjectValue before =
+          test.inputs().values().get(Math.min(id, test.inputs().objectCount() - 1));
       return kind != Kind.VALUE
           && id < test.inputs().objectCount()
           && IntStream.of(known)

@@ -38,6 +38,8 @@ public final class ReplacedFunctions {
           "strndup",
           "free");
 
+  private static final List<String> RELEASERS = List.of("realloc", "free");
+
   /** {@code scanf} and its like are one function for each edition of the C standard. */
   private static final Pattern OF_AN_EDITION = Pattern.compile("__isoc\\d\\d_(\\w+)");
 
@@ -56,7 +58,18 @@ public final class ReplacedFunctions {
   }
 
   public static ReplacedFunctions of(EmissionRequest request) {
-    return of(request.source(), request.words(), request.stubs(), request.replacesAllocations());
+    ReplacedFunctions all =
+        of(request.source(), request.words(), request.stubs(), request.replacesAllocations());
+    return request.others().isEmpty() ? all.usedBy(request.source()) : all;
+  }
+
+  /** Without the allocation functions that a source does not use. */
+  private ReplacedFunctions usedBy(SourceModel source) {
+    List<String> unused = new ArrayList<>(allocators);
+    unused.removeIf(name -> RELEASERS.contains(name) || source.function(name).isPresent());
+    Map<String, List<String>> used = new LinkedHashMap<>(spellings);
+    unused.forEach(used::remove);
+    return new ReplacedFunctions(allocators.stream().filter(used::containsKey).toList(), used);
   }
 
   /**
@@ -120,7 +133,7 @@ public final class ReplacedFunctions {
 
   /** Whether the wrappers see every block that is freed, so that tests can free the others. */
   public boolean tracksBlocks() {
-    return allocators.containsAll(List.of("free", "realloc"));
+    return allocators.containsAll(RELEASERS);
   }
 
   /** Lines that switch the new names on. */

@@ -1,8 +1,8 @@
 package org.farkas.emit.stubs;
 
 import java.util.List;
-import java.util.SortedMap;
 import java.util.Map;
+import java.util.SortedMap;
 import org.farkas.emit.syntax.Names;
 import org.farkas.source.CType;
 import org.farkas.testcase.VerifierFunctions;

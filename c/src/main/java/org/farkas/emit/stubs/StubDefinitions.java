@@ -109,7 +109,8 @@ public final class StubDefinitions {
   }
 
   private static void forgetCalls(Stubs stubs, CodeText out) {
-    out.line("/* Forgets the stub calls of a test's set-up. The plans go on with their next rows. */");
+    out.line(
+        "/* Forgets the stub calls of a test's set-up. The plans go on with their next rows. */");
     out.line(OwnNames.markAll("static __attribute__((unused)) void farkas_forget_calls(void)"));
     out.open("{");
     for (Stub stub : stubs.all()) {
@@ -140,7 +141,9 @@ public final class StubDefinitions {
   /** A function that counts the calls of all stubs that are commands. */
   public static String total(Stubs stubs) {
     CodeText out = new CodeText();
-    out.line("/* The stub calls of the running test, except those of stubs that only return a value. */");
+    out.line(
+        "/* The stub calls of the running test, except those of stubs that only return a value."
+            + " */");
     out.line("static int " + OwnNames.mark("farkas_stub_calls(void)")).open("{");
     out.line(
         stubs.all().stream()

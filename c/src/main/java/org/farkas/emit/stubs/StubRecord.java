@@ -94,7 +94,8 @@ final class StubRecord {
         String to = call + pointeeMember(parameter);
         switch (kept.kind()) {
           case TEXT -> keep("text", out, to, "sizeof " + to, "(const char *)" + name);
-          case COUNTED_BYTES -> keep("bytes", out, to, name, stub.parameterNames().get(parameter + 1));
+          case COUNTED_BYTES ->
+              keep("bytes", out, to, name, stub.parameterNames().get(parameter + 1));
           case BYTES, VALUE -> keep("bytes", out, to, name, Integer.toString(kept.sizeBytes()));
         }
       }

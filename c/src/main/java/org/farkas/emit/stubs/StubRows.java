@@ -1,6 +1,4 @@
 package org.farkas.emit.stubs;
-import org.farkas.emit.values.InputSpellings;
-import org.farkas.emit.syntax.OwnNames;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -11,7 +9,9 @@ import java.util.Optional;
 import java.util.function.IntPredicate;
 import org.farkas.emit.syntax.Initialiser;
 import org.farkas.emit.syntax.Names;
+import org.farkas.emit.syntax.OwnNames;
 import org.farkas.emit.values.Addresses;
+import org.farkas.emit.values.InputSpellings;
 import org.farkas.emit.values.ObjectInitialisers;
 import org.farkas.emit.values.Place;
 import org.farkas.testcase.InputObject;
@@ -111,7 +111,14 @@ public final class StubRows {
               addresses, declared, false, inputs.values().get(call.result().get()));
       items.add(
           new Initialiser.Item(
-              ".returns", writer.of(new Place(row + ".returns", stub.type().result(), 1, false, spellings.of(call.result().get())))));
+              ".returns",
+              writer.of(
+                  new Place(
+                      row + ".returns",
+                      stub.type().result(),
+                      1,
+                      false,
+                      spellings.of(call.result().get())))));
       statements.addAll(writer.late());
     }
     for (Map.Entry<Integer, Integer> output : call.outputs().entrySet()) {
@@ -129,7 +136,12 @@ public final class StubRows {
           new Initialiser.Item(
               "." + member,
               writer.of(
-                  new Place(row + "." + member, object.elementType(), object.count(), array, spellings.of(output.getValue())))));
+                  new Place(
+                      row + "." + member,
+                      object.elementType(),
+                      object.count(),
+                      array,
+                      spellings.of(output.getValue())))));
       statements.addAll(writer.late());
     }
     return items.isEmpty() ? Initialiser.ZERO : new Initialiser.Braces(items);

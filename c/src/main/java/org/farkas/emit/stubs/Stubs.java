@@ -42,7 +42,8 @@ public final class Stubs {
 
   private Stubs(EmissionRequest request) {
     this.stopTests = request.tests().stream().anyMatch(test -> test.inputs().stop().stubCall() > 0);
-    this.forgetCalls = request.tests().stream().anyMatch(test -> CallChecks.forgetsSetUp(request, test));
+    this.forgetCalls =
+        request.tests().stream().anyMatch(test -> CallChecks.forgetsSetUp(request, test));
   }
 
   /** Whether some test ends in a stub call, so that all stubs count down to it. */

@@ -3,7 +3,6 @@ package org.farkas.emit.values;
 import java.util.Arrays;
 import java.util.List;
 import org.farkas.emit.request.SkippedBytes;
-import org.farkas.emit.syntax.CharacterText;
 import org.farkas.emit.syntax.OwnNames;
 import org.farkas.emit.syntax.ValueSpelling;
 import org.farkas.source.CType;
@@ -29,7 +28,7 @@ public record CallConditions(
     int end = Math.min(to, from + contents.knownBytes(from));
     if (end > from) {
       byte[] bytes = Arrays.copyOfRange(contents.value().bytes(), from, end);
-      add("farkas_with_bytes", array, CharacterText.string(bytes));
+      add("farkas_with_bytes", array, Comparisons.literal(bytes));
     }
   }
 
@@ -49,11 +48,18 @@ public record CallConditions(
         }
         skipped
             .tolerance(offset, size)
-            .ifPresent(each -> add("farkas_with_near", actual.text(), expected + ", " + Comparisons.tolerance(each)));
+            .ifPresent(
+                each ->
+                    add(
+                        "farkas_with_near",
+                        actual.text(),
+                        expected + ", " + Comparisons.tolerance(each)));
       }
       case CType.Pointer pointer when !skipped.touches(offset, size) ->
           addresses
-              .of(contents.value().pointers().getOrDefault((long) offset, new PointerTarget.Null()), pointer)
+              .of(
+                  contents.value().pointers().getOrDefault((long) offset, new PointerTarget.Null()),
+                  pointer)
               .ifPresent(expected -> add("farkas_with", actual.text(), expected));
       case CType.Array array when array.element().sizeBytes() == 1 ->
           knownBytes(actual.text(), offset, offset + size);

@@ -84,7 +84,8 @@ public final class ChangeChecks {
         long at = offset + i * array.element().sizeBytes();
         part(array.element(), at, actual.element(i, at));
       }
-    } else if (isScalar(type) && (!skipped.touches(offset, type.sizeBytes()) || isInexact(type, offset))) {
+    } else if (isScalar(type)
+        && (!skipped.touches(offset, type.sizeBytes()) || isInexact(type, offset))) {
       comparisons.changed(type, offset, actual.text());
     } else {
       out.line(OwnNames.mark("farkas_ignore(") + actual.text() + ");");
@@ -93,7 +94,8 @@ public final class ChangeChecks {
   }
 
   private boolean isInexact(CType type, long offset) {
-    return type instanceof CType.Floating && skipped.tolerance(offset, type.sizeBytes()).isPresent();
+    return type instanceof CType.Floating
+        && skipped.tolerance(offset, type.sizeBytes()).isPresent();
   }
 
   /** Bit-fields and unnamed members have no address, so their whole structure is compared. */

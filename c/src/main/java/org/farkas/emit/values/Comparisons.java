@@ -2,24 +2,26 @@ package org.farkas.emit.values;
 
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.farkas.emit.request.SkippedBytes;
 import org.farkas.emit.syntax.CharacterText;
 import org.farkas.emit.syntax.CodeText;
 import org.farkas.emit.syntax.Declarators;
 import org.farkas.emit.syntax.FloatingLiterals;
-import java.util.OptionalDouble;
 import org.farkas.emit.syntax.Initialiser;
-import org.farkas.emit.syntax.ValueSpelling;
-import org.farkas.testcase.ObservedCall.Contents;
 import org.farkas.emit.syntax.Names;
 import org.farkas.emit.syntax.OwnNames;
+import org.farkas.emit.syntax.ValueSpelling;
 import org.farkas.source.CType;
 import org.farkas.source.TypeBytes;
 import org.farkas.testcase.ObjectValue;
+import org.farkas.testcase.ObservedCall.Contents;
 import org.farkas.testcase.PointerTarget;
 
 /**
@@ -188,7 +190,8 @@ public final class Comparisons implements ValueChecks {
 
   private void integer(CType type, long bit, int width, Lvalue actual) {
     long first = bit / 8;
-    if (skipped.touches(first, (bit + width - 1) / 8 - first + 1) || isAddress(value.pointers().get(first))) {
+    if (skipped.touches(first, (bit + width - 1) / 8 - first + 1)
+        || isAddress(value.pointers().get(first))) {
       return;
     }
     String expected = spelling.scalar(type, value, bit, width);
@@ -234,7 +237,8 @@ public final class Comparisons implements ValueChecks {
       return;
     }
     PointerTarget target = value.pointers().getOrDefault(offset, new PointerTarget.Null());
-    if (target instanceof PointerTarget.Null && value.bits(offset * 8, 8 * (int) type.sizeBytes()) != 0) {
+    if (target instanceof PointerTarget.Null
+        && value.bits(offset * 8, 8 * (int) type.sizeBytes()) != 0) {
       return; // a number in untyped memory
     }
     Optional<String> expected = addresses.of(target, type);
@@ -247,7 +251,8 @@ public final class Comparisons implements ValueChecks {
   }
 
   private Comparisons ofPointee(Contents contents, SkippedBytes.Mask mask) {
-    return new Comparisons(addresses, names, out, contents.value(), mask, ValueSpelling.PLAIN, pointees);
+    return new Comparisons(
+        addresses, names, out, contents.value(), mask, ValueSpelling.PLAIN, pointees);
   }
 
   private void union(CType.Record type, long offset, Lvalue actual) {
@@ -282,8 +287,15 @@ public final class Comparisons implements ValueChecks {
     byte[] expected = Arrays.copyOfRange(value.bytes(), from, to);
     out.call(
         OwnNames.mark("expect_bytes"),
-        List.of(address, Integer.toString(to - from), CharacterText.string(expected)),
+        List.of(address, Integer.toString(to - from), literal(expected)),
         ";");
+  }
+
+  /** A string literal of bytes: in hexadecimal, unless they are text. */
+  static String literal(byte[] bytes) {
+    return IntStream.range(0, bytes.length).allMatch(i -> CharacterText.readable(bytes[i]))
+        ? CharacterText.string(bytes)
+        : '"' + HexFormat.of().withPrefix("\\x").formatHex(bytes) + '"';
   }
 
   private void array(CType element, long count, long offset, Lvalue actual) {
@@ -409,10 +421,7 @@ public final class Comparisons implements ValueChecks {
     }
     out.open("{");
     String head = "static " + Declarators.declare(type, name, true).orElseThrow() + " = ";
-    out.line(
-        head
-            + elements.layOut(out.indent() + head.length(), out.indent())
-            + ";");
+    out.line(head + elements.layOut(out.indent() + head.length(), out.indent()) + ";");
     out.blank();
     out.line(
         "%s(%s, %s, sizeof(%s));"

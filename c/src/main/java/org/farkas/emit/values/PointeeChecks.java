@@ -96,7 +96,9 @@ public final class PointeeChecks {
         return false;
       }
       require(target, pointer, checked, out);
-      comparisons.apply(contents, SkippedBytes.Mask.of(contents)).bytes(pointer, from, from + known);
+      comparisons
+          .apply(contents, SkippedBytes.Mask.of(contents))
+          .bytes(pointer, from, from + known);
       return true;
     }
     if (size == 0 || size > room || members > MAX_MEMBERS || scalars(element) > 2 * MAX_MEMBERS) {
@@ -112,7 +114,9 @@ public final class PointeeChecks {
     comparisons
         .apply(contents, SkippedBytes.Mask.of(contents))
         .pointee(
-            flexible ? ((CType.Record) element).within(Math.min(room, size + MAX_ELEMENTS)) : element,
+            flexible
+                ? ((CType.Record) element).within(Math.min(room, size + MAX_ELEMENTS))
+                : element,
             count,
             offset,
             pointer);

@@ -64,7 +64,8 @@ final class CallObserver {
       int size = Math.toIntExact(parameter.sizeBytes());
       // A small structure is passed in one or two registers, a larger one in memory.
       boolean inMemory = op.byValueBytes()[at] > 0;
-      int count = inMemory || isScalar(parameter) ? 1 : Math.ceilDiv(size, x.program.pointerBits() / 8);
+      int count =
+          inMemory || isScalar(parameter) ? 1 : Math.ceilDiv(size, x.program.pointerBits() / 8);
       if (!(isScalar(parameter) || parameter instanceof CType.Record)
           || at + count > op.arguments().length) {
         break;
@@ -105,7 +106,9 @@ final class CallObserver {
                 .anyMatch(each -> output.isPresent() && x.reference(each) == output.get());
     if (toOutput && printed.isPresent() && !name.startsWith("fflush") && !inSetUp()) {
       printed =
-          output(name, op).map(printed.get()::concat).filter(all -> all.length() <= PRINTED_CHARACTERS);
+          output(name, op)
+              .map(printed.get()::concat)
+              .filter(all -> all.length() <= PRINTED_CHARACTERS);
     }
   }
 
@@ -189,6 +192,7 @@ final class CallObserver {
   private static Optional<String> text(Contents contents) {
     return contents
         .stringLength(0)
-        .map(length -> new String(contents.value().bytes(), 0, length, StandardCharsets.ISO_8859_1));
+        .map(
+            length -> new String(contents.value().bytes(), 0, length, StandardCharsets.ISO_8859_1));
   }
 }

@@ -1,15 +1,15 @@
 package org.farkas.exec.machine;
-import org.farkas.expr.eval.Assignment;
-import java.util.HashMap;
-import java.util.ArrayList;
-import java.util.List;
 
 import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 import org.farkas.base.ExtendedFloat;
 import org.farkas.exec.semantics.ConcreteFloats;
 import org.farkas.expr.Term;
+import org.farkas.expr.eval.Assignment;
 import org.farkas.ir.Type;
 
 /**

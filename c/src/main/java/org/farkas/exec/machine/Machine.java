@@ -1,5 +1,4 @@
 package org.farkas.exec.machine;
-import org.farkas.exec.observe.Observation;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -13,6 +12,7 @@ import org.farkas.exec.memory.Addresses;
 import org.farkas.exec.memory.MemoryAccess;
 import org.farkas.exec.memory.MemoryObject;
 import org.farkas.exec.memory.ValueSlot;
+import org.farkas.exec.observe.Observation;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
 import org.farkas.expr.eval.Assignment;
@@ -319,8 +319,7 @@ public final class Machine {
     return state;
   }
 
-  private Ended end(
-      InputVector inputs, long maxInstructions, Optional<CallObserver> observed) {
+  private Ended end(InputVector inputs, long maxInstructions, Optional<CallObserver> observed) {
     State state = entry(inputs.layout(), Optional.of(inputs));
     InputState inputState = state.inputState();
     observed.ifPresent(inputState::observe);

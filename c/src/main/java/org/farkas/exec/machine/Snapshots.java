@@ -5,13 +5,11 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Set;
-import org.farkas.exec.observe.Observation;
-import org.farkas.testcase.ObservedCall;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.farkas.exec.memory.Addresses;
 import org.farkas.exec.memory.AggregateValue;
@@ -21,11 +19,13 @@ import org.farkas.exec.memory.Memory;
 import org.farkas.exec.memory.MemoryObject;
 import org.farkas.exec.memory.SymbolicPointer;
 import org.farkas.exec.memory.ValueSlot;
+import org.farkas.exec.observe.Observation;
 import org.farkas.expr.Term;
 import org.farkas.expr.eval.Evaluator;
 import org.farkas.ir.Type;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.ObjectValue;
+import org.farkas.testcase.ObservedCall;
 import org.farkas.testcase.PointerTarget;
 
 /** Reads objects and values of a state as its model has them. */
@@ -160,7 +160,10 @@ final class Snapshots {
       for (Evaluator other :
           perturbed.computeIfAbsent(
               results,
-              _ -> InexactFunctions.perturbed(results, state.model()).stream().map(Evaluator::new).toList())) {
+              _ ->
+                  InexactFunctions.perturbed(results, state.model()).stream()
+                      .map(Evaluator::new)
+                      .toList())) {
         changes = changes.or(other.value(term).xor(evaluator.value(term)));
       }
       for (int i = 0; i < (term.widthBits() + 7) / 8; i++) {
@@ -311,7 +314,8 @@ final class Snapshots {
             && readable(object)
             && x.program.source().variables().stream()
                 .noneMatch(
-                    each -> each.irName().equals(object.name()) && each.enclosingFunction().isEmpty());
+                    each ->
+                        each.irName().equals(object.name()) && each.enclosingFunction().isEmpty());
     if (nameless && inputIds.putIfAbsent(object, observed.size()) == null) {
       observed.add(object);
     }

@@ -1,5 +1,4 @@
 package org.farkas.exec.observe;
-import org.farkas.testcase.StubCall;
 
 import java.util.HashSet;
 import java.util.Set;
@@ -12,6 +11,7 @@ import org.farkas.ir.Value;
 import org.farkas.source.CType;
 import org.farkas.source.SourceModel;
 import org.farkas.testcase.InputVector;
+import org.farkas.testcase.StubCall;
 import org.farkas.testcase.StubNames;
 import org.jspecify.annotations.NullMarked;
 

@@ -46,16 +46,6 @@ public final class NativeBuild {
   private static final List<String> BUILD_FLAGS =
       List.of("-w", "-fno-pic", "-fno-pie", "-ferror-limit=0", "-mllvm", "-trap-unreachable");
 
-  private static final String UBSAN_CHECKS = "shift-base,array-bounds,null,vla-bound";
-
-  /** For undefined behaviour that the machine does not detect; the run-time counts failures. */
-  private static final List<String> UBSAN_FLAGS =
-      List.of(
-          "-fsanitize=" + UBSAN_CHECKS,
-          "-fsanitize-recover=" + UBSAN_CHECKS,
-          "-fno-sanitize-trap=" + UBSAN_CHECKS,
-          "-fsanitize-minimal-runtime");
-
   /**
    * The instrumented text defines the wrapped operators new and delete. What nobody defines gets
    * the address 0: the machine does not go past it, and a native run ends there.
@@ -228,16 +218,22 @@ public final class NativeBuild {
     replaySource.flags().stream().filter(NativeBuild::harmless).forEach(command::add);
     command.addAll(Program.semanticsFlags(replaySource.source()));
     command.addAll(BUILD_FLAGS);
-    // The library of C++ would make the checks slow to compile.
-    if (!forSearches
-        && !replaySource.source().language().has(Trait.CLASS_LIBRARY)
-        && command.stream().noneMatch(flag -> flag.startsWith("-fsanitize"))) {
-      command.addAll(UBSAN_FLAGS);
+    if (!forSearches && command.stream().noneMatch(flag -> flag.startsWith("-fsanitize"))) {
+      command.addAll(sanitizerFlags());
     }
     command.addAll(mode);
     command.add(file.toString());
     command.addAll(List.of("-o", object.toString()));
     return ToolRun.run(command, folder.resolve("compiler.txt"), TIMEOUT_MILLIS);
+  }
+
+  /** Checks for undefined behaviour that the machine does not detect; the run-time counts them. */
+  private List<String> sanitizerFlags() {
+    // Checks for NULL would make the library of C++ slow to compile.
+    boolean library = replaySource.source().language().has(Trait.CLASS_LIBRARY);
+    String checks = "shift-base,array-bounds,vla-bound" + (library ? "" : ",null");
+    return List.of(
+        "-fsanitize=" + checks, "-fsanitize-recover=" + checks, "-fsanitize-minimal-runtime");
   }
 
   /** The objects of the program's other files. */

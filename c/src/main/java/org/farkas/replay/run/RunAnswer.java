@@ -64,7 +64,14 @@ final class RunAnswer {
       variables = readVariables(answer);
     }
     return new NativeRun(
-        runEnd, Trace.of(words, truncated), returned, after, variables, stubCalls(calls), nanos, undefined);
+        runEnd,
+        Trace.of(words, truncated),
+        returned,
+        after,
+        variables,
+        stubCalls(calls),
+        nanos,
+        undefined);
   }
 
   /** The unit wrote over the memory that records the run. */

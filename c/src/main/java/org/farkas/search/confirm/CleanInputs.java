@@ -3,11 +3,17 @@ package org.farkas.search.confirm;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import org.farkas.criteria.Ledger;
+import org.farkas.criteria.Target;
+import org.farkas.model.RunEnd;
+import org.farkas.search.UnitTask;
 import org.farkas.source.CType;
 import org.farkas.testcase.BaseAddresses;
+import org.farkas.testcase.ContractWalk;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
@@ -25,76 +31,93 @@ import org.jspecify.annotations.NullMarked;
 final class CleanInputs {
   private static final int MAX_RUNS = 150;
 
+  /** After so many searches in vain, the undefined behaviour is probably on every path. */
+  private static final int MAX_FRUITLESS_SEARCHES = 4;
+
+  private final UnitTask task;
   private final Predicate<InputVector> valid;
   private final Function<InputVector, NativeRun> runner;
-  private final Predicate<NativeRun> useful;
-  private InputVector best;
-  private int failures;
-  private int runs;
+  private int fruitless;
 
-  private CleanInputs(
-      InputVector inputs,
-      int failures,
-      Predicate<InputVector> valid,
-      Function<InputVector, NativeRun> runner,
-      Predicate<NativeRun> useful) {
-    this.best = inputs;
-    this.failures = failures;
+  /**
+   * Prepares the searches of one unit.
+   *
+   * @param valid whether inputs satisfy the precondition
+   */
+  CleanInputs(
+      UnitTask task, Predicate<InputVector> valid, Function<InputVector, NativeRun> runner) {
+    this.task = task;
     this.valid = valid;
     this.runner = runner;
-    this.useful = useful;
   }
 
   /**
-   * Similar inputs whose run is clean; empty if none were found.
-   *
-   * @param valid whether inputs satisfy the user's options
-   * @param useful whether a run covers enough to replace the given one
+   * Similar inputs whose run is clean and covers the same open targets; empty if none are found.
    */
-  static Optional<InputVector> of(
-      InputVector inputs,
-      NativeRun run,
-      Predicate<InputVector> valid,
-      Function<InputVector, NativeRun> runner,
-      Predicate<NativeRun> useful) {
-    CleanInputs search =
-        new CleanInputs(
-            inputs,
-            run.undefinedOperations(),
-            valid,
-            runner,
-            each -> each.end().equals(run.end()) && useful.test(each));
+  Optional<InputVector> of(InputVector inputs, NativeRun run) {
+    if (fruitless >= MAX_FRUITLESS_SEARCHES) {
+      return Optional.empty();
+    }
+    Search search = new Search(inputs, run);
     search.apply(numbers(search.best, 1));
     search.apply(pointers(search.best));
     search.apply(numbers(search.best, 0));
     search.apply(numbers(search.best, 3));
     search.apply(numbers(search.best, 7));
+    fruitless += search.failures == 0 ? 0 : 1;
     return search.failures == 0 ? Optional.of(search.best) : Optional.empty();
   }
 
-  private void apply(List<UnaryOperator<InputVector>> changes) {
-    if (changes.isEmpty() || failures == 0 || runs++ >= MAX_RUNS) {
-      return;
+  private final class Search {
+    private final RunEnd end;
+    private final List<Target> wanted;
+    private InputVector best;
+    private int failures;
+    private int runs;
+
+    Search(InputVector inputs, NativeRun run) {
+      this.end = run.end();
+      this.wanted = task.ledger().preview(run.trace()).newlyCovered();
+      this.best = inputs;
+      this.failures = run.undefinedOperations();
     }
-    InputVector changed = best;
-    for (UnaryOperator<InputVector> change : changes) {
-      changed = change.apply(changed);
+
+    private boolean coversEnough(NativeRun run) {
+      Ledger.Credit credit = task.ledger().preview(run.trace());
+      return run.end().equals(end)
+          && credit.addsSomething()
+          && credit.newlyCovered().containsAll(wanted);
     }
-    Optional<NativeRun> run = Optional.of(changed).filter(valid).map(runner).filter(useful);
-    if (run.isPresent()) {
-      // Changes that do not help are dropped, since the machine might find fault with them.
-      if (run.get().undefinedOperations() < failures) {
-        best = changed;
-        failures = run.get().undefinedOperations();
+
+    void apply(List<UnaryOperator<InputVector>> changes) {
+      if (changes.isEmpty() || failures == 0 || runs++ >= MAX_RUNS) {
+        return;
       }
-    } else if (changes.size() > 1) {
-      apply(changes.subList(0, changes.size() / 2));
-      apply(changes.subList(changes.size() / 2, changes.size()));
+      InputVector changed = best;
+      for (UnaryOperator<InputVector> change : changes) {
+        changed = change.apply(changed);
+      }
+      Optional<NativeRun> run =
+          Optional.of(changed)
+              .filter(each -> ContractWalk.keeps(each, task.options()) && valid.test(each))
+              .map(runner)
+              .filter(this::coversEnough);
+      if (run.isPresent()) {
+        // Changes that do not help are dropped, since the machine might find fault with them.
+        if (run.get().undefinedOperations() < failures) {
+          best = changed;
+          failures = run.get().undefinedOperations();
+        }
+      } else if (changes.size() > 1) {
+        apply(changes.subList(0, changes.size() / 2));
+        apply(changes.subList(changes.size() / 2, changes.size()));
+      }
     }
   }
 
   /** For each integer with more than so many bits, the change that clears the others. */
   private static List<UnaryOperator<InputVector>> numbers(InputVector inputs, int bits) {
+    Set<String> addresses = BaseAddresses.of(inputs.layout()).keySet();
     List<UnaryOperator<InputVector>> changes = new ArrayList<>();
     for (int id = 0; id < inputs.objectCount(); id++) {
       InputObject object = inputs.object(id);
@@ -106,9 +129,8 @@ final class CleanInputs {
         long low = value & ((1L << bits) - 1);
         if (!(cell.type() instanceof CType.Floating)
             && low != value
-            && !BaseAddresses.of(inputs.layout()).containsKey(cell.path())) {
-          changes.add(
-              change(object, old -> old.withBits(cell.bitOffset(), cell.bitWidth(), low)));
+            && !addresses.contains(cell.path())) {
+          changes.add(change(object, old -> old.withBits(cell.bitOffset(), cell.bitWidth(), low)));
         }
       }
     }

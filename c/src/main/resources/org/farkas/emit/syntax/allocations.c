@@ -21,6 +21,14 @@ static struct {
 } farkas_inputs[4096];
 static int farkas_input_count;
 
+#define farkas_fail_allocations(...) \
+    do { \
+        static const int farkas_numbers[] = {__VA_ARGS__}; \
+\
+        farkas_failing = farkas_numbers; \
+        farkas_failing_count = sizeof farkas_numbers / sizeof farkas_numbers[0]; \
+    } while (0)
+
 #define farkas_input(object) farkas_add_input((char *)&(object), sizeof(object))
 
 static __attribute__((unused)) void farkas_add_input(char *address, __SIZE_TYPE__ size)
