@@ -37,7 +37,7 @@ public final class SharedRuntimeStyle implements SuiteStyle {
           .toList();
 
   private static final String TEXT = text();
-  private static final String WRAPPERS = AllocationWrappers.of(ReplacedFunctions.ALLOCATORS);
+  private static final String WRAPPERS = AllocationWrappers.of(ReplacedFunctions.ALLOCATORS) + Helper.FREED.text();
   private static final String WANTS_WRAPPERS = "FARKAS_WRAP_ALLOCATIONS";
 
   private final PlainStyle plain = new PlainStyle();
@@ -116,7 +116,7 @@ public final class SharedRuntimeStyle implements SuiteStyle {
 
   @Override
   public Optional<String> helper(String resource) {
-    return (sharesWrappers && resource.equals("allocations.c"))
+    return (sharesWrappers && Set.of("allocations.c", Helper.FREED.resource()).contains(resource))
             || SHARED.stream().anyMatch(each -> each.resource().equals(resource))
         ? Optional.of("")
         : Optional.empty();

@@ -11,9 +11,9 @@ public final class SanitizedRun {
   private static final String COMPILER =
       "gcc -ftrivial-auto-var-init=pattern -fsanitize=address,undefined -fno-sanitize-recover=all";
 
-  /** Tests do not free what the unit allocates, and a unit may ask for more than there is. */
+  /** A unit may ask for more than there is. */
   private static final Map<String, String> ENVIRONMENT =
-      Map.of("ASAN_OPTIONS", "detect_leaks=0:allocator_may_return_null=1");
+      Map.of("ASAN_OPTIONS", "allocator_may_return_null=1");
 
   private static final long SECONDS = 300;
 

@@ -24,6 +24,7 @@ public enum Helper {
   PLAN("farkas_plan.c", "farkas_plan("),
   SKIP_ROWS("farkas_skip_rows.c", "farkas_skip_rows("),
   NEAR("farkas_near.c", "expect_near(", "farkas_with_near("),
+  FREED("farkas_freed.c", "expect_freed("),
   OUTPUT("farkas_output.c", "expect_output("),
   END("farkas_end.c", "farkas_end("),
   STOP("farkas_stop.c", "farkas_count_down(", "FARKAS_UNTIL_IDLE("),

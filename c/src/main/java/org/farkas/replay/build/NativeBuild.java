@@ -231,7 +231,7 @@ public final class NativeBuild {
   private List<String> sanitizerFlags() {
     // Checks for NULL would make the library of C++ slow to compile.
     boolean library = replaySource.source().language().has(Trait.CLASS_LIBRARY);
-    String checks = "shift-base,array-bounds,vla-bound" + (library ? "" : ",null");
+    String checks = "shift-base,array-bounds,vla-bound" + (library ? "" : ",null,pointer-overflow");
     return List.of(
         "-fsanitize=" + checks, "-fsanitize-recover=" + checks, "-fsanitize-minimal-runtime");
   }

@@ -92,31 +92,18 @@ static __attribute__((unused)) int farkas_free_blocks(void)
     return count;
 }
 
-/* Checks that the source has freed an object of the test once. */
-#define expect_freed(object) (farkas_line = __LINE__, farkas_expect_freed(#object, &(object)))
-
-static __attribute__((unused)) void farkas_expect_freed(const char *what, const volatile void *object)
-{
-    int i;
-
-    for (i = 0; i < farkas_input_count; i++) {
-        if (farkas_inputs[i].address == object && farkas_inputs[i].freed != 1) {
-            farkas_differs(what, ": expected to be freed once, but freed %d times", farkas_inputs[i].freed);
-        }
-    }
-}
-
-static __attribute__((unused)) int farkas_allocation_fails(void)
+/* Sizes above PTRDIFF_MAX fail as in glibc; AddressSanitizer would end the test instead. */
+static __attribute__((unused)) int farkas_allocation_fails(__SIZE_TYPE__ count, __SIZE_TYPE__ size)
 {
     int number = farkas_allocations++;
+    int fails = count > 0 && size > __PTRDIFF_MAX__ / count;
     int i;
 
     for (i = 0; i < farkas_failing_count; i++) {
-        if (farkas_failing[i] == number) {
-            errno = ENOMEM;
-            return 1;
-        }
+        fails |= farkas_failing[i] == number;
     }
-    return 0;
+    if (fails) {
+        errno = ENOMEM;
+    }
+    return fails;
 }
-

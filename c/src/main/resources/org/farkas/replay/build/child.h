@@ -111,6 +111,7 @@ void __farkas_exit(int code) {
 farkas_count_failures_of(shift_out_of_bounds)
 farkas_count_failures_of(out_of_bounds)
 farkas_count_failures_of(type_mismatch)
+farkas_count_failures_of(pointer_overflow)
 farkas_count_failures_of(vla_bound_not_positive)
 
 static void farkas_stop(int signal) {

@@ -1,4 +1,8 @@
 package org.farkas.app.project.module;
+import org.farkas.exec.observe.AssertedCalls;
+import java.util.stream.Stream;
+import java.util.function.Predicate;
+import java.util.Set;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -33,10 +37,15 @@ final class StoredBehaviour {
    */
   static List<ModuleReport.Change> changes(
       ClangEngine engine, StoredSuite suite, Map<String, List<String>> calls) {
+    return changes(engine, suite, calls, AssertedCalls.commandsOf(engine.program().module(), engine.source()));
+  }
+
+  static List<ModuleReport.Change> changes(
+      ClangEngine engine, StoredSuite suite, Map<String, List<String>> calls, AssertedCalls asserted) {
     List<ModuleReport.Change> changes = new ArrayList<>();
     try (NativeRunner runner = engine.runner()) {
       for (StoredTest test : suite.tests()) {
-        differences(engine, test, Optional.ofNullable(calls.get(test.id())), runner)
+        differences(engine, test, Optional.ofNullable(calls.get(test.id())), asserted, runner)
             .forEach(
                 each -> changes.add(new ModuleReport.Change(suite.function(), test.id(), each)));
       }
@@ -45,7 +54,7 @@ final class StoredBehaviour {
   }
 
   private static List<String> differences(
-      ClangEngine engine, StoredTest test, Optional<List<String>> calls, NativeRunner runner) {
+      ClangEngine engine, StoredTest test, Optional<List<String>> calls, AssertedCalls asserted, NativeRunner runner) {
     SeedFit.Fitted fitted = ChangedBehaviour.fitted(test, engine.source());
     if (fitted.inputs().isEmpty()) {
       return fitted.changed() && test.results().isPresent()
@@ -57,14 +66,31 @@ final class StoredBehaviour {
     if (!differences.isEmpty() || calls.isEmpty()) {
       return differences;
     }
-    List<String> before = calls.get();
-    List<String> now = calls(engine, inputs);
-    int first = Arrays.mismatch(before.toArray(), now.toArray());
-    return first < 0
+    List<ObservedCall> now = engine.calls(inputs);
+    // Earlier versions stored the calls of a test's set-up, too.
+    return texts(now.stream()).equals(calls.get())
         ? List.of()
-        : List.of(
-            "stub call %d is %s, expected %s"
-                .formatted(first + 1, call(now, first), call(before, first)));
+        : differences(calls.get(), ofUnit(now), name -> asserted.isCommand(name, inputs));
+  }
+
+  /** Compares stub calls as a suite does: commands in order, queries by their arguments alone. */
+  private static List<String> differences(
+      List<String> before, List<String> now, Predicate<String> isCommand) {
+    Predicate<String> command = call -> isCommand.test(call.substring(0, call.indexOf('(')));
+    List<String> expected = before.stream().filter(command).toList();
+    List<String> actual = now.stream().filter(command).toList();
+    int first = Arrays.mismatch(expected.toArray(), actual.toArray());
+    if (first >= 0) {
+      return List.of(
+          "stub call %d is %s, expected %s"
+              .formatted(first + 1, call(actual, first), call(expected, first)));
+    }
+    Set<String> made = Set.copyOf(now);
+    return before.stream()
+        .filter(call -> !call.endsWith("()") && !made.contains(call))
+        .limit(1)
+        .map(call -> "the stub call " + call + " is missing")
+        .toList();
   }
 
   private static String call(List<String> calls, int index) {
@@ -73,7 +99,15 @@ final class StoredBehaviour {
 
   /** The stub calls of a run, with their arguments, which suites assert too. */
   static List<String> calls(ClangEngine engine, InputVector inputs) {
-    return engine.calls(inputs).stream()
+    return ofUnit(engine.calls(inputs));
+  }
+
+  private static List<String> ofUnit(List<ObservedCall> calls) {
+    return texts(calls.stream().filter(call -> !call.setUp()));
+  }
+
+  private static List<String> texts(Stream<ObservedCall> calls) {
+    return calls
         .map(
             call ->
                 call.arguments().values().stream()

@@ -1,4 +1,4 @@
 void *farkas_calloc(__SIZE_TYPE__ count, __SIZE_TYPE__ size)
 {
-    return farkas_allocation_fails() ? NULL : farkas_allocated(calloc(count, size));
+    return farkas_allocation_fails(count, size) ? NULL : farkas_allocated(calloc(count, size));
 }

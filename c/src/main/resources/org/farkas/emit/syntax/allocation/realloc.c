@@ -10,7 +10,7 @@ __attribute__((noinline)) void *farkas_realloc(void *old, __SIZE_TYPE__ size)
         }
         return NULL;
     }
-    if (farkas_allocation_fails()) {
+    if (farkas_allocation_fails(1, size)) {
         return NULL;
     }
     farkas_released(old);

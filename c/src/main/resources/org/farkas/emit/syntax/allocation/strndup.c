@@ -6,7 +6,7 @@ char *farkas_strndup(const char *text, __SIZE_TYPE__ limit)
     while (length < limit && text[length] != 0) {
         length++;
     }
-    copy = farkas_allocation_fails() ? NULL : farkas_allocated(malloc(length + 1));
+    copy = farkas_allocation_fails(1, length) ? NULL : farkas_allocated(malloc(length + 1));
     if (copy != NULL) {
         __builtin_memcpy(copy, text, length);
         copy[length] = 0;
