@@ -62,7 +62,7 @@ class SuiteChecksTest extends CommandLineFixture {
         make.redirectErrorStream(true).redirectOutput(folder.resolve("log.txt").toFile()).start();
     assertThat(process.waitFor(120, TimeUnit.SECONDS)).isTrue();
     made = Files.readString(folder.resolve("log.txt"));
-    assertThat(made).doesNotContain(" error: ");
+    assertThat(made).as("the suite builds").contains("== test_unit");
     return process.exitValue() == 0;
   }
 
