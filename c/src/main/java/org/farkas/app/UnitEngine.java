@@ -1,4 +1,6 @@
 package org.farkas.app;
+import org.farkas.strategy.strengthen.SuiteStrengthener;
+import java.util.function.Supplier;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -80,6 +82,17 @@ public interface UnitEngine extends AutoCloseable {
    * returns soon, with what it has.
    */
   Outcome search(Task task);
+
+  /**
+   * Changes the values of a suite and adds tests, so that it kills mutants.
+   *
+   * @param task its ledger has credited the tests
+   * @param budget starts the time for this step, once the mutants are built
+   */
+  default StrategyResult strengthen(
+      Task task, StrategyResult found, SuiteStrengthener.Request request, Supplier<Budget> budget) {
+    return found;
+  }
 
   /** Whether a function, or one that it calls, reads volatile objects. */
   default boolean readsVolatile(String function) {

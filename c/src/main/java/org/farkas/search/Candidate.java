@@ -1,6 +1,9 @@
 package org.farkas.search;
 
+import java.util.List;
 import java.util.Optional;
+import org.farkas.criteria.Ledger;
+import org.farkas.model.Mutant;
 import org.farkas.model.RunFault;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
@@ -16,6 +19,7 @@ import org.farkas.trace.Trace;
  * @param fault how the run goes wrong behind what is credited: undefined behaviour, a failing
  *     assertion; empty if the machine ran it to its end without. Only tests without are emitted in
  *     the suite
+ * @param kills the mutants for which a suite keeps it
  */
 public record Candidate(
     int number,
@@ -23,7 +27,32 @@ public record Candidate(
     NativeRun run,
     UnknownBytes unknown,
     Trace usable,
-    Optional<RunFault> fault) {
+    Optional<RunFault> fault,
+    List<Mutant> kills) {
+  /** A test that is not known to kill any mutant. */
+  public Candidate(
+      int number,
+      InputVector inputs,
+      NativeRun run,
+      UnknownBytes unknown,
+      Trace usable,
+      Optional<RunFault> fault) {
+    this(number, inputs, run, unknown, usable, fault, List.of());
+  }
+
+  /** Tells a ledger what it covers and what it kills. */
+  public void creditTo(Ledger ledger) {
+    ledger.credit(number, usable);
+    ledger.expectedKills().add(number, kills);
+  }
+
+  public Candidate withNumber(int other) {
+    return new Candidate(other, inputs, run, unknown, usable, fault, kills);
+  }
+
+  public Candidate withKills(List<Mutant> mutants) {
+    return new Candidate(number, inputs, run, unknown, usable, fault, List.copyOf(mutants));
+  }
   /** Whether nothing goes wrong in the run. */
   public boolean clean() {
     return fault.isEmpty();

@@ -1,4 +1,9 @@
 package org.farkas.app.c;
+import org.farkas.ir.Module;
+import org.farkas.search.Candidate;
+import org.farkas.search.StrategyResult;
+import org.farkas.strategy.strengthen.SuiteStrengthener;
+import java.util.function.Supplier;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -96,6 +101,7 @@ public final class ClangEngine implements UnitEngine {
   private final RunUnits units;
   private final ReplaySource replaySource;
   private final SuiteWriter suites;
+  private final MutatedModule mutated;
   private Optional<NativeProgram> builtForSearches;
   private NativeProgram built;
   private String othersHash;
@@ -111,6 +117,7 @@ public final class ClangEngine implements UnitEngine {
     this.calls = CallGraph.of(program.module());
     this.units = new RunUnits(program, calls);
     this.replaySource = ReplaySource.of(program);
+    this.mutated = new MutatedModule(program);
     this.suites =
         switch (program.source().language()) {
           case C -> new CSuiteWriter(this, calls, scratch.path());
@@ -336,6 +343,19 @@ public final class ClangEngine implements UnitEngine {
       Outcome outcome = new UnitSearches(units, request, solvers, task, runner).run();
       new InputHints(source(), task.function(), task.options()).addTo(task.ledger());
       return outcome;
+    }
+  }
+
+  @Override
+  public StrategyResult strengthen(
+      Task task, StrategyResult found, SuiteStrengthener.Request wanted, Supplier<Budget> budget) {
+    if (found.candidates().stream().noneMatch(Candidate::clean) || task.budget().cancelled()) {
+      return found;
+    }
+    Module module = mutated.get(task.progress());
+    try (NativeRunner runner = runner()) {
+      return new UnitSearches(units, request, solvers, task, runner)
+          .strengthened(found, wanted, module, budget);
     }
   }
 

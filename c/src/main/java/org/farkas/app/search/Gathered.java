@@ -134,9 +134,7 @@ final class Gathered {
   /** Appends a test to those of a ledger, and credits it. */
   static void append(Candidate test, List<Candidate> all, Ledger ledger) {
     int number = all.size();
-    all.add(
-        new Candidate(
-            number, test.inputs(), test.run(), test.unknown(), test.usable(), test.fault()));
+    all.add(test.withNumber(number));
     ledger.credit(number, test.usable());
   }
 

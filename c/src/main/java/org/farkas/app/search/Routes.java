@@ -1,4 +1,6 @@
 package org.farkas.app.search;
+import java.util.HashMap;
+import java.util.Map;
 
 import java.util.List;
 import java.util.function.BiFunction;
@@ -58,6 +60,19 @@ record Routes(List<Route> routes) {
     return first.accepts(task)
         ? first.simplify(task, found, next)
         : later().simplify(task, found, last);
+  }
+
+  /** By number, the task of each test's entry function. Tests that no route simplifies have none. */
+  Map<Integer, UnitTask> tasksOf(UnitTask task, StrategyResult found) {
+    Map<Integer, UnitTask> tasks = new HashMap<>();
+    simplify(
+        task,
+        found,
+        (own, tests) -> {
+          tests.candidates().forEach(test -> tasks.put(test.number(), own));
+          return tests;
+        });
+    return tasks;
   }
 
   private Routes later() {

@@ -1,4 +1,9 @@
 package org.farkas.app.search;
+import org.farkas.exec.observe.AssertedCalls;
+import java.util.function.Supplier;
+import org.farkas.ir.Module;
+import org.farkas.strategy.strengthen.SuiteStrengthener;
+import java.util.Map;
 
 import java.util.List;
 import java.util.Optional;
@@ -75,6 +80,27 @@ public final class UnitSearches {
         result
             .paths()
             .map(p -> Report.Paths.counted(p.feasible(), p.infeasible(), result.complete())));
+  }
+
+  /** See {@link UnitEngine#strengthen}. */
+  public StrategyResult strengthened(
+      StrategyResult found,
+      SuiteStrengthener.Request request,
+      Module mutated,
+      Supplier<Budget> budget) {
+    Map<Integer, UnitTask> tasks = Routes.of(entries).tasksOf(direct, found);
+    AssertedCalls asserted = options.assertedCalls(direct.module(), direct.source());
+    return OptionalStep.get(
+            "the strengthening of the tests",
+            task.progress(),
+            () ->
+                new SuiteStrengthener(
+                        direct.with(budget.get()),
+                        test -> Optional.ofNullable(tasks.get(test.number())),
+                        mutated,
+                        asserted)
+                    .run(found, request))
+        .orElse(found);
   }
 
   private StrategyResult simplified(Routes routes, StrategyResult found) {

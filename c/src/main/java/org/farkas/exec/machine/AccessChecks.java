@@ -42,6 +42,7 @@ final class AccessChecks {
     MemoryObject object = Pointers.object(reference);
     living(object, bits, reference);
     x.sharing.accessed(object, write);
+    x.access(object, bits, size);
     if (write && object.constant()) {
       UndefinedKind kind =
           object.literal() ? UndefinedKind.WRITE_TO_LITERAL : UndefinedKind.WRITE_TO_CONSTANT;

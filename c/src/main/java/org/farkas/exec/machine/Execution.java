@@ -1,4 +1,5 @@
 package org.farkas.exec.machine;
+import java.util.BitSet;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -45,6 +46,9 @@ final class Execution {
   private int anywhere;
   private final Map<String, MemoryObject> pointeesBeyond = new HashMap<>();
 
+  /** While a run is watched for it: the bytes of each object that it has read or written. */
+  Map<MemoryObject, BitSet> accessed;
+
   State state;
   Frame frame;
 
@@ -67,6 +71,17 @@ final class Execution {
   /** Whether states stand for many paths: then all sides are followed, and models mean nothing. */
   boolean manyPaths() {
     return marks.haveListener();
+  }
+
+  /** Notes an access for {@link #accessed}. */
+  void access(MemoryObject object, long offset, long size) {
+    if (accessed != null
+        && object.kind() != MemoryObject.Kind.STACK
+        && offset >= 0
+        && size >= 0
+        && offset <= object.sizeBytes() - size) {
+      accessed.computeIfAbsent(object, _ -> new BitSet()).set((int) offset, (int) (offset + size));
+    }
   }
 
   void enter(State newState) {

@@ -28,6 +28,7 @@ final class FastAccess {
       return false;
     }
     x.sharing.accessed(object, false);
+    x.access(object, offset, size);
     long value = contents.read((int) offset, size);
     bits[op.result()] = (op.width() & 7) == 0 ? value : value & (1L << op.width()) - 1;
     references[op.result()] = null;
@@ -43,6 +44,7 @@ final class FastAccess {
       return false;
     }
     x.sharing.accessed(object, true);
+    x.access(object, offset, size);
     x.access.store(x.memory(), object, (int) offset, op.width(), value, null);
     return true;
   }

@@ -26,6 +26,8 @@ final class UnplannedCalls {
   /** Later calls stay unplanned, so that a loop does not make a test of thousands of rows. */
   private static final int MAX_CALLS_PER_FUNCTION = 32;
 
+  private static final int MAX_RESULTS_PER_FUNCTION = 8;
+
   /**
    * One call.
    *
@@ -48,15 +50,31 @@ final class UnplannedCalls {
     calls.stream()
         .filter(call -> !call.unset().isEmpty())
         .forEach(call -> lastNeeded.put(call.function(), call.number()));
-    if (lastNeeded.isEmpty()) {
-      return Optional.empty();
-    }
+    return lastNeeded.isEmpty() ? Optional.empty() : Optional.of(planned(inputs, lastNeeded));
+  }
+
+  /** The inputs with a result of zero for the first calls of each function that gives a number. */
+  InputVector withResults(InputVector inputs) {
+    Map<String, Integer> lastNeeded = new HashMap<>();
+    calls.stream()
+        .filter(call -> call.number() < MAX_RESULTS_PER_FUNCTION && isNumber(call.result()))
+        .forEach(call -> lastNeeded.put(call.function(), call.number()));
+    return lastNeeded.isEmpty() ? inputs : planned(inputs, lastNeeded);
+  }
+
+  private static boolean isNumber(CType type) {
+    return type instanceof CType.Int
+        || type instanceof CType.Enumeration
+        || type instanceof CType.Floating;
+  }
+
+  private InputVector planned(InputVector inputs, Map<String, Integer> lastNeeded) {
     Completion completion = new Completion(inputs);
     // The planned calls of a function are numbered without gaps.
     calls.stream()
         .filter(call -> call.number() <= lastNeeded.getOrDefault(call.function(), -1))
         .forEach(completion::plan);
-    return Optional.of(completion.inputs());
+    return completion.inputs();
   }
 
   private static final class Completion {

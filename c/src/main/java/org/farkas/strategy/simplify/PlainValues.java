@@ -9,7 +9,7 @@ import org.farkas.testcase.ScalarCell;
 import org.farkas.testcase.ShapeOptions;
 
 /** Which values of a scalar are easy on a reader, the easiest first. */
-final class PlainValues {
+public final class PlainValues {
   private static final String CHARACTERS = "a01Ab2 -._xz+/9,:;=()";
   private static final String INPUT_CHARACTERS = "a01 \nAb2-._xz+/9,:;=()";
   private static final long[] INTEGERS = {1, 2, 3, -1, 10, 100, 1000};
@@ -20,7 +20,7 @@ final class PlainValues {
   /**
    * @param options whose ranges every value keeps to
    */
-  PlainValues(ShapeOptions options) {
+  public PlainValues(ShapeOptions options) {
     this.options = options;
   }
 
@@ -110,7 +110,7 @@ final class PlainValues {
   }
 
   /** Whether the user's ranges and the type allow a value. */
-  boolean allowed(ScalarCell cell, long bits) {
+  public boolean allowed(ScalarCell cell, long bits) {
     Optional<ShapeOptions.Range> range = options.rangeAt(cell.path());
     if (cell.type() instanceof CType.Floating) {
       double value = real(cell, bits);
@@ -127,7 +127,7 @@ final class PlainValues {
   }
 
   /** The number that an integer cell's bits mean. */
-  static BigInteger integer(ScalarCell cell, long bits) {
+  public static BigInteger integer(ScalarCell cell, long bits) {
     BigInteger value =
         BigInteger.valueOf(bits).and(BigInteger.ONE.shiftLeft(64).subtract(BigInteger.ONE));
     BigInteger modulus = BigInteger.ONE.shiftLeft(cell.valueBits());
@@ -136,18 +136,18 @@ final class PlainValues {
   }
 
   /** The number that a floating cell's bits mean. */
-  static double real(ScalarCell cell, long bits) {
+  public static double real(ScalarCell cell, long bits) {
     return cell.bitWidth() == 32 ? Float.intBitsToFloat((int) bits) : Double.longBitsToDouble(bits);
   }
 
   /** A floating cell's bits for a number. */
-  static long bits(ScalarCell cell, double value) {
+  public static long bits(ScalarCell cell, double value) {
     return cell.bitWidth() == 32
         ? Float.floatToIntBits((float) value) & 0xffff_ffffL
         : Double.doubleToLongBits(value);
   }
 
-  static long mask(int bits) {
+  public static long mask(int bits) {
     return bits >= 64 ? -1L : (1L << bits) - 1;
   }
 }

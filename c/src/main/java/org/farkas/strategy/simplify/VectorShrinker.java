@@ -24,7 +24,7 @@ import org.farkas.testcase.ScalarCell;
  * where that works), then small, round or printable. What comes out depends on the vector and the
  * predicate alone.
  */
-final class VectorShrinker {
+public final class VectorShrinker {
   private static final int MAX_PASSES = 3;
   private static final int MAX_BISECTIONS = 64;
   private static final int LONGEST_TEXT = 1 << 10;
@@ -50,7 +50,7 @@ final class VectorShrinker {
    * @param holds of the vector, and of what is made of it
    * @param maxTrials how often the predicate may be asked
    */
-  VectorShrinker(
+  public VectorShrinker(
       InputVector vector, PlainValues plain, Predicate<InputVector> holds, int maxTrials) {
     this.best = vector;
     this.plain = plain;
@@ -59,7 +59,7 @@ final class VectorShrinker {
   }
 
   /** The simplest vector that was found. */
-  InputVector shrink() {
+  public InputVector shrink() {
     int passes = 0;
     do {
       improved = false;

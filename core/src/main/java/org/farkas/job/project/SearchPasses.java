@@ -57,8 +57,9 @@ public final class SearchPasses {
    * Searches until nothing makes progress or the time is used.
    *
    * @param stages the first pass of each stage ends before that of the next begins
+   * @return the core time that is left; negative if the passes took longer
    */
-  public void run(List<List<? extends Unit>> stages) {
+  public long run(List<List<? extends Unit>> stages) {
     List<? extends Unit> units = stages.stream().flatMap(List::stream).toList();
     AtomicLong waiting = new AtomicLong(units.stream().filter(Unit::untried).count());
     for (List<? extends Unit> stage : stages) {
@@ -75,7 +76,7 @@ public final class SearchPasses {
               .toList();
       time.forEach(next, unit -> searched.compareAndSet(false, further(unit)));
     }
-    time.giveBack(left.get());
+    return left.get();
   }
 
   private void first(Unit unit, long waiting) {

@@ -105,7 +105,7 @@ public final class SearchTime {
   }
 
   /** Leaves time that a module did not need to the later ones. */
-  synchronized void giveBack(long millis) {
+  public synchronized void giveBack(long millis) {
     millisLeft += millis;
   }
 

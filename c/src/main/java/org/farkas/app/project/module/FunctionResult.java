@@ -79,11 +79,7 @@ record FunctionResult(
   static List<Candidate> numbered(List<Candidate> tests) {
     return IntStream.range(0, tests.size())
         .mapToObj(
-            i -> {
-              Candidate test = tests.get(i);
-              return new Candidate(
-                  i, test.inputs(), test.run(), test.unknown(), test.usable(), test.fault());
-            })
+i -> tests.get(i).withNumber(i))
         .toList();
   }
 

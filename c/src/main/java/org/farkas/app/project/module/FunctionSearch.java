@@ -44,6 +44,7 @@ final class FunctionSearch implements SearchPasses.Unit {
   private final Predicate<Target> provedFromCallers;
   private final Ledger scope;
   private final FunctionStore store;
+  private final FunctionStrengthening strengthening;
   private final Set<InputVector> refused = new HashSet<>();
   private volatile FunctionResult result = FunctionResult.NONE;
   private volatile List<Target> undecided;
@@ -63,6 +64,7 @@ final class FunctionSearch implements SearchPasses.Unit {
     this.provedFromCallers = provedFromCallers;
     this.scope = module.ledger(module.scopeOf(name));
     this.store = new FunctionStore(module, name, options, scope, accept);
+    this.strengthening = new FunctionStrengthening(module, name, scope, time);
     this.undecided = scope.undecided();
   }
 
@@ -94,7 +96,21 @@ final class FunctionSearch implements SearchPasses.Unit {
 
   /** Runs the stored tests, and takes over the stored verdicts if they still hold. */
   void restore() {
-    guarded(() -> adopt(store.restore(time.whole())));
+    guarded(() -> adopt(strengthening.restored(store.restore(time.whole()))));
+  }
+
+  /**
+   * Strengthens the tests that this run has found. Returns the time that this took.
+   *
+   * @param mostMillis its share of a total budget
+   */
+  long strengthen(long mostMillis) {
+    guarded(
+        () -> {
+          adopt(strengthening.strengthened(result, mostMillis));
+          store.write(result);
+        });
+    return strengthening.usedMillis();
   }
 
   private List<Target> wantedTargets() {
@@ -178,6 +194,7 @@ final class FunctionSearch implements SearchPasses.Unit {
 
   private void pass(List<Target> wanted, Budget budget) {
     searched = true;
+    long startMillis = budget.nowMillis();
     FunctionResult before = result;
     Ledger ledger = scope.only(wanted);
     if (!ledger.pairs().isEmpty()) {
@@ -205,6 +222,7 @@ final class FunctionSearch implements SearchPasses.Unit {
     adopt(
         PassMerge.of(
             before, found, ledger, chosen(withOwn(found.candidates())), time.whole().cancelled()));
+    strengthening.passed(budget.nowMillis() - startMillis, found.candidates(), result.tests());
     store.write(result);
   }
 
@@ -250,7 +268,7 @@ final class FunctionSearch implements SearchPasses.Unit {
 
   private Ledger credited(List<Candidate> tests) {
     Ledger ledger = scope.fresh();
-    tests.forEach(test -> ledger.credit(test.number(), test.usable()));
+    tests.forEach(test -> test.creditTo(ledger));
     return ledger;
   }
 

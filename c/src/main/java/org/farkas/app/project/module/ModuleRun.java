@@ -1,4 +1,5 @@
 package org.farkas.app.project.module;
+import java.util.concurrent.atomic.AtomicLong;
 
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -32,6 +33,9 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class ModuleRun {
   private static final long REPLACEMENT_MILLIS = 2_000;
+
+  /** Of a total budget, searches leave this fraction for strengthening. */
+  private static final int STRENGTHENING_DIVISOR = 6;
 
   private final OpenModule module;
   private final ProjectOptions options;
@@ -91,10 +95,21 @@ public final class ModuleRun {
     long millis =
         time.take(
             weight, (int) all.stream().filter(each -> each.untried() || each.wanted() > 0).count());
-    new SearchPasses(time, millis, options.totalMillis().isPresent())
+    boolean limited = options.totalMillis().isPresent();
+    long reserved =
+        limited && module.options.general().work().strengthen()
+            ? millis / STRENGTHENING_DIVISOR
+            : 0;
+    long unused =
+        new SearchPasses(time, millis - reserved, limited)
         .run(
             List.of(
                 byHelper.getOrDefault(false, List.of()), byHelper.getOrDefault(true, List.of())));
+    if (limited) {
+      time.giveBack(strengthen(reserved + Math.max(0, unused)) + Math.min(0, unused));
+    } else {
+      strengthen(Long.MAX_VALUE);
+    }
     if (time.whole().cancelled()) {
       return Optional.empty();
     }
@@ -109,6 +124,24 @@ public final class ModuleRun {
     boolean complete = all.stream().noneMatch(FunctionSearch::untried);
     time.forEach(all, each -> each.finish(complete));
     return time.whole().cancelled() ? Optional.empty() : Optional.of(result(suite, complete));
+  }
+
+  /** Functions share the time by their numbers of tests. Returns what is left of it. */
+  private long strengthen(long coreMillis) {
+    List<FunctionSearch> searched =
+        searches.values().stream().filter(FunctionSearch::searched).toList();
+    AtomicLong left = new AtomicLong(coreMillis);
+    AtomicLong tests =
+        new AtomicLong(searched.stream().mapToLong(each -> each.result().tests().size()).sum());
+    time.forEach(
+        searched,
+        each -> {
+          int own = each.result().tests().size();
+          long share = left.get() / Math.max(1, tests.getAndAdd(-own)) * own;
+          left.addAndGet(-share);
+          left.addAndGet(share - each.strengthen(share));
+        });
+    return left.get();
   }
 
   /** Only the functions that this run has searched look for other tests. */

@@ -68,7 +68,7 @@ final class ModuleVerdicts {
   /** The module's ledger. A test of any function wins over a proof that rests on assumptions. */
   Ledger ledger(List<Candidate> tests) {
     Ledger ledger = module.ledger(Set.copyOf(module.functions));
-    tests.forEach(test -> ledger.credit(test.number(), test.usable()));
+    tests.forEach(test -> test.creditTo(ledger));
     for (Target target : ledger.targets()) {
       if (!ledger.covered(target)) {
         proof(target.function(), target)

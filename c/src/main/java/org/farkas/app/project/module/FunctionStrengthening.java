@@ -1,0 +1,124 @@
+package org.farkas.app.project.module;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.farkas.app.GenerateOptions;
+import org.farkas.app.UnitEngine;
+import org.farkas.base.Budget;
+import org.farkas.criteria.Ledger;
+import org.farkas.job.project.SearchTime;
+import org.farkas.schedule.Progress;
+import org.farkas.search.Candidate;
+import org.farkas.search.StrategyResult;
+import org.farkas.strategy.strengthen.StrengtheningTime;
+import org.farkas.strategy.strengthen.SuiteStrengthener;
+import org.farkas.testcase.InputVector;
+import org.jspecify.annotations.NullMarked;
+
+/** Strengthens the tests of one function of a module, after its last pass. */
+@NullMarked
+final class FunctionStrengthening {
+  private static final int MAX_SPARE_TESTS = 40;
+
+  private final OpenModule module;
+  private final String name;
+  private final GenerateOptions options;
+  private final Ledger scope;
+  private final SearchTime time;
+  private final Set<InputVector> stored = new HashSet<>();
+
+  /** Tests that were not chosen, from which the search for stronger ones may start. */
+  private final List<Candidate> spare = new ArrayList<>();
+
+  private long searchedMillis;
+  private long usedMillis;
+
+  FunctionStrengthening(OpenModule module, String name, Ledger scope, SearchTime time) {
+    this.module = module;
+    this.name = name;
+    this.options = module.options.of(name);
+    this.scope = scope;
+    this.time = time;
+  }
+
+  /**
+   * The stored result with the kills of its tests, without which the next choice of a suite would
+   * drop some of them. Their inputs never change.
+   */
+  FunctionResult restored(FunctionResult result) {
+    result.tests().forEach(test -> stored.add(test.inputs()));
+    return run(result, new StrengtheningTime(0, 0));
+  }
+
+  /** Takes note of a pass, with all tests that it found and those that the function keeps. */
+  void passed(long millis, List<Candidate> found, List<Candidate> chosen) {
+    searchedMillis += millis;
+    Set<InputVector> kept = chosen.stream().map(Candidate::inputs).collect(Collectors.toSet());
+    found.stream()
+        .filter(test -> options.work().strengthen() && !kept.contains(test.inputs()))
+        .limit(MAX_SPARE_TESTS - spare.size())
+        .forEach(spare::add);
+  }
+
+  /**
+   * The result with stronger tests.
+   *
+   * @param mostMillis its share of a total budget
+   */
+  FunctionResult strengthened(FunctionResult result, long mostMillis) {
+    long budgetMillis =
+        module.options.hasFixedBudget(name)
+            ? options.work().budgetMillis()
+            : SearchTime.MILLIS_PER_FUNCTION;
+    StrengtheningTime wanted =
+        StrengtheningTime.after(searchedMillis, budgetMillis, options.criterion());
+    return run(
+        result,
+        new StrengtheningTime(Math.min(wanted.millis(), mostMillis), wanted.triesPerMutant()));
+  }
+
+  /** The time that the last strengthening took. */
+  long usedMillis() {
+    return usedMillis;
+  }
+
+  private FunctionResult run(FunctionResult before, StrengtheningTime limits) {
+    if (!options.work().strengthen()) {
+      return before;
+    }
+    int own = before.tests().size();
+    List<Candidate> all =
+        FunctionResult.numbered(Stream.concat(before.tests().stream(), spare.stream()).toList());
+    spare.clear();
+    Ledger ledger = scope.fresh();
+    all.forEach(test -> test.creditTo(ledger));
+    Progress progress = module.user.warningOfFailures(name, Progress.NONE);
+    List<Budget> started = new ArrayList<>();
+    StrategyResult found =
+        module.engine.strengthen(
+            new UnitEngine.Task(name, ledger, options, time.whole(), progress),
+            FunctionResult.NONE.asStrategyResult().with(all, List.of(), List.of()),
+            new SuiteStrengthener.Request(
+                IntStream.range(0, own).boxed().collect(Collectors.toSet()),
+                before.tests().stream()
+                    .filter(test -> stored.contains(test.inputs()))
+                    .map(Candidate::number)
+                    .collect(Collectors.toSet()),
+                limits.triesPerMutant()),
+            () -> {
+              started.add(time.search(limits.millis()));
+              return started.getLast();
+            });
+    usedMillis = started.stream().mapToLong(it -> limits.millis() - it.remainingMillis()).sum();
+    List<Candidate> tests =
+        found.candidates().stream()
+            .filter(test -> test.number() < own || test.number() >= all.size())
+            .toList();
+    return PassMerge.of(before, found, scope.only(List.of()), tests, true);
+  }
+}

@@ -1,0 +1,195 @@
+package org.farkas.strategy.strengthen;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.farkas.source.CppEntry;
+import org.farkas.strategy.strengthen.Judge.Baseline;
+import org.farkas.testcase.InputObject;
+import org.farkas.testcase.InputVector;
+import org.farkas.testcase.ObservedCall;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Gives the used numbers of one test small values that differ from each other and from 0 and 1, as
+ * far as a condition allows. With equal or neutral operands, most mistakes give the right result.
+ */
+@NullMarked
+final class DistinctValues {
+  /** None is the sum, the product or the double of its neighbours. */
+  private static final long[] NUMBERS = {3, 7, 5, 11, 9, 13, 6, 17, 19, 14, 23, 29, 21, 31, 37, 26};
+
+  private static final long[] SECOND_CHOICES = {2, 3, 1};
+
+  /** Each round may reach inputs that the last did not, such as the next character of a string. */
+  private static final int ROUNDS = 3;
+
+  private static final int ROOM = 8;
+  private static final int MAX_VALUES = 32;
+  private static final int MAX_VALUES_PER_OBJECT = 16;
+
+  private final Judge judge;
+  private final UsedInputs used;
+  private final Entry entry;
+  private final Predicate<InputVector> holds;
+  private final Set<Object> done = new HashSet<>();
+  private final Set<Double> taken = new HashSet<>();
+  private final Map<Integer, Integer> perObject = new HashMap<>();
+  private InputVector best;
+  private int values;
+  private boolean changed;
+
+  /** Cells that get the same value. */
+  private record Group(List<InputCell> cells, int number) {}
+
+  private DistinctValues(
+      Judge judge, UsedInputs used, Entry entry, Predicate<InputVector> holds, InputVector start) {
+    this.judge = judge;
+    this.used = used;
+    this.entry = entry;
+    this.holds = holds;
+    this.best = start;
+  }
+
+  /** Inputs of which the condition holds; the same object if no value can change. */
+  static InputVector of(
+      InputVector inputs, Judge judge, UsedInputs used, Entry entry, Predicate<InputVector> holds) {
+    InputVector grown = UsedInputs.grown(inputs, ROOM);
+    DistinctValues search =
+        new DistinctValues(
+            judge, used, entry, holds, grown == inputs || holds.test(grown) ? grown : inputs);
+    for (int round = 0; round < ROUNDS && search.round(); round++) {}
+    if (!search.changed) {
+      return inputs;
+    }
+    return judge
+        .baseline(search.best)
+        .map(test -> UsedInputs.trimmed(test, inputs))
+        .filter(holds)
+        .orElse(search.best);
+  }
+
+  /** Returns whether there were new cells. */
+  private boolean round() {
+    Optional<Baseline> test = judge.baseline(best);
+    if (test.isEmpty()) {
+      return false;
+    }
+    InputVector planned = test.get().original.planned();
+    SequencedMap<Object, List<InputCell>> fresh = new LinkedHashMap<>();
+    for (InputCell cell : used.cells(test.get())) {
+      Object key = key(cell, planned, test.get());
+      if (!done.contains(key) && !cell.selector()) {
+        fresh.computeIfAbsent(key, _ -> new ArrayList<>()).add(cell);
+      }
+    }
+    done.addAll(fresh.keySet());
+    List<Group> dull = new ArrayList<>();
+    for (List<InputCell> cells : fresh.values()) {
+      InputCell first = cells.getFirst();
+      if (isDull(first, planned)
+          && values < MAX_VALUES
+          && perObject.merge(first.object(), 1, Integer::sum) <= MAX_VALUES_PER_OBJECT) {
+        dull.add(new Group(cells, values++));
+      }
+    }
+    InputVector before = best;
+    best = planned;
+    assign(dull);
+    best = best == planned ? before : best;
+    return best != before;
+  }
+
+  /**
+   * Calls of a stub with the same arguments get the same result, so that the test still passes when
+   * the code asks less often.
+   */
+  private static Object key(InputCell cell, InputVector inputs, Baseline test) {
+    if (inputs.object(cell.object()).origin() instanceof InputObject.StubResult result) {
+      Optional<ObservedCall> call =
+          test.calls().stream()
+              .filter(each -> each.function().equals(result.function()))
+              .skip(result.call())
+              .findFirst();
+      return List.of(call, cell.cell().bitOffset(), cell.bits(inputs));
+    }
+    return List.of(cell.object(), cell.cell().bitOffset());
+  }
+
+  private boolean isDull(InputCell cell, InputVector inputs) {
+    double value = cell.real(inputs);
+    if (cell.truth() || !cell.enumerators().isEmpty()) {
+      return value == 0 && !cell.truth();
+    }
+    return value == 0 || Math.abs(value) == 1 || !taken.add(value);
+  }
+
+  /** All at once, or each half by itself. */
+  private void assign(List<Group> groups) {
+    if (groups.isEmpty()) {
+      return;
+    }
+    InputVector all = best;
+    for (Group group : groups) {
+      all = with(all, group, first(group));
+    }
+    if (attempt(all)) {
+      return;
+    }
+    if (groups.size() > 1) {
+      assign(groups.subList(0, groups.size() / 2));
+      assign(groups.subList(groups.size() / 2, groups.size()));
+      return;
+    }
+    Group group = groups.getFirst();
+    InputCell cell = group.cells().getFirst();
+    if (!cell.character() && cell.enumerators().isEmpty()) {
+      double now = cell.real(best);
+      for (long value : SECOND_CHOICES) {
+        double next = cell.floating() && value == 1 ? 0.25 : now < 0 ? -value : value;
+        if (next != now && attempt(with(best, group, cell.encode(next)))) {
+          return;
+        }
+      }
+    }
+  }
+
+  private long first(Group group) {
+    InputCell cell = group.cells().getFirst();
+    int index = group.number();
+    List<Long> named = cell.enumerators().stream().filter(value -> value != 0).toList();
+    if (!cell.enumerators().isEmpty()) {
+      return named.isEmpty() ? 0 : cell.encode(named.get(index % named.size()));
+    }
+    if (cell.character()) {
+      return 'a' + cell.cell().bitOffset() / Byte.SIZE % 26;
+    }
+    double value = NUMBERS[index % NUMBERS.length] + 40L * (index / NUMBERS.length);
+    value = cell.real(best) < 0 ? -value : value;
+    return cell.encode(cell.floating() ? value / 2 : value);
+  }
+
+  private InputVector with(InputVector inputs, Group group, long bits) {
+    InputVector result = inputs;
+    for (InputCell cell : group.cells()) {
+      result = entry.plain.allowed(cell.cell(), bits) ? cell.with(result, bits) : result;
+    }
+    return result;
+  }
+
+  private boolean attempt(InputVector candidate) {
+    if (candidate == best || entry.task.budget().exhausted() || !holds.test(candidate)) {
+      return false;
+    }
+    best = candidate;
+    changed = true;
+    return true;
+  }
+}

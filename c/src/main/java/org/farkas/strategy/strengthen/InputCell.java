@@ -1,0 +1,93 @@
+package org.farkas.strategy.strengthen;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.farkas.source.CType;
+import org.farkas.strategy.simplify.PlainValues;
+import org.farkas.testcase.InputVector;
+import org.farkas.testcase.ObjectValue;
+import org.farkas.testcase.ScalarCell;
+import org.jspecify.annotations.NullMarked;
+
+/** One number among the inputs of a test. */
+@NullMarked
+record InputCell(int object, ScalarCell cell) {
+  boolean floating() {
+    return cell.type() instanceof CType.Floating;
+  }
+
+  boolean truth() {
+    return cell.valueBits() == 1;
+  }
+
+  /** Whether readers take it for a character rather than for a byte. */
+  boolean character() {
+    return cell.type() instanceof CType.Int integer
+        && integer.kind() == CType.IntKind.CHAR
+        && integer.spelling().matches("(const |volatile )*char");
+  }
+
+  /** Whether it tells a C++ entry which calls to make; only there is a byte no character type. */
+  boolean selector() {
+    return cell.type() instanceof CType.Int integer
+        && integer.kind() == CType.IntKind.OTHER
+        && integer.widthBits() == Byte.SIZE;
+  }
+
+  List<Long> enumerators() {
+    return cell.type() instanceof CType.Enumeration enumeration
+        ? enumeration.constants().stream().map(CType.EnumConstant::value).toList()
+        : List.of();
+  }
+
+  /** Whether these inputs have it; a shorter object may not. */
+  boolean in(InputVector inputs) {
+    return object < inputs.objectCount()
+        && cell.bitOffset() + cell.bitWidth()
+            <= inputs.values().get(object).sizeBytes() * (long) Byte.SIZE;
+  }
+
+  long bits(InputVector inputs) {
+    return cell.get(inputs.values().get(object));
+  }
+
+  /** Its value, rounded towards zero if it is a floating one. */
+  long integer(InputVector inputs) {
+    return floating() ? (long) real(inputs) : PlainValues.integer(cell, bits(inputs)).longValue();
+  }
+
+  double real(InputVector inputs) {
+    return floating() ? PlainValues.real(cell, bits(inputs)) : integer(inputs);
+  }
+
+  /** The bits that hold a number. */
+  long encode(double value) {
+    return floating() ? PlainValues.bits(cell, value) : encode((long) value);
+  }
+
+  long encode(long value) {
+    return floating()
+        ? PlainValues.bits(cell, (double) value)
+        : value & PlainValues.mask(cell.valueBits());
+  }
+
+  InputVector with(InputVector inputs, long bits) {
+    ObjectValue value = inputs.values().get(object);
+    byte[] bytes = value.bytes();
+    cell.put(bytes, bits);
+    return with(inputs, object, new ObjectValue(bytes, value.pointers()));
+  }
+
+  /** The inputs with other contents of the same size in one object. */
+  static InputVector with(InputVector inputs, int object, ObjectValue value) {
+    List<ObjectValue> values = new ArrayList<>(inputs.values());
+    values.set(object, value);
+    return new InputVector(
+        inputs.layout(),
+        inputs.dynamicObjects(),
+        values,
+        inputs.stubCalls(),
+        inputs.failingAllocations(),
+        inputs.stop());
+  }
+}

@@ -1,0 +1,151 @@
+package org.farkas.strategy.strengthen;
+
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.farkas.base.Budget;
+import org.farkas.exec.machine.ConcreteRun;
+import org.farkas.exec.machine.Machine;
+import org.farkas.exec.machine.MutantRuns;
+import org.farkas.exec.machine.PathEnd;
+import org.farkas.exec.observe.AssertedCalls;
+import org.farkas.exec.semantics.UndefinedKind;
+import org.farkas.search.Effort;
+import org.farkas.search.confirm.RunComparison;
+import org.farkas.testcase.InputVector;
+import org.farkas.testcase.ObservedCall;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Predicts, by runs in the machine, whether a test fails on a mutant. Not thread-safe. */
+@NullMarked
+final class Judge {
+  /** Longer tests are left as they are. */
+  static final long MAX_INSTRUCTIONS = 300_000;
+
+  /** A mutant that runs so much longer than the original is taken for endless. */
+  private static final long ENDLESS_FACTOR = 4;
+
+  private static final long ENDLESS_INSTRUCTIONS = 4_000;
+
+  /** What it counts to set up a run and to read its results: once, and for each input byte. */
+  private static final long RUN_NANOS = 30_000;
+
+  private static final long BYTE_NANOS = 40;
+
+  /** Of all undefined behaviour, only these kinds surely end a test. */
+  private static final Set<UndefinedKind> CRASHES =
+      Set.of(UndefinedKind.NULL_DEREFERENCE, UndefinedKind.DIVISION_BY_ZERO);
+
+  /** What a test does with a mutant. */
+  enum Fate {
+    KILLED,
+    /** The mutant takes another path, or has undefined behaviour, but no check is sure to fail. */
+    DISTURBED,
+    UNNOTICED
+  }
+
+  /** A fault-free run of some inputs on the unchanged program. */
+  final class Baseline {
+    final InputVector inputs;
+    final MutantRuns.Original original;
+    private @Nullable List<ObservedCall> calls;
+
+    private Baseline(InputVector inputs, MutantRuns.Original original) {
+      this.inputs = inputs;
+      this.original = original;
+    }
+
+    BitSet reached() {
+      return original.reached();
+    }
+
+    boolean returns() {
+      return original.run().end() instanceof PathEnd.Returned;
+    }
+
+    List<ObservedCall> calls() {
+      if (calls == null) {
+        calls = callsOf(this, -1, original.run());
+      }
+      return calls;
+    }
+  }
+
+  private final MutantRuns runs;
+  private final AssertedResults asserted;
+  private Budget budget;
+
+  /** Creates a judge for a machine that runs the program with all mutants. */
+  Judge(Machine machine, AssertedResults asserted, Budget budget) {
+    this.runs = new MutantRuns(machine);
+    this.asserted = asserted;
+    this.budget = budget;
+  }
+
+  /** Counts later runs against another budget. */
+  void spendFrom(Budget other) {
+    budget = other;
+  }
+
+  /** Empty if the run faults, is long, or rests on values that the machine does not know. */
+  Optional<Baseline> baseline(InputVector inputs) {
+    MutantRuns.Original original = runs.original(inputs, MAX_INSTRUCTIONS);
+    spend(inputs, original.run());
+    return RunComparison.isClean(original.run().end()) && original.run().completed().isEmpty()
+        ? Optional.of(new Baseline(inputs, original))
+        : Optional.empty();
+  }
+
+  boolean kills(Baseline test, int mutant) {
+    return fate(test, mutant) == Fate.KILLED;
+  }
+
+  Fate fate(Baseline test, int mutant) {
+    if (!test.reached().get(mutant)) {
+      return Fate.UNNOTICED;
+    }
+    ConcreteRun before = test.original.run();
+    MutantRuns.Mutated mutated = runs.mutated(test.inputs, mutant, limit(test));
+    ConcreteRun after = mutated.run();
+    spend(test.inputs, after);
+    boolean killed =
+        switch (after.end()) {
+          case PathEnd.Undefined undefined -> CRASHES.contains(undefined.kind());
+          case PathEnd.Unsupported _, PathEnd.Bound _, PathEnd.Approximate _ -> false;
+          case PathEnd.Cut _ -> true;
+          case PathEnd.Returned _, PathEnd.Exited _, PathEnd.Aborted _ ->
+              asserted.differInResults(test.inputs, before, after)
+                  || asserted.differInCalls(test.inputs, test.calls(), callsOf(test, mutant, after));
+        };
+    if (killed) {
+      return Fate.KILLED;
+    }
+    // A mutant skips the switches within its own expression, which have greater numbers.
+    BitSet changed = (BitSet) mutated.reached().clone();
+    changed.andNot(test.reached());
+    return changed.isEmpty() && RunComparison.isClean(after.end())
+        ? Fate.UNNOTICED
+        : Fate.DISTURBED;
+  }
+
+  private static long limit(Baseline test) {
+    return ENDLESS_INSTRUCTIONS + ENDLESS_FACTOR * test.original.run().instructions();
+  }
+
+  private List<ObservedCall> callsOf(Baseline test, int mutant, ConcreteRun run) {
+    if (run.stubCalls().values().stream().allMatch(count -> count == 0)) {
+      return List.of();
+    }
+    spend(test.inputs, run);
+    return runs.with(mutant).calls(test.inputs, limit(test));
+  }
+
+  /** Counts a run. */
+  void spend(InputVector inputs, ConcreteRun run) {
+    long bytes = inputs.values().stream().mapToLong(each -> each.sizeBytes()).sum();
+    budget.spend(
+        RUN_NANOS + bytes * BYTE_NANOS + run.instructions() * Effort.CONCRETE_INSTRUCTION_NANOS);
+  }
+}

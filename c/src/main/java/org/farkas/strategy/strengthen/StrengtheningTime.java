@@ -1,0 +1,32 @@
+package org.farkas.strategy.strengthen;
+
+import org.farkas.criteria.Criterion;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * How much work the strengthening of one unit gets. By default it is a fraction of what the search
+ * took, so that a run is not much longer than one without it.
+ */
+@NullMarked
+public record StrengtheningTime(long millis, int triesPerMutant) {
+  private static final long LEAST_MILLIS = 200;
+  private static final long MOST_MILLIS = 3_000;
+  private static final int SEARCH_DIVISOR = 4;
+  private static final int TRIES = 120;
+
+  /** If mutants are the targets, they get the time of a search. */
+  private static final int TRIES_FOR_TARGETS = 3_000;
+
+  /**
+   * The work after a search.
+   *
+   * @param searchedMillis how long the search took
+   * @param budgetMillis how long it was allowed to take
+   */
+  public static StrengtheningTime after(long searchedMillis, long budgetMillis, Criterion asked) {
+    long usual = Math.min(MOST_MILLIS, LEAST_MILLIS + searchedMillis / SEARCH_DIVISOR);
+    return asked.parts().stream().anyMatch(each -> each.name().equals("mutation"))
+        ? new StrengtheningTime(Math.max(usual, budgetMillis / 2), TRIES_FOR_TARGETS)
+        : new StrengtheningTime(usual, TRIES);
+  }
+}

@@ -1,0 +1,111 @@
+package org.farkas.strategy.strengthen;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.farkas.search.Candidate;
+import org.farkas.strategy.strengthen.Judge.Baseline;
+import org.farkas.testcase.InputVector;
+import org.jspecify.annotations.NullMarked;
+
+/** The tests of a unit while they are strengthened. Each killed mutant has one test. */
+@NullMarked
+final class Suite {
+  /** One test; it is always confirmed. */
+  static final class Test {
+    final Entry entry;
+    final Entry.Course course;
+
+    /** Whether its inputs must stay as they are. */
+    final boolean fixed;
+
+    final BitSet kills = new BitSet();
+    Candidate candidate;
+    Baseline baseline;
+
+    private Test(Entry entry, Candidate candidate, Baseline baseline, boolean fixed) {
+      this.entry = entry;
+      this.course = entry.course(candidate.usable());
+      this.fixed = fixed;
+      this.candidate = candidate;
+      this.baseline = baseline;
+    }
+  }
+
+  /** The number of a test that the ledger does not have yet. */
+  static final int NEW = -1;
+
+  private final Judge judge;
+  private final BitSet alive;
+  private final List<Test> tests = new ArrayList<>();
+
+  /** Starts without tests, and with the numbers of the mutants that count. */
+  Suite(Judge judge, BitSet mutants) {
+    this.judge = judge;
+    this.alive = mutants;
+  }
+
+  List<Test> tests() {
+    return tests;
+  }
+
+  boolean isAlive(int mutant) {
+    return alive.get(mutant);
+  }
+
+  /** The mutants that no test kills, among those that a run reaches. */
+  BitSet survivorsIn(Baseline run) {
+    BitSet survivors = (BitSet) alive.clone();
+    survivors.and(run.reached());
+    return survivors;
+  }
+
+  /** Takes a confirmed test, unless the machine cannot judge it. */
+  Optional<Test> include(Entry entry, Candidate candidate, boolean fixed) {
+    Optional<Test> test =
+        judge
+            .baseline(candidate.inputs())
+            .map(run -> new Test(entry, candidate, run, fixed || !run.returns()));
+    test.ifPresent(tests::add);
+    return test;
+  }
+
+  /** Finds the survivors that a test kills, until it is told to stop. */
+  void measure(Test test, BooleanSupplier stop) {
+    BitSet survivors = survivorsIn(test.baseline);
+    for (int mutant = survivors.nextSetBit(0);
+        mutant >= 0 && !stop.getAsBoolean();
+        mutant = survivors.nextSetBit(mutant + 1)) {
+      if (judge.kills(test.baseline, mutant)) {
+        credit(test, mutant);
+      }
+    }
+  }
+
+  void credit(Test test, int mutant) {
+    test.kills.set(mutant);
+    alive.clear(mutant);
+  }
+
+  /** Gives a test other inputs, if they cover and kill all that it did. */
+  boolean replace(Test test, InputVector inputs) {
+    Optional<Baseline> run =
+        judge.baseline(inputs).filter(it -> test.kills.stream().allMatch(m -> judge.kills(it, m)));
+    Optional<Candidate> confirmed =
+        run.flatMap(_ -> test.entry.confirmed(inputs))
+            .filter(each -> test.entry.course(each.usable()).equals(test.course));
+    if (confirmed.isEmpty()) {
+      return false;
+    }
+    test.candidate = confirmed.get().withNumber(test.candidate.number());
+    test.baseline = run.orElseThrow();
+    return true;
+  }
+
+  /** Adds a test with these inputs, if the real program confirms it. */
+  Optional<Test> add(Entry entry, InputVector inputs) {
+    return entry.confirmed(inputs).flatMap(each -> include(entry, each.withNumber(NEW), false));
+  }
+}

@@ -1,0 +1,188 @@
+package org.farkas.strategy.strengthen;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.farkas.base.Budget;
+import org.farkas.base.DebugLog;
+import org.farkas.criteria.Ledger;
+import org.farkas.criteria.Target;
+import org.farkas.exec.machine.Machine;
+import org.farkas.exec.machine.MachineOptions;
+import org.farkas.exec.observe.AssertedCalls;
+import org.farkas.expr.simplify.Simplifications;
+import org.farkas.ir.Module;
+import org.farkas.model.Mutant;
+import org.farkas.search.Candidate;
+import org.farkas.search.ReplayMismatch;
+import org.farkas.search.StrategyResult;
+import org.farkas.search.UnitTask;
+import org.farkas.testcase.InputVector;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Makes a unit's suite fail on more mutants, in three steps. It gives the tests {@linkplain
+ * DistinctValues distinct values}, measures which mutants they kill, and {@linkplain SurvivorSearch
+ * searches} for inputs that kill the rest. No test loses anything that it covered.
+ */
+@NullMarked
+public final class SuiteStrengthener {
+  /** Stored tests are measured by counted work, so that each run keeps the same ones. */
+  private static final long STORED_MILLIS = 5_000;
+
+  private static final int MAX_OTHERS = 40;
+
+  /**
+   * What is to be strengthened.
+   *
+   * @param suite numbers of the chosen tests; the others are only starting points
+   * @param fixed numbers of those whose inputs must stay, because the user has them already
+   * @param triesPerMutant after which a mutant is given up
+   */
+  public record Request(Set<Integer> suite, Set<Integer> fixed, int triesPerMutant) {}
+
+  private final UnitTask task;
+  private final Function<Candidate, Optional<UnitTask>> taskOf;
+  private final Map<String, Entry> entries = new LinkedHashMap<>();
+  private final UsedInputs used = new UsedInputs();
+  private final Judge judge;
+  private final Suite suite;
+
+  /**
+   * Prepares the work within a task's budget. Its ledger has credited the tests.
+   *
+   * @param taskOf the task of a test's entry function; empty if its values must not change
+   * @param mutated the program with all mutants
+   */
+  public SuiteStrengthener(
+      UnitTask task,
+      Function<Candidate, Optional<UnitTask>> taskOf,
+      Module mutated,
+      AssertedCalls asserted) {
+    this.task = task;
+    this.taskOf = taskOf;
+    // A mutant's signed overflow wraps in the compiled test too.
+    MachineOptions options = MachineOptions.DEFAULT.withWrap(true);
+    this.judge =
+        new Judge(
+            new Machine(mutated, task.source(), Simplifications.newContext(), options),
+            new AssertedResults(task.source(), asserted),
+            task.budget());
+    Set<String> scope =
+        task.ledger().targets().stream().map(Target::function).collect(Collectors.toSet());
+    BitSet mutants = new BitSet();
+    task.source().mutants().stream()
+        .filter(each -> scope.contains(each.function()))
+        .forEach(each -> mutants.set(each.id()));
+    this.suite = new Suite(judge, mutants);
+  }
+
+  /** The result with the stronger tests, each with its kills. New ones are last, and credited. */
+  public StrategyResult run(StrategyResult found, Request request) {
+    Budget budget = task.budget();
+    // The tests of boundary targets were chosen for their values.
+    boolean exact = task.ledger().items().stream().anyMatch(it -> it.kind() == Target.Kind.BOUNDARY);
+    Map<InputVector, Entry> others = new LinkedHashMap<>();
+    for (Candidate test : found.candidates()) {
+      Optional<Entry> entry = entry(test);
+      boolean stored = request.fixed().contains(test.number());
+      if (entry.isEmpty() || (!stored && budget.exhausted())) {
+        continue;
+      }
+      if (request.suite().contains(test.number())) {
+        suite.include(entry.get(), test, exact || stored);
+      } else if (others.size() < MAX_OTHERS) {
+        others.put(test.inputs(), entry.get());
+      }
+    }
+    Budget counted = budget.ofWork(STORED_MILLIS);
+    judge.spendFrom(counted);
+    suite.tests().stream()
+        .filter(test -> request.fixed().contains(test.candidate.number()))
+        .forEach(test -> suite.measure(test, counted::exhausted));
+    judge.spendFrom(budget);
+    List<Suite.Test> own =
+        suite.tests().stream().filter(it -> !request.fixed().contains(it.candidate.number())).toList();
+    own.stream().filter(test -> !test.fixed).forEach(this::spread);
+    own.forEach(test -> suite.measure(test, budget::exhausted));
+    Killers killers = new Killers(judge, used, suite, budget);
+    new SurvivorSearch(
+            judge,
+            used,
+            suite,
+            killers,
+            budget.slice(budget.remainingMillis() * 2 / 3),
+            new SurvivorSearch.Limits(request.triesPerMutant(), task.seed()))
+        .run(others);
+    killers.addTests();
+    return result(found);
+  }
+
+  private Optional<Entry> entry(Candidate test) {
+    return Optional.of(test)
+        .filter(each -> each.clean() && each.inputs().stop().none())
+        .flatMap(taskOf)
+        .map(
+            own ->
+                entries.computeIfAbsent(
+                    own.function().name(), _ -> new Entry(own.with(task.budget()))));
+  }
+
+  private void spread(Suite.Test test) {
+    if (task.budget().exhausted()) {
+      return;
+    }
+    InputVector inputs = test.candidate.inputs();
+    InputVector distinct =
+        DistinctValues.of(
+            inputs,
+            judge,
+            used,
+            test.entry,
+            each -> test.entry.course(each).filter(test.course::equals).isPresent());
+    if (distinct != inputs) {
+      suite.replace(test, distinct);
+    }
+  }
+
+  private StrategyResult result(StrategyResult found) {
+    Ledger ledger = task.ledger();
+    List<Mutant> mutants = task.source().mutants();
+    List<Candidate> all = new ArrayList<>(found.candidates());
+    BitSet survivors = new BitSet();
+    int kills = 0;
+    for (Suite.Test test : suite.tests()) {
+      Candidate candidate =
+          test.candidate.withKills(test.kills.stream().mapToObj(mutants::get).toList());
+      if (candidate.number() == Suite.NEW) {
+        ledger.credit(all.size(), candidate.usable());
+        all.add(candidate.withNumber(all.size()));
+      } else {
+        all.set(candidate.number(), candidate);
+      }
+      survivors.or(suite.survivorsIn(test.baseline));
+      kills += test.kills.cardinality();
+    }
+    DebugLog.log(
+        "%s: %d tests, %d of them new, should kill %d mutants; %d ms are left; survivors: %s",
+        task.function().name(),
+        suite.tests().size(),
+        all.size() - found.candidates().size(),
+        kills,
+        task.budget().remainingMillis(),
+        survivors.stream()
+            .mapToObj(mutants::get)
+            .map(each -> "%n  %s: %s %s".formatted(each.where(), each.text(), each.change()))
+            .collect(Collectors.joining()));
+    List<ReplayMismatch> mismatches = new ArrayList<>(found.mismatches());
+    entries.values().forEach(each -> mismatches.addAll(each.mismatches()));
+    return found.with(all, found.findings(), mismatches);
+  }
+}

@@ -1,0 +1,229 @@
+package org.farkas.strategy.strengthen;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import org.farkas.base.Budget;
+import org.farkas.strategy.strengthen.Judge.Baseline;
+import org.farkas.strategy.strengthen.Variations.Variation;
+import org.farkas.testcase.InputVector;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Looks for inputs that kill the mutants which a suite reaches and does not kill. It varies the
+ * suite's tests, and keeps the variations that take a new path as further starting points.
+ */
+@NullMarked
+final class SurvivorSearch {
+  private static final int MAX_POOL = 400;
+  private static final int MAX_PARENTS = 24;
+
+  /** Each variation is also tried on so many other survivors. */
+  private static final int BYSTANDERS = 5;
+
+  /** After inputs for a new test are found, a mutant gets so many more tries to fit an old one. */
+  private static final int TRIES_TO_FIT = 25;
+
+  private static final int MAX_BISECTIONS = 34;
+
+  /**
+   * Inputs that were run.
+   *
+   * @param root the test of the suite from which they descend; empty for those of other searches
+   */
+  record Sample(Entry entry, Baseline run, Optional<InputVector> root) {}
+
+  private static final class Survivor {
+    final int mutant;
+    final List<Sample> parents = new ArrayList<>();
+    int tries;
+    int limit;
+
+    Survivor(int mutant, int limit) {
+      this.mutant = mutant;
+      this.limit = limit;
+    }
+  }
+
+  private final Judge judge;
+  private final UsedInputs used;
+  private final Suite suite;
+  private final Killers killers;
+  private final Budget budget;
+  private final int maxTries;
+  private final SplittableRandom random;
+  private final SortedMap<Integer, Survivor> survivors = new TreeMap<>();
+  private final Set<List<Object>> paths = new HashSet<>();
+  private final Map<Entry, Variations> variations = new HashMap<>();
+  private final Map<Baseline, List<InputCell>> cells = new HashMap<>();
+
+  SurvivorSearch(
+      Judge judge, UsedInputs used, Suite suite, Killers killers, Budget budget, Limits limits) {
+    this.judge = judge;
+    this.used = used;
+    this.suite = suite;
+    this.killers = killers;
+    this.budget = budget;
+    this.maxTries = limits.triesPerMutant();
+    this.random = new SplittableRandom(limits.seed());
+  }
+
+  /** How long the search goes on within its budget. */
+  record Limits(int triesPerMutant, long seed) {}
+
+  /** Searches, starting from the suite's tests and from other inputs. */
+  void run(Map<InputVector, Entry> others) {
+    for (Suite.Test test : suite.tests()) {
+      if (test.baseline.returns()) {
+        remember(new Sample(test.entry, test.baseline, Optional.of(test.baseline.inputs)));
+      }
+    }
+    // The search for coverage has often found boundaries already.
+    Budget seeding = budget.slice(budget.remainingMillis() / 4);
+    others.forEach(
+        (inputs, entry) -> {
+          if (!survivors.isEmpty() && !seeding.exhausted()) {
+            sample(entry, inputs, Optional.empty()).ifPresent(each -> judge(each, Integer.MAX_VALUE));
+          }
+        });
+    for (Optional<Survivor> next = next(); next.isPresent(); next = next()) {
+      vary(next.get());
+    }
+  }
+
+  private Optional<Survivor> next() {
+    survivors.values().removeIf(each -> !suite.isAlive(each.mutant));
+    return budget.exhausted()
+        ? Optional.empty()
+        : survivors.values().stream()
+            .filter(each -> each.tries < each.limit)
+            .min(Comparator.comparingInt(each -> each.tries));
+  }
+
+  private void vary(Survivor survivor) {
+    survivor.tries++;
+    Sample parent = any(survivor.parents);
+    Entry entry = parent.entry();
+    Variation variation =
+        variations
+            .computeIfAbsent(entry, _ -> new Variations(used, entry, random))
+            .of(
+                parent.run(),
+                cells.computeIfAbsent(parent.run(), used::cells),
+                any(survivor.parents).run().inputs);
+    Optional<Sample> child = sample(entry, variation.inputs(), parent.root());
+    if (child.isPresent()) {
+      judge(child.get(), survivor);
+      judge(child.get(), BYSTANDERS);
+      variation.only().ifPresent(cell -> findBoundary(parent, child.get(), cell, survivor));
+    }
+  }
+
+  /** If one number changes the path, tries the two neighbouring values between which it does. */
+  private void findBoundary(Sample parent, Sample child, InputCell cell, Survivor survivor) {
+    InputVector start = parent.run().original.planned();
+    if (cell.floating()
+        || !cell.enumerators().isEmpty()
+        || !suite.isAlive(survivor.mutant)
+        || parent.run().reached().equals(child.run().reached())) {
+      return;
+    }
+    long same = cell.integer(start);
+    long other = cell.integer(child.run().inputs);
+    if (!paths.add(List.of(parent.run(), cell.object(), cell.cell().bitOffset(), same < other))) {
+      return;
+    }
+    Optional<Sample> inside = Optional.empty();
+    Optional<Sample> outside = Optional.empty();
+    for (int i = 0; i < MAX_BISECTIONS && Math.abs(same - other) > 1; i++) {
+      long middle = (same >> 1) + (other >> 1) + (same & other & 1);
+      InputVector inputs = cell.with(child.run().inputs, cell.encode(middle));
+      Optional<Sample> run = sample(parent.entry(), inputs, parent.root());
+      if (run.filter(each -> each.run().reached().equals(parent.run().reached())).isPresent()) {
+        same = middle;
+        inside = run;
+      } else {
+        other = middle;
+        outside = run;
+      }
+    }
+    inside.ifPresent(each -> judge(each, 3 * BYSTANDERS));
+    outside.ifPresent(each -> judge(each, 3 * BYSTANDERS));
+  }
+
+  private Optional<Sample> sample(Entry entry, InputVector inputs, Optional<InputVector> root) {
+    Optional<Sample> sample =
+        Optional.of(inputs)
+            .filter(entry::allows)
+            .flatMap(judge::baseline)
+            .filter(Baseline::returns)
+            .map(run -> new Sample(entry, run, root));
+    if (sample.isPresent() && paths.size() < MAX_POOL && !paths.contains(path(sample.get()))) {
+      remember(sample.get());
+    }
+    return sample;
+  }
+
+  private static List<Object> path(Sample sample) {
+    long length = sample.run().original.run().instructions();
+    return List.of(sample.run().reached(), Long.numberOfLeadingZeros(length * length));
+  }
+
+  private void remember(Sample sample) {
+    paths.add(path(sample));
+    suite.survivorsIn(sample.run()).stream()
+        .mapToObj(mutant -> survivors.computeIfAbsent(mutant, _ -> new Survivor(mutant, maxTries)))
+        .forEach(survivor -> addParent(survivor, sample));
+  }
+
+  /** The first parents are tests of the suite, and stay. */
+  private void addParent(Survivor survivor, Sample sample) {
+    if (survivor.parents.size() < MAX_PARENTS) {
+      survivor.parents.add(sample);
+    } else {
+      survivor.parents.set(random.nextInt(MAX_PARENTS / 3, MAX_PARENTS), sample);
+    }
+  }
+
+  private void judge(Sample sample, int most) {
+    List<Survivor> reached = new ArrayList<>();
+    suite.survivorsIn(sample.run()).stream()
+        .mapToObj(survivors::get)
+        .filter(each -> each != null && each.tries < each.limit)
+        .forEach(reached::add);
+    Collections.shuffle(reached, random);
+    reached.stream()
+        .limit(most)
+        .takeWhile(_ -> !budget.exhausted())
+        .forEach(each -> judge(sample, each));
+  }
+
+  private void judge(Sample sample, Survivor survivor) {
+    if (!suite.isAlive(survivor.mutant)) {
+      return;
+    }
+    switch (judge.fate(sample.run(), survivor.mutant)) {
+      case KILLED -> {
+        killers.offer(sample, survivor.mutant);
+        survivor.limit = Math.min(survivor.limit, survivor.tries + TRIES_TO_FIT);
+        survivor.tries += TRIES_TO_FIT / 4;
+      }
+      case DISTURBED -> addParent(survivor, sample);
+      case UNNOTICED -> {}
+    }
+  }
+
+  private <T> T any(List<T> all) {
+    return all.get(random.nextInt(all.size()));
+  }
+}

@@ -1,0 +1,166 @@
+package org.farkas.strategy.strengthen;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import org.farkas.source.CType;
+import org.farkas.strategy.strengthen.Judge.Baseline;
+import org.farkas.testcase.InputObject;
+import org.farkas.testcase.InputVector;
+import org.farkas.testcase.ObjectValue;
+import org.farkas.testcase.PointerSlot;
+import org.farkas.testcase.ScalarCell;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The parts of a test's inputs that its run reads or writes. Only these get other values, so that
+ * the test stays short.
+ */
+@NullMarked
+final class UsedInputs {
+  private static final int MAX_OBJECT_BYTES = 16 << 10;
+
+  /** Of a structure that is passed or returned whole, only the first numbers count as used. */
+  private static final int MAX_PASSED_CELLS = 16;
+
+  /** A pointer among the inputs. */
+  record Pointer(int object, PointerSlot slot) {}
+
+  private final Map<InputObject, List<ScalarCell>> cellsOf = new IdentityHashMap<>();
+
+  /** The numbers, parameters first. They include the results of calls that had no plan. */
+  List<InputCell> cells(Baseline test) {
+    InputVector inputs = test.original.planned();
+    List<InputCell> used = new ArrayList<>();
+    for (int id = 0; id < inputs.objectCount(); id++) {
+      InputObject object = inputs.object(id);
+      BitSet accessed = accessed(test, id);
+      if (!varies(object) || (accessed.isEmpty() && !isPassed(object))) {
+        continue;
+      }
+      List<ScalarCell> cells = cellsOf.computeIfAbsent(object, ScalarCell::of);
+      int count = cells.size() - (object.terminated() ? 1 : 0);
+      ObjectValue value = inputs.values().get(id);
+      for (int i = 0; i < count; i++) {
+        ScalarCell cell = cells.get(i);
+        boolean seen = isPassed(object) ? i < MAX_PASSED_CELLS : overlaps(accessed, cell);
+        if (seen
+            && cell.bitWidth() <= Long.SIZE
+            && object.slots().stream().noneMatch(slot -> slot.hides(cell, value))) {
+          used.add(new InputCell(id, cell));
+        }
+      }
+    }
+    return used;
+  }
+
+  /** The numbers that differ from those of earlier inputs, or from zero where these lack them. */
+  List<InputCell> changed(InputVector inputs, InputVector earlier) {
+    List<InputCell> changed = new ArrayList<>();
+    for (int id = 0; id < inputs.objectCount(); id++) {
+      if (id >= earlier.objectCount() || !inputs.values().get(id).equals(earlier.values().get(id))) {
+        for (ScalarCell scalar : cellsOf.computeIfAbsent(inputs.object(id), ScalarCell::of)) {
+          InputCell cell = new InputCell(id, scalar);
+          if (scalar.bitWidth() <= Long.SIZE
+              && cell.bits(inputs) != (cell.in(earlier) ? cell.bits(earlier) : 0)) {
+            changed.add(cell);
+          }
+        }
+      }
+    }
+    return changed;
+  }
+
+  /** The pointers that have a choice. */
+  List<Pointer> pointers(Baseline test) {
+    InputVector inputs = test.original.planned();
+    List<Pointer> used = new ArrayList<>();
+    for (int id = 0; id < inputs.objectCount(); id++) {
+      InputObject object = inputs.object(id);
+      BitSet accessed = accessed(test, id);
+      for (PointerSlot slot : varies(object) ? object.slots() : List.<PointerSlot>of()) {
+        if (slot.choices().size() > 1
+            && (isPassed(object) || accessed.get(Math.toIntExact(slot.offsetBytes())))) {
+          used.add(new Pointer(id, slot));
+        }
+      }
+    }
+    return used;
+  }
+
+  /** The inputs with room for so many elements in each array of numbers whose size is a guess. */
+  static InputVector grown(InputVector inputs, int count) {
+    InputVector grown = inputs;
+    for (int id = 0; id < inputs.objectCount(); id++) {
+      if (isResizable(inputs.object(id)) && inputs.object(id).count() < count) {
+        grown = resized(grown, id, count);
+      }
+    }
+    return grown;
+  }
+
+  /**
+   * The inputs without the elements that were added to an earlier version and are not used. An
+   * array keeps one spare element, which shows an access behind the last one.
+   */
+  static InputVector trimmed(Baseline test, InputVector earlier) {
+    InputVector trimmed = test.inputs;
+    for (int id = 0; id < Math.min(earlier.objectCount(), trimmed.objectCount()); id++) {
+      InputObject object = trimmed.object(id);
+      if (object.count() > earlier.object(id).count()) {
+        long size = object.elementType().sizeBytes();
+        long used = Math.ceilDiv(accessed(test, id).length(), size);
+        long filled =
+            Math.ceilDiv(BitSet.valueOf(trimmed.values().get(id).bytes()).length(), 8 * size);
+        long count =
+            object.terminated()
+                ? Math.max(used, filled + 1)
+                : Math.max(filled, used > 1 ? used + 1 : used);
+        trimmed =
+            resized(trimmed, id, Math.clamp(count, earlier.object(id).count(), object.count()));
+      }
+    }
+    return trimmed;
+  }
+
+  private static boolean isResizable(InputObject object) {
+    return varies(object)
+        && object.origin() instanceof InputObject.Pointee
+        && object.guessedCount()
+        && !object.sparse()
+        && (object.elementType() instanceof CType.Int
+            || object.elementType() instanceof CType.Floating);
+  }
+
+  private static InputVector resized(InputVector inputs, int id, long count) {
+    InputObject object = inputs.object(id).withCount(count, List.of());
+    ObjectValue value = inputs.values().get(id);
+    byte[] bytes = Arrays.copyOf(value.bytes(), Math.toIntExact(object.sizeBytes()));
+    return inputs.with(object, new ObjectValue(bytes, value.pointers()));
+  }
+
+  private static BitSet accessed(Baseline test, int id) {
+    List<BitSet> all = test.original.accessed();
+    return id < all.size() ? all.get(id) : new BitSet();
+  }
+
+  private static boolean overlaps(BitSet bytes, ScalarCell cell) {
+    int next = bytes.nextSetBit(Math.toIntExact(cell.bitOffset() / Byte.SIZE));
+    return next >= 0 && next * (long) Byte.SIZE < cell.bitOffset() + cell.bitWidth();
+  }
+
+  private static boolean varies(InputObject object) {
+    return !object.holdsInput()
+        && object.sizeBytes() <= MAX_OBJECT_BYTES
+        && !(object.origin() instanceof InputObject.InitialVariable);
+  }
+
+  private static boolean isPassed(InputObject object) {
+    return object.origin() instanceof InputObject.Parameter
+        || object.origin() instanceof InputObject.StubResult
+        || object.origin() instanceof InputObject.StubOutput;
+  }
+}

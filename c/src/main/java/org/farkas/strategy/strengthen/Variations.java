@@ -1,0 +1,154 @@
+package org.farkas.strategy.strengthen;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import org.farkas.search.random.ProgramConstants;
+import org.farkas.strategy.strengthen.Judge.Baseline;
+import org.farkas.testcase.InputVector;
+import org.farkas.testcase.PointerTarget;
+import org.jspecify.annotations.NullMarked;
+
+/** Random changes of the used inputs of a test, to values that are easy to read. */
+@NullMarked
+final class Variations {
+  private static final long[] PATTERNS = {
+    -1, -3, -100, 16, 100, 127, 128, 0xa5, 255, 256, 1_000, 0x1234, 0x8001, 0xffff, 100_000,
+    0x12345678, 0x1234_5678_9abcL
+  };
+  private static final double[] REALS = {0, 0.25, 0.5, -0.5, 0.001, 0.9, 1, -1, 1.5, 2.5, 90, -7.5};
+  private static final String CHARACTERS = "azAZ09 _-./:\n";
+  private static final int MAX_ROOM = 64;
+  private static final int SELECTOR_CHOICES = 6;
+
+  /**
+   * Other inputs.
+   *
+   * @param only the changed number, if nothing else differs
+   */
+  record Variation(InputVector inputs, Optional<InputCell> only) {}
+
+  private final UsedInputs used;
+  private final Entry entry;
+  private final SplittableRandom random;
+  private final List<Long> integers = new ArrayList<>();
+  private final List<Double> reals = new ArrayList<>();
+
+  Variations(UsedInputs used, Entry entry, SplittableRandom random) {
+    this.used = used;
+    this.entry = entry;
+    this.random = random;
+    ProgramConstants constants = ProgramConstants.of(entry.task.module(), entry.task.functions());
+    constants
+        .integers()
+        .forEach(
+            (width, all) -> all.forEach(bits -> integers.add(bits << -width >> -width)));
+    constants
+        .floats()
+        .forEach(
+            (width, all) ->
+                all.forEach(
+                    bits ->
+                        reals.add(
+                            width == Float.SIZE
+                                ? Float.intBitsToFloat(bits.intValue())
+                                : Double.longBitsToDouble(bits))));
+    reals.removeIf(each -> !Double.isFinite(each));
+  }
+
+  /** Changes one input as a rule, and sometimes several. */
+  Variation of(Baseline test, List<InputCell> cells, InputVector other) {
+    InputVector inputs = test.original.planned();
+    List<InputCell> changed = new ArrayList<>();
+    int steps = 0;
+    do {
+      steps++;
+      int kind = random.nextInt(12);
+      if (kind == 0 || cells.isEmpty()) {
+        inputs = redirected(inputs, used.pointers(test));
+      } else if (kind == 1) {
+        inputs = UsedInputs.grown(inputs, random.nextInt(4) == 0 ? MAX_ROOM : 8);
+      }
+      if (kind > 0 && !cells.isEmpty()) {
+        // Parameters come first, and matter most.
+        int among = random.nextBoolean() ? cells.size() : 1 + random.nextInt(cells.size());
+        InputCell cell = cells.get(random.nextInt(among));
+        long bits = value(cell, inputs, cells, other);
+        if (entry.plain.allowed(cell.cell(), bits)) {
+          inputs = cell.with(inputs, bits);
+          changed.add(cell);
+        }
+      }
+    } while (random.nextInt(5) < 2);
+    return new Variation(inputs, steps == 1 ? changed.stream().findFirst() : Optional.empty());
+  }
+
+  private InputVector redirected(InputVector inputs, List<UsedInputs.Pointer> pointers) {
+    if (pointers.isEmpty()) {
+      return inputs;
+    }
+    UsedInputs.Pointer pointer = any(pointers);
+    // Later choices share memory with other inputs, which a reader does not expect.
+    PointerTarget target = pointer.slot().choices().get(random.nextInt(2));
+    return target instanceof PointerTarget.Beyond
+        ? inputs
+        : InputCell.with(
+            inputs,
+            pointer.object(),
+            pointer.slot().set(inputs.values().get(pointer.object()), target));
+  }
+
+  private long value(InputCell cell, InputVector inputs, List<InputCell> cells, InputVector other) {
+    if (cell.truth()) {
+      return cell.bits(inputs) ^ 1;
+    }
+    if (!cell.enumerators().isEmpty()) {
+      return cell.encode(any(cell.enumerators()));
+    }
+    if (cell.selector()) {
+      return random.nextInt(SELECTOR_CHOICES);
+    }
+    int kind = random.nextInt(10);
+    if (kind == 0 && cell.in(other) && isAlike(cell, inputs, other)) {
+      return cell.bits(other);
+    }
+    return cell.floating()
+        ? cell.encode(real(kind, cell, inputs, cells))
+        : cell.encode(integer(kind, cell, inputs, cells));
+  }
+
+  private static boolean isAlike(InputCell cell, InputVector one, InputVector other) {
+    return one.object(cell.object()).name().equals(other.object(cell.object()).name());
+  }
+
+  private long integer(int kind, InputCell cell, InputVector inputs, List<InputCell> cells) {
+    int step = random.nextInt(-1, 2);
+    return switch (kind) {
+      case 0, 1 -> cell.integer(inputs) + (random.nextBoolean() ? 1 : -1);
+      case 2, 3, 4 -> (integers.isEmpty() ? 0 : any(integers)) + step;
+      case 5 -> any(cells).integer(inputs) + step;
+      case 6, 7 ->
+          cell.character()
+              ? CHARACTERS.charAt(random.nextInt(CHARACTERS.length()))
+              : PATTERNS[random.nextInt(PATTERNS.length)];
+      default -> cell.character() ? 0 : random.nextInt(random.nextBoolean() ? 4 : 20);
+    };
+  }
+
+  private double real(int kind, InputCell cell, InputVector inputs, List<InputCell> cells) {
+    double constant = reals.isEmpty() ? 0 : any(reals);
+    return switch (kind) {
+      case 0, 1 -> cell.real(inputs) * (random.nextBoolean() ? 2 : -1);
+      case 2, 3 -> random.nextInt(4) == 0 ? -constant : constant;
+      case 4 -> Math.rint(constant * random.nextInt(2, 8)) / 4;
+      case 5 -> any(cells).real(inputs);
+      case 6 -> (double) PATTERNS[random.nextInt(PATTERNS.length - 2)];
+      default -> REALS[random.nextInt(REALS.length)];
+    };
+  }
+
+  private <T> T any(List<T> all) {
+    return all.get(random.nextInt(all.size()));
+  }
+}
