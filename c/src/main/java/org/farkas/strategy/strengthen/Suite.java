@@ -89,10 +89,21 @@ final class Suite {
     alive.clear(mutant);
   }
 
+  /** Whether the machine predicts that other inputs cover and kill all that a test does. */
+  boolean keeps(Test test, InputVector inputs) {
+    return test.entry.course(inputs).filter(test.course::equals).isPresent()
+        && (test.kills.isEmpty() || killing(test, inputs).isPresent());
+  }
+
+  private Optional<Baseline> killing(Test test, InputVector inputs) {
+    return judge
+        .baseline(inputs)
+        .filter(run -> test.kills.stream().allMatch(mutant -> judge.kills(run, mutant)));
+  }
+
   /** Gives a test other inputs, if they cover and kill all that it did. */
   boolean replace(Test test, InputVector inputs) {
-    Optional<Baseline> run =
-        judge.baseline(inputs).filter(it -> test.kills.stream().allMatch(m -> judge.kills(it, m)));
+    Optional<Baseline> run = killing(test, inputs);
     Optional<Candidate> confirmed =
         run.flatMap(_ -> test.entry.confirmed(inputs))
             .filter(each -> test.entry.course(each.usable()).equals(test.course));

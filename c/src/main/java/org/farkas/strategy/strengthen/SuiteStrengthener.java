@@ -112,6 +112,7 @@ public final class SuiteStrengthener {
         suite.tests().stream().filter(it -> !request.fixed().contains(it.candidate.number())).toList();
     own.stream().filter(test -> !test.fixed).forEach(this::spread);
     own.forEach(test -> suite.measure(test, budget::exhausted));
+    Set<Candidate> settled = suite.tests().stream().map(it -> it.candidate).collect(Collectors.toSet());
     Killers killers = new Killers(judge, used, suite, budget);
     new SurvivorSearch(
             judge,
@@ -122,6 +123,13 @@ public final class SuiteStrengthener {
             new SurvivorSearch.Limits(request.triesPerMutant(), task.seed()))
         .run(others);
     killers.addTests();
+    // A changed test may use inputs that it did not use before.
+    for (Suite.Test test : suite.tests()) {
+      if (!settled.contains(test.candidate)) {
+        spread(test);
+        suite.measure(test, budget::exhausted);
+      }
+    }
     return result(found);
   }
 
@@ -141,12 +149,7 @@ public final class SuiteStrengthener {
     }
     InputVector inputs = test.candidate.inputs();
     InputVector distinct =
-        DistinctValues.of(
-            inputs,
-            judge,
-            used,
-            test.entry,
-            each -> test.entry.course(each).filter(test.course::equals).isPresent());
+        DistinctValues.of(inputs, judge, used, test.entry, each -> suite.keeps(test, each));
     if (distinct != inputs) {
       suite.replace(test, distinct);
     }
