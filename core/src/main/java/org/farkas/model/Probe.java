@@ -21,8 +21,8 @@ public record Probe(
     this(outcome, defUse, obstacle, OptionalInt.empty());
   }
 
-  public static Probe of(Mutant mutant) {
-    return new Probe("differs", Optional.empty(), Optional.empty(), OptionalInt.of(mutant.id()));
+  public static Probe of(Mutant mutant, Optional<String> obstacle) {
+    return new Probe("differs", Optional.empty(), obstacle, OptionalInt.of(mutant.id()));
   }
 
   public static Probe of(String outcome) {

@@ -11,6 +11,7 @@ import static org.bytedeco.llvm.global.clang.clang_getCursorTLSKind;
 import static org.bytedeco.llvm.global.clang.clang_isCursorDefinition;
 import static org.bytedeco.llvm.global.clang.clang_isPODType;
 
+import org.farkas.frontend.clang.probes.Probes;
 import java.lang.foreign.Linker;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -118,6 +119,7 @@ public final class CppSource {
         DecisionFinder.ofCpp(
             original, DIGIT_SEPARATOR.matcher(text).replaceAll("0"), onRequest.kinds());
     MutantFinder mutantFinder = new MutantFinder(original, text, onRequest.mutants());
+    Probes probes = new Probes(original, text, onRequest.kinds(), Optional.empty(), Set.of());
     MemberUses uses = new MemberUses();
     OutsideEffects seen = new OutsideEffects();
     finder.observe(
@@ -135,7 +137,7 @@ public final class CppSource {
       uses.enter(node);
       seen.enter(node);
       finder.function(name, node);
-      mutantFinder.function(name, node);
+      probes.mutants(node, mutantFinder.function(name, node), flags, true);
       flow.add(name, node);
     }
     declarations
@@ -165,7 +167,8 @@ public final class CppSource {
     stubs = new LinkedHashMap<>(plan.stubs());
     fakes = new LinkedHashMap<>(plan.declarations());
     List<Integer> ends = main.map(Instrumenter::ends).orElse(List.of());
-    instrumented = Instrumenter.instrumentCpp(text, finder.sites(), ends, "");
+    Probes.Text probed = probes.finishCpp(finder);
+    instrumented = Instrumenter.instrumentCpp(text, probed.sites(), ends, probed.before());
     mutants = mutantFinder.mutants();
     mutated =
         MutatedText.ofCpp(

@@ -5,6 +5,9 @@ import static org.bytedeco.llvm.global.clang.CXCursor_DeclRefExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_FunctionDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_VarDecl;
 
+import org.farkas.frontend.clang.mutants.Change;
+import org.farkas.frontend.clang.mutants.MutatedText;
+import org.farkas.frontend.clang.driver.ClangFlags;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -107,6 +110,14 @@ public final class Probes {
     }
   }
 
+  /** Adds the probes of a function's mutants, given the expression that each one changes. */
+  public void mutants(AstNode definition, Map<Change, AstNode> mutants, ClangFlags flags, boolean cpp) {
+    if (kinds.contains(Decision.Kind.MUTANT)) {
+      boolean wraps = flags.original().stream().anyMatch(Set.of("-fwrapv", "-fno-strict-overflow")::contains);
+      new MutantProbes(marks, text, definition, cpp, wraps).add(mutants);
+    }
+  }
+
   /**
    * Adds the data-flow probes, which need the whole file.
    *
@@ -157,6 +168,16 @@ public final class Probes {
   public Text finish(DecisionFinder finder, SourceModel source, boolean whole) {
     addDataFlow(whole);
     String after = postcondition.map(each -> each.finish(source)).orElse("");
+    return numbered(finder, after);
+  }
+
+  /** The same for C++, which has only the probes of mutants. */
+  public Text finishCpp(DecisionFinder finder) {
+    Text text = numbered(finder, "");
+    return marks.sites().isEmpty() ? text : new Text(text.sites(), MutatedText.ALLOW_NARROWING + text.before(), "");
+  }
+
+  private Text numbered(DecisionFinder finder, String after) {
     String before = marks.number(finder.decisions(), finder.conditions());
     List<Site> all = Stream.concat(finder.sites().stream(), marks.sites().stream()).toList();
     return new Text(marks.sites().isEmpty() ? all : VolatileAccesses.nested(all), before, after);

@@ -22,6 +22,7 @@ import static org.bytedeco.llvm.global.clang.CXUnaryOperator_PreDec;
 import static org.bytedeco.llvm.global.clang.CXUnaryOperator_PreInc;
 import static org.bytedeco.llvm.global.clang.clang_Type_getSizeOf;
 
+import java.util.function.Predicate;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.farkas.frontend.clang.ast.AstNode;
@@ -50,6 +51,11 @@ final class Syntax {
   static void forEach(AstNode node, Consumer<AstNode> action) {
     action.accept(node);
     node.children().forEach(child -> forEach(child, action));
+  }
+
+  /** Whether a node, or one below it, is of some kind. */
+  static boolean holds(AstNode node, Predicate<AstNode> kind) {
+    return kind.test(node) || node.children().stream().anyMatch(each -> holds(each, kind));
   }
 
   /** Whether it assigns to, increments or decrements its first operand. */

@@ -1,0 +1,200 @@
+package org.farkas.frontend.clang.probes;
+
+import org.bytedeco.llvm.clang.CXType;
+import org.farkas.frontend.clang.ast.AstNode;
+import org.jspecify.annotations.NullMarked;
+import java.util.HashMap;
+import java.util.Optional;
+import java.util.Map;
+
+import static org.bytedeco.llvm.global.clang.*;
+
+
+/**
+ * Writes C declarations that compute with integers, without branches and without undefined
+ * behaviour. Where C's operation would be undefined, a flag says so. A flag is the name of an {@code
+ * int} that is 0 or 1, or one of these numbers. Equal computations share one variable.
+ */
+@NullMarked
+final class TotalArithmetic {
+  static final String FALSE = "0";
+  static final String TRUE = "1";
+  static final Type INT = new Type(Integer.SIZE, true);
+  static final Type LONG = new Type(Long.SIZE, true);
+
+  /** An integer type; {@code _Bool} has one bit. */
+  record Type(int bits, boolean signed) {
+    /** The type of a node, if it is an integer one of at most 64 bits. */
+    static Optional<Type> of(AstNode node) {
+      CXType type = clang_getCanonicalType(node.type());
+      if (type.kind() == CXType_Enum) {
+        type = clang_getCanonicalType(clang_getEnumDeclIntegerType(clang_getTypeDeclaration(type)));
+      }
+      return switch (type.kind()) {
+        case CXType_Bool -> Optional.of(new Type(1, false));
+        case CXType_Char_U, CXType_UChar, CXType_Char16, CXType_Char32, CXType_UShort, CXType_UInt, CXType_ULong, CXType_ULongLong -> Optional.of(new Type(Byte.SIZE * (int) clang_Type_getSizeOf(type), false));
+        case CXType_Char_S, CXType_SChar, CXType_Short, CXType_Int, CXType_Long, CXType_LongLong -> Optional.of(new Type(Byte.SIZE * (int) clang_Type_getSizeOf(type), true));
+        default -> Optional.empty();
+      };
+    }
+
+    String spelling() {
+      String size = bits == Byte.SIZE ? "char" : bits == Short.SIZE ? "short" : bits == Integer.SIZE ? "int" : "long long";
+      return bits == 1 ? "_Bool" : (signed ? "signed " : "unsigned ") + size;
+    }
+
+    private Type promoted() {
+      return bits < Integer.SIZE ? INT : this;
+    }
+
+    /** The usual arithmetic conversions (C11 6.3.1.8). */
+    private Type common(Type other) {
+      Type one = promoted();
+      Type two = other.promoted();
+      return one.bits == two.bits ? new Type(one.bits, one.signed && two.signed) : one.bits > two.bits ? one : two;
+    }
+  }
+
+  /** A variable or a number of the text. */
+  record Value(String name, Type type) {}
+
+  /**
+   * What an operation gives.
+   *
+   * @param undefined flag for undefined behaviour
+   * @param doubtful flag for what some versions of C and C++ leave undefined
+   */
+  record Result(Value value, String undefined, String doubtful) {}
+
+  private final ProbeMarks marks;
+  private final boolean wraps;
+  private final StringBuilder text = new StringBuilder();
+  private final Map<String, String> known = new HashMap<>();
+
+  /**
+   * Starts an empty text.
+   *
+   * @param wraps whether signed overflow is defined
+   */
+  TotalArithmetic(ProbeMarks marks, boolean wraps) {
+    this.marks = marks;
+    this.wraps = wraps;
+  }
+
+  /** The declarations so far, on one line. */
+  String text() {
+    return text.toString();
+  }
+
+  Value let(Type type, String expression) {
+    String name =
+        known.computeIfAbsent(
+            type.spelling() + " " + expression,
+            _ -> {
+              String fresh = marks.temporary();
+              text.append("%1$s %2$s = (%1$s)(%3$s); ".formatted(type.spelling(), fresh, expression));
+              return fresh;
+            });
+    return new Value(name, type);
+  }
+
+  /** Evaluates an expression only if a flag is set; else the value is 0. */
+  Value letIf(String flag, Type type, String expression) {
+    return let(type, flag.equals(TRUE) ? expression : "%s ? (%s)(%s) : 0".formatted(flag, type.spelling(), expression));
+  }
+
+  Value convert(Value value, Type type) {
+    return value.type().equals(type) ? value : let(type, value.name());
+  }
+
+  String and(String one, String other) {
+    if (one.equals(FALSE) || other.equals(TRUE) || one.equals(other)) {
+      return one;
+    }
+    return one.equals(TRUE) || other.equals(FALSE) ? other : flag(one + " & " + other);
+  }
+
+  String or(String one, String other) {
+    if (one.equals(TRUE) || other.equals(FALSE) || one.equals(other)) {
+      return one;
+    }
+    return one.equals(FALSE) || other.equals(TRUE) ? other : flag(one + " | " + other);
+  }
+
+  String not(String flag) {
+    return flag.equals(TRUE) ? FALSE : flag.equals(FALSE) ? TRUE : flag(flag + " == 0");
+  }
+
+  /** Compares two variables of one type, or two flags. */
+  String differ(String one, String other) {
+    return one.equals(other) ? FALSE : flag(one + " != " + other);
+  }
+
+  private String flag(String expression) {
+    return let(INT, expression).name();
+  }
+
+  /** One of two values of the same type. */
+  Value select(String flag, Value whenSet, Value otherwise) {
+    if (flag.equals(TRUE) || whenSet.equals(otherwise)) {
+      return whenSet;
+    }
+    String mask = "-(%s)%s".formatted(whenSet.type().bits() > Integer.SIZE ? "long long" : "int", flag);
+    return let(whenSet.type(), "%2$s ^ ((%1$s ^ %2$s) & %3$s)".formatted(whenSet.name(), otherwise.name(), mask));
+  }
+
+  /** Applies an arithmetic, bitwise or relational operator of C. */
+  Result binary(String operator, Value left, Value right) {
+    if (operator.equals("<<") || operator.equals(">>")) {
+      return shift(operator, convert(left, left.type().promoted()), right);
+    }
+    Type type = left.type().common(right.type());
+    String a = convert(left, type).name();
+    String b = convert(right, type).name();
+    String plain = a + " " + operator + " " + b;
+    return switch (operator) {
+      case "+", "-", "*" -> wrapping(operator, type, a, b);
+      case "/", "%" -> quotient(operator, type, a, b);
+      case "&", "|", "^" -> new Result(let(type, plain), FALSE, FALSE);
+      case "<", "<=", ">", ">=", "==", "!=" -> new Result(let(INT, plain), FALSE, FALSE);
+      default -> throw new RegionEvaluator.Unsupported();
+    };
+  }
+
+  private Result wrapping(String operator, Type type, String a, String b) {
+    String unsigned = new Type(type.bits(), false).spelling();
+    Value result = let(type, "(%1$s)%2$s %3$s (%1$s)%4$s".formatted(unsigned, a, operator, b));
+    if (wraps || !type.signed()) {
+      return new Result(result, FALSE, FALSE);
+    }
+    String overflow =
+        switch (operator) {
+          case "+" -> "((%1$s ^ %3$s) & (%2$s ^ %3$s)) < 0";
+          case "-" -> "((%1$s ^ %2$s) & (%1$s ^ %3$s)) < 0";
+          default -> "({ %4$s %3$s_product = 0; __builtin_mul_overflow(%1$s, %2$s, &%3$s_product); })";
+        };
+    return new Result(result, flag(overflow.formatted(a, b, result.name(), type.spelling())), FALSE);
+  }
+
+  private Result quotient(String operator, Type type, String a, String b) {
+    String undefined = flag(b + " == 0");
+    if (type.signed()) {
+      Value least = let(type, "1ULL << " + (type.bits() - 1));
+      undefined = or(undefined, and(flag(a + " == " + least.name()), flag(b + " == -1")));
+    }
+    Value divisor = select(undefined, let(type, "1"), new Value(b, type));
+    return new Result(let(type, a + " " + operator + " " + divisor.name()), undefined, FALSE);
+  }
+
+  private Result shift(String operator, Value left, Value right) {
+    Type type = left.type();
+    String undefined = flag("(unsigned long long)%s >= %d".formatted(right.name(), type.bits()));
+    String count = let(INT, right.name() + " & " + (type.bits() - 1)).name();
+    if (operator.equals(">>")) {
+      return new Result(let(type, left.name() + " >> " + count), undefined, FALSE);
+    }
+    Value result = let(type, "(%s)%s << %s".formatted(new Type(type.bits(), false).spelling(), left.name(), count));
+    String overflow = type.signed() ? flag("%s >> (%d - %s) != 0".formatted(left.name(), type.bits() - 1, count)) : FALSE;
+    return new Result(result, undefined, overflow);
+  }
+}
