@@ -1,6 +1,4 @@
 package org.farkas.app;
-import org.farkas.strategy.strengthen.SuiteStrengthener;
-import java.util.function.Supplier;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -10,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.farkas.base.Budget;
 import org.farkas.certificate.Certificate;
 import org.farkas.certificate.CertificateBasis;
@@ -30,6 +29,7 @@ import org.farkas.source.SourceModel;
 import org.farkas.strategy.allpaths.EarlierPaths;
 import org.farkas.strategy.allpaths.PathSink;
 import org.farkas.strategy.allpaths.PathsFound;
+import org.farkas.strategy.strengthen.SuiteStrengthener;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRunner;
 import org.farkas.testcase.ShapeOptions;

@@ -53,6 +53,7 @@ public record Candidate(
   public Candidate withKills(List<Mutant> mutants) {
     return new Candidate(number, inputs, run, unknown, usable, fault, List.copyOf(mutants));
   }
+
   /** Whether nothing goes wrong in the run. */
   public boolean clean() {
     return fault.isEmpty();

@@ -51,6 +51,7 @@ record StrongerSuite(UnitEngine.Outcome outcome, Optional<SuitePlan> plan) {
     SuitePlan stronger =
         SearchResults.of(result, stored, Optional.empty())
             .plan(unit.ledger(), unit.decisions(), raw, work.coverBudget(unit.whole()));
-    return new StrongerSuite(new UnitEngine.Outcome(result, outcome.paths()), Optional.of(stronger));
+    return new StrongerSuite(
+        new UnitEngine.Outcome(result, outcome.paths()), Optional.of(stronger));
   }
 }

@@ -235,6 +235,9 @@ public final class ReplayJob {
     List<ReplayResult.Item> items = new ArrayList<>();
     List<ReplayResult.Item> notCovered = new ArrayList<>();
     for (Target target : ledger.items()) {
+      if (ledger.criteriaOf(target.id()).isEmpty()) {
+        continue; // it only serves mutants, which are not run again
+      }
       ReplayResult.Item item = ReplayResult.Item.of(target);
       items.add(item);
       if (!ledger.covered(target)) {

@@ -1,8 +1,8 @@
 package org.farkas.app.search;
-import java.util.HashMap;
-import java.util.Map;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiFunction;
 import org.farkas.search.StrategyResult;
 import org.farkas.search.UnitTask;
@@ -62,7 +62,9 @@ record Routes(List<Route> routes) {
         : later().simplify(task, found, last);
   }
 
-  /** By number, the task of each test's entry function. Tests that no route simplifies have none. */
+  /**
+   * By number, the task of each test's entry function. Tests that no route simplifies have none.
+   */
   Map<Integer, UnitTask> tasksOf(UnitTask task, StrategyResult found) {
     Map<Integer, UnitTask> tasks = new HashMap<>();
     simplify(

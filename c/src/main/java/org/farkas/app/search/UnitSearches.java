@@ -1,18 +1,17 @@
 package org.farkas.app.search;
-import org.farkas.exec.observe.AssertedCalls;
-import java.util.function.Supplier;
-import org.farkas.ir.Module;
-import org.farkas.strategy.strengthen.SuiteStrengthener;
-import java.util.Map;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.SourceRequest;
 import org.farkas.app.UnitEngine;
 import org.farkas.base.Budget;
 import org.farkas.criteria.cover.Minimisation;
+import org.farkas.exec.observe.AssertedCalls;
+import org.farkas.ir.Module;
 import org.farkas.model.OpenReason;
 import org.farkas.model.Remedy;
 import org.farkas.report.Report;
@@ -27,6 +26,7 @@ import org.farkas.strategy.boundary.ObservableBoundaries;
 import org.farkas.strategy.compaction.SuiteCompaction;
 import org.farkas.strategy.rows.CouplingAnalysis;
 import org.farkas.strategy.simplify.SuiteSimplifier;
+import org.farkas.strategy.strengthen.SuiteStrengthener;
 import org.farkas.testcase.NativeRunner;
 
 /** Searches one unit: it enumerates its paths, or decides its targets through its routes. */

@@ -1,6 +1,6 @@
 package org.farkas.exec.machine;
-import java.util.BitSet;
 
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

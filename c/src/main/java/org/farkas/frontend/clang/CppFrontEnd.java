@@ -42,7 +42,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class CppFrontEnd {
   private static final Set<Decision.Kind> MARKS =
-      Set.of(Decision.Kind.ENTRY, Decision.Kind.VALUE, Decision.Kind.STATEMENT, Decision.Kind.MUTANT);
+      Set.of(
+          Decision.Kind.ENTRY, Decision.Kind.VALUE, Decision.Kind.STATEMENT, Decision.Kind.MUTANT);
 
   /** With it, libstdc++ compiles all of std::string into the program, and checks preconditions. */
   private static final List<String> LIBRARY_FLAGS = List.of("-D_GLIBCXX_ASSERTIONS");

@@ -318,7 +318,8 @@ final class SourceReader {
           idioms.add(node, DeclarationDescriber.irName(node));
           if (node.kind() == CXCursor_FunctionDecl && DeclarationDescriber.definition(node)) {
             finder.function(DeclarationDescriber.irName(node), node);
-            probes.mutants(node, mutants.function(DeclarationDescriber.irName(node), node), flags, false);
+            probes.mutants(
+                node, mutants.function(DeclarationDescriber.irName(node), node), flags, false);
             probes.function(DeclarationDescriber.irName(node), node, finder);
             definitions.add(Instrumenter.Definition.of(node));
             flow.add(DeclarationDescriber.irName(node), node);

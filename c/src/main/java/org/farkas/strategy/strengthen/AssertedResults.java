@@ -32,7 +32,9 @@ final class AssertedResults {
     this.asserted = asserted;
     this.variables =
         source.variables().stream()
-            .filter(each -> each.enclosingFunction().isEmpty() && !each.hidden() && !each.leftToLibrary())
+            .filter(
+                each ->
+                    each.enclosingFunction().isEmpty() && !each.hidden() && !each.leftToLibrary())
             .map(VariableInfo::irName)
             .collect(Collectors.toSet());
   }

@@ -9,7 +9,6 @@ import org.farkas.exec.machine.ConcreteRun;
 import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.MutantRuns;
 import org.farkas.exec.machine.PathEnd;
-import org.farkas.exec.observe.AssertedCalls;
 import org.farkas.exec.semantics.UndefinedKind;
 import org.farkas.search.Effort;
 import org.farkas.search.confirm.RunComparison;
@@ -117,7 +116,8 @@ final class Judge {
           case PathEnd.Cut _ -> true;
           case PathEnd.Returned _, PathEnd.Exited _, PathEnd.Aborted _ ->
               asserted.differInResults(test.inputs, before, after)
-                  || asserted.differInCalls(test.inputs, test.calls(), callsOf(test, mutant, after));
+                  || asserted.differInCalls(
+                      test.inputs, test.calls(), callsOf(test, mutant, after));
         };
     if (killed) {
       return Fate.KILLED;

@@ -1,6 +1,5 @@
 package org.farkas.strategy.strengthen;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -8,10 +7,8 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.farkas.base.Budget;
 import org.farkas.strategy.simplify.VectorShrinker;
-import org.farkas.strategy.strengthen.Judge.Baseline;
 import org.farkas.strategy.strengthen.SurvivorSearch.Sample;
 import org.farkas.testcase.InputVector;
-import org.farkas.testcase.ObjectValue;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -2,7 +2,6 @@ package org.farkas.strategy.strengthen;
 
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -88,7 +87,8 @@ public final class SuiteStrengthener {
   public StrategyResult run(StrategyResult found, Request request) {
     Budget budget = task.budget();
     // The tests of boundary targets were chosen for their values.
-    boolean exact = task.ledger().items().stream().anyMatch(it -> it.kind() == Target.Kind.BOUNDARY);
+    boolean exact =
+        task.ledger().items().stream().anyMatch(it -> it.kind() == Target.Kind.BOUNDARY);
     Map<InputVector, Entry> others = new LinkedHashMap<>();
     for (Candidate test : found.candidates()) {
       Optional<Entry> entry = entry(test);
@@ -109,7 +109,9 @@ public final class SuiteStrengthener {
         .forEach(test -> suite.measure(test, counted::exhausted));
     judge.spendFrom(budget);
     List<Suite.Test> own =
-        suite.tests().stream().filter(it -> !request.fixed().contains(it.candidate.number())).toList();
+        suite.tests().stream()
+            .filter(it -> !request.fixed().contains(it.candidate.number()))
+            .toList();
     own.stream().filter(test -> !test.fixed).forEach(this::spread);
     own.forEach(test -> suite.measure(test, budget::exhausted));
     Killers killers = new Killers(judge, used, suite, budget);

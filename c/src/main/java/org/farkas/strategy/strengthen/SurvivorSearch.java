@@ -1,7 +1,6 @@
 package org.farkas.strategy.strengthen;
 
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -93,7 +92,8 @@ final class SurvivorSearch {
     others.forEach(
         (inputs, entry) -> {
           if (!survivors.isEmpty() && !seeding.exhausted()) {
-            sample(entry, inputs, Optional.empty()).ifPresent(each -> judge(each, Integer.MAX_VALUE));
+            sample(entry, inputs, Optional.empty())
+                .ifPresent(each -> judge(each, Integer.MAX_VALUE));
           }
         });
     for (Optional<Survivor> next = next(); next.isPresent(); next = next()) {

@@ -61,7 +61,8 @@ final class UsedInputs {
   List<InputCell> changed(InputVector inputs, InputVector earlier) {
     List<InputCell> changed = new ArrayList<>();
     for (int id = 0; id < inputs.objectCount(); id++) {
-      if (id >= earlier.objectCount() || !inputs.values().get(id).equals(earlier.values().get(id))) {
+      if (id >= earlier.objectCount()
+          || !inputs.values().get(id).equals(earlier.values().get(id))) {
         for (ScalarCell scalar : cellsOf.computeIfAbsent(inputs.object(id), ScalarCell::of)) {
           InputCell cell = new InputCell(id, scalar);
           if (scalar.bitWidth() <= Long.SIZE

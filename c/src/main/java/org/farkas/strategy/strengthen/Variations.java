@@ -14,8 +14,23 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class Variations {
   private static final long[] PATTERNS = {
-    -1, -3, -100, 16, 100, 127, 128, 0xa5, 255, 256, 1_000, 0x1234, 0x8001, 0xffff, 100_000,
-    0x12345678, 0x1234_5678_9abcL
+    -1,
+    -3,
+    -100,
+    16,
+    100,
+    127,
+    128,
+    0xa5,
+    255,
+    256,
+    1_000,
+    0x1234,
+    0x8001,
+    0xffff,
+    100_000,
+    0x12345678,
+    0x1234_5678_9abcL
   };
   private static final double[] REALS = {0, 0.25, 0.5, -0.5, 0.001, 0.9, 1, -1, 1.5, 2.5, 90, -7.5};
   private static final String CHARACTERS = "azAZ09 _-./:\n";
@@ -42,8 +57,7 @@ final class Variations {
     ProgramConstants constants = ProgramConstants.of(entry.task.module(), entry.task.functions());
     constants
         .integers()
-        .forEach(
-            (width, all) -> all.forEach(bits -> integers.add(bits << -width >> -width)));
+        .forEach((width, all) -> all.forEach(bits -> integers.add(bits << -width >> -width)));
     constants
         .floats()
         .forEach(

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
 import org.farkas.report.Outline;
+import org.farkas.report.Report;
 import org.farkas.report.coverage.Fault;
 import org.farkas.report.coverage.FileCoverage;
 import org.farkas.report.coverage.FunctionCoverage;
@@ -54,14 +55,15 @@ final class FileMerge {
     return site;
   }
 
-  /** Adds an item that belongs to no decision. */
+  /** Adds an item that belongs to no decision. The mutants of a line share a site. */
   void addItem(StoredUnit unit, JsonNode item, String function) {
+    boolean mutant = item.path("kind").asText().equals(Report.Kind.MUTANT.label());
     SiteMerge site =
         sites.computeIfAbsent(
             new SiteMerge.Place(
-                item.path("line").asInt() == 0 ? function : "",
+                item.path("line").asInt() == 0 || mutant ? function : "",
                 item.path("line").asInt(),
-                item.path("column").asInt(),
+                mutant ? 0 : item.path("column").asInt(),
                 item.path("kind").asText(),
                 "",
                 0),

@@ -24,7 +24,7 @@ final class SiteMerge {
   /**
    * What identifies a site within a file. Ids do not, because they depend on the including file.
    *
-   * @param function empty unless the class has no line numbers
+   * @param function empty, except for mutants and in a class without line numbers
    * @param text of a decision; empty for other sites
    * @param occurrence tells apart equal decisions that one macro or one Java line holds
    */
@@ -69,7 +69,10 @@ final class SiteMerge {
     String text =
         !place.text().isEmpty()
             ? place.text()
-            : texts.size() == 1 ? texts.getFirst() : results.size() + " targets";
+            : texts.size() == 1
+                ? texts.getFirst()
+                : results.size()
+                    + (results.stream().anyMatch(TargetResult::mutant) ? " mutants" : " targets");
     boolean allJustified =
         Status.worst(results.stream().map(TargetResult::status)) == Status.JUSTIFIED;
     return new Site(

@@ -54,7 +54,7 @@ public final class JunitReport {
           result(
               test,
               target.status().counts() ? FAILURE : SKIPPED,
-              target.status().label() + ": " + target.explanation().summary(),
+              target.verdict() + ": " + target.explanation().summary(),
               String.join("\n", target.explanation().paragraphs()));
         }
       }

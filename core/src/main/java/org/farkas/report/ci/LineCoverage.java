@@ -20,11 +20,12 @@ import org.jspecify.annotations.NullMarked;
  * so that a suite that covers all the rest reaches 100 %.
  *
  * @param hits how many tests of the suite are known to execute it
- * @param branches for each target other than statements and entries, how many tests cover it
+ * @param branches for each target other than statements, entries and mutants, how many tests cover
+ *     it
  */
 @NullMarked
 record LineCoverage(int line, long hits, List<Long> branches) {
-  private static final Set<String> NO_BRANCHES = Set.of("statement", "entry");
+  private static final Set<String> NO_BRANCHES = Set.of("statement", "entry", "mutant");
 
   /** The lines of some sites, in order. */
   static List<LineCoverage> of(List<Site> sites) {
@@ -32,7 +33,9 @@ record LineCoverage(int line, long hits, List<Long> branches) {
     Map<Integer, List<TestCase>> evaluating = new HashMap<>();
     for (Site site : sites) {
       for (TargetResult each : site.targets()) {
-        if (each.status().counts() && each.line() > 0) {
+        // A kill shows that a line is executed, but a survivor does not show the opposite.
+        boolean tells = each.mutant() ? each.status() == Status.COVERED : each.status().counts();
+        if (tells && each.line() > 0) {
           targets.computeIfAbsent(each.line(), _ -> new ArrayList<>()).add(each);
         }
       }

@@ -151,7 +151,7 @@ public final class SarifReport {
             "%s is %s.\n%s"
                 .formatted(
                     target.title(),
-                    status.label(),
+                    target.verdict(),
                     String.join("\n", target.explanation().paragraphs())));
     locate(result, file, target.line(), target.column());
     if (!target.key().isEmpty()) {

@@ -29,6 +29,17 @@ final class CoverageFigures {
         : ofAll;
   }
 
+  /** Such as {@code 17 of 20 mutants killed, 2 equivalent, 1 open; 94.4 % of ...}. */
+  static String mutants(Totals totals, boolean withEquivalent) {
+    String counts =
+        "%d of %s killed, ".formatted(totals.covered(), Phrases.count(totals.all(), "mutant"));
+    return counts
+        + (withEquivalent ? totals.infeasible() + " equivalent, " : "")
+        + "%d open; score %s %%"
+            .formatted(totals.open(), totals.percentOfFeasible(totals.covered()))
+        + (totals.infeasible() > 0 ? " without the equivalent ones" : "");
+  }
+
   static String notInSuite(Totals totals) {
     return "%d of the covered targets %s not in the suite"
         .formatted(totals.notInSuite(), totals.notInSuite() == 1 ? "is" : "are");

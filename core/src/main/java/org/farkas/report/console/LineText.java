@@ -48,14 +48,14 @@ public final class LineText {
     heading("%s `%s` in %s".formatted(site.kind(), site.text(), site.function()));
     table(
         site.targets().stream()
-            .map(each -> List.of(each.status().label(), each.title(), references(each.tests())))
+            .map(each -> List.of(each.verdict(), each.title(), references(each.tests())))
             .toList());
     site.table().ifPresent(this::truthTable);
     for (Site.Gap gap : site.gaps()) {
       line("");
       String titles =
           gap.targets().stream().map(TargetResult::title).collect(Collectors.joining(", "));
-      paragraph(gap.status().label() + ": " + titles, "  ");
+      paragraph(gap.verdict() + ": " + titles, "  ");
       gap.explanation().paragraphs().forEach(each -> paragraph(each, "    "));
     }
     site.targets().forEach(target -> target.tree().ifPresent(tree -> tree(target, tree)));

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.criteria.MutationCriterion;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.ProjectReport;
 import org.farkas.report.Totals;
@@ -134,6 +135,7 @@ public final class ProjectSummary {
   private void total(long millis) {
     line("");
     line(Summary.criterion(report.criterion()) + ": " + figure());
+    mutants();
     List<String> notes = new ArrayList<>(List.of(Style.duration(millis)));
     count(
         notes,
@@ -156,6 +158,17 @@ public final class ProjectSummary {
     line(String.join("; ", notes));
     directCalls();
     dataModels();
+  }
+
+  private void mutants() {
+    Totals mutants =
+        Totals.sum(
+            report.modules().stream()
+                .flatMap(
+                    each -> Stream.ofNullable(each.byCriterion().get(MutationCriterion.NAME))));
+    if (mutants.all() > 0) {
+      line(CoverageFigures.mutants(mutants, !java));
+    }
   }
 
   private String figure() {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.farkas.criteria.MutationCriterion;
 import org.farkas.criteria.ProbeCriterion;
 import org.farkas.criteria.Verdict;
 import org.farkas.model.Assumption;
@@ -70,9 +71,11 @@ public final class Summary {
     independence();
     out.append(CoupledConditions.of(report, style));
     report.hints().forEach(hint -> out.append(style.wrap(hint, "  ", "      ")));
-    list("Open", item -> item.verdict() instanceof Verdict.Open);
+    list("Open", item -> !isMutant(item) && item.verdict() instanceof Verdict.Open);
     list("Covered, but not in the suite", Report.Item::notInSuite);
-    list("Infeasible", item -> item.verdict() instanceof Verdict.Infeasible);
+    list("Infeasible", item -> !isMutant(item) && item.verdict() instanceof Verdict.Infeasible);
+    list("Not killed", item -> isMutant(item) && item.verdict() instanceof Verdict.Open);
+    list("Equivalent", item -> isMutant(item) && item.verdict() instanceof Verdict.Infeasible);
     if (!sharedAssumptions.isEmpty()) {
       out.append(
           style.wrap(
@@ -82,6 +85,10 @@ public final class Summary {
     preconditions();
     faults();
     remarks();
+  }
+
+  private static boolean isMutant(Report.Item item) {
+    return item.kind() == Report.Kind.MUTANT;
   }
 
   /** Most Java classes have no dead branch; their summaries do not speak of feasibility. */
@@ -107,6 +114,12 @@ public final class Summary {
         continue; // its verdict has a line of its own
       }
       Totals of = report.totalsOf(name);
+      if (name.equals(MutationCriterion.NAME)) {
+        line(
+            "  mutation: "
+                + CoverageFigures.mutants(of, !report.header().language().equals("java")));
+        continue;
+      }
       line(
           "  %s: %d of %s covered, %s%d open; %s"
               .formatted(
@@ -141,6 +154,15 @@ public final class Summary {
     if (enumeration.isPresent()) {
       out.append(PathsSummary.of(report.header(), report.paths().get(), enumeration.get(), style));
       notInSuite(report.totals());
+      return;
+    }
+    if (report.criteria().equals(List.of(MutationCriterion.NAME))) {
+      line(
+          "  "
+              + (report.items().isEmpty()
+                  ? "no targets: the code in scope has no mutants"
+                  : CoverageFigures.mutants(report.totals(), hasProofs())));
+      line("  the suite has " + Phrases.count(report.testsInSuite(), "test"));
       return;
     }
     if (report.items().isEmpty()) {
@@ -208,7 +230,7 @@ public final class Summary {
     line(
         style.bold(title)
             + " ("
-            + Phrases.count(items.size(), "target")
+            + Phrases.count(items.size(), isMutant(items.getFirst()) ? "mutant" : "target")
             + ")"
             + (deciding
                 ? ": for MC/DC, a condition counts only where it determines the outcome"
@@ -251,7 +273,9 @@ public final class Summary {
   private String why(Report.Item item) {
     return switch (item.verdict()) {
       case Verdict.Covered _ -> "reached by " + String.join(", ", item.tests());
-      case Verdict.Infeasible infeasible -> proof(infeasible);
+      case Verdict.Infeasible infeasible ->
+          (isMutant(item) ? "no input shows a difference" : "no input reaches it")
+              + proof(infeasible);
       case Verdict.Open open -> open.summary();
     };
   }
@@ -263,7 +287,7 @@ public final class Summary {
         infeasible.assumptions().stream()
             .filter(each -> !sharedAssumptions.contains(each))
             .toList();
-    return "no input reaches it: proved%s (certificate %s)%s"
+    return ": proved%s (certificate %s)%s"
         .formatted(
             argument == null ? "" : " " + argument,
             infeasible.certificate(),

@@ -27,7 +27,11 @@ public record Site(
     Optional<TruthTable> table) {
 
   /** Uncovered targets that have the same explanation. */
-  public record Gap(Status status, Explanation explanation, List<TargetResult> targets) {}
+  public record Gap(Status status, Explanation explanation, List<TargetResult> targets) {
+    public String verdict() {
+      return targets.getFirst().verdict();
+    }
+  }
 
   public Status status() {
     return Status.worst(targets.stream().map(TargetResult::status));

@@ -3,6 +3,7 @@ package org.farkas.report.coverage;
 import java.util.Optional;
 import java.util.Set;
 import org.farkas.criteria.TargetTree;
+import org.farkas.report.Report;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -32,6 +33,20 @@ public record TargetResult(
   /** What a test must show, such as {@code true and decides}. */
   public String goal() {
     return deciding ? outcome + " and decides" : outcome;
+  }
+
+  public boolean mutant() {
+    return kind.equals(Report.Kind.MUTANT.label());
+  }
+
+  /** Its status in the words for its kind. */
+  public String verdict() {
+    return switch (status) {
+      case COVERED -> mutant() ? "killed" : status.label();
+      case INFEASIBLE -> mutant() ? "equivalent" : status.label();
+      case OPEN -> mutant() ? "not killed" : status.label();
+      case JUSTIFIED, NOT_IN_SUITE, NOT_REQUIRED -> status.label();
+    };
   }
 
   public String title() {

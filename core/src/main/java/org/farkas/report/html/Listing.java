@@ -104,7 +104,32 @@ final class Listing {
     }
   }
 
+  /** Each mutant that is not killed follows its line; the others are only counted. */
+  private void addMutants(Site site) {
+    Map<Boolean, List<TargetResult>> byKill =
+        site.targets().stream()
+            .collect(Collectors.partitioningBy(each -> each.status() == Status.COVERED));
+    List<TargetResult> killed = byKill.getOrDefault(true, List.of());
+    if (!killed.isEmpty()) {
+      add(site.line(), mark(site, killed, 0, "", killed.size() + " killed"));
+    }
+    for (TargetResult each : byKill.getOrDefault(false, List.of())) {
+      add(
+          site.line(),
+          mark(
+              site,
+              List.of(each),
+              0,
+              "",
+              each.verdict() + ": " + each.text() + " " + each.outcome()));
+    }
+  }
+
   private void addSite(Site site) {
+    if (site.targets().stream().anyMatch(TargetResult::mutant)) {
+      addMutants(site);
+      return;
+    }
     boolean hasSource = !file.source().line(site.line()).isEmpty();
     String label =
         !hasSource || site.kind().equals("case")
@@ -122,7 +147,7 @@ final class Listing {
     String title =
         own.stream()
             .limit(4)
-            .map(each -> each.goal() + ": " + each.status().label())
+            .map(each -> each.goal() + ": " + each.verdict())
             .collect(Collectors.joining("; "));
     return new Mark(site.id(), status.slug(), title, column, text, label, site.table().isPresent());
   }

@@ -77,10 +77,7 @@ record FunctionResult(
 
   /** Tests with the numbers of their places in the list. */
   static List<Candidate> numbered(List<Candidate> tests) {
-    return IntStream.range(0, tests.size())
-        .mapToObj(
-i -> tests.get(i).withNumber(i))
-        .toList();
+    return IntStream.range(0, tests.size()).mapToObj(i -> tests.get(i).withNumber(i)).toList();
   }
 
   /** Both lists, with the first element of each key. */

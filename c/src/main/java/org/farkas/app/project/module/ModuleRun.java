@@ -1,5 +1,4 @@
 package org.farkas.app.project.module;
-import java.util.concurrent.atomic.AtomicLong;
 
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -9,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.farkas.app.c.ClangEngine;
@@ -102,9 +102,10 @@ public final class ModuleRun {
             : 0;
     long unused =
         new SearchPasses(time, millis - reserved, limited)
-        .run(
-            List.of(
-                byHelper.getOrDefault(false, List.of()), byHelper.getOrDefault(true, List.of())));
+            .run(
+                List.of(
+                    byHelper.getOrDefault(false, List.of()),
+                    byHelper.getOrDefault(true, List.of())));
     if (limited) {
       time.giveBack(strengthen(reserved + Math.max(0, unused)) + Math.min(0, unused));
     } else {

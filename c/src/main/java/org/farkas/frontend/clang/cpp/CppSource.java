@@ -11,7 +11,6 @@ import static org.bytedeco.llvm.global.clang.clang_getCursorTLSKind;
 import static org.bytedeco.llvm.global.clang.clang_isCursorDefinition;
 import static org.bytedeco.llvm.global.clang.clang_isPODType;
 
-import org.farkas.frontend.clang.probes.Probes;
 import java.lang.foreign.Linker;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -43,6 +42,7 @@ import org.farkas.frontend.clang.instrument.Instrumenter;
 import org.farkas.frontend.clang.lowering.CppRuntime;
 import org.farkas.frontend.clang.mutants.MutantFinder;
 import org.farkas.frontend.clang.mutants.MutatedText;
+import org.farkas.frontend.clang.probes.Probes;
 import org.farkas.frontend.clang.text.Columns;
 import org.farkas.model.Mutant;
 import org.farkas.source.CType;

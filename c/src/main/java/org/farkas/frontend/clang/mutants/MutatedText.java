@@ -22,14 +22,16 @@ public final class MutatedText {
   private static final String C_SWITCH = "extern int %s(int);\n".formatted(MutantSwitch.FUNCTION);
 
   /** A number in braces is no longer a constant, so it may look like a narrowing conversion. */
-  public static final String ALLOW_NARROWING = "#pragma clang diagnostic ignored \"-Wc++11-narrowing\"\n";
+  public static final String ALLOW_NARROWING =
+      "#pragma clang diagnostic ignored \"-Wc++11-narrowing\"\n";
 
   private static final String CPP_SWITCH =
-      ALLOW_NARROWING + """
-      extern "C" int %1$s(int) noexcept;
-      #define %1$s(k) (__builtin_is_constant_evaluated() ? 0 : %1$s(k))
-      """
-          .formatted(MutantSwitch.FUNCTION);
+      ALLOW_NARROWING
+          + """
+          extern "C" int %1$s(int) noexcept;
+          #define %1$s(k) (__builtin_is_constant_evaluated() ? 0 : %1$s(k))
+          """
+              .formatted(MutantSwitch.FUNCTION);
 
   private static final Pattern ERROR =
       Pattern.compile("(?m)^(.*?):(\\d+):\\d+: (?:fatal )?error: ");

@@ -2,28 +2,27 @@ package org.farkas.frontend.clang.probes;
 
 import static org.bytedeco.llvm.global.clang.*;
 
-import org.farkas.frontend.clang.ast.CTypeReader;
-import org.farkas.model.Mutant;
-import org.farkas.frontend.clang.mutants.Change;
-import org.farkas.model.Probe;
-import org.farkas.model.Decision;
-import org.farkas.frontend.clang.ast.AstNode;
-import java.util.regex.Pattern;
-import java.util.LinkedHashMap;
-import org.jspecify.annotations.NullMarked;
-import java.util.Deque;
-import org.farkas.frontend.clang.ast.Expressions;
-import java.util.HashMap;
 import java.util.ArrayDeque;
-import java.util.Optional;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
-import org.farkas.frontend.clang.probes.TotalArithmetic.Type;
-import org.farkas.frontend.clang.probes.TotalArithmetic.Value;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.CTypeReader;
+import org.farkas.frontend.clang.ast.Expressions;
+import org.farkas.frontend.clang.mutants.Change;
 import org.farkas.frontend.clang.probes.RegionEvaluator.Mutation;
+import org.farkas.frontend.clang.probes.TotalArithmetic.Value;
+import org.farkas.model.Decision;
+import org.farkas.model.Mutant;
+import org.farkas.model.Probe;
+import org.jspecify.annotations.NullMarked;
 
 /**
- * One probe for each mutant of a function. Every run without undefined behaviour in which the mutant
- * behaves differently passes it, so a mutant whose probe is unreachable is equivalent.
+ * One probe for each mutant of a function. Every run without undefined behaviour in which the
+ * mutant behaves differently passes it, so a mutant whose probe is unreachable is equivalent.
  *
  * <p>The probe stands before the largest region around the change that {@link RegionEvaluator}
  * supports, and is passed if the program and the mutant leave that region with different results.
@@ -34,7 +33,8 @@ final class MutantProbes {
   /** A region is computed once for each mutant in it, so its size is limited. */
   private static final int MAX_REGION_BYTES = 800;
 
-  private static final Pattern COMPILE_TIME = Pattern.compile("\\b(constexpr|consteval|constinit)\\b");
+  private static final Pattern COMPILE_TIME =
+      Pattern.compile("\\b(constexpr|consteval|constinit)\\b");
 
   private final ProbeMarks marks;
   private final String text;
@@ -67,42 +67,69 @@ final class MutantProbes {
   private void add(Mutation mutation) {
     Mutant mutant = mutation.change().mutant();
     Optional<String> obstacle =
-        Optional.of("the compiler may evaluate this code, which no proof covers").filter(_ -> cpp && mayRunInCompiler(mutation.node()));
-    String probe = marks.add(Decision.Kind.MUTANT, mutant.function(), mutant.where(), mutant.text(), Probe.of(mutant, obstacle));
+        Optional.of("the compiler may evaluate this code, which no proof covers")
+            .filter(_ -> cpp && mayRunInCompiler(mutation.node()));
+    String probe =
+        marks.add(
+            Decision.Kind.MUTANT,
+            mutant.function(),
+            mutant.where(),
+            mutant.text(),
+            Probe.of(mutant, obstacle));
     Deque<AstNode> around = new ArrayDeque<>();
-    for (AstNode node = mutation.node(); !node.equals(function) && node.end() - node.start() <= MAX_REGION_BYTES; node = node.parent()) {
+    for (AstNode node = mutation.node();
+        !node.equals(function) && node.end() - node.start() <= MAX_REGION_BYTES;
+        node = node.parent()) {
       around.addFirst(node);
     }
     for (AstNode node : around) {
-      if (regions.computeIfAbsent(node, this::region).filter(region -> region.add(mutation, probe)).isPresent()) {
+      if (regions
+          .computeIfAbsent(node, this::region)
+          .filter(region -> region.add(mutation, probe))
+          .isPresent()) {
         return;
       }
     }
-    marks.wrap(Stretch.of(mutation.node()), "((void)__farkas_condition(2 * %s + 1), ".formatted(probe), ")");
+    marks.wrap(
+        Stretch.of(mutation.node()),
+        "((void)__farkas_condition(2 * %s + 1), ".formatted(probe),
+        ")");
   }
 
   /** Marks are not passed in what a C++ compiler evaluates. */
   private boolean mayRunInCompiler(AstNode node) {
     if (node.equals(function)) {
       int body = function.lastChild().start();
-      return COMPILE_TIME.matcher(text).region(function.start(), Math.max(function.start(), body)).find();
+      return COMPILE_TIME
+          .matcher(text)
+          .region(function.start(), Math.max(function.start(), body))
+          .find();
     }
     boolean initialiser =
         node.kind() == CXCursor_InitListExpr
-            || (node.kind() == CXCursor_VarDecl && (CTypeReader.constant(node.type()) || Syntax.scalarBytes(node) == 0));
-    return (initialiser && !Syntax.holds(node, MutantProbes::needsRun)) || mayRunInCompiler(node.parent());
+            || (node.kind() == CXCursor_VarDecl
+                && (CTypeReader.constant(node.type()) || Syntax.scalarBytes(node) == 0));
+    return (initialiser && !Syntax.holds(node, MutantProbes::needsRun))
+        || mayRunInCompiler(node.parent());
   }
 
   private static boolean needsRun(AstNode node) {
-    return node.kind() == CXCursor_CXXThisExpr || Syntax.namesParameter(node) || (Syntax.namesVariable(node) && !CTypeReader.constant(node.type()));
+    return node.kind() == CXCursor_CXXThisExpr
+        || Syntax.namesParameter(node)
+        || (Syntax.namesVariable(node) && !CTypeReader.constant(node.type()));
   }
 
   private Optional<Region> region(AstNode node) {
-    boolean supported = isBody(node) || node.kind() == CXCursor_IfStmt || (clang_isExpression(node.kind()) != 0 && (isStatement(node) || isCondition(node) || operands.rvalue(node)));
+    boolean supported =
+        isBody(node)
+            || node.kind() == CXCursor_IfStmt
+            || (clang_isExpression(node.kind()) != 0
+                && (isStatement(node) || isCondition(node) || operands.rvalue(node)));
     if (!supported) {
       return Optional.empty();
     }
-    return attempt(node, Optional.empty()).or(() -> capturable(node).flatMap(each -> attempt(node, Optional.of(each))));
+    return attempt(node, Optional.empty())
+        .or(() -> capturable(node).flatMap(each -> attempt(node, Optional.of(each))));
   }
 
   private Optional<Region> attempt(AstNode node, Optional<AstNode> captured) {
@@ -113,9 +140,12 @@ final class MutantProbes {
     }
   }
 
-  /** In a comparison with a constant, the other operand; unless a block would end its temporaries. */
+  /**
+   * In a comparison with a constant, the other operand; unless a block would end its temporaries.
+   */
   private static Optional<AstNode> capturable(AstNode node) {
-    if (!Expressions.comparison(node) || node.children().stream().noneMatch(Expressions::constant)) {
+    if (!Expressions.comparison(node)
+        || node.children().stream().noneMatch(Expressions::constant)) {
       return Optional.empty();
     }
     return Optional.of(node.child(Expressions.constant(node.child(0)) ? 1 : 0))
@@ -125,8 +155,11 @@ final class MutantProbes {
 
   private static boolean temporary(AstNode node) {
     return node.kind() == CXCursor_CompoundLiteralExpr
-        || (node.kind() == CXCursor_UnexposedExpr && node.children().isEmpty()) // a default argument
-        || (node.canonicalTypeKind() == CXType_Record && clang_isExpression(node.kind()) != 0 && !Operands.pure(node));
+        || (node.kind() == CXCursor_UnexposedExpr
+            && node.children().isEmpty()) // a default argument
+        || (node.canonicalTypeKind() == CXType_Record
+            && clang_isExpression(node.kind()) != 0
+            && !Operands.pure(node));
   }
 
   private boolean isBody(AstNode node) {
@@ -139,7 +172,8 @@ final class MutantProbes {
     return switch (parent.kind()) {
       case CXCursor_CompoundStmt -> parent.parent().kind() != CXCursor_StmtExpr;
       case CXCursor_IfStmt -> operands.plainIf(parent) && node.index() > 0;
-      case CXCursor_ForStmt, CXCursor_WhileStmt, CXCursor_CaseStmt, CXCursor_DefaultStmt -> node.equals(parent.lastChild());
+      case CXCursor_ForStmt, CXCursor_WhileStmt, CXCursor_CaseStmt, CXCursor_DefaultStmt ->
+          node.equals(parent.lastChild());
       default -> false;
     };
   }
@@ -166,7 +200,14 @@ final class MutantProbes {
 
     Region(AstNode node, Optional<AstNode> operand) {
       this.node = node;
-      operand.ifPresent(each -> captured.put(each, new Value(marks.temporary(), TotalArithmetic.Type.of(each).orElseThrow(RegionEvaluator.Unsupported::new))));
+      operand.ifPresent(
+          each ->
+              captured.put(
+                  each,
+                  new Value(
+                      marks.temporary(),
+                      TotalArithmetic.Type.of(each)
+                          .orElseThrow(RegionEvaluator.Unsupported::new))));
       this.program = run(Optional.empty());
     }
 
@@ -186,7 +227,8 @@ final class MutantProbes {
     /** Returns whether the region supports the mutation. */
     boolean add(Mutation mutation, String probe) {
       try {
-        probes.append(ProbeMarks.pass(run(Optional.of(mutation)).differs(program, isBody(node)), probe));
+        probes.append(
+            ProbeMarks.pass(run(Optional.of(mutation)).differs(program, isBody(node)), probe));
         return true;
       } catch (RegionEvaluator.Unsupported _) {
         return false;
@@ -199,7 +241,12 @@ final class MutantProbes {
       }
       String all = code.text() + probes;
       if (!captured.isEmpty()) {
-        captured.forEach((operand, value) -> marks.wrap(Stretch.of(operand), "({ %s %s = (".formatted(value.type().spelling(), value.name()), "); %s%s; })".formatted(all, value.name())));
+        captured.forEach(
+            (operand, value) ->
+                marks.wrap(
+                    Stretch.of(operand),
+                    "({ %s %s = (".formatted(value.type().spelling(), value.name()),
+                    "); %s%s; })".formatted(all, value.name())));
       } else if (isBody(node)) {
         marks.wrap(Stretch.of(node), "{ { " + all + "} ", " }");
       } else {

@@ -1,18 +1,17 @@
 package org.farkas.frontend.clang.probes;
 
-import java.util.Set;
-import org.bytedeco.llvm.clang.CXType;
-import java.util.stream.Collectors;
-import org.farkas.frontend.clang.instrument.CppSyntax;
-import java.util.ArrayList;
-import org.farkas.frontend.clang.ast.AstNode;
-import org.jspecify.annotations.NullMarked;
-import org.bytedeco.llvm.clang.CXCursor;
-import org.farkas.frontend.clang.ast.Expressions;
-import java.util.List;
-
 import static org.bytedeco.llvm.global.clang.*;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.bytedeco.llvm.clang.CXCursor;
+import org.bytedeco.llvm.clang.CXType;
+import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.Expressions;
+import org.farkas.frontend.clang.instrument.CppSyntax;
+import org.jspecify.annotations.NullMarked;
 
 /** Tells which expressions of a function a probe may evaluate a second time. */
 @NullMarked
@@ -29,7 +28,9 @@ final class Operands {
     Syntax.forEach(
         function,
         node -> {
-          if (node.kind() == CXCursor_LabelStmt || node.kind() == CXCursor_CaseStmt || node.kind() == CXCursor_DefaultStmt) {
+          if (node.kind() == CXCursor_LabelStmt
+              || node.kind() == CXCursor_CaseStmt
+              || node.kind() == CXCursor_DefaultStmt) {
             labels.add(node);
           }
         });
@@ -41,15 +42,25 @@ final class Operands {
   }
 
   String text(int start, int end) {
-    return text.substring(start, end).lines().filter(line -> !line.startsWith("#")).collect(Collectors.joining(" "));
+    return text.substring(start, end)
+        .lines()
+        .filter(line -> !line.startsWith("#"))
+        .collect(Collectors.joining(" "));
   }
 
-  /** Whether an {@code if} has just a condition before its branches, and evaluates it at run time. */
+  /**
+   * Whether an {@code if} has just a condition before its branches, and evaluates it at run time.
+   */
   boolean plainIf(AstNode statement) {
-    return !cpp || (CppSyntax.firstBranch(statement, text) == 1 && !CppSyntax.compileTime(statement, text) && clang_isExpression(statement.child(0).kind()) != 0);
+    return !cpp
+        || (CppSyntax.firstBranch(statement, text) == 1
+            && !CppSyntax.compileTime(statement, text)
+            && clang_isExpression(statement.child(0).kind()) != 0);
   }
 
-  /** Whether a node names a variable that is no reference, so that no other name is the same object. */
+  /**
+   * Whether a node names a variable that is no reference, so that no other name is the same object.
+   */
   static boolean variable(AstNode node) {
     if (!Syntax.namesVariable(node)) {
       return false;
@@ -75,7 +86,8 @@ final class Operands {
     }
     if (clang_Cursor_hasVarDeclGlobalStorage(cursor) == 1) {
       // One of another file may be weak, and that of a thread may have code to initialise it.
-      return clang_Cursor_hasVarDeclExternalStorage(cursor) == 0 && clang_getCursorTLSKind(cursor) == CXTLS_None;
+      return clang_Cursor_hasVarDeclExternalStorage(cursor) == 0
+          && clang_getCursorTLSKind(cursor) == CXTLS_None;
     }
     int end = new AstNode(node.unit(), cursor, node, 0).end();
     return clang_Cursor_isNull(clang_Cursor_getVarDeclInitializer(cursor)) == 0
@@ -95,32 +107,59 @@ final class Operands {
   /** Whether an expression has no side effects and no decisions. */
   static boolean pure(AstNode node) {
     CXType type = clang_getCanonicalType(node.type());
-    if (clang_isVolatileQualifiedType(type) != 0 || Set.of(CXType_Atomic, CXType_Dependent, CXType_Unexposed).contains(type.kind())) {
+    if (clang_isVolatileQualifiedType(type) != 0
+        || Set.of(CXType_Atomic, CXType_Dependent, CXType_Unexposed).contains(type.kind())) {
       return false;
     }
     return switch (node.kind()) {
-      case CXCursor_IntegerLiteral, CXCursor_FloatingLiteral, CXCursor_CharacterLiteral, CXCursor_CXXBoolLiteralExpr, CXCursor_CXXNullPtrLiteralExpr, CXCursor_GNUNullExpr, CXCursor_CXXThisExpr, CXCursor_DeclRefExpr -> true;
+      case CXCursor_IntegerLiteral,
+          CXCursor_FloatingLiteral,
+          CXCursor_CharacterLiteral,
+          CXCursor_CXXBoolLiteralExpr,
+          CXCursor_CXXNullPtrLiteralExpr,
+          CXCursor_GNUNullExpr,
+          CXCursor_CXXThisExpr,
+          CXCursor_DeclRefExpr ->
+          true;
       case CXCursor_UnaryExpr -> node.integerValue().isPresent();
       case CXCursor_CStyleCastExpr, CXCursor_CXXStaticCastExpr -> pure(node.lastChild());
       case CXCursor_UnexposedExpr -> Expressions.implicitCast(node) && pure(node.child(0));
-      case CXCursor_ParenExpr, CXCursor_MemberRefExpr, CXCursor_ArraySubscriptExpr, CXCursor_UnaryOperator, CXCursor_BinaryOperator ->
-          !Syntax.writes(node) && !Expressions.and(node) && !Expressions.or(node) && node.children().stream().allMatch(Operands::pure);
+      case CXCursor_ParenExpr,
+          CXCursor_MemberRefExpr,
+          CXCursor_ArraySubscriptExpr,
+          CXCursor_UnaryOperator,
+          CXCursor_BinaryOperator ->
+          !Syntax.writes(node)
+              && !Expressions.and(node)
+              && !Expressions.or(node)
+              && node.children().stream().allMatch(Operands::pure);
       default -> false;
     };
   }
 
-  /** Whether only the value of an expression can matter. In C++ it may also be a choice of objects. */
+  /**
+   * Whether only the value of an expression can matter. In C++ it may also be a choice of objects.
+   */
   boolean rvalue(AstNode node) {
     if (!cpp) {
       return true;
     }
     return switch (node.kind()) {
-      case CXCursor_ParenExpr, CXCursor_CStyleCastExpr, CXCursor_CXXStaticCastExpr, CXCursor_CXXFunctionalCastExpr -> rvalue(node.lastChild());
+      case CXCursor_ParenExpr,
+          CXCursor_CStyleCastExpr,
+          CXCursor_CXXStaticCastExpr,
+          CXCursor_CXXFunctionalCastExpr ->
+          rvalue(node.lastChild());
       // The only conversion that keeps an lvalue adds const.
-      case CXCursor_UnexposedExpr -> Expressions.implicitCast(node) && clang_isConstQualifiedType(clang_getCanonicalType(node.type())) == 0;
+      case CXCursor_UnexposedExpr ->
+          Expressions.implicitCast(node)
+              && clang_isConstQualifiedType(clang_getCanonicalType(node.type())) == 0;
       case CXCursor_ConditionalOperator -> rvalue(node.child(1)) && rvalue(node.child(2));
       case CXCursor_BinaryOperator -> !Syntax.writes(node) && !node.binary(CXBinaryOperator_Comma);
-      case CXCursor_UnaryOperator -> !Syntax.writes(node) && !node.unary(CXUnaryOperator_Deref) && !node.unary(CXUnaryOperator_Extension);
+      case CXCursor_UnaryOperator ->
+          !Syntax.writes(node)
+              && !node.unary(CXUnaryOperator_Deref)
+              && !node.unary(CXUnaryOperator_Extension);
       default -> Expressions.constant(node);
     };
   }

@@ -5,9 +5,6 @@ import static org.bytedeco.llvm.global.clang.CXCursor_DeclRefExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_FunctionDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_VarDecl;
 
-import org.farkas.frontend.clang.mutants.Change;
-import org.farkas.frontend.clang.mutants.MutatedText;
-import org.farkas.frontend.clang.driver.ClangFlags;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,10 +17,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.OriginalText;
+import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.frontend.clang.flow.EventGraph;
 import org.farkas.frontend.clang.instrument.DecisionFinder;
 import org.farkas.frontend.clang.instrument.Site;
 import org.farkas.frontend.clang.instrument.VolatileAccesses;
+import org.farkas.frontend.clang.mutants.Change;
+import org.farkas.frontend.clang.mutants.MutatedText;
 import org.farkas.model.Decision;
 import org.farkas.source.Postcondition;
 import org.farkas.source.SourceModel;
@@ -111,9 +111,11 @@ public final class Probes {
   }
 
   /** Adds the probes of a function's mutants, given the expression that each one changes. */
-  public void mutants(AstNode definition, Map<Change, AstNode> mutants, ClangFlags flags, boolean cpp) {
+  public void mutants(
+      AstNode definition, Map<Change, AstNode> mutants, ClangFlags flags, boolean cpp) {
     if (kinds.contains(Decision.Kind.MUTANT)) {
-      boolean wraps = flags.original().stream().anyMatch(Set.of("-fwrapv", "-fno-strict-overflow")::contains);
+      boolean wraps =
+          flags.original().stream().anyMatch(Set.of("-fwrapv", "-fno-strict-overflow")::contains);
       new MutantProbes(marks, text, definition, cpp, wraps).add(mutants);
     }
   }
@@ -174,7 +176,9 @@ public final class Probes {
   /** The same for C++, which has only the probes of mutants. */
   public Text finishCpp(DecisionFinder finder) {
     Text text = numbered(finder, "");
-    return marks.sites().isEmpty() ? text : new Text(text.sites(), MutatedText.ALLOW_NARROWING + text.before(), "");
+    return marks.sites().isEmpty()
+        ? text
+        : new Text(text.sites(), MutatedText.ALLOW_NARROWING + text.before(), "");
   }
 
   private Text numbered(DecisionFinder finder, String after) {

@@ -1,26 +1,26 @@
 package org.farkas.frontend.clang.probes;
 
 import static org.bytedeco.llvm.global.clang.*;
-
 import static org.farkas.frontend.clang.probes.TotalArithmetic.FALSE;
 import static org.farkas.frontend.clang.probes.TotalArithmetic.TRUE;
-import java.util.Set;
-import org.farkas.model.Mutant;
-import org.farkas.frontend.clang.mutants.Change;
-import org.farkas.frontend.clang.ast.AstNode;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
-import org.jspecify.annotations.NullMarked;
-import org.farkas.frontend.clang.ast.Expressions;
-import java.util.List;
-import java.util.HashMap;
-import java.util.Optional;
+
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import org.farkas.frontend.clang.probes.TotalArithmetic.Type;
-import org.farkas.frontend.clang.probes.TotalArithmetic.Value;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.Expressions;
+import org.farkas.frontend.clang.mutants.Change;
 import org.farkas.frontend.clang.probes.RegionStore.Cell;
 import org.farkas.frontend.clang.probes.RegionStore.Written;
+import org.farkas.frontend.clang.probes.TotalArithmetic.Type;
+import org.farkas.frontend.clang.probes.TotalArithmetic.Value;
+import org.farkas.model.Mutant;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Writes what the program, or one mutant, does in a region as {@link TotalArithmetic}. A region is
@@ -65,7 +65,8 @@ final class RegionEvaluator {
   private Value result;
   private Optional<String> mutationReached = Optional.empty();
 
-  RegionEvaluator(TotalArithmetic code, Operands operands, RegionStore store, Optional<Mutation> mutation) {
+  RegionEvaluator(
+      TotalArithmetic code, Operands operands, RegionStore store, Optional<Mutation> mutation) {
     this.code = code;
     this.operands = operands;
     this.store = store;
@@ -94,14 +95,19 @@ final class RegionEvaluator {
       // Implied by the rest, but it spares the solver the code that follows an equal value.
       infected = code.and(infected, code.or(unsure, code.differ(before.name(), after.name())));
     }
-    String ends = code.or(code.differ(returned, program.returned), code.differ(result.name(), program.result.name()));
+    String ends =
+        code.or(
+            code.differ(returned, program.returned),
+            code.differ(result.name(), program.result.name()));
     String differs = code.or(code.or(unsure, ends), program.store.differs(store, functionEnds));
-    return code.or(program.doubtful, code.and(code.and(infected, differs), code.not(program.undefined)));
+    return code.or(
+        program.doubtful, code.and(code.and(infected, differs), code.not(program.undefined)));
   }
 
   void statement(AstNode node) {
     switch (node.kind()) {
-      case CXCursor_CompoundStmt, CXCursor_DeclStmt, CXCursor_NullStmt -> node.children().forEach(this::statement);
+      case CXCursor_CompoundStmt, CXCursor_DeclStmt, CXCursor_NullStmt ->
+          node.children().forEach(this::statement);
       case CXCursor_VarDecl -> declare(node);
       case CXCursor_IfStmt -> {
         require(operands.plainIf(node));
@@ -119,7 +125,9 @@ final class RegionEvaluator {
         reached = FALSE;
       }
       default -> {
-        if (mutation.filter(each -> each.node().equals(node) && each.shape().isEmpty()).isPresent()) {
+        if (mutation
+            .filter(each -> each.node().equals(node) && each.shape().isEmpty())
+            .isPresent()) {
           mutationReached = Optional.of(reached);
         } else {
           require(clang_isExpression(node.kind()) != 0);
@@ -131,7 +139,9 @@ final class RegionEvaluator {
 
   private void declare(AstNode variable) {
     Type type = type(variable);
-    require(clang_Cursor_hasVarDeclGlobalStorage(variable.cursor()) == 0 && clang_Cursor_hasAttrs(variable.cursor()) == 0);
+    require(
+        clang_Cursor_hasVarDeclGlobalStorage(variable.cursor()) == 0
+            && clang_Cursor_hasAttrs(variable.cursor()) == 0);
     store.declare(variable, new Cell(code.let(type, "0"), FALSE));
     if (clang_Cursor_isNull(clang_Cursor_getVarDeclInitializer(variable.cursor())) == 0) {
       store.declare(variable, new Cell(code.convert(value(variable.lastChild()), type), TRUE));
@@ -166,7 +176,8 @@ final class RegionEvaluator {
     if (value == null) {
       Type type = type(node);
       Optional<Mutation> own = mutation.filter(each -> each.node().equals(node));
-      value = code.convert(own.isPresent() ? mutated(own.get(), type) : unchanged(node, type), type);
+      value =
+          code.convert(own.isPresent() ? mutated(own.get(), type) : unchanged(node, type), type);
       values.put(node, value);
     }
     return value;
@@ -182,7 +193,10 @@ final class RegionEvaluator {
     }
     if (operator.matches() && Expressions.comparison(node) && !ofIntegers(node)) {
       // Pointers that the program may compare in one way need not be ordered.
-      require(Expressions.floating(node.child(0)) || operator.group(1).matches("[=!]=") || !operator(node).matches("[=!]="));
+      require(
+          Expressions.floating(node.child(0))
+              || operator.group(1).matches("[=!]=")
+              || !operator(node).matches("[=!]="));
       Cell cell = store.read(node, "", type, reached);
       doubtful = code.or(doubtful, code.and(reached, code.not(cell.known())));
       return code.letIf(cell.known(), type, text);
@@ -195,22 +209,40 @@ final class RegionEvaluator {
   }
 
   private Value unchanged(AstNode node, Type type) {
-    boolean changes = mutation.filter(each -> node.start() <= each.node().start() && each.node().end() <= node.end()).isPresent();
-    if (!changes && Expressions.constant(node) && !Syntax.holds(node, each -> each.kind() == CXCursor_CallExpr)) {
-      return code.let(type, Long.toUnsignedString(node.integerValue().orElseThrow(Unsupported::new)) + "ULL");
+    boolean changes =
+        mutation
+            .filter(each -> node.start() <= each.node().start() && each.node().end() <= node.end())
+            .isPresent();
+    if (!changes
+        && Expressions.constant(node)
+        && !Syntax.holds(node, each -> each.kind() == CXCursor_CallExpr)) {
+      return code.let(
+          type, Long.toUnsignedString(node.integerValue().orElseThrow(Unsupported::new)) + "ULL");
     }
     return switch (node.kind()) {
-      case CXCursor_ParenExpr, CXCursor_UnexposedExpr, CXCursor_CStyleCastExpr, CXCursor_CXXStaticCastExpr, CXCursor_CXXFunctionalCastExpr -> {
+      case CXCursor_ParenExpr,
+          CXCursor_UnexposedExpr,
+          CXCursor_CStyleCastExpr,
+          CXCursor_CXXStaticCastExpr,
+          CXCursor_CXXFunctionalCastExpr -> {
         require(node.kind() != CXCursor_UnexposedExpr || Expressions.implicitCast(node));
         AstNode operand = node.lastChild();
-        yield Type.of(operand).isPresent() ? value(operand) : type.bits() == 1 ? flag(truth(operand)) : read(node, "(" + type.spelling() + ")", type);
+        yield Type.of(operand).isPresent()
+            ? value(operand)
+            : type.bits() == 1
+                ? flag(truth(operand))
+                : read(node, "(" + type.spelling() + ")", type);
       }
-      case CXCursor_BinaryOperator, CXCursor_CompoundAssignOperator -> binary(node, operator(node), type);
+      case CXCursor_BinaryOperator, CXCursor_CompoundAssignOperator ->
+          binary(node, operator(node), type);
       case CXCursor_UnaryOperator -> unary(node, type);
       case CXCursor_ConditionalOperator -> {
         String condition = truth(node.child(0));
         branch(condition, () -> value(node.child(1)), () -> value(node.child(2)));
-        yield code.select(condition, code.convert(value(node.child(1)), type), code.convert(value(node.child(2)), type));
+        yield code.select(
+            condition,
+            code.convert(value(node.child(1)), type),
+            code.convert(value(node.child(2)), type));
       }
       default -> read(node, "", type);
     };
@@ -224,7 +256,10 @@ final class RegionEvaluator {
       case CXUnaryOperator_Plus -> value(operand);
       case CXUnaryOperator_Minus -> apply("-", code.let(type, "0"), value(operand));
       case CXUnaryOperator_Not -> apply("^", code.let(type, "-1"), value(operand));
-      case CXUnaryOperator_PreInc, CXUnaryOperator_PostInc, CXUnaryOperator_PreDec, CXUnaryOperator_PostDec -> {
+      case CXUnaryOperator_PreInc,
+          CXUnaryOperator_PostInc,
+          CXUnaryOperator_PreDec,
+          CXUnaryOperator_PostDec -> {
         Value old = value(operand);
         boolean up = kind == CXUnaryOperator_PreInc || kind == CXUnaryOperator_PostInc;
         Value next = assign(operand, apply(up ? "+" : "-", old, flag(TRUE)));
@@ -255,7 +290,8 @@ final class RegionEvaluator {
     if (node.kind() != CXCursor_CompoundAssignOperator) {
       return apply(operator, value(left), value(right));
     }
-    // Programs set bits in memory whose other bits are indeterminate; a probe must not look at them.
+    // Programs set bits in memory whose other bits are indeterminate; a probe must not look at
+    // them.
     require(!operator.matches("[&|^]=") || Operands.variable(left));
     Value operand = value(right);
     return assign(left, apply(operator.substring(0, operator.length() - 1), value(left), operand));
@@ -292,7 +328,8 @@ final class RegionEvaluator {
   }
 
   private static String operator(AstNode node) {
-    return clang_getBinaryOperatorKindSpelling(clang_getCursorBinaryOperatorKind(node.cursor())).getString();
+    return clang_getBinaryOperatorKindSpelling(clang_getCursorBinaryOperatorKind(node.cursor()))
+        .getString();
   }
 
   private static Type type(AstNode node) {

@@ -1,17 +1,17 @@
 package org.farkas.frontend.clang.probes;
 
 import static org.bytedeco.llvm.global.clang.*;
-
 import static org.farkas.frontend.clang.probes.TotalArithmetic.FALSE;
 import static org.farkas.frontend.clang.probes.TotalArithmetic.TRUE;
-import java.util.Set;
-import org.jspecify.annotations.NullMarked;
+
 import java.util.HashSet;
-import java.util.Map;
-import org.farkas.frontend.clang.ast.AstNode;
 import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.probes.TotalArithmetic.Type;
 import org.farkas.frontend.clang.probes.TotalArithmetic.Value;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * The variables and memory that one run of a region reads and writes. The probe runs before the
@@ -19,7 +19,8 @@ import org.farkas.frontend.clang.probes.TotalArithmetic.Value;
  * region's first expression is about to read.
  *
  * <p>Any expression without side effects that is no variable counts as memory, known by its text.
- * Memory may alias anything, so it is not accessed after a write, and nothing is after a write to it.
+ * Memory may alias anything, so it is not accessed after a write, and nothing is after a write to
+ * it.
  */
 @NullMarked
 final class RegionStore {
@@ -109,7 +110,8 @@ final class RegionStore {
       }
     }
     Cell old = cell(key, value.type());
-    changed.put(key, new Cell(code.select(reached, value, old.value()), code.or(old.known(), reached)));
+    changed.put(
+        key, new Cell(code.select(reached, value, old.value()), code.or(old.known(), reached)));
   }
 
   private Cell cell(String key, Type type) {
@@ -120,7 +122,10 @@ final class RegionStore {
   private String access(AstNode node) {
     boolean variable = Operands.variable(node);
     String key = variable ? Operands.key(node.referenced(), node) : operands.text(node);
-    boolean apart = variable ? own.contains(key) || written != Written.MEMORY : written == Written.NOTHING && !namesOwn(node);
+    boolean apart =
+        variable
+            ? own.contains(key) || written != Written.MEMORY
+            : written == Written.NOTHING && !namesOwn(node);
     if (!apart || !Operands.pure(node)) {
       throw new RegionEvaluator.Unsupported();
     }
@@ -128,7 +133,9 @@ final class RegionStore {
   }
 
   private boolean namesOwn(AstNode node) {
-    return Syntax.holds(node, each -> Operands.variable(each) && own.contains(Operands.key(each.referenced(), each)));
+    return Syntax.holds(
+        node,
+        each -> Operands.variable(each) && own.contains(Operands.key(each.referenced(), each)));
   }
 
   /**
@@ -145,7 +152,12 @@ final class RegionStore {
       if (!own.contains(key) && !(functionEnds && automatic.contains(key))) {
         Cell one = cell(key, each.getValue().value().type());
         Cell two = other.cell(key, each.getValue().value().type());
-        differs = code.or(differs, code.or(code.differ(one.known(), two.known()), code.differ(one.value().name(), two.value().name())));
+        differs =
+            code.or(
+                differs,
+                code.or(
+                    code.differ(one.known(), two.known()),
+                    code.differ(one.value().name(), two.value().name())));
       }
     }
     return differs;

@@ -22,9 +22,9 @@ import static org.bytedeco.llvm.global.clang.CXUnaryOperator_PreDec;
 import static org.bytedeco.llvm.global.clang.CXUnaryOperator_PreInc;
 import static org.bytedeco.llvm.global.clang.clang_Type_getSizeOf;
 
-import java.util.function.Predicate;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.Expressions;
 import org.farkas.frontend.clang.ast.ForHeader;

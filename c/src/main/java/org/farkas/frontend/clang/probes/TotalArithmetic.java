@@ -1,19 +1,18 @@
 package org.farkas.frontend.clang.probes;
 
+import static org.bytedeco.llvm.global.clang.*;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.jspecify.annotations.NullMarked;
-import java.util.HashMap;
-import java.util.Optional;
-import java.util.Map;
-
-import static org.bytedeco.llvm.global.clang.*;
-
 
 /**
  * Writes C declarations that compute with integers, without branches and without undefined
- * behaviour. Where C's operation would be undefined, a flag says so. A flag is the name of an {@code
- * int} that is 0 or 1, or one of these numbers. Equal computations share one variable.
+ * behaviour. Where C's operation would be undefined, a flag says so. A flag is the name of an
+ * {@code int} that is 0 or 1, or one of these numbers. Equal computations share one variable.
  */
 @NullMarked
 final class TotalArithmetic {
@@ -32,14 +31,26 @@ final class TotalArithmetic {
       }
       return switch (type.kind()) {
         case CXType_Bool -> Optional.of(new Type(1, false));
-        case CXType_Char_U, CXType_UChar, CXType_Char16, CXType_Char32, CXType_UShort, CXType_UInt, CXType_ULong, CXType_ULongLong -> Optional.of(new Type(Byte.SIZE * (int) clang_Type_getSizeOf(type), false));
-        case CXType_Char_S, CXType_SChar, CXType_Short, CXType_Int, CXType_Long, CXType_LongLong -> Optional.of(new Type(Byte.SIZE * (int) clang_Type_getSizeOf(type), true));
+        case CXType_Char_U,
+            CXType_UChar,
+            CXType_Char16,
+            CXType_Char32,
+            CXType_UShort,
+            CXType_UInt,
+            CXType_ULong,
+            CXType_ULongLong ->
+            Optional.of(new Type(Byte.SIZE * (int) clang_Type_getSizeOf(type), false));
+        case CXType_Char_S, CXType_SChar, CXType_Short, CXType_Int, CXType_Long, CXType_LongLong ->
+            Optional.of(new Type(Byte.SIZE * (int) clang_Type_getSizeOf(type), true));
         default -> Optional.empty();
       };
     }
 
     String spelling() {
-      String size = bits == Byte.SIZE ? "char" : bits == Short.SIZE ? "short" : bits == Integer.SIZE ? "int" : "long long";
+      String size =
+          bits == Byte.SIZE
+              ? "char"
+              : bits == Short.SIZE ? "short" : bits == Integer.SIZE ? "int" : "long long";
       return bits == 1 ? "_Bool" : (signed ? "signed " : "unsigned ") + size;
     }
 
@@ -51,7 +62,9 @@ final class TotalArithmetic {
     private Type common(Type other) {
       Type one = promoted();
       Type two = other.promoted();
-      return one.bits == two.bits ? new Type(one.bits, one.signed && two.signed) : one.bits > two.bits ? one : two;
+      return one.bits == two.bits
+          ? new Type(one.bits, one.signed && two.signed)
+          : one.bits > two.bits ? one : two;
     }
   }
 
@@ -92,7 +105,8 @@ final class TotalArithmetic {
             type.spelling() + " " + expression,
             _ -> {
               String fresh = marks.temporary();
-              text.append("%1$s %2$s = (%1$s)(%3$s); ".formatted(type.spelling(), fresh, expression));
+              text.append(
+                  "%1$s %2$s = (%1$s)(%3$s); ".formatted(type.spelling(), fresh, expression));
               return fresh;
             });
     return new Value(name, type);
@@ -100,7 +114,11 @@ final class TotalArithmetic {
 
   /** Evaluates an expression only if a flag is set; else the value is 0. */
   Value letIf(String flag, Type type, String expression) {
-    return let(type, flag.equals(TRUE) ? expression : "%s ? (%s)(%s) : 0".formatted(flag, type.spelling(), expression));
+    return let(
+        type,
+        flag.equals(TRUE)
+            ? expression
+            : "%s ? (%s)(%s) : 0".formatted(flag, type.spelling(), expression));
   }
 
   Value convert(Value value, Type type) {
@@ -139,8 +157,11 @@ final class TotalArithmetic {
     if (flag.equals(TRUE) || whenSet.equals(otherwise)) {
       return whenSet;
     }
-    String mask = "-(%s)%s".formatted(whenSet.type().bits() > Integer.SIZE ? "long long" : "int", flag);
-    return let(whenSet.type(), "%2$s ^ ((%1$s ^ %2$s) & %3$s)".formatted(whenSet.name(), otherwise.name(), mask));
+    String mask =
+        "-(%s)%s".formatted(whenSet.type().bits() > Integer.SIZE ? "long long" : "int", flag);
+    return let(
+        whenSet.type(),
+        "%2$s ^ ((%1$s ^ %2$s) & %3$s)".formatted(whenSet.name(), otherwise.name(), mask));
   }
 
   /** Applies an arithmetic, bitwise or relational operator of C. */
@@ -171,9 +192,11 @@ final class TotalArithmetic {
         switch (operator) {
           case "+" -> "((%1$s ^ %3$s) & (%2$s ^ %3$s)) < 0";
           case "-" -> "((%1$s ^ %2$s) & (%1$s ^ %3$s)) < 0";
-          default -> "({ %4$s %3$s_product = 0; __builtin_mul_overflow(%1$s, %2$s, &%3$s_product); })";
+          default ->
+              "({ %4$s %3$s_product = 0; __builtin_mul_overflow(%1$s, %2$s, &%3$s_product); })";
         };
-    return new Result(result, flag(overflow.formatted(a, b, result.name(), type.spelling())), FALSE);
+    return new Result(
+        result, flag(overflow.formatted(a, b, result.name(), type.spelling())), FALSE);
   }
 
   private Result quotient(String operator, Type type, String a, String b) {
@@ -193,8 +216,14 @@ final class TotalArithmetic {
     if (operator.equals(">>")) {
       return new Result(let(type, left.name() + " >> " + count), undefined, FALSE);
     }
-    Value result = let(type, "(%s)%s << %s".formatted(new Type(type.bits(), false).spelling(), left.name(), count));
-    String overflow = type.signed() ? flag("%s >> (%d - %s) != 0".formatted(left.name(), type.bits() - 1, count)) : FALSE;
+    Value result =
+        let(
+            type,
+            "(%s)%s << %s".formatted(new Type(type.bits(), false).spelling(), left.name(), count));
+    String overflow =
+        type.signed()
+            ? flag("%s >> (%d - %s) != 0".formatted(left.name(), type.bits() - 1, count))
+            : FALSE;
     return new Result(result, undefined, overflow);
   }
 }
