@@ -24,6 +24,7 @@ import static org.bytedeco.llvm.global.clang.clang_Type_getSizeOf;
 
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.Expressions;
 import org.farkas.frontend.clang.ast.ForHeader;
@@ -50,6 +51,11 @@ final class Syntax {
   static void forEach(AstNode node, Consumer<AstNode> action) {
     action.accept(node);
     node.children().forEach(child -> forEach(child, action));
+  }
+
+  /** Whether a node, or one below it, is of some kind. */
+  static boolean holds(AstNode node, Predicate<AstNode> kind) {
+    return kind.test(node) || node.children().stream().anyMatch(each -> holds(each, kind));
   }
 
   /** Whether it assigns to, increments or decrements its first operand. */
