@@ -403,7 +403,7 @@ public final class ClangEngine implements UnitEngine {
 
   /** Writes the suite of a function or a module, and tries it. */
   public TriedSuite suite(SuiteOrder order, GenerateOptions options) {
-    return suites.write(order, options);
+    return SuiteMutants.write(suites, program, order, options);
   }
 
   @Override
@@ -417,7 +417,7 @@ public final class ClangEngine implements UnitEngine {
       if (delivery.options().format().filter(TestComp.class::isInstance).isPresent()) {
         TestCompArchive.of(programs.files()).ifPresent(files::add);
       }
-      return new Delivered(files, programs.remarks(), programs.problem());
+      return programs.withFiles(files);
     } catch (DiagnosticException e) {
       OutputFile inputs = InputsFile.of(delivery, this, Map.of(), paths); // the inputs stay
       return Delivered.withoutPrograms(delivery.plan(), List.of(inputs), e);
