@@ -39,7 +39,7 @@ record StrongerSuite(UnitEngine.Outcome outcome, Optional<SuitePlan> plan) {
         engine.strengthen(
             task,
             outcome.result(),
-            new SuiteStrengthener.Request(suite, stored, time.triesPerMutant()),
+            new SuiteStrengthener.Request(suite, stored, Set.of(), time.triesPerMutant()),
             () -> work.withBudget(time.millis()).budget(unit.whole()));
     // The tests that were not chosen have kept their raw values.
     Set<Integer> raw =

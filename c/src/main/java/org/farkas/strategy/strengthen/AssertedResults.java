@@ -49,6 +49,15 @@ final class AssertedResults {
             .anyMatch(name -> differ(before.variables().get(name), after.variables().get(name)));
   }
 
+  /** Whether a mutant returns bytes without a value where the original returns a known one. */
+  static boolean losesResult(ConcreteRun before, ConcreteRun after) {
+    return unknownBytes(after) > unknownBytes(before);
+  }
+
+  private static int unknownBytes(ConcreteRun run) {
+    return run.returned().map(result -> result.unknownBytes().cardinality()).orElse(0);
+  }
+
   boolean differInCalls(InputVector inputs, List<ObservedCall> before, List<ObservedCall> after) {
     return !before.equals(after)
         && Stream.concat(before.stream(), after.stream())

@@ -30,6 +30,7 @@ final class DistinctValues {
   /** Each round may reach inputs that the last did not, such as the next character of a string. */
   private static final int ROUNDS = 3;
 
+  private static final int SMALL = 127;
   private static final int ROOM = 8;
   private static final int MAX_VALUES = 32;
   private static final int MAX_VALUES_PER_OBJECT = 16;
@@ -127,7 +128,7 @@ final class DistinctValues {
     if (cell.truth() || !cell.enumerators().isEmpty()) {
       return value == 0 && !cell.truth();
     }
-    return value == 0 || Math.abs(value) == 1 || !taken.add(value);
+    return value == 0 || Math.abs(value) == 1 || !(Math.abs(value) <= SMALL) || !taken.add(value);
   }
 
   /** All at once, or each half by itself. */

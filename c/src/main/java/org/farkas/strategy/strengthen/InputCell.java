@@ -27,11 +27,11 @@ record InputCell(int object, ScalarCell cell) {
         && integer.spelling().matches("(const |volatile )*char");
   }
 
-  /** Whether it tells a C++ entry which calls to make; only there is a byte no character type. */
+  /** Whether it tells a C++ entry which calls to make. A user's {@code unsigned char} is a character type. */
   boolean selector() {
     return cell.type() instanceof CType.Int integer
         && integer.kind() == CType.IntKind.OTHER
-        && integer.widthBits() == Byte.SIZE;
+        && integer.spelling().equals("unsigned char");
   }
 
   List<Long> enumerators() {
@@ -45,6 +45,11 @@ record InputCell(int object, ScalarCell cell) {
     return object < inputs.objectCount()
         && cell.bitOffset() + cell.bitWidth()
             <= inputs.values().get(object).sizeBytes() * (long) Byte.SIZE;
+  }
+
+  /** Whether it means the same in other inputs. */
+  boolean isAlike(InputVector own, InputVector other) {
+    return in(other) && own.object(object).name().equals(other.object(object).name());
   }
 
   long bits(InputVector inputs) {

@@ -40,7 +40,11 @@ final class Judge {
   /** What a test does with a mutant. */
   enum Fate {
     KILLED,
-    /** The mutant takes another path, or has undefined behaviour, but no check is sure to fail. */
+    /** The mutant uses a value that it has not set, so the test most likely fails. */
+    GARBLED,
+    /** The mutant has other undefined behaviour, on which the test may fail. */
+    UNDEFINED,
+    /** The mutant takes another path, but no check fails. */
     DISTURBED,
     UNNOTICED
   }
@@ -122,7 +126,17 @@ final class Judge {
     if (killed) {
       return Fate.KILLED;
     }
-    // A mutant skips the switches within its own expression, which have greater numbers.
+    boolean garbled =
+        after.end() instanceof PathEnd.Undefined undefined
+            ? undefined.kind() == UndefinedKind.INDETERMINATE_VALUE
+            : RunComparison.isClean(after.end()) && AssertedResults.losesResult(before, after);
+    if (garbled) {
+      return Fate.GARBLED;
+    }
+    if (after.end() instanceof PathEnd.Undefined || after.end() instanceof PathEnd.Bound) {
+      return Fate.UNDEFINED;
+    }
+    // A mutant skips the switches within its own expression, so only new ones count.
     BitSet changed = (BitSet) mutated.reached().clone();
     changed.andNot(test.reached());
     return changed.isEmpty() && RunComparison.isClean(after.end())

@@ -1,4 +1,7 @@
 package org.farkas.strategy.strengthen;
+import org.farkas.strategy.strengthen.Judge.Fate;
+import java.util.HashMap;
+import java.util.Map;
 
 import java.util.List;
 import java.util.Optional;
@@ -18,12 +21,14 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class Killers {
   private static final int MAX_SHRINKING_TRIALS = 120;
+  private static final int MAX_CHANCES = 12;
 
   private final Judge judge;
   private final UsedInputs used;
   private final Suite suite;
   private final Budget budget;
   private final SortedMap<Integer, Sample> waiting = new TreeMap<>();
+  private final Map<Integer, Integer> chances = new HashMap<>();
 
   Killers(Judge judge, UsedInputs used, Suite suite, Budget budget) {
     this.judge = judge;
@@ -35,7 +40,7 @@ final class Killers {
   void offer(Sample sample, int mutant) {
     if (sample.root().isPresent()) {
       boolean fits = !sameCourse(sample.entry(), sample.run().inputs).isEmpty();
-      if (fits && fit(sample.entry(), tidied(sample, mutant), mutant)) {
+      if (fits && fit(sample.entry(), tidied(sample, mutant, Fate.KILLED), mutant)) {
         return;
       }
     }
@@ -43,14 +48,31 @@ final class Killers {
     waiting.merge(mutant, sample, (old, next) -> old.root().isPresent() ? old : next);
   }
 
+  /**
+   * Undefined behaviour is no sure kill, so it earns no new test. But each old test that can be
+   * made to provoke it is another chance.
+   */
+  void offerUndefined(Sample sample, int mutant) {
+    if (sample.root().isEmpty() || chances.merge(mutant, 1, Integer::sum) > MAX_CHANCES) {
+      return;
+    }
+    for (Suite.Test test : sameCourse(sample.entry(), sample.run().inputs)) {
+      if (judge.fate(test.baseline, mutant) != Fate.UNDEFINED) {
+        suite.replace(test, tidied(sample, mutant, Fate.UNDEFINED));
+      }
+    }
+  }
+
   /** Adds tests for the mutants that are still alive. */
   void addTests() {
     waiting.forEach(
         (mutant, sample) -> {
           if (suite.isAlive(mutant) && !budget.exhausted()) {
-            InputVector inputs = tidied(sample, mutant);
+            InputVector inputs = tidied(sample, mutant, Fate.KILLED);
             if (!fit(sample.entry(), inputs, mutant)) {
-              suite.add(sample.entry(), inputs).ifPresent(test -> credit(test, mutant));
+              Optional<Suite.Test> added = suite.add(sample.entry(), inputs);
+              added.ifPresent(test -> credit(test, mutant));
+              added.ifPresent(suite::absorb);
             }
           }
         });
@@ -79,8 +101,36 @@ final class Killers {
         .toList();
   }
 
-  /** The sample's inputs without the changes that the kill does not need. */
-  private InputVector tidied(Sample sample, int mutant) {
+  /** A solver's large numbers become the smallest that do. */
+  private static InputVector plainer(
+      InputVector inputs, InputCell cell, Predicate<InputVector> kills) {
+    if (Variations.isReadable(cell, inputs)) {
+      return inputs;
+    }
+    for (double value : Variations.readableValues(cell, inputs)) {
+      InputVector plain = cell.with(inputs, cell.encode(value));
+      if (kills.test(plain)) {
+        return plain;
+      }
+    }
+    long fails = 0;
+    long does = cell.floating() ? 0 : cell.integer(inputs);
+    InputVector best = inputs;
+    for (int i = 0; i < Integer.SIZE && Math.abs(does - fails) > 1; i++) {
+      long middle = fails + (does - fails) / 2;
+      InputVector smaller = cell.with(inputs, cell.encode(middle));
+      if (kills.test(smaller)) {
+        does = middle;
+        best = smaller;
+      } else {
+        fails = middle;
+      }
+    }
+    return best;
+  }
+
+  /** The sample's inputs without the changes that the mutant's fate does not need. */
+  private InputVector tidied(Sample sample, int mutant, Fate fate) {
     Entry entry = sample.entry();
     Predicate<InputVector> kills =
         inputs ->
@@ -88,7 +138,7 @@ final class Killers {
                 && entry.allows(inputs)
                 && judge
                     .baseline(inputs)
-                    .filter(run -> run.returns() && judge.kills(run, mutant))
+                    .filter(run -> run.returns() && judge.fate(run, mutant) == fate)
                     .isPresent();
     if (sample.root().isEmpty()) {
       InputVector plain =
@@ -99,8 +149,8 @@ final class Killers {
     InputVector root = sample.root().get();
     InputVector best = sample.run().inputs;
     for (InputCell cell : used.changed(best, root)) {
-      InputVector undone = cell.with(best, cell.in(root) ? cell.bits(root) : 0);
-      best = kills.test(undone) ? undone : best;
+      InputVector undone = cell.with(best, cell.isAlike(best, root) ? cell.bits(root) : 0);
+      best = kills.test(undone) ? undone : plainer(best, cell, kills);
     }
     return judge.baseline(best).map(it -> UsedInputs.trimmed(it, root)).filter(kills).orElse(best);
   }

@@ -9,9 +9,9 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record StrengtheningTime(long millis, int triesPerMutant) {
-  private static final long LEAST_MILLIS = 200;
+  private static final long LEAST_MILLIS = 250;
   private static final long MOST_MILLIS = 3_000;
-  private static final int SEARCH_DIVISOR = 4;
+  private static final int SEARCH_DIVISOR = 3;
   private static final int TRIES = 120;
 
   /** If mutants are the targets, they get the time of a search. */

@@ -1,4 +1,7 @@
 package org.farkas.strategy.strengthen;
+import java.util.function.IntPredicate;
+import java.util.HashMap;
+import java.util.Map;
 
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -78,8 +81,10 @@ final class Suite {
     for (int mutant = survivors.nextSetBit(0);
         mutant >= 0 && !stop.getAsBoolean();
         mutant = survivors.nextSetBit(mutant + 1)) {
-      if (judge.kills(test.baseline, mutant)) {
-        credit(test, mutant);
+      switch (judge.fate(test.baseline, mutant)) {
+        case KILLED -> credit(test, mutant);
+        case GARBLED -> alive.clear(mutant);
+        case UNDEFINED, DISTURBED, UNNOTICED -> {}
       }
     }
   }
@@ -113,6 +118,47 @@ final class Suite {
     test.candidate = confirmed.get().withNumber(test.candidate.number());
     test.baseline = run.orElseThrow();
     return true;
+  }
+
+  /**
+   * Lets a test take over the kills of each other test if it has them all, so that the choice of
+   * the suite can drop that one.
+   */
+  void absorb(Test test) {
+    for (Test other : tests) {
+      if (!other.equals(test)
+          && !other.fixed
+          && other.kills.stream().allMatch(mutant -> judge.kills(test.baseline, mutant))) {
+        test.kills.or(other.kills);
+        other.kills.clear();
+      }
+    }
+  }
+
+  /** Drops the new tests whose mutants the other tests kill too. */
+  void dropSuperfluous() {
+    for (Test test : List.copyOf(tests)) {
+      if (test.candidate.number() == NEW) {
+        Map<Integer, Test> heirs = new HashMap<>();
+        if (test.kills.stream().allMatch(mutant -> findHeir(test, mutant, heirs))) {
+          heirs.forEach((mutant, heir) -> credit(heir, mutant));
+          tests.remove(test);
+        }
+      }
+    }
+  }
+
+  private boolean findHeir(Test test, int mutant, Map<Integer, Test> heirs) {
+    tests.stream()
+        .filter(other -> !other.equals(test) && judge.kills(other.baseline, mutant))
+        .findFirst()
+        .ifPresent(heir -> heirs.put(mutant, heir));
+    return heirs.containsKey(mutant);
+  }
+
+  /** Stops counting some mutants. */
+  void ignore(IntPredicate mutants) {
+    alive.stream().filter(mutants).boxed().toList().forEach(alive::clear);
   }
 
   /** Adds a test with these inputs, if the real program confirms it. */

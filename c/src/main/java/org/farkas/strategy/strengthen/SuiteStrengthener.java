@@ -43,14 +43,16 @@ public final class SuiteStrengthener {
    *
    * @param suite numbers of the chosen tests; the others are only starting points
    * @param fixed numbers of those whose inputs must stay, because the user has them already
+   * @param settled mutants that need no search, because the tests of other units kill them
    * @param triesPerMutant after which a mutant is given up
    */
-  public record Request(Set<Integer> suite, Set<Integer> fixed, int triesPerMutant) {}
+  public record Request(Set<Integer> suite, Set<Integer> fixed, Set<Mutant> settled, int triesPerMutant) {}
 
   private final UnitTask task;
   private final Function<Candidate, Optional<UnitTask>> taskOf;
   private final Map<String, Entry> entries = new LinkedHashMap<>();
   private final UsedInputs used = new UsedInputs();
+  private final Module mutated;
   private final Judge judge;
   private final Suite suite;
 
@@ -67,6 +69,7 @@ public final class SuiteStrengthener {
       AssertedCalls asserted) {
     this.task = task;
     this.taskOf = taskOf;
+    this.mutated = mutated;
     // A mutant's signed overflow wraps in the compiled test too.
     MachineOptions options = MachineOptions.DEFAULT.withWrap(true);
     this.judge =
@@ -116,14 +119,18 @@ public final class SuiteStrengthener {
     own.forEach(test -> suite.measure(test, budget::exhausted));
     Set<Candidate> settled = suite.tests().stream().map(it -> it.candidate).collect(Collectors.toSet());
     Killers killers = new Killers(judge, used, suite, budget);
-    new SurvivorSearch(
-            judge,
-            used,
-            suite,
-            killers,
-            budget.slice(budget.remainingMillis() * 2 / 3),
-            new SurvivorSearch.Limits(request.triesPerMutant(), task.seed()))
-        .run(others);
+    List<Mutant> mutants = task.source().mutants();
+    suite.ignore(mutant -> request.settled().contains(mutants.get(mutant)));
+    try (SolvedInputs solver = new SolvedInputs(task, mutated)) {
+      new SurvivorSearch(
+              judge,
+              used,
+              suite,
+              killers,
+              budget.slice(budget.remainingMillis() * 3 / 4),
+              new SurvivorSearch.Limits(request.triesPerMutant(), task.seed()))
+          .run(others, solver);
+    }
     killers.addTests();
     // A changed test may use inputs that it did not use before.
     for (Suite.Test test : suite.tests()) {
@@ -132,6 +139,7 @@ public final class SuiteStrengthener {
         suite.measure(test, budget::exhausted);
       }
     }
+    suite.dropSuperfluous();
     return result(found);
   }
 

@@ -34,6 +34,7 @@ final class SurvivorSearch {
   private static final int TRIES_TO_FIT = 25;
 
   private static final int MAX_BISECTIONS = 34;
+  private static final int TRIES_PER_QUERY = 30;
 
   /**
    * Inputs that were run.
@@ -47,6 +48,9 @@ final class SurvivorSearch {
     final List<Sample> parents = new ArrayList<>();
     int tries;
     int limit;
+
+    /** Whether some inputs are known to kill it. */
+    boolean found;
 
     Survivor(int mutant, int limit) {
       this.mutant = mutant;
@@ -81,7 +85,7 @@ final class SurvivorSearch {
   record Limits(int triesPerMutant, long seed) {}
 
   /** Searches, starting from the suite's tests and from other inputs. */
-  void run(Map<InputVector, Entry> others) {
+  void run(Map<InputVector, Entry> others, SolvedInputs solver) {
     for (Suite.Test test : suite.tests()) {
       if (test.baseline.returns()) {
         remember(new Sample(test.entry, test.baseline, Optional.of(test.baseline.inputs)));
@@ -96,18 +100,45 @@ final class SurvivorSearch {
                 .ifPresent(each -> judge(each, Integer.MAX_VALUE));
           }
         });
-    for (Optional<Survivor> next = next(); next.isPresent(); next = next()) {
+    varyAll(budget.slice(budget.remainingMillis() / 3), maxTries / 3);
+    Budget solving = budget.slice(budget.remainingMillis() * 3 / 4);
+    for (int round = 0; round < Math.min(MAX_PARENTS, maxTries / TRIES_PER_QUERY); round++) {
+      for (Survivor survivor : List.copyOf(survivors.values())) {
+        solve(survivor, round, solver, solving);
+      }
+    }
+    varyAll(budget, maxTries);
+  }
+
+  private void varyAll(Budget part, int tries) {
+    while (!part.exhausted()) {
+      survivors.values().removeIf(each -> !suite.isAlive(each.mutant));
+      Optional<Survivor> next =
+          survivors.values().stream()
+              .filter(each -> each.tries < Math.min(tries, each.limit))
+              .min(Comparator.comparingInt(each -> each.tries));
+      if (next.isEmpty()) {
+        return;
+      }
       vary(next.get());
     }
   }
 
-  private Optional<Survivor> next() {
-    survivors.values().removeIf(each -> !suite.isAlive(each.mutant));
-    return budget.exhausted()
-        ? Optional.empty()
-        : survivors.values().stream()
-            .filter(each -> each.tries < each.limit)
-            .min(Comparator.comparingInt(each -> each.tries));
+  private void solve(Survivor survivor, int parent, SolvedInputs solver, Budget part) {
+    if (parent < survivor.parents.size()
+        && !survivor.found
+        && suite.isAlive(survivor.mutant)
+        && !part.exhausted()) {
+      Sample from = survivor.parents.get(parent);
+      solver
+          .near(from.run().inputs, from.entry(), survivor.mutant, part)
+          .flatMap(inputs -> sample(from.entry(), inputs, from.root()))
+          .ifPresent(
+              sample -> {
+                judge(sample, survivor);
+                judge(sample, BYSTANDERS);
+              });
+    }
   }
 
   private void vary(Survivor survivor) {
@@ -215,10 +246,15 @@ final class SurvivorSearch {
     switch (judge.fate(sample.run(), survivor.mutant)) {
       case KILLED -> {
         killers.offer(sample, survivor.mutant);
+        survivor.found = true;
         survivor.limit = Math.min(survivor.limit, survivor.tries + TRIES_TO_FIT);
         survivor.tries += TRIES_TO_FIT / 4;
       }
-      case DISTURBED -> addParent(survivor, sample);
+      case UNDEFINED -> {
+        killers.offerUndefined(sample, survivor.mutant);
+        survivor.tries++;
+      }
+      case DISTURBED, GARBLED -> addParent(survivor, sample);
       case UNNOTICED -> {}
     }
   }

@@ -1,4 +1,5 @@
 package org.farkas.strategy.strengthen;
+import java.util.Arrays;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -124,7 +125,7 @@ final class Variations {
       return random.nextInt(SELECTOR_CHOICES);
     }
     int kind = random.nextInt(10);
-    if (kind == 0 && cell.in(other) && isAlike(cell, inputs, other)) {
+    if (kind == 0 && cell.isAlike(inputs, other)) {
       return cell.bits(other);
     }
     return cell.floating()
@@ -132,8 +133,27 @@ final class Variations {
         : cell.encode(integer(kind, cell, inputs, cells));
   }
 
-  private static boolean isAlike(InputCell cell, InputVector one, InputVector other) {
-    return one.object(cell.object()).name().equals(other.object(cell.object()).name());
+  /** Whether a number is short, printable, or one of the patterns. */
+  static boolean isReadable(InputCell cell, InputVector inputs) {
+    long value = cell.integer(inputs);
+    if (cell.floating()) {
+      double real = cell.real(inputs);
+      return real == 0 || (Math.abs(real) < 1e6 && Math.abs(real) > 1e-4 && real * 1024 % 1 == 0);
+    }
+    return cell.character()
+        ? value == 0 || value == '\n' || (value >= ' ' && value <= '~')
+        : Math.abs(value) < 20
+            || !cell.enumerators().isEmpty()
+            || Arrays.stream(PATTERNS).anyMatch(each -> each == value);
+  }
+
+  /** Values to try in place of one that is hard to read. */
+  static double[] readableValues(InputCell cell, InputVector inputs) {
+    double real = cell.real(inputs);
+    if (cell.floating()) {
+      return new double[] {Math.rint(real), Math.rint(real * 100) / 100, 2.5, -2.5, 0.25, 1000};
+    }
+    return cell.character() ? new double[] {'a', 'A', '1', ' '} : new double[] {2, 1, -1, 100};
   }
 
   private long integer(int kind, InputCell cell, InputVector inputs, List<InputCell> cells) {

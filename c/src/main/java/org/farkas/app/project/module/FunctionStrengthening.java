@@ -109,6 +109,7 @@ final class FunctionStrengthening {
                     .filter(test -> stored.contains(test.inputs()))
                     .map(Candidate::number)
                     .collect(Collectors.toSet()),
+                module.killed,
                 limits.triesPerMutant()),
             () -> {
               started.add(time.search(limits.millis()));
@@ -119,6 +120,7 @@ final class FunctionStrengthening {
         found.candidates().stream()
             .filter(test -> test.number() < own || test.number() >= all.size())
             .toList();
+    tests.forEach(test -> module.killed.addAll(test.kills()));
     return PassMerge.of(before, found, scope.only(List.of()), tests, true);
   }
 }

@@ -1,4 +1,5 @@
 package org.farkas.app.project.module;
+import org.farkas.model.Mutant;
 
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -44,6 +45,9 @@ public final class OpenModule {
 
   /** The inputs of the tests from {@code --seeds}, which stay in the suite. */
   final Set<InputVector> kept = ConcurrentHashMap.newKeySet();
+
+  /** The mutants that the tests of some function are expected to kill. */
+  final Set<Mutant> killed = ConcurrentHashMap.newKeySet();
 
   /** The targets of the helpers, credited with the clean tests of all functions. */
   private final Ledger helperLedger;
