@@ -218,10 +218,22 @@ public final class NativeBuild {
     replaySource.flags().stream().filter(NativeBuild::harmless).forEach(command::add);
     command.addAll(Program.semanticsFlags(replaySource.source()));
     command.addAll(BUILD_FLAGS);
+    if (!forSearches && command.stream().noneMatch(flag -> flag.startsWith("-fsanitize"))) {
+      command.addAll(sanitizerFlags());
+    }
     command.addAll(mode);
     command.add(file.toString());
     command.addAll(List.of("-o", object.toString()));
     return ToolRun.run(command, folder.resolve("compiler.txt"), TIMEOUT_MILLIS);
+  }
+
+  /** Checks for undefined behaviour that the machine does not detect; the run-time counts them. */
+  private List<String> sanitizerFlags() {
+    // Checks for NULL would make the library of C++ slow to compile.
+    boolean library = replaySource.source().language().has(Trait.CLASS_LIBRARY);
+    String checks = "shift-base,array-bounds,vla-bound" + (library ? "" : ",null");
+    return List.of(
+        "-fsanitize=" + checks, "-fsanitize-recover=" + checks, "-fsanitize-minimal-runtime");
   }
 
   /** The objects of the program's other files. */
