@@ -245,8 +245,9 @@ public final class SuiteFile {
   }
 
   private void comment(EmissionTest test, CodeText out) {
-    List<String> lines = new ArrayList<>(List.of(test.title()));
-    test.comments().forEach(comment -> lines.add("  " + comment));
+    // In a module the name says what the title does.
+    List<String> lines = new ArrayList<>(request.ofModule() ? List.of() : List.of(test.title()));
+    test.comments().forEach(comment -> lines.add((request.ofModule() ? "" : "  ") + comment));
     test.finding().ifPresent(what -> lines.add("Finding: " + what));
     RunEnd end = test.run().end();
     switch (end.kind()) {
@@ -255,8 +256,8 @@ public final class SuiteFile {
       case EXITED -> lines.add("The call exits with status " + end.code() + ".");
       case ABORTED, CRASHED -> lines.add("The call ends with signal " + end.code() + ".");
     }
-    if (request.ofModule() && lines.size() == 1) {
-      out.line("/* " + CharacterText.inComment(test.title()) + " */");
+    if (request.ofModule()) {
+      lines.forEach(line -> out.line("/* " + CharacterText.inComment(line) + " */"));
       return;
     }
     out.line("/*");

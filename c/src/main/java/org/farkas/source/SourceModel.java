@@ -1,4 +1,5 @@
 package org.farkas.source;
+import org.farkas.source.constants.NamedConstants;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -41,6 +42,7 @@ import org.farkas.source.Language.Trait;
  * @param sequences what {@linkplain CallSequence sequences} of calls, and {@linkplain VolatileReads
  *     entries} with values for volatile objects, are as functions
  * @param imports which functions and types are known from the other files alone
+ * @param constants the macros and enumerators by which the file names values
  */
 public record SourceModel(
     Path file,
@@ -60,7 +62,8 @@ public record SourceModel(
     List<FunctionInfo> sequences,
     Imports imports,
     EdgeModel edges,
-    List<Mutant> mutants)
+    List<Mutant> mutants,
+    NamedConstants constants)
     implements DecisionModel {
 
   public SourceModel {
@@ -102,7 +105,8 @@ public record SourceModel(
         List.of(),
         Imports.NONE,
         EdgeModel.NONE,
-        List.of());
+List.of(),
+NamedConstants.NONE);
   }
 
   public Language language() {
@@ -186,7 +190,8 @@ public record SourceModel(
         sequences,
         imports,
         edges,
-        mutants);
+        mutants,
+        constants);
   }
 
   /** The same with one variable more. */
@@ -222,7 +227,8 @@ public record SourceModel(
         sequences,
         theirs,
         edges,
-        mutants);
+        mutants,
+        constants);
   }
 
   /** The same with definitions that other files might replace. */
@@ -260,7 +266,8 @@ public record SourceModel(
         sequences,
         imports,
         edges,
-        mutants);
+        mutants,
+        constants);
   }
 
   /** The same with sequences of calls of its functions. */
@@ -292,7 +299,8 @@ public record SourceModel(
         itsSequences,
         imports,
         edges,
-        mutants);
+        mutants,
+        constants);
   }
 
   /** The function, or sequence of calls, of this name. */

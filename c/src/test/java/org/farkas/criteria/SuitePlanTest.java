@@ -28,7 +28,7 @@ class SuitePlanTest {
   }
 
   @Test
-  void testsAreOrderedByTheSourceAndNamedAfterWhatTheyAreThereFor() {
+  void testsAreOrderedByTheSourceAndNumbered() {
     Ledger ledger = ledger("a", "b");
     ledger.credit(1, trace("c1- c0-"));
     ledger.credit(2, trace("c0- c1+"));
@@ -37,7 +37,7 @@ class SuitePlanTest {
     SuitePlan plan = plan(ledger);
     assertThat(plan.tests())
         .extracting(PlannedTest::name)
-        .containsExactly("test_01_a_true", "test_02_a_false");
+        .containsExactly("test_01", "test_02");
     assertThat(plan.tests()).extracting(PlannedTest::test).containsExactly(3, 1);
     assertThat(plan.tests().getLast().reasons())
         .extracting(Target::id)
@@ -69,7 +69,7 @@ class SuitePlanTest {
         SuitePlan.of(
             ledger, sets, ledger.source().decisions(), _ -> 1, List.of(), Optional.empty());
     assertThat(plan.tests()).extracting(PlannedTest::test).containsExactly(1, 2, 3);
-    assertThat(plan.tests().getLast().name()).startsWith("reads_01_");
+    assertThat(plan.tests().getLast().name()).isEqualTo("reads_01");
     assertThat(plan.tests().getLast().clean()).isTrue();
     assertThat(plan.tests().getLast().reasons())
         .extracting(Target::id)
@@ -84,7 +84,7 @@ class SuitePlanTest {
     ledger.credit(3, trace("c1+"));
     assertThat(plan(ledger, 1).tests())
         .extracting(PlannedTest::name)
-        .containsExactly("test_01_a_true", "test_02_b_true", "fault_01_b_false");
+        .containsExactly("test_01", "test_02", "fault_01");
     assertThat(plan(ledger, 1).tests().getLast().clean()).isFalse();
   }
 
@@ -127,20 +127,5 @@ class SuitePlanTest {
             List.of("signed overflow", "failing assertion"));
     assertThat(plan.findings())
         .containsExactly("finding_01_signed_overflow", "finding_02_failing_assertion");
-  }
-
-  @Test
-  void operatorsBecomeWords() {
-    assertThat(TestNames.words("s->level <= 100 true")).isEqualTo("s_level_le_100_true");
-    assertThat(TestNames.words("p != NULL && !done")).isEqualTo("p_ne_null_and_not_done");
-    assertThat(TestNames.words("größe > 0")).isEqualTo("gr_e_gt_0");
-  }
-
-  @Test
-  void longTextsLoseWordsBeforeTheOutcome() {
-    assertThat(TestNames.words("value ".repeat(50) + "false"))
-        .isEqualTo("value_value_value_value_value_false");
-    assertThat(TestNames.words("x".repeat(300))).hasSize(40);
-    assertThat(TestNames.words("")).isEmpty();
   }
 }

@@ -1,4 +1,9 @@
 package org.farkas.criteria;
+import java.util.stream.IntStream;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Locale;
+import org.farkas.model.Mutant;
 
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -31,22 +36,28 @@ public record SuitePlan(List<PlannedTest> tests, List<String> findings, boolean 
    * A test of the suite.
    *
    * @param test its number in the ledger
-   * @param name a C identifier, {@code test_03_level_lt_low_true}, after the first of {@code
-   *     reasons}; {@code reads_01_...} if it needs the instrumented text, {@code fault_01_...} if
-   *     it is unclean
+   * @param name a C identifier, {@code test_03}; {@code reads_01} if it needs the instrumented
+   *     text, {@code fault_01} if it is unclean. {@code TestNames} appends what the test does.
+   * @param title that in a sentence; empty until then
+   * @param mutant the one for which alone it is there
    * @param reasons the targets that no test before it covers; empty if it is there for a pair only,
    *     or kept
    * @param kept whether it is there because the user had it already
    */
   public record PlannedTest(
-      int test, String name, List<Target> reasons, boolean clean, boolean kept) {
+      int test, String name, List<Target> reasons, boolean clean, boolean kept, String title, Optional<Mutant> mutant) {
     public PlannedTest {
       reasons = List.copyOf(reasons);
     }
 
     /** A test that was generated. */
     public PlannedTest(int test, String name, List<Target> reasons, boolean clean) {
-      this(test, name, reasons, clean, false);
+      this(test, name, reasons, clean, false, "", Optional.empty());
+    }
+
+    /** The same with its final name, and with what it is there for. */
+    public PlannedTest described(String fullName, String sentence, Optional<Mutant> killed) {
+      return new PlannedTest(test, fullName, reasons, clean, kept, sentence, killed);
     }
   }
 
@@ -99,11 +110,11 @@ public record SuitePlan(List<PlannedTest> tests, List<String> findings, boolean 
     Set<Target> done = new LinkedHashSet<>();
     List<PlannedTest> tests = new ArrayList<>();
     List<Integer> regular = choice.clean(decisions);
-    tests.addAll(ordered(ledger, regular, names("test", regular), true, done, sets.kept()));
+    tests.addAll(ordered(ledger, regular, "test", true, done, sets.kept()));
     List<Integer> reads = choice.instrumented(decisions, done);
-    tests.addAll(ordered(ledger, reads, names("reads", reads), true, done, sets.kept()));
+    tests.addAll(ordered(ledger, reads, "reads", true, done, sets.kept()));
     List<Integer> faulty = choice.unclean(done);
-    tests.addAll(ordered(ledger, faulty, names("fault", faulty), false, done, Set.of()));
+    tests.addAll(ordered(ledger, faulty, "fault", false, done, Set.of()));
     return new SuitePlan(tests, findingNames(findingKinds), choice.minimal());
   }
 
@@ -112,35 +123,42 @@ public record SuitePlan(List<PlannedTest> tests, List<String> findings, boolean 
     return new SuitePlan(others, findings, minimal);
   }
 
-  private static TestNames names(String prefix, List<Integer> tests) {
-    return new TestNames(prefix, tests.size());
+  /** The start of the name of one of so many tests, by its index. */
+  private static String numbered(String prefix, int index, int tests) {
+    int digits = Math.max(2, String.valueOf(tests).length());
+    return prefix + ("_%0" + digits + "d").formatted(index + 1);
   }
 
   /** All of these tests, by their numbers, each there for a path of its own. */
   public static SuitePlan ofPaths(int tests, List<String> findingKinds) {
     List<PlannedTest> planned = new ArrayList<>();
-    TestNames names = new TestNames("test", tests);
     for (int test = 0; test < tests; test++) {
-      planned.add(new PlannedTest(test, names.next("path"), List.of(), true));
+      planned.add(new PlannedTest(test, numbered("test", test, tests) + "_path", List.of(), true));
     }
     return new SuitePlan(planned, findingNames(findingKinds), false);
   }
 
   private static List<String> findingNames(List<String> kinds) {
-    TestNames names = new TestNames("finding", kinds.size());
-    return kinds.stream().map(kind -> names.next(kind.replace('-', ' '))).toList();
+    return IntStream.range(0, kinds.size())
+        .mapToObj(i -> numbered("finding", i, kinds.size()) + "_" + words(kinds.get(i)))
+        .toList();
+  }
+
+  /** The kind of a finding as part of a name. */
+  public static String words(String kind) {
+    return kind.toLowerCase(Locale.ROOT).replaceAll("\\W+", "_").replaceAll("^_|_$", "");
   }
 
   /** In the order of the source: next comes the test that covers the first target not done. */
   private static List<PlannedTest> ordered(
       Ledger ledger,
       List<Integer> chosen,
-      TestNames names,
+      String prefix,
       boolean clean,
       Set<Target> done,
       Set<Integer> kept) {
     Set<Integer> rest = new TreeSet<>(chosen);
-    List<PlannedTest> tests = new ArrayList<>();
+    Map<Integer, List<Target>> reasons = new LinkedHashMap<>();
     for (Target target : ledger.items()) {
       if (done.contains(target)) {
         continue;
@@ -155,17 +173,17 @@ public record SuitePlan(List<PlannedTest> tests, List<String> findings, boolean 
       }
       int test = first.get();
       List<Target> covered = ledger.servedBy(test);
-      List<Target> reasons = covered.stream().filter(t -> !done.contains(t)).toList();
-      String subject = reasons.getFirst().text() + " " + reasons.getFirst().outcome();
-      tests.add(new PlannedTest(test, names.next(subject), reasons, clean, kept.contains(test)));
+      reasons.put(test, covered.stream().filter(t -> !done.contains(t)).toList());
       done.addAll(covered);
       rest.remove(test);
     }
-    for (int test : rest) {
-      boolean old = kept.contains(test);
-      String subject = old ? "kept" : "independence pair";
-      tests.add(new PlannedTest(test, names.next(subject), List.of(), clean, old));
-    }
+    rest.forEach(test -> reasons.put(test, List.of()));
+    List<PlannedTest> tests = new ArrayList<>();
+    reasons.forEach(
+        (test, targets) -> {
+          String name = numbered(prefix, tests.size(), chosen.size());
+          tests.add(new PlannedTest(test, name, targets, clean, kept.contains(test), "", Optional.empty()));
+        });
     return tests;
   }
 }

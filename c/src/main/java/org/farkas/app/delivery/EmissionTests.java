@@ -1,4 +1,5 @@
 package org.farkas.app.delivery;
+import org.farkas.model.Mutant;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,24 +34,9 @@ final class EmissionTests {
     List<EmissionTest> tests = new ArrayList<>();
     for (SuitePlan.PlannedTest planned : plan.tests()) {
       Candidate candidate = result.candidates().get(planned.test());
-      String function = functionOf(candidate.inputs());
-      boolean onlyEntered =
-          planned.reasons().stream()
-              .limit(1)
-              .anyMatch(target -> target.kind() == Target.Kind.ENTRY);
-      String title =
-          function
-              + (onlyEntered
-                  ? " runs"
-                  : ": "
-                      + planned.reasons().stream()
-                          .limit(1)
-                          .filter(target -> target.kind() == Target.Kind.DEF_USE)
-                          .map(target -> target.text() + " is used")
-                          .findFirst()
-                          .orElse(title(planned)));
+      List<String> comments = planned.mutant().map(each -> failsIf(each, "")).stream().toList();
       EmissionTest test =
-          EmissionTest.of(id(planned.name()), title, candidate.inputs(), candidate.run(), List.of())
+          EmissionTest.of(id(planned.name()), planned.title(), candidate.inputs(), candidate.run(), comments)
               .skipping(Masks.of(candidate.unknown()));
       tests.add(
           candidate.fault().map(fault -> test.showing(withoutPlaces(fault.text()))).orElse(test));
@@ -84,10 +70,8 @@ final class EmissionTests {
       EmissionTest test =
           EmissionTest.of(
               id(planned.name()),
-              candidate
-                  .fault()
-                  .map(what -> title(planned) + ", then: " + what.text())
-                  .orElseGet(() -> path.map(UnitEngine.PathTest::title).orElse(title(planned))),
+              path.map(UnitEngine.PathTest::title).orElse(planned.title())
+                  + candidate.fault().map(what -> ", then: " + what.text()).orElse(""),
               candidate.inputs(),
               candidate.run(),
               path.map(UnitEngine.PathTest::comments).orElse(justification(planned)));
@@ -115,14 +99,16 @@ final class EmissionTests {
     return name.replaceFirst("^test_", "");
   }
 
-  private static String title(SuitePlan.PlannedTest planned) {
-    return planned.reasons().isEmpty()
-        ? planned.kept() ? "kept from earlier" : "completes a unique-cause pair"
-        : phrase(planned.reasons().getFirst());
+  private static String failsIf(Mutant mutant, String place) {
+    return "Fails if `%s`%s is %s.".formatted(mutant.text(), place, mutant.change());
   }
 
   /** What would be missing without the test. */
   private static List<String> justification(SuitePlan.PlannedTest planned) {
+    if (planned.mutant().isPresent()) {
+      Mutant mutant = planned.mutant().get();
+      return List.of(failsIf(mutant, " on line " + mutant.where().line()));
+    }
     if (planned.reasons().isEmpty() && planned.kept()) {
       return List.of("Kept from an earlier run (--seeds).");
     }
@@ -132,10 +118,11 @@ final class EmissionTests {
     List<String> lines = new ArrayList<>(List.of("First test to cover:"));
     // Several criteria may want the same.
     planned.reasons().stream()
+        .filter(target -> target.kind() != Target.Kind.MUTANT)
         .map(target -> "  " + target.where() + ": " + phrase(target))
         .distinct()
         .forEach(lines::add);
-    return lines;
+    return lines.size() > 1 ? lines : List.of();
   }
 
   private static String phrase(Target target) {

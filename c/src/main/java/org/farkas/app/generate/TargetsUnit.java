@@ -1,4 +1,5 @@
 package org.farkas.app.generate;
+import org.farkas.app.delivery.TestedCalls;
 
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -186,13 +187,14 @@ final class TargetsUnit implements UnitOutcome {
 
   @Override
   public SuitePlan plan() {
-    return planned.orElseGet(
+    SuitePlan chosen = planned.orElseGet(
         () ->
             found.plan(
                 unit.ledger(),
                 unit.decisions(),
                 leftOut,
                 options.work().coverBudget(unit.whole())));
+    return TestedCalls.described(chosen, unit.ledger(), engine.source(), result.candidates());
   }
 
   @Override

@@ -43,7 +43,7 @@ public final class SourceInclude {
   /** The source's constants that are still defined where the tests stand. */
   public static NamedConstants constants(EmissionRequest request) {
     Workarounds workarounds = request.workarounds();
-    return NamedConstants.NONE //HOOK
+    return request.source().constants()
         .without(name -> request.words().undefined().contains(name) || workarounds.macros().contains(name));
   }
 

@@ -14,7 +14,11 @@ public sealed interface Initialiser {
   record Zero(String text) implements Initialiser {}
 
   /** A list in braces; never empty. */
-  record Braces(List<Item> items) implements Initialiser {}
+  record Braces(List<Item> items) implements Initialiser {
+    private List<Item> collapsed() {
+      return items.stream().map(Item::collapsed).toList();
+    }
+  }
 
   /**
    * One entry of a list.
@@ -22,6 +26,17 @@ public sealed interface Initialiser {
    * @param designator {@code .member} or {@code [3]}; empty for the next element
    */
   record Item(String designator, Initialiser value) {
+    /** The same with {@code .a.b = 1} for {@code .a = {.b = 1}}. */
+    Item collapsed() {
+      if (designator.startsWith(".")
+          && value instanceof Braces(List<Item> items)
+          && items.size() == 1
+          && items.getFirst().designator.startsWith(".")) {
+        return new Item(designator + items.getFirst().designator, items.getFirst().value).collapsed();
+      }
+      return this;
+    }
+
     String prefix() {
       return designator.isEmpty() ? "" : designator + " = ";
     }
@@ -49,11 +64,9 @@ public sealed interface Initialiser {
       case Braces braces -> {
         StringBuilder out = new StringBuilder("{");
         int used = CodeText.WIDTH;
-        boolean alone = true;
-        for (Item item : braces.items()) {
+        for (Item item : braces.collapsed()) {
           String one = item.prefix() + item.value().flat();
-          boolean scalar = !(item.value() instanceof Braces);
-          if (scalar && !alone && used + one.length() + 2 < CodeText.WIDTH) {
+          if (used + one.length() + 2 < CodeText.WIDTH) {
             out.append(' ').append(one).append(',');
             used += one.length() + 2;
           } else {
@@ -62,7 +75,6 @@ public sealed interface Initialiser {
             out.append(item.value().layOut(start + item.prefix().length(), start)).append(',');
             used = start + one.length() + 1;
           }
-          alone = !scalar;
         }
         yield out.append('\n').append(" ".repeat(indent)).append('}').toString();
       }
@@ -78,7 +90,7 @@ public sealed interface Initialiser {
       case Braces braces -> {
         StringBuilder out = new StringBuilder("{");
         String separator = "";
-        for (Item item : braces.items()) {
+        for (Item item : braces.collapsed()) {
           out.append(separator).append(item.prefix()).append(item.value().flat());
           separator = ", ";
         }

@@ -15,6 +15,9 @@ public final class LargeValues {
 
   private static final int MAX_PARTS = 64;
 
+  /** A small value with more parts is shorter as an initialiser. */
+  private static final int MAX_ASSIGNMENTS = 3;
+
   private LargeValues() {}
 
   /** Whether a range is large, and at most a few of its bytes are not zero. */
@@ -38,13 +41,14 @@ public final class LargeValues {
   /** The assignments that give a cleared variable its value; empty if it is set as a whole. */
   public static Optional<List<String>> assignments(
       Place place, ObjectValue value, Addresses addresses) {
-    if (!mostlyZero(value, 0, value.sizeBytes()) || Lvalue.hasConstMember(place.element())) {
+    boolean sparse = mostlyZero(value, 0, value.sizeBytes());
+    if ((!sparse && value.sizeBytes() >= MIN_BYTES) || Lvalue.hasConstMember(place.element())) {
       return Optional.empty();
     }
     ObjectInitialisers writer = new ObjectInitialisers(addresses, _ -> true, false, value);
     List<String> statements = new ArrayList<>();
     ObjectDeclaration.assign(place.name(), writer.of(place), statements);
     statements.addAll(writer.late());
-    return Optional.of(statements);
+    return sparse || statements.size() <= MAX_ASSIGNMENTS ? Optional.of(statements) : Optional.empty();
   }
 }

@@ -1,4 +1,6 @@
 package org.farkas.frontend.clang;
+import org.farkas.source.Language;
+import org.farkas.frontend.clang.constants.ConstantFinder;
 
 import static org.bytedeco.llvm.global.clang.*;
 
@@ -285,6 +287,7 @@ final class SourceReader {
     PointeeUses pointees = new PointeeUses(types, whole);
     WrittenArguments written = new WrittenArguments(types);
     ContainerUses containers = new ContainerUses(types);
+    ConstantFinder constants = new ConstantFinder(original, Language.C);
     FixedAddresses addresses = new FixedAddresses(types);
     DeclarationReader reader = new DeclarationReader(unit, describer);
     int volatileReads = entries.volatileReads();
@@ -312,6 +315,7 @@ final class SourceReader {
       if (node.usersText()) {
         try (PointerScope _ = new PointerScope()) {
           reader.add(node);
+          constants.add(node);
           probes.declaration(node);
           addresses.add(node, DeclarationDescriber.irName(node));
           layouts.add(node, DeclarationDescriber.irName(node));
@@ -370,7 +374,8 @@ final class SourceReader {
             List.of(),
             Imports.NONE,
             flow.graphs(finder),
-            mutants.mutants());
+            mutants.mutants(),
+constants.found());
     Probes.Text probed = probes.finish(finder, model, whole);
     SourceModel marked = model.withMarks(finder.decisions(), finder.conditions());
     List<Site> sites =

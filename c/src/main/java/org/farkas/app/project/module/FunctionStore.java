@@ -273,7 +273,7 @@ final class FunctionStore {
             result.tests().stream().map(Candidate::number).toList(),
             result.tests(),
             result.findings(),
-            ledger);
+            ledger, module.engine.source());
     UnitEngine.Delivery delivery =
         new UnitEngine.Delivery(
             function, options, result.asStrategyResult(), plan, module.layout.out());

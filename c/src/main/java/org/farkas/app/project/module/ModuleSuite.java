@@ -111,7 +111,7 @@ final class ModuleSuite implements UnitOutcome {
             .stream()
             .map(SuitePlan.PlannedTest::test)
             .toList();
-    return SuiteSelection.named(chosen, tests, result.findings(), unit.ledger());
+    return SuiteSelection.named(chosen, tests, result.findings(), unit.ledger(), module.engine.source());
   }
 
   @Override

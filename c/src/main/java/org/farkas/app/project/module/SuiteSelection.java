@@ -1,4 +1,6 @@
 package org.farkas.app.project.module;
+import org.farkas.source.SourceModel;
+import org.farkas.app.delivery.TestedCalls;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -12,7 +14,6 @@ import org.farkas.base.Budget;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.SuitePlan;
 import org.farkas.criteria.Target;
-import org.farkas.criteria.TestNames;
 import org.farkas.job.Work;
 import org.farkas.model.Decision;
 import org.farkas.report.ReportBuilder;
@@ -73,12 +74,11 @@ final class SuiteSelection {
   }
 
   /**
-   * The plan with the tests in the order of their numbers, each named after its function and the
-   * first target that it adds. The names have no numbers, so a new test renames no other one.
+   * The plan with the tests in the order of their numbers. The names have no numbers, so a new test
+   * renames no other one.
    */
   static SuitePlan named(
-      List<Integer> chosen, List<Candidate> tests, List<Finding> findings, Ledger ledger) {
-    Set<String> taken = new HashSet<>();
+      List<Integer> chosen, List<Candidate> tests, List<Finding> findings, Ledger ledger, SourceModel source) {
     Set<Target> done = new HashSet<>();
     List<SuitePlan.PlannedTest> planned = new ArrayList<>();
     for (Candidate test :
@@ -88,52 +88,18 @@ final class SuiteSelection {
                 Comparator.comparing((Candidate each) -> !each.clean())
                     .thenComparingInt(Candidate::number))
             .toList()) {
-      String function = functionOf(test.inputs());
-      List<Target> reasons =
-          ledger.coveredBy(test.number()).stream()
-              .filter(done::add)
-              .sorted(
-                  Comparator.comparing((Target each) -> each.kind() == Target.Kind.ENTRY)
-                      .thenComparing(each -> !each.function().equals(function)))
-              .toList();
-      String name =
-          unique((test.clean() ? "test_" : "fault_") + function + "_" + behaviour(reasons), taken);
+      List<Target> reasons = ledger.coveredBy(test.number()).stream().filter(done::add).toList();
+      String name = (test.clean() ? "test_" : "fault_") + functionOf(test.inputs());
       planned.add(new SuitePlan.PlannedTest(test.number(), name, reasons, test.clean()));
     }
     List<String> findingNames =
         findings.stream()
-            .map(
-                each ->
-                    unique(
-                        "finding_" + functionOf(each.inputs()) + "_" + TestNames.words(each.kind()),
-                        taken))
+            .map(each -> "finding_" + functionOf(each.inputs()) + "_" + SuitePlan.words(each.kind()))
             .toList();
-    return new SuitePlan(planned, findingNames, false);
-  }
-
-  private static String behaviour(List<Target> reasons) {
-    if (reasons.isEmpty()) {
-      return "independence_pair";
-    }
-    Target target = reasons.getFirst();
-    return switch (target.kind()) {
-      case ENTRY -> "runs";
-      case DEF_USE -> TestNames.words(target.text() + " used");
-      case SWITCH_CASE -> TestNames.words(target.text());
-      default -> TestNames.words(target.text() + " " + target.outcome());
-    };
+    return TestedCalls.described(new SuitePlan(planned, findingNames, false), ledger, source, tests);
   }
 
   static String functionOf(InputVector inputs) {
     return CallSequence.unitOf(inputs.layout().function());
-  }
-
-  private static String unique(String wanted, Set<String> taken) {
-    String plain = wanted.replaceAll("[^A-Za-z0-9_]", "_");
-    String name = plain;
-    for (int number = 2; !taken.add(name); number++) {
-      name = plain + "_" + number;
-    }
-    return name;
   }
 }

@@ -1,4 +1,6 @@
 package org.farkas.frontend.clang.ast;
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
 
 import static org.bytedeco.llvm.global.clang.*;
 
@@ -20,6 +22,8 @@ import org.farkas.frontend.clang.text.SourceLexer;
  * comes out of a macro's body is placed at the macro's use and spelled as the use.
  */
 public final class OriginalText {
+  private static final Pattern DEFINE = Pattern.compile("\\s*#\\s*define\\s+(\\w+)\\s+");
+
   private final Map<AstNode, AstNode> topLevelTwins;
   private final Map<AstNode, Optional<AstNode>> twins = new HashMap<>();
   private final Map<String, String> contents = new HashMap<>();
@@ -122,6 +126,25 @@ public final class OriginalText {
   /** Like {@link #text(AstNode)}, but a part of a macro's body is spelled as it was expanded. */
   public String ownText(AstNode node) {
     return twin(node).filter(this::partOfMacro).isPresent() ? text(plainRange(node)) : text(node);
+  }
+
+  /** The macro whose whole body, on one line, is the expression; it may be used by another one. */
+  public Optional<String> definingMacro(AstNode node) {
+    Optional<AstNode> twin = twin(node).filter(each -> each.rangeStart().int_data() < 0);
+    if (twin.isEmpty()) {
+      return Optional.empty();
+    }
+    Position body = twin.get().unit().spellingLocation(twin.get().rangeStart());
+    String file = contents(body.file());
+    int end = file.indexOf('\n', body.offset());
+    if (end < 0) {
+      return Optional.empty();
+    }
+    Matcher head = DEFINE.matcher(file).region(file.lastIndexOf('\n', body.offset()) + 1, body.offset());
+    String defined = file.substring(body.offset(), end).replaceAll("/[/*].*|\\s", "");
+    return head.matches() && defined.equals(text(plainRange(node)).replace(" ", ""))
+        ? Optional.of(head.group(1))
+        : Optional.empty();
   }
 
   /** Whether the macro use in which an expression begins also expands to the code around it. */

@@ -231,6 +231,16 @@ public final class TranslationUnit implements AutoCloseable {
     return new Position(name(inFile), line[0], column[0], offset[0]);
   }
 
+  /** Where a location's characters stand: in the definition of a macro if they came from one. */
+  Position spellingLocation(CXSourceLocation location) {
+    CXFile inFile = new CXFile();
+    int[] line = new int[1];
+    int[] column = new int[1];
+    int[] offset = new int[1];
+    clang_getSpellingLocation(location, inFile, line, column, offset);
+    return new Position(name(inFile), line[0], column[0], offset[0]);
+  }
+
   /** Whether a location's characters are spelled in a system header, in a macro's body say. */
   boolean spelledInSystemHeader(CXSourceLocation location) {
     CXFile inFile = new CXFile();

@@ -118,7 +118,9 @@ final class ConstantNames {
     boolean operand =
         node.kind() != CXCursor_BinaryOperator && node.kind() != CXCursor_ConditionalOperator;
     return operand
-        ? Optional.of(original.ownText(node)).filter(MACRO.asMatchPredicate())
+        ? Optional.of(original.ownText(node))
+            .filter(MACRO.asMatchPredicate())
+            .or(() -> original.definingMacro(node).filter(MACRO.asMatchPredicate()))
         : Optional.empty();
   }
 

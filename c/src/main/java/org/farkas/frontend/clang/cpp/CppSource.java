@@ -1,4 +1,7 @@
 package org.farkas.frontend.clang.cpp;
+import org.farkas.source.constants.NamedConstants;
+import org.farkas.source.Language;
+import org.farkas.frontend.clang.constants.ConstantFinder;
 
 import static org.bytedeco.llvm.global.clang.CXCursor_FriendDecl;
 import static org.bytedeco.llvm.global.clang.CXLinkage_External;
@@ -89,6 +92,7 @@ public final class CppSource {
   private final MutatedText mutated;
   private final FlowGraphs graphs;
   private final List<String> notes;
+  private final NamedConstants constants;
 
   /** Has {@code main}, if that may reach its closing brace. */
   private final Set<String> openEnds;
@@ -142,6 +146,10 @@ public final class CppSource {
         .forEach(each -> finder.skipLambdas(CppNames.qualified(each.cursor()), each));
     finder.finish();
     graphs = flow.graphs(finder);
+    ConstantFinder constantFinder = new ConstantFinder(original, Language.CPP);
+    declarations.definitions().forEach(constantFinder::add);
+    declarations.variables().forEach(constantFinder::add);
+    constants = constantFinder.found();
     notes = flow.notes();
     Optional<AstNode> main = Optional.ofNullable(named.get("main"));
     openEnds = main.filter(OpenEnds::in).isPresent() ? Set.of("main") : Set.of();
@@ -309,7 +317,8 @@ public final class CppSource {
         List.of(),
         Imports.NONE,
         graphs,
-        mutants);
+        mutants,
+        constants);
   }
 
   /** The instrumented text, the run-time functions and the entries, with one byte a char. */

@@ -1,0 +1,229 @@
+package org.farkas.app.delivery;
+import java.util.function.Predicate;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.farkas.criteria.Ledger;
+import org.farkas.criteria.SuitePlan;
+import org.farkas.criteria.names.TestNames;
+import org.farkas.criteria.names.TestedCall;
+import org.farkas.emit.request.SkippedBytes;
+import org.farkas.emit.syntax.ValueSpelling;
+import org.farkas.emit.values.InputSpellings;
+import org.farkas.search.Candidate;
+import org.farkas.source.CType;
+import org.farkas.source.CallSequence;
+import org.farkas.source.CppEntry;
+import org.farkas.source.CppFunction;
+import org.farkas.source.FunctionInfo;
+import org.farkas.source.SourceModel;
+import org.farkas.source.constants.ValueSlot;
+import org.farkas.testcase.InputObject;
+import org.farkas.testcase.ObjectValue;
+import org.farkas.testcase.PointerSlot;
+import org.farkas.testcase.PointerTarget;
+import org.farkas.testcase.PreparedInputs;
+import org.farkas.testcase.Repetitions;
+import org.farkas.testcase.ScalarCell;
+import org.jspecify.annotations.NullMarked;
+
+/** Says what the unit does in a test of C or C++, and with which inputs, for the test's name. */
+@NullMarked
+public final class TestedCalls {
+  /** Larger objects are buffers and tables, whose single elements say little. */
+  private static final int MAX_OBJECT_BYTES = 2_048;
+
+  /** Longer numbers say nothing in a name. */
+  private static final String TELLING = "-?\\d{1,5}(\\.\\d{1,2})?f?|-?[A-Za-z'].*";
+
+  private final SourceModel source;
+  private final Candidate test;
+  private final FunctionInfo unit;
+  private final InputSpellings spellings;
+  private final SkippedBytes skipped;
+
+  private TestedCalls(SourceModel source, Candidate test) {
+    this.source = source;
+    this.test = test;
+    this.unit = source.function(CallSequence.unitOf(test.inputs().layout().function())).orElseThrow();
+    this.spellings = new InputSpellings(source, source.constants(), test.inputs());
+    this.skipped = Masks.of(test.unknown());
+  }
+
+  /** The plan with the final names and the titles of its tests. */
+  public static SuitePlan described(
+      SuitePlan plan, Ledger ledger, SourceModel source, List<Candidate> tests) {
+    Map<Integer, Candidate> byNumber = new HashMap<>();
+    tests.forEach(each -> byNumber.put(each.number(), each));
+    return TestNames.described(
+        plan,
+        ledger,
+        number -> new TestedCalls(source, Objects.requireNonNull(byNumber.get(number))).call());
+  }
+
+  private TestedCall call() {
+    String behaviour = test.clean() ? behaviour() : "fails";
+    return new TestedCall(unit.name(), unit.qualifiedName(), behaviour, inputs());
+  }
+
+  private String behaviour() {
+    return switch (test.run().end().kind()) {
+      case EXITED -> "exits with " + test.run().end().code();
+      case ABORTED -> "aborts";
+      case CRASHED -> "crashes";
+      case TIMEOUT, STOPPED -> "does not return";
+      case RETURNED ->
+          test.run()
+              .returned()
+              .flatMap(this::result)
+              .or(this::change)
+              .or(this::commandCalled)
+              .orElse("");
+    };
+  }
+
+  private Optional<String> result(ObjectValue returned) {
+    Optional<CppEntry> entry = unit.cpp().flatMap(CppFunction::entry);
+    if (entry.isPresent()) {
+      return result(entry.get(), returned);
+    }
+    CType type = unit.type().result();
+    int last = CallSequence.callsOf(test.inputs().layout().function()) - 1;
+    while (last > 0 && Repetitions.times(test.inputs(), last) == 0) {
+      last--;
+    }
+    return returns(type, returned, last * type.sizeBytes(), spellings.ofResult(unit));
+  }
+
+  private Optional<String> result(CppEntry entry, ObjectValue returned) {
+    CType.Field field = member(CppEntry.THROWN);
+    int thrown = (int) returned.bits(field.offsetBits(), bitsOf(field.type()));
+    if (thrown > 0) {
+      List<String> types = entry.exceptions();
+      return Optional.of(thrown > types.size() ? "throws" : "throws " + types.get(thrown - 1));
+    }
+    ValueSlot slot = ValueSlot.result(unit.qualifiedName());
+    return entry.result().stream()
+        .filter(view -> view.pattern().equals(CppEntry.View.WHOLE) && view.guard().isEmpty())
+        .map(view -> member(view.member()))
+        .findFirst()
+        .flatMap(
+            whole ->
+                returns(
+                    whole.type(),
+                    returned,
+                    whole.offsetBits() / Byte.SIZE,
+                    new ValueSpelling(source.constants(), slot, whole.type())));
+  }
+
+  private CType.Field member(String name) {
+    return ((CType.Record) unit.type().result())
+        .fields().stream().filter(each -> each.name().equals(name)).findFirst().orElseThrow();
+  }
+
+  private Optional<String> returns(
+      CType type, ObjectValue returned, long offset, ValueSpelling spelling) {
+    if (skipped.ofReturned().touches(offset, type.sizeBytes())
+        || offset + type.sizeBytes() > returned.sizeBytes()) {
+      return Optional.empty();
+    }
+    if (type instanceof CType.Pointer) {
+      PointerTarget target = returned.pointers().getOrDefault(offset, new PointerTarget.Null());
+      return Optional.of(target instanceof PointerTarget.Null ? "returns NULL" : "returns non-NULL");
+    }
+    return spelled(type, returned, offset * Byte.SIZE, bitsOf(type), spelling)
+        .map(value -> "returns " + value);
+  }
+
+  private static int bitsOf(CType type) {
+    return (int) type.sizeBytes() * Byte.SIZE;
+  }
+
+  private static Optional<String> spelled(
+      CType type, ObjectValue value, long bitOffset, int bitWidth, ValueSpelling spelling) {
+    boolean scalar =
+        type instanceof CType.Int
+            || type instanceof CType.Enumeration
+            || (type instanceof CType.Floating it && ScalarCell.varies(it));
+    return Optional.of(type)
+        .filter(_ -> scalar)
+        .map(_ -> spelling.scalar(type, value, bitOffset, bitWidth))
+        .filter(text -> text.matches(TELLING) && !text.contains("("));
+  }
+
+  /** The first scalar that the call changes; one whose new value has a name is preferred. */
+  private Optional<String> change() {
+    List<String> changes = new ArrayList<>();
+    for (InputObject object : smallObjects().toList()) {
+      ObjectValue before = test.inputs().values().get(object.id());
+      if (object.id() >= test.run().after().size()
+          || !(object.origin() instanceof InputObject.Pointee
+              || object.origin() instanceof InputObject.Global)) {
+        continue;
+      }
+      ObjectValue after = test.run().after().get(object.id());
+      for (ScalarCell cell : before.equals(after) ? List.<ScalarCell>of() : ScalarCell.of(object)) {
+        if (after.sizeBytes() == before.sizeBytes()
+            && cell.get(before) != cell.get(after)
+            && !skipped.ofObject(object.id()).touches(cell.bitOffset() / Byte.SIZE, 1)) {
+          String name = label(cell.path()).replaceAll("\\[\\d+]|\\{\\d+}|.*(\\.|->)|\\*", "");
+          Optional<String> value =
+              spelled(cell, after, object)
+                  .filter(text -> text.matches("-?[A-Za-z].*") && !cell.path().endsWith("]"));
+          changes.add("sets " + name + value.map(text -> " to " + text).orElse(""));
+        }
+      }
+    }
+    return changes.stream().min(Comparator.comparing(text -> !text.contains(" to ")));
+  }
+
+  /** A function without source and without a result is called for its effect. */
+  private Optional<String> commandCalled() {
+    return test.run().stubCalls().entrySet().stream()
+        .filter(calls -> calls.getValue() > 0 && unit.cpp().isEmpty())
+        .flatMap(calls -> source.function(calls.getKey()).stream())
+        .filter(stub -> stub.type().result() instanceof CType.Void)
+        .map(stub -> "calls " + stub.spelling())
+        .findFirst();
+  }
+
+  private List<String> inputs() {
+    List<String> facts = new ArrayList<>();
+    for (InputObject object : smallObjects().toList()) {
+      ObjectValue value = test.inputs().values().get(object.id());
+      for (ScalarCell cell : ScalarCell.of(object)) {
+        spelled(cell, value, object).ifPresent(it -> facts.add(label(cell.path()) + " == " + it));
+      }
+      for (PointerSlot slot : object.slots()) {
+        boolean none = slot.in(value) instanceof PointerTarget.Null;
+        facts.add(label(slot.path()) + (none ? " == NULL" : " != NULL"));
+      }
+    }
+    facts.removeIf(fact -> fact.contains("__"));
+    return facts;
+  }
+
+  private Optional<String> spelled(ScalarCell cell, ObjectValue value, InputObject object) {
+    return spelled(
+        cell.type(), value, cell.bitOffset(), cell.bitWidth(), spellings.of(object.id()));
+  }
+
+  private Stream<InputObject> smallObjects() {
+    return IntStream.range(0, test.inputs().objectCount())
+        .boxed()
+        .filter(Predicate.not(PreparedInputs.unused(test.inputs())::contains))
+        .map(test.inputs()::object)
+        .filter(object -> object.sizeBytes() <= MAX_OBJECT_BYTES && !object.holdsInput());
+  }
+
+  private String label(String path) {
+    return PreparedInputs.label(test.inputs(), CallSequence.spoken(path));
+  }
+}

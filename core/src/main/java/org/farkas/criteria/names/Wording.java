@@ -1,0 +1,195 @@
+package org.farkas.criteria.names;
+
+import static java.util.Map.entry;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** Negates conditions of C and C++, and turns them into parts of identifiers. */
+@NullMarked
+final class Wording {
+  private static final int MAX_OPERAND_LENGTH = 28;
+  private static final int MAX_BEHAVIOUR_LENGTH = 44;
+
+  private static final Pattern TOKEN =
+      Pattern.compile(
+          "\\w+_cast<[^()]*>|\"(?:[^\"\\\\]|\\\\.)*+\"|'(?:[^'\\\\]|\\\\.)++'|\\d[\\w.]*+|\\w++"
+              + "|->|::|<<|>>|\\+\\+|--|&&|\\|\\||[<>=!]=|\\.\\.\\.|\\S");
+
+  /** Casts, and the objects before members: {@code s->pump.level} is known as {@code level}. */
+  private static final Pattern CAST =
+      Pattern.compile(
+          "(?<!\\w)\\((?:(?:const|unsigned|signed|char|short|int|long|\\w+_t|void) ?\\**)++\\)");
+
+  private static final Pattern OWNER =
+      Pattern.compile("\\b[A-Za-z_]\\w*+(?:\\[\\w+]|\\(\\))?(?:->|\\.|::)(?=[A-Za-z_])");
+
+  private static final Map<String, String> OPPOSITES =
+      Map.of("==", "!=", "!=", "==", "<", ">=", ">=", "<", ">", "<=", "<=", ">");
+
+  private static final Map<String, String> OPERATORS =
+      Map.ofEntries(
+          entry("==", "is"),
+          entry("!=", "is_not"),
+          entry("<", "lt"),
+          entry("<=", "le"),
+          entry(">", "gt"),
+          entry(">=", "ge"),
+          entry("!", "not"),
+          entry("&&", "and"),
+          entry("||", "or"),
+          entry("&", "has"),
+          entry("|", "or"),
+          entry("^", "xor"),
+          entry("+", "plus"),
+          entry("-", "minus"),
+          entry("*", "times"),
+          entry("/", "div"),
+          entry("%", "mod"),
+          entry("<<", "shl"),
+          entry(">>", "shr"),
+          entry("...", "to"));
+
+  private static final Map<String, String> ESCAPES =
+      Map.of("\\n", "newline", "\\t", "tab", "\\r", "CR", "\\0", "NUL", ".", "dot", "/", "slash");
+
+  private Wording() {}
+
+  /** The condition that holds where this one does not. */
+  static String negation(String condition) {
+    return comparison(condition)
+        .map(
+            operator ->
+                condition.substring(0, operator.start())
+                    + OPPOSITES.get(operator.group())
+                    + condition.substring(operator.end()))
+        .orElse(isOperand(condition) ? "!" + condition : "!(" + condition + ")");
+  }
+
+  /** What a test does and when, as the end of an identifier. */
+  static String identifier(String behaviour, List<String> cause) {
+    String does = words(behaviour.replaceAll("-(?=[A-Za-z])|\\w+::", ""), MAX_BEHAVIOUR_LENGTH);
+    String when = cause.isEmpty() ? "" : "when_" + joined(cause);
+    return does.isEmpty() || when.isEmpty() ? does + when : does + "_" + when;
+  }
+
+  /** How many characters conditions add to an identifier. */
+  static int length(List<String> conditions) {
+    return joined(conditions).length();
+  }
+
+  private static String joined(List<String> conditions) {
+    return conditions.stream().map(Wording::condition).collect(Collectors.joining("_and_"));
+  }
+
+  /** Each operand is shortened by itself, so that the operator stays. */
+  private static String condition(String text) {
+    Optional<MatchResult> operator = comparison(text);
+    if (operator.isEmpty()) {
+      return words(plain(text), 2 * MAX_OPERAND_LENGTH);
+    }
+    String left = text.substring(0, operator.get().start()).strip();
+    String right = text.substring(operator.get().end()).strip();
+    boolean alike = plain(left).equals(plain(right));
+    return Stream.of(alike ? left : plain(left), operator.get().group(), alike ? right : plain(right))
+        .map(part -> words(part, MAX_OPERAND_LENGTH))
+        .filter(part -> !part.isEmpty())
+        .collect(Collectors.joining("_"));
+  }
+
+  private static String plain(String text) {
+    return OWNER.matcher(CAST.matcher(text).replaceAll("")).replaceAll("");
+  }
+
+  /** The comparison that is the outermost operator of a text. */
+  private static Optional<MatchResult> comparison(String text) {
+    List<MatchResult> weak =
+        outermost(text).stream()
+            .filter(token -> token.group().matches("[<>=!]=|[<>=?&|^,]|&&|\\|\\|"))
+            .filter(token -> !token.group().equals("&") || isBinary(text, token))
+            .toList();
+    return Optional.of(weak)
+        .filter(all -> all.size() == 1 && OPPOSITES.containsKey(all.getFirst().group()))
+        .map(List::getFirst);
+  }
+
+  private static boolean isOperand(String text) {
+    return outermost(text).stream()
+        .allMatch(token -> token.group().matches("\\w.*|->|::|\\.") || token.start() == 0);
+  }
+
+  private static List<MatchResult> outermost(String text) {
+    List<MatchResult> tokens = new ArrayList<>();
+    int depth = 0;
+    for (MatchResult token : TOKEN.matcher(text).results().toList()) {
+      switch (token.group()) {
+        case "(", "[" -> depth++;
+        case ")", "]" -> depth--;
+        default -> {
+          if (depth == 0) {
+            tokens.add(token);
+          }
+        }
+      }
+    }
+    return tokens;
+  }
+
+  private static boolean isBinary(String text, MatchResult operator) {
+    String before = text.substring(0, operator.start()).stripTrailing();
+    return !before.isEmpty()
+        && (Character.isJavaIdentifierPart(before.charAt(before.length() - 1))
+            || ")]'".indexOf(before.charAt(before.length() - 1)) >= 0);
+  }
+
+  /** The tokens as ASCII words. A long text loses the arguments of its calls, then its end. */
+  private static String words(String text, int maxLength) {
+    List<String> words = new ArrayList<>();
+    for (MatchResult token : TOKEN.matcher(text).results().toList()) {
+      boolean address = token.group().matches("[*&]") && !isBinary(text, token);
+      words.add(address ? "" : word(token.group()));
+    }
+    String all = String.join("_", words).replaceAll("[\\W_]+", "_").replaceAll("^_|_$", "");
+    if (all.length() <= maxLength) {
+      return all;
+    }
+    String withoutArguments = text.replaceAll("(?<=\\w) ?\\([^()]*\\)", "");
+    if (!withoutArguments.equals(text)) {
+      return words(withoutArguments, maxLength);
+    }
+    // The end of one long name tells it from others with the same prefix.
+    return text.strip().matches("\\w+")
+        ? all.substring(all.length() - maxLength).replaceFirst("^[^_]*_", "")
+        : all.substring(0, maxLength + 1).replaceFirst("_[^_]*$|.$", "");
+  }
+
+  private static String word(String token) {
+    if (token.length() > 2 && token.startsWith("'")) {
+      return character(token.substring(1, token.length() - 1));
+    }
+    if (token.matches("\\d+[uUlL]+")) {
+      return token.replaceAll("\\D", "");
+    }
+    return token.contains("_cast<") ? "" : OPERATORS.getOrDefault(token, token);
+  }
+
+  private static String character(String literal) {
+    String plain = literal.matches("\\\\\\W") ? literal.substring(1) : literal;
+    if (ESCAPES.containsKey(plain) || !plain.matches("[\\p{Punct} ]")) {
+      return ESCAPES.getOrDefault(plain, plain);
+    }
+    return Character.getName(plain.charAt(0))
+        .toLowerCase(Locale.ROOT)
+        .replace("reverse solidus", "backslash")
+        .replace("low line", "underscore")
+        .replaceAll(" sign| mark|hyphen-|commercial |square ", "");
+  }
+}
