@@ -35,12 +35,23 @@ public final class PlainStyle implements SuiteStyle {
 
   @Override
   public void listTests(SuiteTests suite, CodeText out) {
+    // In a module the name of a test says what its title does.
+    boolean named = suite.request().ofModule();
+    if (named) {
+      out.line(OwnNames.markAll("#define FARKAS_TEST(test) {#test, test, FARKAS_RETURNS, 0}"));
+    }
     out.open(OwnNames.markAll("static const struct farkas_test farkas_tests[] = {"));
     Set<SuiteTests.Entry> stale = suite.stale();
     for (SuiteTests.Entry each : suite.entries()) {
       String ending =
           stale.contains(each) ? OwnNames.markAll("FARKAS_RETURNS, FARKAS_FRESH") : each.ending();
-      out.line("{%s, %s, %s},".formatted(each.quotedTitle(), each.function(), ending));
+      if (!named) {
+        out.line("{%s, %s, %s},".formatted(each.quotedTitle(), each.function(), ending));
+      } else if (ending.equals(OwnNames.markAll("FARKAS_RETURNS, 0"))) {
+        out.line(OwnNames.mark("FARKAS_TEST(") + each.function() + "),");
+      } else {
+        out.line("{\"%1$s\", %1$s, %2$s},".formatted(each.function(), ending));
+      }
     }
     out.close("};");
   }

@@ -1,4 +1,6 @@
 package org.farkas.report;
+import org.farkas.criteria.names.TestedCall;
+import org.farkas.criteria.names.TestNames;
 
 import static org.farkas.trace.TraceSketch.trace;
 
@@ -152,7 +154,7 @@ public final class ReportSketch {
         interrupted,
         ledger,
         SearchResults.of(result, Set.of(), Optional.empty()),
-        plan,
+        TestNames.described(plan, ledger, _ -> new TestedCall("f", "f", "", List.of())),
         remarks,
         ReportBuilder.decisionsIn(source.decisions(), Set.of("f")),
         MissingRowExplanation.NOT_REQUIRED,

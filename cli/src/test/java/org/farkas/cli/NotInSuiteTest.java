@@ -72,7 +72,7 @@ class NotInSuiteTest extends CommandLineFixture {
             "in the suite: 66.6 % of all targets, 66.6 % of the feasible ones",
             "conditions: 1 of 2, function entries: 1 of 1",
             "Covered, but not in the suite (1 target)",
-            "reached by fault_01_x_eq_7_true")
+            "reached by fault_01_fails_when_x_is_7")
         .doesNotContain("100.0 %");
   }
 

@@ -204,6 +204,6 @@ class GenerateJobTest {
     Path test = folder.resolve("out/f/tests/test_f.c");
     Files.writeString(test, "/* mine */\n");
     generate(options(true, 1, "f"));
-    assertThat(test).hasContent("test_01_a_true\ntest_02_a_false");
+    assertThat(test).hasContent("test_01_when_a\ntest_02_when_not_a");
   }
 }

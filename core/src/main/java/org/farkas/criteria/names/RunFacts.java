@@ -39,6 +39,8 @@ final class RunFacts {
   private enum Weight {
     TAKEN,
     NOT_TAKEN,
+    /** The run also evaluates the decision in another way. */
+    AT_TIMES_NOT_TAKEN,
     /** A loop runs, or ends after it has run. */
     LOOP
   }
@@ -68,6 +70,7 @@ final class RunFacts {
     List<Branch> own = branches.stream().filter(it -> it.function().equals(function)).toList();
     List<String> last =
         last(own, Set.of(Weight.TAKEN, Weight.NOT_TAKEN))
+            .or(() -> last(own, Set.of(Weight.AT_TIMES_NOT_TAKEN)))
             .or(() -> own.stream().findFirst().map(first -> first.fact().conditions()))
             .orElse(List.of());
     List<String> taken = last(own, Set.of(Weight.TAKEN)).orElse(List.of());
@@ -103,11 +106,12 @@ final class RunFacts {
       return;
     }
     boolean looping = LOOPS.contains(decision.kind()) && (row.outcome() || !always);
+    Weight notTaken = always ? Weight.NOT_TAKEN : Weight.AT_TIMES_NOT_TAKEN;
     branches.add(
         new Branch(
             decision.function(),
             decision.where(),
-            looping ? Weight.LOOP : row.outcome() ? Weight.TAKEN : Weight.NOT_TAKEN,
+            looping ? Weight.LOOP : row.outcome() ? Weight.TAKEN : notTaken,
             new Fact(
                 Wording.length(deciding) <= MAX_LENGTH ? deciding : List.of(deciding.getLast()),
                 always)));

@@ -24,13 +24,16 @@ final class Wording {
           "\\w+_cast<[^()]*>|\"(?:[^\"\\\\]|\\\\.)*+\"|'(?:[^'\\\\]|\\\\.)++'|\\d[\\w.]*+|\\w++"
               + "|->|::|<<|>>|\\+\\+|--|&&|\\|\\||[<>=!]=|\\.\\.\\.|\\S");
 
-  /** Casts, and the objects before members: {@code s->pump.level} is known as {@code level}. */
   private static final Pattern CAST =
       Pattern.compile(
           "(?<!\\w)\\((?:(?:const|unsigned|signed|char|short|int|long|\\w+_t|void) ?\\**)++\\)");
 
+  /** What precedes a member: {@code s->pump.level} is known as {@code level}. */
   private static final Pattern OWNER =
-      Pattern.compile("\\b[A-Za-z_]\\w*+(?:\\[\\w+]|\\(\\))?(?:->|\\.|::)(?=[A-Za-z_])");
+      Pattern.compile("\\b[A-Za-z_]\\w*+(?:\\[\\w+]|\\(\\))?(?:::|(?:->|\\.)(?=[A-Za-z_]\\w*+(?!\\()))");
+
+  /** Scopes, and the minus before an error code. */
+  private static final Pattern NOISE = Pattern.compile("\\w+::|-(?=E[A-Z\\d]+\\b|\\w*ERR)");
 
   private static final Map<String, String> OPPOSITES =
       Map.of("==", "!=", "!=", "==", "<", ">=", ">=", "<", ">", "<=", "<=", ">");
@@ -76,7 +79,7 @@ final class Wording {
 
   /** What a test does and when, as the end of an identifier. */
   static String identifier(String behaviour, List<String> cause) {
-    String does = words(behaviour.replaceAll("-(?=[A-Za-z])|\\w+::", ""), MAX_BEHAVIOUR_LENGTH);
+    String does = words(NOISE.matcher(behaviour).replaceAll(""), MAX_BEHAVIOUR_LENGTH);
     String when = cause.isEmpty() ? "" : "when_" + joined(cause);
     return does.isEmpty() || when.isEmpty() ? does + when : does + "_" + when;
   }
