@@ -122,8 +122,10 @@ final class TargetsUnit implements UnitOutcome {
             simplification,
             user.warningOfFailures(function, user.progress(function, budget)));
     UnitEngine.Outcome outcome = engine.search(task.with(seeds.inputs()));
-    return new TargetsUnit(
-        options, engine, unit, seeds, task, outcome, planned.stream().findFirst());
+    StrongerSuite suite =
+        new StrongerSuite(outcome, planned.stream().findFirst())
+            .strengthened(engine, task, unit, seeds.numbers(outcome.result()));
+    return new TargetsUnit(options, engine, unit, seeds, task, suite.outcome(), suite.plan());
   }
 
   private static void noteChanges(StoredSeeds seeds, UnitEngine engine, Consumer<String> notes) {

@@ -267,7 +267,7 @@ final class FunctionStore {
 
   private void writeTests(FunctionResult result) {
     Ledger ledger = scope.fresh();
-    result.tests().forEach(test -> ledger.credit(test.number(), test.usable()));
+    result.tests().forEach(test -> test.creditTo(ledger));
     SuitePlan plan =
         SuiteSelection.named(
             result.tests().stream().map(Candidate::number).toList(),
