@@ -35,12 +35,11 @@ public final class MutationReport {
   private final SuitePlan plan;
   private final Map<String, Report.Item> probes = new HashMap<>();
   private final Set<String> delivered = new HashSet<>();
-  private final List<Report.MismatchEntry> mismatches;
+  private final List<String> withdrawn = new ArrayList<>();
 
   private MutationReport(Report report, SuitePlan plan) {
     this.report = report;
     this.plan = plan;
-    this.mismatches = new ArrayList<>(report.replayMismatches());
     report.items().stream()
         .filter(item -> item.kind() == Report.Kind.MUTANT)
         .forEach(item -> probes.put(item.id(), item));
@@ -103,7 +102,7 @@ public final class MutationReport {
             "%s: the mutant `%s` %s was proved equivalent, but %s fails on it; the proof is withdrawn"
                 .formatted(
                     mutant.where(), mutant.text(), mutant.change(), killers.getFirst().name());
-        mismatches.add(new Report.MismatchEntry(message, new LinkedHashMap<>()));
+        withdrawn.add(message);
       }
     }
     return new Report.Item(
@@ -167,10 +166,10 @@ public final class MutationReport {
         report.paths(),
         report.findings(),
         report.requiredPreconditions(),
-        mismatches,
+Stream.concat(report.replayMismatches().stream(), withdrawn.stream().map(each -> new Report.MismatchEntry(each, new LinkedHashMap<>()))).toList(),
         report.arguments(),
         report.minimalSuite(),
-        report.hints(),
+        Stream.concat(report.hints().stream(), withdrawn.stream()).toList(),
         effort);
   }
 }

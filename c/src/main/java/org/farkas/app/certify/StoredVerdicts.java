@@ -1,5 +1,6 @@
 package org.farkas.app.certify;
 
+import java.util.Optional;
 import java.util.List;
 import org.farkas.certificate.Certificate;
 import org.farkas.criteria.PairTarget;
@@ -20,8 +21,26 @@ final class StoredVerdicts {
         .toList();
   }
 
+  /** A mutant that the certificate claims to be equivalent, although a test of its unit kills it. */
+  static Optional<StoredResult.Item> killed(StoredResult result, Certificate certificate) {
+    return result.items().stream()
+        .filter(item -> isMutant(item) && !item.tests().isEmpty())
+        .filter(item -> certificate.claims().stream().anyMatch(claim -> isAbout(claim, item)))
+        .findFirst();
+  }
+
+  /** The claim about a mutant is about its probe, whose outcome names the change. */
+  private static boolean isAbout(Certificate.Claim claim, StoredResult.Item item) {
+    return claim.target().equals(item.id())
+        && (!isMutant(item) || (claim.text().equals(item.text()) && claim.outcome().endsWith(" " + item.outcome())));
+  }
+
+  private static boolean isMutant(StoredResult.Item item) {
+    return item.id().matches("m\\d+");
+  }
+
   static boolean bearsOut(Certificate certificate, StoredResult.Item item) {
-    return certificate.claims().stream().anyMatch(claim -> claim.target().equals(item.id()))
+    return certificate.claims().stream().anyMatch(claim -> isAbout(claim, item))
         && certificate.assumptions().stream()
             .allMatch(each -> item.assumptions().stream().anyMatch(each::statedBy));
   }
