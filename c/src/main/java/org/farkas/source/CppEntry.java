@@ -19,6 +19,7 @@ import org.jspecify.annotations.NullMarked;
  * @param earlier by id, the results of calls that prepare an object
  * @param exceptions the types that are told apart, derived classes before their bases
  * @param omitted the ids of calls that the compiler has refused
+ * @param effects what tests can observe beyond the views
  */
 @NullMarked
 public record CppEntry(
@@ -26,7 +27,8 @@ public record CppEntry(
     List<View> result,
     Map<Integer, View> earlier,
     List<String> exceptions,
-    Set<Integer> omitted) {
+    Set<Integer> omitted,
+    Effects effects) {
   /** The member with the id of the last call that began. */
   public static final String STEP = "step";
 
@@ -55,11 +57,43 @@ public record CppEntry(
     }
   }
 
+  /**
+   * What the unit produces.
+   *
+   * @param written the names of the data members that it may change
+   */
+  public record Effects(boolean returnsValue, Set<String> written, Observers observers) {}
+
+  /**
+   * What the tests of a file can look at. A recording run of the suite finds the values.
+   *
+   * @param members by the name of a class
+   * @param enumerations the types of such values, by name
+   * @param variables the public variables of class types
+   * @param withInitialisers the plain structures in which {@code = {}} may not give zeros
+   * @param discarded the names of the functions whose result some call ignores
+   */
+  public record Observers(
+      Map<String, List<Observer>> members,
+      Map<String, CType.Enumeration> enumerations,
+      List<String> variables,
+      Set<String> withInitialisers,
+      Set<String> discarded) {}
+
+  /**
+   * A public data member, or the call of a method that only reads.
+   *
+   * @param text what follows the dot
+   * @param constant whether a constant object has it
+   * @param reads the names of the data members that it depends on
+   */
+  public record Observer(String text, boolean constant, Set<String> reads) {}
+
   /** The same without one call. */
   public CppEntry without(int call) {
     Set<Integer> more = new HashSet<>(omitted);
     more.add(call);
-    return new CppEntry(unit, result, earlier, exceptions, Set.copyOf(more));
+    return new CppEntry(unit, result, earlier, exceptions, Set.copyOf(more), effects);
   }
 
   /** The objects that it may build, each after those that it needs. */

@@ -1,4 +1,5 @@
 package org.farkas.source;
+import java.util.Optional;
 
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -14,6 +15,8 @@ import org.jspecify.annotations.NullMarked;
  * @param head of its definition; the parameters are {@code a0}, {@code a1} and so on
  * @param parameters how many it has
  * @param passed the arguments of the stub of C
+ * @param parts what a suite records of the other arguments
+ * @param procedure whether it returns nothing, and is neither a constructor nor a destructor
  * @param resultType of the stub of C, in C++
  * @param ending the last statement, in which {@code @} stands for the result of the stub of C
  * @param exceptions expressions that it may throw
@@ -28,6 +31,8 @@ public record CppStub(
     String head,
     int parameters,
     List<Passed> passed,
+    List<Part> parts,
+    boolean procedure,
     String resultType,
     String ending,
     List<String> exceptions,
@@ -49,6 +54,14 @@ public record CppStub(
       return (reference ? "&a" : "a") + position;
     }
   }
+
+  /**
+   * A number, string or sequence of integers in an argument of a class type.
+   *
+   * @param position of the parameter
+   * @param number its type, if it is a number
+   */
+  public record Part(int position, String expression, Optional<CType> number) {}
 
   public String symbol() {
     return PREFIX + name;

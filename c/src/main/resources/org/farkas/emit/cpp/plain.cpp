@@ -8,10 +8,18 @@ inline void farkas_check(bool holds, int line, const char *text) {
   }
 }
 
+inline bool farkas_same_text(const char *actual, const char *expected) {
+  return actual && std::strcmp(actual, expected) == 0;
+}
+
 #define EXPECT_TRUE(condition) farkas_check((condition), __LINE__, #condition)
 #define EXPECT_FALSE(condition) farkas_check(!(condition), __LINE__, "not " #condition)
 #define EXPECT_EQ(actual, expected) \
   farkas_check((actual) == (expected), __LINE__, #actual " == " #expected)
+#define EXPECT_NEAR(actual, expected, tolerance) \
+  farkas_check(std::fabs((actual) - (expected)) <= (tolerance), __LINE__, #actual " near " #expected)
+#define EXPECT_STREQ(actual, expected) \
+  farkas_check(farkas_same_text(actual, expected), __LINE__, #actual " == " #expected)
 #define ASSERT_TRUE(condition) EXPECT_TRUE(condition); if (farkas_failed) return
 #define ASSERT_FALSE(condition) EXPECT_FALSE(condition); if (farkas_failed) return
 #define ASSERT_EQ(actual, expected) EXPECT_EQ(actual, expected); if (farkas_failed) return

@@ -9,4 +9,9 @@ record CppFile(
     PlainTypes types,
     CppClasses classes,
     MemberUses uses,
-    StubPlan stubs) {}
+    StubPlan stubs,
+    ObserverPlan observers) {
+  CppFile(CppDeclarations declarations, PlainTypes types, CppClasses classes, MemberUses uses, StubPlan stubs) {
+    this(declarations, types, classes, uses, stubs, new ObserverPlan(declarations, types, classes, uses));
+  }
+}

@@ -61,7 +61,8 @@ final class EntryPlan {
                         : new ResultViews(file, signature, "result").of(CppTypes.result(function)),
                     signature.earlier(),
                     exceptions,
-                    Set.of()));
+                    Set.of(),
+                    file.observers().effects(function)));
   }
 
   private Optional<CppCall> call() {

@@ -1,4 +1,15 @@
 package org.farkas.frontend.clang.cpp;
+import static org.bytedeco.llvm.global.clang.CXCursor_UnaryOperator;
+import static org.bytedeco.llvm.global.clang.CXCursor_ArraySubscriptExpr;
+import static org.bytedeco.llvm.global.clang.CXType_Void;
+import static org.bytedeco.llvm.global.clang.CXCursor_CStyleCastExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_CXXForRangeStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_ForStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_WhileStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_IfStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_DefaultStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_CaseStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_CompoundStmt;
 
 import static org.bytedeco.llvm.global.clang.CXCursor_BinaryOperator;
 import static org.bytedeco.llvm.global.clang.CXCursor_CXXMethod;
@@ -29,6 +40,9 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class MemberUses {
+  /** Among the callees, it stands for an access to an array through a pointer. */
+  static final String BUFFER_ACCESS = "[]";
+
   /**
    * What code does.
    *
@@ -61,6 +75,7 @@ final class MemberUses {
   private final Map<String, Uses> direct = new HashMap<>();
 
   private final Map<String, Uses> closed = new HashMap<>();
+  private final Set<String> discarded = new HashSet<>();
   private Uses current = Uses.none();
 
   /** The nodes that follow belong to this function. */
@@ -72,6 +87,11 @@ final class MemberUses {
     AstNode parent = node.parent();
     if (node.kind() == CXCursor_CallExpr) {
       current.callees().add(node.spelling());
+      if (isStatement(node)) {
+        discarded.add(node.spelling());
+      }
+    } else if (accessesBuffer(node)) {
+      current.callees().add(BUFFER_ACCESS);
     } else if (node.kind() == CXCursor_MemberRefExpr
         && node.referenced().kind() != CXCursor_CXXMethod) {
       current.used().add(node.spelling());
@@ -86,6 +106,38 @@ final class MemberUses {
           .tested()
           .add(CppNames.unqualified(clang_getPointeeType(clang_getCanonicalType(node.type()))));
     }
+  }
+
+  private static boolean isStatement(AstNode expression) {
+    AstNode outer = expression.parent();
+    if (outer == null) {
+      return false;
+    }
+    return switch (outer.kind()) {
+      case CXCursor_UnexposedExpr -> isStatement(outer);
+      case CXCursor_CompoundStmt, CXCursor_CaseStmt, CXCursor_DefaultStmt -> true;
+      case CXCursor_IfStmt, CXCursor_WhileStmt -> outer.child(0).start() != expression.start();
+      case CXCursor_ForStmt, CXCursor_CXXForRangeStmt -> outer.lastChild().start() == expression.start();
+      default -> outer.kind() == CXCursor_CStyleCastExpr && outer.canonicalTypeKind() == CXType_Void;
+    };
+  }
+
+  private static boolean accessesBuffer(AstNode node) {
+    boolean access =
+        node.kind() == CXCursor_ArraySubscriptExpr
+            || (node.kind() == CXCursor_UnaryOperator
+                && node.canonicalTypeKind() != CXType_Bool
+                && node.canonicalTypeKind() != CXType_Record);
+    return access
+        && !node.children().isEmpty()
+        && node.child(0).canonicalTypeKind() == CXType_Pointer
+        && node.child(0).children().stream()
+            .noneMatch(each -> each.canonicalTypeKind() == CXType_ConstantArray);
+  }
+
+  /** The names of the functions whose result some call ignores. */
+  Set<String> discarded() {
+    return discarded;
   }
 
   private static boolean isTested(AstNode pointer) {

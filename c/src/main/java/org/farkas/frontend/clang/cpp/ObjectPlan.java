@@ -104,6 +104,7 @@ final class ObjectPlan {
   /** A variable with a value of a library type, which the call may change or keep. */
   CppArgument variable(CXType parameter, String name, CppArgument value, Place place) {
     CXType target = CppTypes.target(parameter);
+    file.observers().add(target);
     String type = CppTypes.text(target).orElse(CppNames.unqualified(target));
     Passing passing = passing(parameter, "", isTested(parameter, place));
     boolean alike = passing.use() == Use.OBJECT && CTypeReader.constant(target);

@@ -1,4 +1,6 @@
 package org.farkas.frontend.clang.cpp;
+import static org.bytedeco.llvm.global.clang.CXCursor_InitListExpr;
+import static org.bytedeco.llvm.global.clang.clang_isExpression;
 
 import static org.bytedeco.llvm.global.clang.CXCursor_CXXBaseSpecifier;
 import static org.bytedeco.llvm.global.clang.CXCursor_CXXMethod;
@@ -70,6 +72,7 @@ final class PlainTypes {
   private final boolean signedChar;
   private final Map<String, CType.Record> records = new HashMap<>();
   private final Map<String, Optional<CType>> known = new HashMap<>();
+  private final Set<String> withInitialisers = new HashSet<>();
 
   PlainTypes(TranslationUnit unit, DataModel model) {
     this.signedChar = model.signedChar();
@@ -219,6 +222,22 @@ final class PlainTypes {
     return new CType.Pointer(convert(pointee), CTypeReader.constant(pointee), unit.pointerBytes());
   }
 
+  /** The plain structures that have been read and may have default member initialisers. */
+  Set<String> withInitialisers() {
+    return withInitialisers;
+  }
+
+  /** The length of an array is an expression, too. */
+  private static boolean hasInitialiser(AstNode field) {
+    return field.children().stream()
+        .anyMatch(
+            each ->
+                clang_isExpression(each.kind()) != 0
+                    && (field.canonicalTypeKind() != CXType_ConstantArray
+                        || each.canonicalTypeKind() == CXType_ConstantArray
+                        || each.kind() == CXCursor_InitListExpr));
+  }
+
   private CType record(CXType type, String name) {
     CType.Record known = records.get(name);
     if (known != null) {
@@ -234,6 +253,9 @@ final class PlainTypes {
       CXCursor field = member.cursor();
       if (member.kind() == CXCursor_FieldDecl && !member.spelling().isEmpty()) {
         int width = clang_Cursor_isBitField(field) != 0 ? clang_getFieldDeclBitWidth(field) : -1;
+        if (hasInitialiser(member)) {
+          withInitialisers.add(name);
+        }
         fields.add(
             new CType.Field(
                 member.spelling(),

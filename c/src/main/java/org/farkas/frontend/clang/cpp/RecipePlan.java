@@ -68,6 +68,7 @@ final class RecipePlan {
     if (!building.add(own)) {
       return Optional.empty();
     }
+    file.observers().add(type);
     boolean fake = CppClasses.isAbstract(type);
     List<CppCall> constructions = constructions(type, fake, name, place);
     building.remove(own);
@@ -96,6 +97,7 @@ final class RecipePlan {
     if (!classes.isDestructible(type, fake)) {
       return Optional.empty();
     }
+    file.observers().add(type);
     CppCall call = construction(type, constructor, values);
     return Optional.of(new Recipe(built(type), fake, new Step(-1, List.of(call)), List.of()));
   }

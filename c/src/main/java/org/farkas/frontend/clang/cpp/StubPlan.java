@@ -1,4 +1,5 @@
 package org.farkas.frontend.clang.cpp;
+import static org.bytedeco.llvm.global.clang.CXType_Void;
 
 import static org.bytedeco.llvm.global.clang.CXCursor_Constructor;
 import static org.bytedeco.llvm.global.clang.CXCursor_ConversionFunction;
@@ -192,10 +193,14 @@ final class StubPlan {
     }
     List<CXType> declared = CppTypes.parameters(shape.type());
     List<CppStub.Passed> passed = new ArrayList<>();
+    List<CppStub.Part> parts = new ArrayList<>();
     List<FunctionInfo.Parameter> parameters = new ArrayList<>();
     boolean incomplete = clang_isFunctionTypeVariadic(shape.type()) != 0;
     for (int i = 0; i < declared.size(); i++) {
-      incomplete |= !pass(shape, i, passed, parameters) && !isInert(declared.get(i));
+      if (!pass(shape, i, passed, parameters)) {
+        incomplete |= !isInert(declared.get(i));
+        parts.addAll(new StubArguments(types, classes).parts(declared.get(i), i));
+      }
     }
     CXType result = clang_getResultType(shape.type());
     StubResults.Outcome outcome = new StubResults(types).outcome(shape, result);
@@ -209,6 +214,10 @@ final class StubPlan {
             friendDeclaration(shape) + "inline " + head(shape) + initialisers(shape),
             declared.size(),
             passed,
+            parts,
+            result.kind() == CXType_Void
+                && !shape.is(CXCursor_Constructor)
+                && !shape.is(CXCursor_Destructor),
             outcome.spelling(),
             returns ? outcome.ending() : StubResults.SKIPPED + "farkas_exit(0);",
             throwing ? caught.orElseThrow() : List.of(),

@@ -1,0 +1,170 @@
+package org.farkas.frontend.clang.cpp;
+
+import static org.bytedeco.llvm.global.clang.CXCursor_FieldDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_UnionDecl;
+import static org.bytedeco.llvm.global.clang.CXType_ConstantArray;
+import static org.bytedeco.llvm.global.clang.CXType_Enum;
+import static org.bytedeco.llvm.global.clang.CXType_Record;
+import static org.bytedeco.llvm.global.clang.CXType_Void;
+import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isConst;
+import static org.bytedeco.llvm.global.clang.clang_Cursor_getNumArguments;
+import static org.bytedeco.llvm.global.clang.clang_Cursor_isBitField;
+import static org.bytedeco.llvm.global.clang.clang_Cursor_isNull;
+import static org.bytedeco.llvm.global.clang.clang_Type_getNumTemplateArguments;
+import static org.bytedeco.llvm.global.clang.clang_getArrayElementType;
+import static org.bytedeco.llvm.global.clang.clang_getCursorDefinition;
+import static org.bytedeco.llvm.global.clang.clang_getCursorSpelling;
+import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
+import static org.bytedeco.llvm.global.clang.clang_isCursorDefinition;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.bytedeco.llvm.clang.CXCursor;
+import org.bytedeco.llvm.clang.CXType;
+import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.CTypeReader;
+import org.farkas.source.CType;
+import org.farkas.source.CppEntry;
+import org.jspecify.annotations.NullMarked;
+
+/** Collects the {@link CppEntry.Observers} of a file. They are no part of the entries' text. */
+@NullMarked
+final class ObserverPlan {
+  private static final int MOST_DEPTH = 2;
+  private static final int MOST_VARIABLES = 16;
+  private static final Pattern QUERY = Pattern.compile("(?i)(get|is|has)\\w*");
+
+  /** Iterators, copies, and figures that depend on the library's version. */
+  private static final Pattern NO_STATE =
+      Pattern.compile("operator\\W.*|c?r?(begin|end)|(?i:clone|copy|.*hash.*)|max_size|capacity");
+
+  /** Callees whose results change between runs, or that may read beyond a test's buffer. */
+  private static final Pattern UNRELIABLE =
+      Pattern.compile(
+          "now|time|clock|clock_gettime|gettimeofday|rand|random|getenv|getpid|get_id|capacity"
+              + "|mem(cpy|cmp|chr|move)|strn?(len|cmp|cpy|chr)|"
+              + Pattern.quote(MemberUses.BUFFER_ACCESS));
+
+  private final PlainTypes types;
+  private final CppClasses classes;
+  private final MemberUses uses;
+  private final Map<String, Integer> depths = new HashMap<>();
+  private final Map<String, List<CppEntry.Observer>> members = new LinkedHashMap<>();
+  private final Map<String, CType.Enumeration> enumerations = new HashMap<>();
+  private final CppEntry.Observers observers;
+
+  ObserverPlan(CppDeclarations declarations, PlainTypes types, CppClasses classes, MemberUses uses) {
+    this.types = types;
+    this.classes = classes;
+    this.uses = uses;
+    List<AstNode> variables =
+        declarations.variables().stream().filter(this::isObject).limit(MOST_VARIABLES).toList();
+    variables.forEach(each -> add(CppTypes.of(each.cursor())));
+    this.observers =
+        new CppEntry.Observers(
+            members,
+            enumerations,
+            variables.stream().map(each -> "::" + CppNames.qualified(each.cursor())).toList(),
+            types.withInitialisers(),
+            uses.discarded());
+  }
+
+  /** Whether it is a public variable of a class, which is no input. */
+  private boolean isObject(AstNode variable) {
+    CXCursor cursor = variable.cursor();
+    return variable.canonicalTypeKind() == CXType_Record
+        && clang_isCursorDefinition(cursor) != 0
+        && !CppDeclarations.templated(variable)
+        && CppNames.isPublic(cursor)
+        && !CTypeReader.constant(variable.type())
+        && types.read(variable.type()).isEmpty();
+  }
+
+  /** What the tests of a function can observe. The file's observers grow until it is read. */
+  CppEntry.Effects effects(CXCursor function) {
+    CXType result = CppTypes.result(function);
+    add(CppTypes.target(result));
+    return new CppEntry.Effects(
+        result.kind() != CXType_Void,
+        uses.of(clang_getCursorSpelling(function).getString()).written(),
+        observers);
+  }
+
+  /** Adds the type of a value that a test has, and the types of its parts. */
+  void add(CXType type) {
+    add(type, 0);
+  }
+
+  private void add(CXType type, int depth) {
+    if (type.kind() == CXType_ConstantArray) {
+      add(clang_getArrayElementType(type), depth);
+    } else if (type.kind() == CXType_Enum) {
+      if (types.number(type).orElse(null) instanceof CType.Enumeration enumeration) {
+        enumerations.put(enumeration.spelling(), enumeration);
+      }
+    } else if (type.kind() == CXType_Record) {
+      String name = CppNames.unqualified(type);
+      if (depth < depths.getOrDefault(name, MOST_DEPTH + 1)) {
+        depths.put(name, depth);
+        addParts(type, name, depth);
+      }
+    }
+  }
+
+  private void addParts(CXType type, String name, int depth) {
+    if (!CppClasses.isUsers(type)) {
+      for (int i = 0; i < clang_Type_getNumTemplateArguments(type); i++) {
+        add(CppTypes.argument(type, i), depth);
+      }
+    } else if (clang_getTypeDeclaration(type).kind() != CXCursor_UnionDecl) {
+      members.put(name, observersOf(type, depth));
+    }
+  }
+
+  private List<CppEntry.Observer> observersOf(CXType type, int depth) {
+    List<CppEntry.Observer> found = new ArrayList<>();
+    Set<String> names = new HashSet<>(Set.of(""));
+    for (AstNode field : classes.visible(type, CXCursor_FieldDecl)) {
+      if (clang_Cursor_isBitField(field.cursor()) == 0 && names.add(field.spelling())) {
+        found.add(new CppEntry.Observer(field.spelling(), true, Set.of(field.spelling())));
+        add(CppTypes.referred(CppTypes.within(type, CppTypes.of(field.cursor()))), depth + 1);
+      }
+    }
+    for (AstNode method : classes.methods(type)) {
+      CXType result = CppTypes.referred(CppTypes.within(type, CppTypes.result(method.cursor())));
+      if (isObserver(method)
+          && result.kind() != CXType_Void
+          && !CppNames.unqualified(result).equals(CppNames.unqualified(type))
+          && names.add(method.spelling())) {
+        found.add(
+            new CppEntry.Observer(
+                method.spelling() + "()", isConst(method), uses.of(method.spelling()).used()));
+        add(result, depth + 1);
+      }
+    }
+    return found;
+  }
+
+  private boolean isObserver(AstNode method) {
+    if (clang_Cursor_getNumArguments(method.cursor()) != 0
+        || clang_Cursor_isNull(clang_getCursorDefinition(method.cursor())) != 0
+        || NO_STATE.matcher(method.spelling()).matches()) {
+      return false;
+    }
+    MemberUses.Uses body = uses.of(method.spelling());
+    return CppClasses.isGetter(method)
+        || (body.callees().stream().noneMatch(UNRELIABLE.asMatchPredicate())
+            && (isConst(method)
+                || (QUERY.matcher(method.spelling()).matches() && body.written().isEmpty())));
+  }
+
+  static boolean isConst(AstNode method) {
+    return clang_CXXMethod_isConst(method.cursor()) != 0;
+  }
+}
