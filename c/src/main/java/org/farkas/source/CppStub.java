@@ -1,4 +1,6 @@
 package org.farkas.source;
+import java.util.stream.Stream;
+import java.util.Comparator;
 import java.util.Optional;
 
 import java.util.List;
@@ -16,7 +18,6 @@ import org.jspecify.annotations.NullMarked;
  * @param parameters how many it has
  * @param passed the arguments of the stub of C
  * @param parts what a suite records of the other arguments
- * @param procedure whether it returns nothing, and is neither a constructor nor a destructor
  * @param resultType of the stub of C, in C++
  * @param ending the last statement, in which {@code @} stands for the result of the stub of C
  * @param exceptions expressions that it may throw
@@ -32,7 +33,6 @@ public record CppStub(
     int parameters,
     List<Passed> passed,
     List<Part> parts,
-    boolean procedure,
     String resultType,
     String ending,
     List<String> exceptions,
@@ -56,12 +56,40 @@ public record CppStub(
   }
 
   /**
-   * A number, string or sequence of integers in an argument of a class type.
+   * A plain argument, or a number, string or sequence of integers in another one.
    *
    * @param position of the parameter
    * @param number its type, if it is a number
    */
   public record Part(int position, String expression, Optional<CType> number) {}
+
+  /** What the stub of a suite records of a call, in the order of the parameters. */
+  public List<Part> recorded() {
+    Stream<Part> plain =
+        passed.stream()
+            .map(it -> new Part(it.position(), it.expression(), Optional.of(it.type()).filter(type -> !(type instanceof CType.Pointer))));
+    return Stream.concat(plain, parts.stream()).sorted(Comparator.comparingInt(Part::position)).toList();
+  }
+
+  /** The place among those of an argument of the stub of C. */
+  public int recordedIndex(int argument) {
+    return recorded().stream().map(Part::position).toList().indexOf(passed.get(argument).position());
+  }
+
+  /** The name of its function; of a fake's method, that of the method that it overrides. */
+  public String qualifiedName() {
+    return signature.replaceFirst("\\(.*", "");
+  }
+
+  /** Whether it returns nothing, and is neither a constructor nor a destructor. */
+  public boolean procedure() {
+    return ending.equals("@;") && !isSpecialMember();
+  }
+
+  /** Whether it is a constructor or a destructor. */
+  public boolean isSpecialMember() {
+    return qualifiedName().matches("(.*::)?(\\w+)::~?\\2");
+  }
 
   public String symbol() {
     return PREFIX + name;

@@ -20,7 +20,7 @@ record CppSuiteWriter(ClangEngine engine, Path scratch) implements SuiteWriter {
         order.functions().stream()
             .anyMatch(each -> !engine.unit(each, options.shapes()).variables().isEmpty());
     Optional<SuiteFormat> format = options.format().filter(CppSuiteWriter::supports);
-    return new CppDelivery(engine.program(), order, stateful, format, engine::calls, scratch)
+    return new CppDelivery(engine.program(), order, stateful, format, options.assertsAllCalls(), engine::calls, scratch)
         .deliver();
   }
 

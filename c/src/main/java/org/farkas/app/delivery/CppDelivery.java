@@ -1,4 +1,5 @@
 package org.farkas.app.delivery;
+import org.farkas.source.constants.NamedConstants;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -42,6 +43,8 @@ public final class CppDelivery {
   private final Set<String> sourceMacros;
   private final CppTrial trial;
   private final TestStates tests;
+  private final CppRecordings recordings;
+  private final boolean allCalls;
 
   // What the trials have shown so far.
   private final SortedSet<String> quiet = new TreeSet<>();
@@ -50,6 +53,7 @@ public final class CppDelivery {
   private Optional<String> gccRefusal = Optional.empty();
   private List<String> renamed = List.of();
   private boolean sourceChecked;
+  private NamedConstants constants = NamedConstants.NONE;
 
   private record Passing(EmittedFile file, List<String> libraries) {}
 
@@ -58,6 +62,7 @@ public final class CppDelivery {
    *
    * @param stateful whether the functions use variables that outlive a test
    * @param format empty for GoogleTest if that works here, else plain C++
+   * @param allCalls whether tests count every call of every stub
    * @param observer tells what the stubs are given in a run
    */
   public CppDelivery(
@@ -65,6 +70,7 @@ public final class CppDelivery {
       SuiteOrder order,
       boolean stateful,
       Optional<SuiteFormat> format,
+      boolean allCalls,
       Function<InputVector, List<ObservedCall>> observer,
       Path scratch) {
     this.program = program;
@@ -77,6 +83,8 @@ public final class CppDelivery {
         new ArrayList<>(FlagPaths.rebased(order.flags(), order.flagsFrom(), order.folder()));
     flags.addAll(BuildSettings.SEMANTICS_FLAGS);
     this.trial = new CppTrial(program.clangExecutable(), order.folder(), flags, scratch);
+    this.recordings = new CppRecordings(trial);
+    this.allCalls = allCalls;
     this.tests =
         new TestStates(
             order.tests().stream()
@@ -132,16 +140,22 @@ public final class CppDelivery {
   private Attempt<Optional<Passing>> attempt(Set<String> chosen, Set<String> omitted) {
     String clang = trial.clang().toString();
     while (!tests.among(chosen).isEmpty()) {
+      if (recorded(chosen, omitted, false)) {
+        continue;
+      }
       CppSuite suite = suite(chosen, omitted, false);
       EmittedFile tried = suite.plain();
       CppTrial.Result result = trial.of(clang, tried, false);
+      if (result.problem().isEmpty() && recorded(chosen, omitted, true)) {
+        continue;
+      }
       if (result.passed() && format.filter(PlainCpp.class::isInstance).isEmpty()) {
         EmittedFile framed = suite.googleTest();
         CppTrial.Result framework = trial.of(gcc.orElse(clang), framed, true);
         if (framework.passed()) {
           return passed(suite(chosen, omitted, framework.incomplete()), true);
         }
-        if (quiet.addAll(framework.warnings())) {
+        if (quiet.addAll(framework.warnings()) || blamesRecording(framed, framework, chosen)) {
           continue;
         }
         result = withGcc(tried, result); // it tells which tests fail
@@ -159,12 +173,50 @@ public final class CppDelivery {
       }
       if (result.problem().isEmpty()) {
         List<EmissionTest> numbered = tests.among(chosen);
-        result.failed().forEach((number, why) -> tests.weaken(numbered.get(number - 1), why));
-      } else if (!quiet.addAll(result.warnings()) && !adaptsToSource(suite)) {
+        result.failed().forEach((number, why) -> weaken(numbered.get(number - 1), why));
+      } else if (!quiet.addAll(result.warnings()) && !adaptsToSource(suite) && !blamesRecording(tried, result, chosen)) {
         return Attempt.refused(tried, result.problem().get());
       }
     }
     return new Attempt.Passed<>(Optional.empty());
+  }
+
+  /**
+   * Records the tests if that is due, and leaves out those with undefined behaviour. Returns whether
+   * the suite may have changed.
+   *
+   * @param builds whether the suite has just been built
+   */
+  private boolean recorded(Set<String> chosen, Set<String> omitted, boolean builds) {
+    List<EmissionTest> all = tests.among(chosen);
+    while (recordings.isDue(all, builds)) {
+      if (recordings.record(suite(chosen, omitted, false), all)) {
+        for (EmissionTest test : all) {
+          recordings.of(test).undefinedBehaviour()
+              .map(what -> "it has undefined behaviour that UBSan reports: " + what)
+              .ifPresent(reason -> tests.leaveOut(SuiteParts.test(test), reason));
+        }
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private void weaken(EmissionTest test, String reason) {
+    if (!recordings.weaken(test, reason)) {
+      tests.weaken(test, reason);
+    }
+  }
+
+  /** Takes the recorded checks from the tests that do not compile; returns whether any had some. */
+  private boolean blamesRecording(EmittedFile file, CppTrial.Result result, Set<String> chosen) {
+    Map<String, String> parts = result.problem().map(it -> file.partsAt(it.lines())).orElse(Map.of());
+    boolean weakened = false;
+    for (EmissionTest test : tests.among(chosen)) {
+      String reason = parts.get(SuiteParts.test(test));
+      weakened |= reason != null && recordings.weaken(test, reason);
+    }
+    return weakened;
   }
 
   private CppTrial.Result withGcc(EmittedFile plain, CppTrial.Result withClang) {
@@ -225,7 +277,8 @@ public final class CppDelivery {
   }
 
   private CppTestBody body(EmissionTest test) {
-    return new CppTestBody(test, program.source(), doubles.stubs());
+    CppTestBody.Context context = new CppTestBody.Context(program.source(), doubles.stubs(), constants, allCalls);
+    return new CppTestBody(test, context, recordings.of(test));
   }
 
   private Path source() {

@@ -1,4 +1,6 @@
 package org.farkas.emit.cpp;
+import org.farkas.source.CppFunction;
+import org.farkas.source.constants.ValueSlot;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,6 +24,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class CppCalls {
   private final CppEntry entry;
+  private final String unit;
   private final CppObjects objects;
   private final long lastCall;
   private final int thrown;
@@ -30,7 +33,8 @@ final class CppCalls {
   private final Map<Integer, String> variables = new LinkedHashMap<>();
   private final Map<Integer, String> selves = new HashMap<>();
   private final Set<String> doubles = new LinkedHashSet<>();
-  private boolean ended;
+  private final Map<Integer, String> classes = new HashMap<>();
+  private Optional<String> throwing = Optional.empty();
 
   /**
    * Starts with no statement.
@@ -40,13 +44,14 @@ final class CppCalls {
    * @param statement makes a preparing call, with its text, a statement
    */
   CppCalls(
-      CppEntry entry,
+      CppFunction function,
       CppObjects objects,
       long lastCall,
       int thrown,
       BiFunction<CppCall, String, String> statement) {
     this.statement = statement;
-    this.entry = entry;
+    this.entry = function.entry().orElseThrow();
+    this.unit = function.qualifiedName();
     this.objects = objects;
     this.lastCall = lastCall;
     this.thrown = thrown;
@@ -61,9 +66,18 @@ final class CppCalls {
     return doubles;
   }
 
-  /** Whether a call has thrown, so that nothing follows. */
+  /** The call that throws, as an expression of type void. Nothing follows it. */
+  Optional<String> throwing() {
+    return throwing;
+  }
+
+  /** The type of its exception, if the file throws that type. */
+  Optional<String> exception() {
+    return entry.exceptions().stream().skip(Math.max(0, thrown - 1)).findFirst();
+  }
+
   boolean ended() {
-    return ended;
+    return throwing.isPresent();
   }
 
   /** The variable of an instance, if the test has one. */
@@ -71,7 +85,7 @@ final class CppCalls {
     return Optional.ofNullable(variables.get(instance.id()));
   }
 
-  /** Whether the call is the one that throws; then this writes it. */
+  /** Whether the call is the one that throws; then this keeps its text. */
   boolean throwsIn(CppCall call, String text) {
     if (thrown == 0 || call.id() != lastCall) {
       return false;
@@ -79,12 +93,7 @@ final class CppCalls {
     if (call.id() != entry.unit().id()) {
       variables.values().forEach(each -> lines.add("(void)%s;".formatted(each)));
     }
-    String discarded = (text.endsWith(")") ? "(void)%s" : "(void)(%s)").formatted(text);
-    lines.add(
-        thrown > entry.exceptions().size()
-            ? "EXPECT_ANY_THROW(%s);".formatted(discarded)
-            : "EXPECT_THROW(%s, %s);".formatted(discarded, entry.exceptions().get(thrown - 1)));
-    ended = true;
+    throwing = Optional.of((text.endsWith(")") ? "(void)%s" : "(void)(%s)").formatted(text));
     return true;
   }
 
@@ -95,7 +104,7 @@ final class CppCalls {
   private void build(CppArgument argument) {
     if (argument instanceof CppArgument.Elements list) {
       present(list).forEach(this::build);
-    } else if (argument instanceof Instance object && !ended) {
+    } else if (argument instanceof Instance object && !ended()) {
       recipe(object).ifPresent(recipe -> build(object, recipe));
     }
   }
@@ -119,17 +128,18 @@ final class CppCalls {
         chosen(recipe.construction()).orElse(recipe.construction().choices().getFirst());
     List<CppCall> preparation =
         recipe.preparation().stream().flatMap(step -> chosen(step).stream()).toList();
+    classes.put(object.id(), recipe.fake() ? object.type() : recipe.type());
     buildArguments(construction);
     preparation.forEach(this::buildArguments);
     if (recipe.fake()) {
       doubles.add(recipe.type());
     }
-    if (ended || throwsIn(construction, text(construction))) {
+    if (ended() || throwsIn(construction, text(construction))) {
       return;
     }
     declare(object, recipe, construction);
     for (CppCall call : preparation) {
-      if (!ended && !throwsIn(call, text(call))) {
+      if (!ended() && !throwsIn(call, text(call))) {
         lines.add(statement.apply(call, text(call)));
       }
     }
@@ -164,9 +174,26 @@ final class CppCalls {
     for (CppArgument each : call.arguments()) {
       boolean receiver = values.isEmpty() && call.hasReceiver();
       boolean exact = call.overloaded() || call.form() == CppCall.Form.VALUE;
-      values.add(expression(each, exact && !receiver));
+      int position = values.size() - (call.hasReceiver() ? 1 : 0);
+      values.add(expression(each, exact && !receiver, ValueSlot.parameter(callee(call), position)));
     }
     return values;
+  }
+
+  /** Its qualified name. An inherited method that prepares an object gets a wrong one. */
+  private String callee(CppCall call) {
+    if (call.id() == entry.unit().id()) {
+      return unit;
+    }
+    return switch (call.form()) {
+      case METHOD ->
+          call.arguments().getFirst() instanceof CppArgument.Self(int id)
+              ? classes.get(id) + "::" + call.callee()
+              : "";
+      case CONSTRUCTOR -> call.callee() + "::" + call.callee().replaceFirst(".*::", "");
+      case FUNCTION, ACCESSOR -> call.callee().replaceFirst("^::", "");
+      case ASSIGNMENT, BRACES, VALUE -> "";
+    };
   }
 
   /**
@@ -174,9 +201,9 @@ final class CppCalls {
    *
    * @param exact whether it must have exactly the parameter's type
    */
-  private String expression(CppArgument argument, boolean exact) {
+  private String expression(CppArgument argument, boolean exact, ValueSlot slot) {
     return switch (argument) {
-      case CppArgument.Value it -> objects.value(it, exact);
+      case CppArgument.Value it -> objects.value(it, exact, slot);
       case CppArgument.Reference it -> objects.reference(it, exact);
       case CppArgument.Text it -> "%s(%s)".formatted(it.type(), objects.text(it.parameter()));
       case CppArgument.Span it ->
@@ -188,7 +215,7 @@ final class CppCalls {
                       ? it.capacity()
                       : Math.min(it.capacity(), objects.selector(it.size())));
       case CppArgument.Elements it ->
-          it.built(present(it).stream().map(each -> expression(each, true)).toList());
+          it.built(present(it).stream().map(each -> expression(each, true, slot)).toList());
       case CppArgument.Callback it -> callback(it, exact);
       case CppArgument.Self it -> Objects.requireNonNull(selves.get(it.instance()));
       case Instance it -> instance(it, exact);

@@ -1,4 +1,6 @@
 package org.farkas.emit.cpp;
+import org.farkas.emit.values.InputSpellings;
+import org.farkas.source.constants.ValueSlot;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -9,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.farkas.emit.request.EmissionTest;
 import org.farkas.source.CType;
 import org.farkas.source.ConsoleInput;
 import org.farkas.source.CppArgument;
@@ -29,6 +30,9 @@ final class CppObjects {
 
   private final InputVector inputs;
   private final SourceModel source;
+  private final CppValues values;
+  private final Set<String> withInitialisers;
+  private final Map<Integer, ValueSlot> slots = new HashMap<>();
   private final Map<Integer, String> names = new LinkedHashMap<>();
   private final Map<Integer, String> handles = new HashMap<>();
   private final Set<String> taken = new HashSet<>(Set.of(RESULT));
@@ -36,7 +40,9 @@ final class CppObjects {
   private final List<String> assignments = new ArrayList<>();
   private boolean complete = true;
 
-  CppObjects(InputVector inputs, SourceModel source) {
+  CppObjects(InputVector inputs, SourceModel source, CppValues values, Set<String> withInitialisers) {
+    this.values = values;
+    this.withInitialisers = withInitialisers;
     this.inputs = inputs;
     this.source = source;
     for (InputObject each : inputs.layout().objects()) {
@@ -74,11 +80,12 @@ final class CppObjects {
    *
    * @param exact whether it must have exactly the parameter's type
    */
-  String value(CppArgument.Value argument, boolean exact) {
+  String value(CppArgument.Value argument, boolean exact, ValueSlot slot) {
     InputObject object = parameter(argument.parameter());
+    passedAs(object.id(), slot);
     String text = expression(object.id());
     boolean typed =
-        argument.type().matches("int|double|float") || object.elementType() instanceof CType.Record;
+        (argument.type().matches("int|double|float") && text.matches("-?\\d[\\w.-]*")) || object.elementType() instanceof CType.Record;
     return exact && !typed ? "static_cast<%s>(%s)".formatted(argument.type(), text) : text;
   }
 
@@ -111,7 +118,7 @@ final class CppObjects {
     InputObject object = inputs.object(id);
     return object.elementType() instanceof CType.Record
         ? variable(object)
-        : initialiser(CppValues.leaves("", object.elementType(), 0).getFirst(), value(object));
+        : initialiser(CppValues.leaves("", object.elementType(), 0, slot(object)).getFirst(), value(object));
   }
 
   String variable(int id) {
@@ -139,31 +146,48 @@ final class CppObjects {
             ? "::" + global(it)
             : fresh(nameOf(object));
     names.put(object.id(), name);
-    List<CppValues.Leaf> leaves = CppValues.leaves(name, type(object), 0);
-    if (!global
-        && leaves.size() == 1
-        && leaves.getFirst().path().equals(name)
-        && object.slots().isEmpty()) {
-      declarations.add(
-          "%s = %s;"
-              .formatted(
-                  CppValues.declaration(type(object), name),
-                  CppValues.literal(leaves.getFirst(), value(object))));
-      return name;
-    }
+    ObjectValue value = value(object);
+    CppInitialisers initialisers =
+        new CppInitialisers(leaf -> initialiser(leaf, value), value, withInitialisers);
+    List<CppValues.Leaf> leaves = leaves(object);
+    Optional<String> whole =
+        global || !object.slots().isEmpty() ? Optional.empty() : initialisers.whole(type(object), leaves);
     if (!global) {
-      declarations.add(CppValues.declaration(type(object), name) + " = {};");
+      declarations.add("%s = %s;".formatted(CppValues.declaration(type(object), name), whole.orElse("{}")));
     }
-    // Members may have initialisers of their own, so only plain arrays start as zero.
-    boolean zeroed =
-        !global && !(object.elementType() instanceof CType.Record) && leaves.size() > 1;
-    for (CppValues.Leaf leaf : leaves) {
-      if (!zeroed || leaf.type() instanceof CType.Pointer || leaf.bits(value(object)) != 0) {
-        String initialiser = initialiser(leaf, value(object));
-        assignments.add("%s = %s;".formatted(leaf.path(), initialiser));
-      }
+    if (whole.isEmpty()) {
+      assignments.addAll(initialisers.assignments(type(object), leaves, !global));
     }
     return name;
+  }
+
+  /** The scalars and pointers of an object that has a variable. */
+  List<CppValues.Leaf> leaves(InputObject object) {
+    return CppValues.leaves(variable(object), type(object), 0, slot(object));
+  }
+
+  private ValueSlot slot(InputObject object) {
+    return slots.getOrDefault(
+        object.id(), new InputSpellings(source, values.constants(), inputs).of(object.id()).slot());
+  }
+
+  /** Says where the source gets an input, so that its value has the source's name. */
+  void passedAs(int id, ValueSlot slot) {
+    slots.put(id, slot);
+  }
+
+  /** The objects that have variables. */
+  List<InputObject> declared() {
+    return names.keySet().stream().map(inputs::object).toList();
+  }
+
+  boolean isDeclared(int id) {
+    return names.containsKey(id);
+  }
+
+  /** The names of all local variables. */
+  Set<String> locals() {
+    return taken;
   }
 
   /** Stands for an object of an incomplete type, of which only the address matters. */
@@ -204,18 +228,18 @@ final class CppObjects {
 
   private String initialiser(CppValues.Leaf leaf, ObjectValue value) {
     if (!(leaf.type() instanceof CType.Pointer)) {
-      return CppValues.literal(leaf, value);
+      return values.literal(leaf, value);
     }
     Optional<String> address = address(leaf, value);
     complete &= address.isPresent();
     return address.orElse("nullptr");
   }
 
-  private static PointerTarget target(CppValues.Leaf leaf, ObjectValue value) {
+  static PointerTarget target(CppValues.Leaf leaf, ObjectValue value) {
     return value.pointers().getOrDefault(leaf.offsetBytes(), new PointerTarget.Null());
   }
 
-  private Optional<String> address(CppValues.Leaf leaf, ObjectValue value) {
+  Optional<String> address(CppValues.Leaf leaf, ObjectValue value) {
     PointerTarget target = target(leaf, value);
     if (!(target instanceof PointerTarget.Into into)) {
       return target instanceof PointerTarget.Null ? Optional.of("nullptr") : Optional.empty();
@@ -244,35 +268,13 @@ final class CppObjects {
             .formatted(pointee, name, into.offsetBytes()));
   }
 
-  /** The statement that compares a scalar or pointer with what it was in the run. */
-  String expectation(CppValues.Leaf leaf, ObjectValue value) {
+  /** The check of a scalar or pointer against what it was in the run. */
+  CppCheck expectation(CppValues.Leaf leaf, ObjectValue value) {
     if (!(leaf.type() instanceof CType.Pointer)) {
-      return CppValues.expectation(leaf, value);
+      return values.expectation(leaf, value);
     }
     return address(leaf, value)
-        .map(address -> "EXPECT_TRUE(%s == %s);".formatted(leaf.path(), address))
-        .orElse("EXPECT_TRUE(%s != nullptr);".formatted(leaf.path()));
-  }
-
-  /** The statements that compare what the run changed in the objects. */
-  List<String> changes(EmissionTest test) {
-    List<String> lines = new ArrayList<>();
-    for (Map.Entry<Integer, String> each : new LinkedHashMap<>(names).entrySet()) {
-      if (each.getKey() >= test.run().after().size()) {
-        continue;
-      }
-      InputObject object = inputs.object(each.getKey());
-      ObjectValue after = test.run().after().get(object.id());
-      for (CppValues.Leaf leaf : CppValues.leaves(each.getValue(), type(object), 0)) {
-        boolean changed =
-            leaf.type() instanceof CType.Pointer
-                ? !target(leaf, after).equals(target(leaf, value(object)))
-                : leaf.bits(after) != leaf.bits(value(object));
-        if (changed && !leaf.skipped(test.skipped().ofObject(object.id()))) {
-          lines.add(expectation(leaf, after));
-        }
-      }
-    }
-    return lines;
+        .map(address -> new CppCheck(leaf.path(), CppCheck.Kind.ADDRESS, address))
+        .orElse(CppCheck.notNull(leaf.path()));
   }
 }

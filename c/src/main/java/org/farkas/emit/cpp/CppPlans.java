@@ -1,50 +1,70 @@
 package org.farkas.emit.cpp;
 
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.farkas.emit.request.EmissionTest;
-import org.farkas.emit.syntax.Literals;
-import org.farkas.source.CType;
 import org.farkas.source.CppStub;
-import org.farkas.testcase.ObservedCall;
+import org.farkas.source.constants.ValueSlot;
 import org.farkas.testcase.StubCall;
 import org.jspecify.annotations.NullMarked;
 
-/** What the stubs of one test do, and the checks of how they were called. */
+/** What the stubs of one test do. */
 @NullMarked
 final class CppPlans {
-  private static final int CHECKED_CALLS = 8;
+  private static final String ZERO = "0u?|0\\.0f?|false|nullptr";
 
   private final EmissionTest test;
   private final CppObjects objects;
-  private final List<String> plans = new ArrayList<>();
-  private final List<String> checks = new ArrayList<>();
-  private final Set<String> owners = new LinkedHashSet<>();
+  private final Map<CppStub, String> names = new HashMap<>();
+  private final Map<CppStub, List<String>> results = new LinkedHashMap<>();
+  private final Map<CppStub, List<String>> effects = new HashMap<>();
 
   CppPlans(EmissionTest test, CppObjects objects, List<CppStub> stubs) {
     this.test = test;
     this.objects = objects;
-    stubs.forEach(this::add);
+    stubs.stream().filter(each -> made(each) > 0).forEach(this::add);
   }
 
-  /** The statements that precede the test's objects. */
-  List<String> plans() {
-    return plans;
+  /** The stubs that the run has called. */
+  Set<CppStub> called() {
+    return results.keySet();
   }
 
-  /** The statements that follow the destruction of these. */
-  List<String> checks() {
-    return checks;
+  /** How often it has called one, with the calls of the set-up. */
+  int made(CppStub stub) {
+    return test.run().stubCalls().getOrDefault(stub.symbol(), 0);
   }
 
-  /** The fakes and callbacks that were called. */
-  Set<String> owners() {
-    return owners;
+  /** The variable with a stub's plan and its calls. */
+  String name(CppStub stub) {
+    return names.computeIfAbsent(stub, _ -> objects.fresh(stub.name() + "_stub"));
+  }
+
+  /** Whether a stub does more than return zero. */
+  boolean isPlanned(CppStub stub) {
+    return !results.getOrDefault(stub, List.of()).isEmpty()
+        || !effects.getOrDefault(stub, List.of()).isEmpty();
+  }
+
+  boolean writes(CppStub stub) {
+    return planned(stub.symbol()).stream().anyMatch(each -> !each.outputs().isEmpty());
+  }
+
+  /** The statements that declare a stub's plan. They precede the test's objects. */
+  List<String> plan(CppStub stub) {
+    List<String> values = results.getOrDefault(stub, List.of());
+    String start = "farkas_stub<%s> %s(%s".formatted(resultType(stub), name(stub), current(stub));
+    List<String> lines = new ArrayList<>();
+    lines.add(values.isEmpty() ? start + ");" : CppValues.wrapped(start + ", {", values, "});"));
+    lines.addAll(effects.getOrDefault(stub, List.of()));
+    return lines;
   }
 
   /** The variable through which a stub finds the plan of the running test. */
@@ -54,12 +74,12 @@ final class CppPlans {
 
   /** The definition of a stub in a suite. */
   static String definition(CppStub stub) {
-    String arguments =
-        stub.passed().stream().map(CppStub.Passed::expression).collect(Collectors.joining(", "));
+    List<CppStub.Part> recorded = stub.recorded();
+    String arguments = recorded.stream().map(CppStub.Part::expression).collect(Collectors.joining(", "));
     String call = "farkas_call(%s, {%s})".formatted(current(stub), arguments);
     String unused =
         IntStream.range(0, stub.parameters())
-            .filter(i -> stub.passed().stream().noneMatch(each -> each.position() == i))
+            .filter(i -> recorded.stream().noneMatch(each -> each.position() == i))
             .mapToObj("(void)a%d; "::formatted)
             .collect(Collectors.joining());
     return "farkas_stub<%s> *%s;\n%s {\n  %s%s\n}\n"
@@ -78,56 +98,29 @@ final class CppPlans {
   }
 
   private void add(CppStub stub) {
-    int made = test.run().stubCalls().getOrDefault(stub.symbol(), 0);
-    if (made == 0) {
-      return;
-    }
-    owners.add(stub.owner());
-    String name = objects.fresh(stub.name() + "_stub");
+    String name = name(stub);
     List<StubCall> calls = planned(stub.symbol());
-    String results =
-        calls.stream()
-            .flatMap(each -> each.result().stream())
-            .map(objects::expression)
-            .collect(Collectors.joining(", "));
-    plans.add(
-        "farkas_stub<%s> %s(%s, {%s});".formatted(resultType(stub), name, current(stub), results));
+    List<Integer> ids = calls.stream().flatMap(each -> each.result().stream()).toList();
+    ids.forEach(id -> objects.passedAs(id, ValueSlot.result(stub.qualifiedName())));
+    List<String> values = ids.stream().map(objects::expression).toList();
+    results.put(stub, values.reversed().stream().dropWhile(it -> it.matches(ZERO)).toList().reversed());
+    List<String> lines = new ArrayList<>();
     for (StubCall call : calls) {
       call.outputs()
           .forEach(
               (parameter, id) ->
-                  plans.add(
+                  lines.add(
                       "%s.writes(%d, %d, %s);"
-                          .formatted(name, call.call(), parameter, objects.variable(id))));
+                          .formatted(name, call.call(), stub.recordedIndex(parameter), objects.variable(id))));
     }
-    planned(stub.throwing()).forEach(call -> addThrow(stub, name, call));
-    checks.add("EXPECT_EQ(%s.calls(), %du);".formatted(name, made));
-    List<ObservedCall> observed = test.callsOf(stub.symbol());
-    for (int i = 0; i < Math.min(CHECKED_CALLS, Math.min(made, observed.size())); i++) {
-      check(stub, name, i, observed.get(i));
-    }
+    planned(stub.throwing()).forEach(call -> throwing(stub, call).ifPresent(lines::add));
+    effects.put(stub, lines);
   }
 
-  private void addThrow(CppStub stub, String name, StubCall call) {
+  private Optional<String> throwing(CppStub stub, StubCall call) {
     int choice = (int) test.inputs().values().get(call.result().orElseThrow()).bits(0, Byte.SIZE);
-    if (choice >= 1 && choice <= stub.exceptions().size()) {
-      plans.add(
-          "%s.throws(%d, [] { throw %s; });"
-              .formatted(name, call.call(), stub.exceptions().get(choice - 1)));
-    }
-  }
-
-  private void check(CppStub stub, String name, int call, ObservedCall observed) {
-    for (Map.Entry<Integer, ObservedCall.Argument> each : observed.arguments().entrySet()) {
-      CType type = stub.passed().get(each.getKey()).type();
-      if ((type instanceof CType.Enumeration it ? it.underlying() : type) instanceof CType.Int it) {
-        long bits = each.getValue().value().bits(0, it.widthBits());
-        long number = it.signed() ? Literals.extended(bits, it.widthBits()) : bits;
-        checks.add(
-            "EXPECT_EQ(%s.argument(%d, %d), %s);"
-                .formatted(
-                    name, call, each.getKey(), number == Long.MIN_VALUE ? "LLONG_MIN" : number));
-      }
-    }
+    return Optional.of(choice)
+        .filter(_ -> choice >= 1 && choice <= stub.exceptions().size())
+        .map(_ -> "%s.throws(%d, [] { throw %s; });".formatted(name(stub), call.call(), stub.exceptions().get(choice - 1)));
   }
 }

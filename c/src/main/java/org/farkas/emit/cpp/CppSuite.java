@@ -1,4 +1,6 @@
 package org.farkas.emit.cpp;
+import java.util.stream.IntStream;
+import java.util.function.Function;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,8 +33,19 @@ public record CppSuite(
     CppDoubles doubles,
     Workarounds workarounds,
     List<CppTestBody> tests) {
-  private static final Pattern OWN_MACRO =
-      Pattern.compile("TEST|(EXPECT|ASSERT)_(TRUE|FALSE|EQ|THROW|ANY_THROW)");
+  /** The macros of a suite that the source may define, too. */
+  public static final Pattern OWN_MACRO =
+      Pattern.compile("TEST|(EXPECT|ASSERT)_(TRUE|FALSE|EQ|NEAR|STREQ|THROW|ANY_THROW)");
+
+  private static final String WAIT = "#include <sys/wait.h>\n";
+
+  /** The files that define what only some suites use. */
+  private static final Map<String, String> HELPERS =
+      Map.of(
+          "EXPECT_ELEMENTS", "elements.cpp",
+          "EXPECT_THROW_MESSAGE", "message.cpp",
+          "FARKAS_FILL", "fill.cpp",
+          "farkas_ignore_leaks", "leaks.cpp");
 
   /**
    * What is tested.
@@ -68,39 +81,94 @@ public record CppSuite(
   /** The program without a framework. */
   public EmittedFile plain() {
     Map<String, String> parts = new HashMap<>();
-    StringBuilder out =
-        head("", "#include <sys/wait.h>\n", Resources.text(CppSuite.class, "plain.cpp"), parts);
-    StringBuilder runs = new StringBuilder();
+    String bodies = bodies(test -> "static void %s() {".formatted(name(test)), "}", parts);
+    StringBuilder out = head("", WAIT, resource("plain.cpp") + helpersOf(bodies), parts);
+    out.append(bodies).append(startOfMain());
+    out.append("  int failed = 0;\n  std::printf(\"1..%d\\n\");\n".formatted(tests.size()));
     int number = 1;
     for (CppTestBody test : tests) {
-      String text = text(test, "static void %s() {".formatted(name(test)), "}");
-      add(SuiteParts.test(test.test()), text, out, parts);
-      runs.append("  failed += farkas_run(%d, \"%s\", %2$s);\n".formatted(number++, name(test)));
+      out.append("  failed += farkas_run(%d, \"%s\", %2$s);\n".formatted(number++, name(test)));
     }
-    out.append(
-        parametersOfOpenMain().isEmpty()
-            ? "\nint main() {\n"
-            : "\nint farkas_main() __asm__(\"main\");\nint farkas_main() {\n");
-    out.append("  int failed = 0;\n  std::printf(\"1..%d\\n\");\n".formatted(tests.size()));
-    return file(out.append(runs).append("  return failed == 0 ? 0 : 1;\n}\n"), parts);
+    return file(out.append("  return failed == 0 ? 0 : 1;\n}\n"), parts);
+  }
+
+  private String startOfMain() {
+    return parametersOfOpenMain().isEmpty()
+        ? "\nint main() {\n"
+        : "\nint farkas_main() __asm__(\"main\");\nint farkas_main() {\n";
   }
 
   /** The program for GoogleTest. */
   public EmittedFile googleTest() {
     boolean alone = subject.stateful();
     Map<String, String> parts = new HashMap<>();
-    StringBuilder out =
-        head(
-            " -lgtest_main -lgtest -pthread",
-            "#include <gtest/gtest.h>\n",
-            alone ? Resources.text(CppSuite.class, "googletest.cpp") : "",
+    String bodies =
+        bodies(
+            test -> "TEST(%s, %s) {%s".formatted(test.function().name(), name(test), alone ? " farkas_alone([] {" : ""),
+            alone ? "}); }" : "}",
             parts);
-    for (CppTestBody test : tests) {
-      String start = "TEST(%s, %s) {".formatted(test.function().name(), name(test));
-      String text = text(test, alone ? start + " farkas_alone([] {" : start, alone ? "}); }" : "}");
-      add(SuiteParts.test(test.test()), text, out, parts);
+    String helpers = (alone ? resource("googletest.cpp") : "") + helpersOf(bodies);
+    return file(head(" -lgtest_main -lgtest -pthread", "#include <gtest/gtest.h>\n", helpers, parts).append(bodies), parts);
+  }
+
+  /**
+   * The program that makes the {@link CppRecording recordings} of the tests.
+   *
+   * @param refused its parts that have not compiled
+   * @param withClasses whether it looks into the classes of the source
+   */
+  public EmittedFile recorder(Set<String> refused, boolean withClasses) {
+    Map<String, String> parts = new HashMap<>();
+    String helpers = resource("plain.cpp") + resource("fill.cpp") + resource("recorder.cpp");
+    StringBuilder out = head("", WAIT, helpers, parts);
+    if (withClasses) {
+      out.append(RecorderText.members(tests.getFirst().observers().members(), refused, parts));
     }
-    return file(out, parts);
+    out.append("#pragma clang attribute push(__attribute__((uninitialized)), apply_to = variable(is_local))\n");
+    StringBuilder runs = new StringBuilder();
+    for (int i = 0; i < tests.size(); i++) {
+      CppTestBody test = tests.get(i);
+      if (!refused.contains(SuiteParts.test(test.test()))) {
+        String text = text(List.of(), "static void %s() {".formatted(name(test)), test.forRecording(), "}");
+        add(SuiteParts.test(test.test()), text, out, parts);
+        runs.append("  farkas_recorder::record(%d, %s);\n".formatted(i + 1, name(test)));
+      }
+    }
+    out.append("#pragma clang attribute pop\n").append(startOfMain());
+    return file(out.append(runs).append("  _exit(0);\n}\n"), parts);
+  }
+
+  /** The tests, after the functions that they share. */
+  private String bodies(Function<CppTestBody, String> start, String end, Map<String, String> parts) {
+    Map<String, Set<String>> watched =
+        tests.stream()
+            .collect(Collectors.groupingBy(each -> each.function().name(), Collectors.flatMapping(CppTestBody::effects, Collectors.toSet())));
+    List<CppScenario.Text> texts =
+        tests.stream().map(each -> each.forSuite(watched.getOrDefault(each.function().name(), Set.of()))).toList();
+    SharedSetUp shared =
+        new SharedSetUp(
+            IntStream.range(0, tests.size())
+                .mapToObj(i -> new SharedSetUp.Body(texts.get(i).lines(), tests.get(i).locals()))
+                .toList());
+    StringBuilder out = new StringBuilder(shared.functions());
+    for (int i = 0; i < tests.size(); i++) {
+      String text = text(texts.get(i).comments(), start.apply(tests.get(i)), shared.lines(i), end);
+      add(SuiteParts.test(tests.get(i).test()), text, out, parts);
+    }
+    return out.toString();
+  }
+
+  private static String helpersOf(String bodies) {
+    Set<String> words = WordsOfText.of(bodies.replaceAll("(?m)^//.*", ""));
+    return HELPERS.entrySet().stream()
+        .filter(each -> words.contains(each.getKey()))
+        .map(each -> "\n" + resource(each.getValue()))
+        .sorted()
+        .collect(Collectors.joining());
+  }
+
+  private static String resource(String name) {
+    return Resources.text(CppSuite.class, name);
   }
 
   private EmittedFile file(StringBuilder text, Map<String, String> parts) {
@@ -129,26 +197,29 @@ public record CppSuite(
     String input =
         tests.stream().allMatch(each -> ConsoleText.standardInput(each.test()).isEmpty())
             ? ""
-            : Resources.text(CppSuite.class, "standard_input.cpp");
-    String own = helpers + input + Resources.text(CppSuite.class, "stubs.cpp");
+            : resource("standard_input.cpp");
+    String own = helpers + input + resource("stubs.cpp");
     List<String> renamed = new ArrayList<>(build.renamed());
     renamed.removeAll(WordsOfText.of(own));
     renamed.forEach(name -> out.append("#define %s farkas_system_%1$s\n".formatted(name)));
-    Stream.of("climits cmath cstdio cstdlib cstring limits string utility vector".split(" ", -1))
+    Stream.of("climits cmath cstdio cstdlib cstring limits string type_traits utility vector".split(" ", -1))
         .forEach(each -> out.append("#include <").append(each).append(">\n"));
     if (tests.stream().anyMatch(each -> !ConsoleText.setUp(each.test()).isEmpty())) {
       out.append("#include <sstream>\n");
     }
     out.append("\n#include <unistd.h>\n").append(includes);
     renamed.forEach(name -> out.append("#undef ").append(name).append('\n'));
-    Stream.of(helpers, input, stubs.isEmpty() ? "" : Resources.text(CppSuite.class, "stubs.cpp"))
+    Stream.of(helpers, input, stubs.isEmpty() ? "" : resource("stubs.cpp"))
         .filter(each -> !each.isEmpty())
-        .forEach(each -> out.append('\n').append(each));
+        .forEach(each -> out.append('\n').append(each.stripLeading()));
     out.append('\n').append(source());
     doubles.variables().forEach((name, text) -> add(SuiteParts.variable(name), text, out, parts));
     doubles.declarations().entrySet().stream()
         .filter(each -> used.contains(each.getKey()))
         .forEach(each -> add(SuiteParts.fake(each.getKey()), each.getValue(), out, parts));
+    if (helpers.contains("farkas_recorder")) {
+      out.append("#define farkas_call(...) (farkas_recorder::abandon(), farkas_call(__VA_ARGS__))\n");
+    }
     stubs.forEach(it -> add(SuiteParts.stub(it.symbol()), CppPlans.definition(it), out, parts));
     return out;
   }
@@ -217,11 +288,11 @@ public record CppSuite(
     return flag.matches("[\\w=+./:,-]+") ? flag : "'" + flag.replace("'", "'\\''") + "'";
   }
 
-  private static String text(CppTestBody test, String start, String end) {
+  private static String text(List<String> comments, String start, List<String> lines, String end) {
     StringBuilder out = new StringBuilder();
-    test.test().comments().forEach(each -> out.append(comment(each)));
+    comments.forEach(each -> out.append(comment(each)));
     out.append(start).append('\n');
-    test.lines().forEach(each -> out.append("  ").append(each).append('\n'));
+    lines.forEach(each -> out.append("  ").append(each).append('\n'));
     return out.append(end).append('\n').toString();
   }
 

@@ -1,4 +1,5 @@
 package org.farkas.emit.cpp;
+import org.farkas.source.constants.NamedConstants;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -26,28 +27,37 @@ import org.jspecify.annotations.NullMarked;
 /** The statements of one test: the calls that its inputs select, and what they yielded. */
 @NullMarked
 public final class CppTestBody {
+  /**
+   * What the tests of a suite share.
+   *
+   * @param stubs those that the program may call
+   * @param constants the names that tests may use for values
+   * @param allCalls whether tests count every call of every stub
+   */
+  public record Context(SourceModel source, List<CppStub> stubs, NamedConstants constants, boolean allCalls) {}
+
   private final EmissionTest test;
   private final FunctionInfo function;
   private final CppEntry entry;
   private final CppObjects objects;
   private final boolean openEnd;
-  private final List<String> lines = new ArrayList<>();
-  private final Set<String> doubles = new LinkedHashSet<>();
+  private final Optional<CppScenario> scenario;
 
-  /**
-   * Writes the test.
-   *
-   * @param stubs those that the program may call
-   */
-  public CppTestBody(EmissionTest test, SourceModel source, List<CppStub> stubs) {
+  public CppTestBody(EmissionTest test, Context context, CppRecording recording) {
+    SourceModel source = context.source();
     this.test = test;
     this.function = source.function(test.inputs().layout().function()).orElseThrow();
     this.entry = function.cpp().flatMap(CppFunction::entry).orElseThrow();
-    this.objects = new CppObjects(test.inputs(), source);
+    this.objects = new CppObjects(test.inputs(), source, new CppValues(context.constants()), observers().withInitialisers());
     this.openEnd = source.compilerChoices().openEnds().contains(function.name());
-    if (test.run().returned().isPresent() && test.finding().isEmpty()) {
-      write(test.run().returned().get(), stubs);
-    }
+    this.scenario =
+        test.run().returned().isPresent() && test.finding().isEmpty()
+            ? Optional.of(new CppScenario(test, function, context, objects, recording))
+            : Optional.empty();
+  }
+
+  CppEntry.Observers observers() {
+    return entry.effects().observers();
   }
 
   public EmissionTest test() {
@@ -71,13 +81,13 @@ public final class CppTestBody {
 
   /** The fakes and callbacks that it needs. */
   Set<String> doubles() {
-    return doubles;
+    return scenario.stream().flatMap(CppScenario::doubles).collect(Collectors.toSet());
   }
 
   /** The {@link SuiteParts definitions} that it needs. */
   public Set<String> needs() {
     Set<String> parts = new HashSet<>(SuiteParts.usedBy(test));
-    doubles.forEach(name -> parts.add(SuiteParts.fake(name)));
+    doubles().forEach(name -> parts.add(SuiteParts.fake(name)));
     return parts;
   }
 
@@ -96,121 +106,31 @@ public final class CppTestBody {
                     : Optional.of("it needs a pointer that a test cannot spell"));
   }
 
-  List<String> lines() {
+  /** What the unit changes and calls. */
+  Stream<String> effects() {
+    return scenario.orElseThrow().effects();
+  }
+
+  /** The names of its variables. */
+  Set<String> locals() {
+    return objects.locals();
+  }
+
+  List<String> forRecording() {
+    return withInputs(scenario.orElseThrow().forRecording());
+  }
+
+  /** Its text in a suite, given the {@link #effects} of all tests of its function. */
+  CppScenario.Text forSuite(Set<String> watched) {
+    CppScenario.Text text = scenario.orElseThrow().forSuite(watched);
+    return new CppScenario.Text(
+        withInputs(text.lines()), Stream.concat(test.comments().stream(), text.comments().stream()).toList());
+  }
+
+  private List<String> withInputs(List<String> lines) {
     return Stream.of(
             ConsoleText.standardInput(test), ConsoleText.setUp(test), objects.setUp(), lines)
         .flatMap(List::stream)
         .toList();
-  }
-
-  private void write(ObjectValue returned, List<CppStub> stubs) {
-    CppCalls calls =
-        new CppCalls(
-            entry,
-            objects,
-            number(CppEntry.STEP, returned),
-            (int) number(CppEntry.THROWN, returned),
-            (call, text) -> preparing(call, text, returned));
-    CppCall unit = entry.unit();
-    calls.buildArguments(unit);
-    String call = calls.ended() ? "" : calls.text(unit);
-    if (!calls.ended() && !calls.throwsIn(unit, call)) {
-      calls.lines().addAll(compared(call, returned));
-      for (CppArgument.Instance each : entry.instances()) {
-        calls
-            .variable(each)
-            .ifPresent(name -> calls.lines().addAll(compared(each.views(), name, returned)));
-      }
-    }
-    List<String> after = objects.changes(test);
-    CppPlans plans = new CppPlans(test, objects, stubs);
-    after.addAll(plans.checks());
-    lines.addAll(plans.plans());
-    // The destructors have run when the run's values are taken.
-    if (after.isEmpty()
-        || entry.instances().stream().allMatch(it -> calls.variable(it).isEmpty())) {
-      lines.addAll(calls.lines());
-    } else {
-      lines.add("{");
-      calls.lines().forEach(each -> lines.add("  " + each));
-      lines.add("}");
-    }
-    lines.addAll(after);
-    doubles.addAll(calls.doubles());
-    doubles.addAll(plans.owners());
-  }
-
-  private String preparing(CppCall call, String text, ObjectValue returned) {
-    CppEntry.View result = entry.earlier().get(call.id());
-    return compared(result == null ? List.of() : List.of(result), text, returned).stream()
-        .findFirst()
-        .orElse((call.form() == CppCall.Form.METHOD ? "(void)" : "") + text + ";");
-  }
-
-  /** The call of the unit, and the checks of its result. */
-  private List<String> compared(String call, ObjectValue returned) {
-    List<CppEntry.View> views = entry.result();
-    boolean scalar =
-        views.size() == 1 && !(member(views.getFirst().member()).type() instanceof CType.Record);
-    List<String> checks = compared(views, scalar ? call : CppObjects.RESULT, returned);
-    if (checks.isEmpty()) {
-      return List.of("(void)%s;".formatted(call));
-    }
-    return scalar
-        ? checks
-        : Stream.concat(
-                Stream.of("auto &&%s = %s;".formatted(CppObjects.RESULT, call)), checks.stream())
-            .toList();
-  }
-
-  private List<String> compared(List<CppEntry.View> views, String value, ObjectValue returned) {
-    List<String> checks = new ArrayList<>();
-    Set<String> unknown = new HashSet<>();
-    for (CppEntry.View view : views) {
-      CType.Field field = member(view.member());
-      if (!view.guard().isEmpty()
-          && (unknown.contains(view.guard()) || number(view.guard(), returned) <= view.index())) {
-        continue;
-      }
-      List<CppValues.Leaf> all = CppValues.leaves(view.of(value), field.type(), field.offsetBits());
-      List<CppValues.Leaf> known =
-          all.stream().filter(each -> !each.skipped(test.skipped().ofReturned())).toList();
-      if (known.size() < all.size()) {
-        unknown.add(view.member());
-      }
-      if (field.type() instanceof CType.Array && known.size() == all.size()) {
-        checks.add(text(view.of(value), field, number(view.guard(), returned), returned));
-      } else if (!(field.type() instanceof CType.Array)) {
-        // Later checks would read what does not exist if a size is wrong.
-        boolean guards = views.stream().anyMatch(each -> each.guard().equals(view.member()));
-        known.stream()
-            .map(each -> objects.expectation(each, returned))
-            .map(each -> guards ? each.replaceFirst("^EXPECT_", "ASSERT_") : each)
-            .forEach(checks::add);
-      }
-    }
-    return checks;
-  }
-
-  private static String text(String value, CType.Field field, long size, ObjectValue returned) {
-    int start = (int) (field.offsetBits() / Byte.SIZE);
-    int length = (int) Math.min(size, field.type().sizeBytes());
-    String expected = CppValues.text(Arrays.copyOfRange(returned.bytes(), start, start + length));
-    return "EXPECT_EQ(%s, %s);"
-        .formatted(
-            length < size ? "%s.substr(0, %d)".formatted(value, length) : value,
-            expected.contains("\\000")
-                ? "std::string(%s, %d)".formatted(expected, length)
-                : expected);
-  }
-
-  private long number(String member, ObjectValue returned) {
-    CType.Field field = member(member);
-    return returned.bits(field.offsetBits(), (int) field.type().sizeBytes() * Byte.SIZE);
-  }
-
-  private CType.Field member(String name) {
-    return ((CType.Record) function.type().result())
-        .fields().stream().filter(each -> each.name().equals(name)).findFirst().orElseThrow();
   }
 }

@@ -1,4 +1,10 @@
 package org.farkas.emit.cpp;
+import org.farkas.source.constants.ValueSlot;
+import org.farkas.source.constants.NamedConstants;
+import org.farkas.emit.syntax.ValueSpelling;
+import org.farkas.emit.cpp.CppCheck.Kind;
+import java.util.stream.IntStream;
+import java.util.Optional;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -11,11 +17,11 @@ import org.jspecify.annotations.NullMarked;
 
 /** The scalars and pointers within a value, and their spelling in C++. */
 @NullMarked
-final class CppValues {
-  private CppValues() {}
+record CppValues(NamedConstants constants) {
+  private static final int LINE_WIDTH = 92;
 
   /** A scalar or pointer, with the expression that names it. */
-  record Leaf(String path, CType type, long offsetBits, int widthBits) {
+  record Leaf(String path, CType type, long offsetBits, int widthBits, ValueSlot slot) {
     long offsetBytes() {
       return offsetBits / Byte.SIZE;
     }
@@ -30,27 +36,28 @@ final class CppValues {
     }
   }
 
-  static List<Leaf> leaves(String path, CType type, long offsetBits) {
+  static List<Leaf> leaves(String path, CType type, long offsetBits, ValueSlot slot) {
     List<Leaf> leaves = new ArrayList<>();
     switch (type) {
       case CType.Array(CType element, long count) -> {
         for (long i = 0; i < count; i++) {
           leaves.addAll(
               leaves(
-                  path + "[" + i + "]", element, offsetBits + i * element.sizeBytes() * Byte.SIZE));
+                  path + "[" + i + "]", element, offsetBits + i * element.sizeBytes() * Byte.SIZE, slot));
         }
       }
       case CType.Record record -> {
         for (CType.Field field : record.fields()) {
           String member = path + "." + field.name();
           long offset = offsetBits + field.offsetBits();
+          ValueSlot own = ValueSlot.member(record, field);
           leaves.addAll(
               field.bitField()
-                  ? List.of(new Leaf(member, field.type(), offset, field.bitWidth()))
-                  : leaves(member, field.type(), offset));
+                  ? List.of(new Leaf(member, field.type(), offset, field.bitWidth(), own))
+                  : leaves(member, field.type(), offset, own));
         }
       }
-      default -> leaves.add(new Leaf(path, type, offsetBits, (int) type.sizeBytes() * Byte.SIZE));
+      default -> leaves.add(new Leaf(path, type, offsetBits, (int) type.sizeBytes() * Byte.SIZE, slot));
     }
     return leaves;
   }
@@ -69,8 +76,25 @@ final class CppValues {
     };
   }
 
+  /** A scalar by the source's name for it, if there is one. */
+  String literal(Leaf leaf, ObjectValue value) {
+    return named(leaf, value)
+        .map(name -> leaf.type() instanceof CType.Enumeration ? cast(leaf.type(), name) : name)
+        .orElseGet(() -> numeral(leaf, value));
+  }
+
+  /** The name has the type of its constant, not that of the leaf. */
+  Optional<String> named(Leaf leaf, ObjectValue value) {
+    return new ValueSpelling(constants, leaf.slot(), leaf.type())
+        .named(leaf.type(), value, leaf.offsetBits(), leaf.widthBits());
+  }
+
+  private static String cast(CType type, String value) {
+    return "static_cast<%s>(%s)".formatted(declaration(type, ""), value);
+  }
+
   /** A scalar as a constant that compares with its type without a warning. */
-  static String literal(Leaf leaf, ObjectValue value) {
+  private static String numeral(Leaf leaf, ObjectValue value) {
     long bits = leaf.bits(value);
     return switch (leaf.type()) {
       case CType.Floating it -> floating(it, number(leaf, value));
@@ -105,23 +129,51 @@ final class CppValues {
     for (byte each : characters) {
       int code = Byte.toUnsignedInt(each);
       boolean plain = code >= ' ' && code <= '~' && "\"\\?".indexOf(code) < 0;
-      literal.append(plain ? Character.toString(code) : "\\%03o".formatted(code));
+      int escape = "\"\\\n\r\t".indexOf(code);
+      literal.append(
+          plain
+              ? Character.toString(code)
+              : escape < 0 ? "\\%03o".formatted(code) : "\\" + "\"\\nrt".charAt(escape));
     }
     return literal.append('"').toString();
   }
 
-  /** The statement that compares a scalar with the value that it had in the run. */
-  static String expectation(Leaf leaf, ObjectValue value) {
-    if (leaf.type() instanceof CType.Floating && Double.isNaN(number(leaf, value))) {
-      return "EXPECT_TRUE(std::isnan(%s));".formatted(leaf.path());
-    }
-    if (leaf.type() instanceof CType.Int it && it.kind() == CType.IntKind.BOOL) {
-      return "EXPECT_%s(%s);".formatted(leaf.bits(value) == 0 ? "FALSE" : "TRUE", leaf.path());
-    }
-    return "EXPECT_EQ(%s, %s);".formatted(leaf.path(), literal(leaf, value));
+  /** An expression that compares with a string class. */
+  static String string(byte[] characters) {
+    String literal = text(characters);
+    return IntStream.range(0, characters.length).anyMatch(i -> characters[i] == 0)
+        ? "std::string(%s, %d)".formatted(literal, characters.length)
+        : literal;
   }
 
-  private static double number(Leaf leaf, ObjectValue value) {
+  /** A statement with a list of values, on several lines if it is long. */
+  static String wrapped(String start, List<String> values, String end) {
+    StringBuilder out = new StringBuilder(start);
+    for (int i = 0; i < values.size(); i++) {
+      boolean full = out.length() - out.lastIndexOf("\n") + values.get(i).length() > LINE_WIDTH;
+      out.append(i == 0 ? "" : full ? ",\n      " : ", ").append(values.get(i));
+    }
+    return out.append(end).toString();
+  }
+
+  /** The check of a scalar against the value that it had in the run. */
+  CppCheck expectation(Leaf leaf, ObjectValue value) {
+    if (leaf.type() instanceof CType.Floating && Double.isNaN(number(leaf, value))) {
+      return new CppCheck(leaf.path(), Kind.NAN, "");
+    }
+    if (leaf.type() instanceof CType.Int it && it.kind() == CType.IntKind.BOOL) {
+      return new CppCheck(leaf.path(), leaf.bits(value) == 0 ? Kind.FALSE : Kind.TRUE, "");
+    }
+    // Without the cast, signs may differ, and a static member may need a definition.
+    boolean promoted = leaf.type() instanceof CType.Int it && (it.signed() || it.widthBits() < Integer.SIZE);
+    String expected =
+        named(leaf, value)
+            .map(name -> promoted && !name.matches("[\\w:]+::\\w+") ? name : cast(leaf.type(), name))
+            .orElseGet(() -> numeral(leaf, value));
+    return new CppCheck(leaf.path(), Kind.EQ, expected);
+  }
+
+  static double number(Leaf leaf, ObjectValue value) {
     long bits = leaf.bits(value);
     return leaf.widthBits() == Float.SIZE
         ? Float.intBitsToFloat((int) bits)

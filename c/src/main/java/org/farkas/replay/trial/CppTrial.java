@@ -1,4 +1,5 @@
 package org.farkas.replay.trial;
+import java.util.stream.Stream;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,6 +38,21 @@ public record CppTrial(Path clang, Path folder, List<String> flags, Path scratch
 
   /** What a program for GoogleTest is linked with. */
   public static final List<String> GOOGLE_TEST = List.of("-lgtest_main", "-lgtest", "-pthread");
+
+  /** UBSan's checks call handlers of recorder.cpp, so no run-time library is needed. */
+  private static final List<String> RECORDER_FLAGS =
+      List.of(
+          "-w",
+          "-D_GLIBCXX_ASSERTIONS",
+          "-ftrivial-auto-var-init=pattern",
+          "-fsanitize-minimal-runtime",
+          "-fsanitize=null,alignment,array-bounds,shift,bool,enum,signed-integer-overflow,"
+              + "integer-divide-by-zero,pointer-overflow,nonnull-attribute,vla-bound,builtin");
+
+  private static final List<String> RECORDER_LINK_FLAGS =
+      Stream.of("malloc calloc realloc strdup _Znwm _Znam _Znwj _Znaj".split(" ", -1))
+          .map(name -> "-Wl,--wrap=" + name)
+          .toList();
 
   private static final Pattern OWN_WARNING = Pattern.compile("(?m)^<stdin>:\\d+:\\d+: warning: ");
 
@@ -105,6 +121,34 @@ public record CppTrial(Path clang, Path folder, List<String> flags, Path scratch
 
   /** Builds and runs a program, which is for GoogleTest or for no framework. */
   public Result of(String compiler, EmittedFile file, boolean googleTest) {
+    Built built = run(compiler, file, googleTest, List.of(), googleTest ? GOOGLE_TEST : List.of());
+    if (!built.ran()) {
+      return refused(compiler, built.last().output());
+    }
+    SuiteTrial.Result ran = SuiteTrial.of(compiler, built.last());
+    return new Result(ran.failedTests(), ran.problem(), new TreeSet<>(), built.incomplete());
+  }
+
+  /**
+   * What a program with recorder.cpp prints.
+   *
+   * @param problem why it does not build
+   */
+  public record Recording(String output, Optional<TrialFailure> problem) {}
+
+  /** Builds and runs a program with recorder.cpp. */
+  public Recording recording(EmittedFile file) {
+    Built built = run(clang.toString(), file, false, RECORDER_FLAGS, RECORDER_LINK_FLAGS);
+    String output = built.last().output();
+    return built.ran()
+        ? new Recording(output, Optional.empty())
+        : new Recording("", Optional.of(TrialFailure.ofBuild(clang.toString(), output)));
+  }
+
+  /** The run of a program, or the step of its build that has failed. */
+  private record Built(ToolRun last, boolean ran, boolean incomplete) {}
+
+  private Built run(String compiler, EmittedFile file, boolean googleTest, List<String> options, List<String> libraries) {
     try {
       Files.createDirectories(folder);
       Path work = Files.createTempDirectory(scratch, "trial");
@@ -112,18 +156,19 @@ public record CppTrial(Path clang, Path folder, List<String> flags, Path scratch
       Path program = work.resolve("program");
       String object = work.resolve("program.o").toString();
       List<String> command = command(compiler);
+      command.addAll(options);
       command.addAll(List.of("-fno-pie", "-c", "-", "-o", object));
       Path input = Files.writeString(work.resolve("program.cpp"), file.content());
       ToolRun built = ToolRun.run(command, folder, input, log, NativeBuild.TIMEOUT_MILLIS);
       if (!built.succeeded() || OWN_WARNING.matcher(built.output()).find()) {
-        return refused(compiler, built.output());
+        return new Built(built, false, false);
       }
       String container = googleTest ? ReplayRuntime.FRAMEWORK_TRIAL_FILE : ReplayRuntime.TRIAL_FILE;
       List<String> width = ClangFrontEnd.widthFlags(flags);
       List<String> objects =
           new ArrayList<>(
               List.of(object, ReplayRuntime.object(container, clang, width, scratch).toString()));
-      objects.addAll(googleTest ? GOOGLE_TEST : List.of());
+      objects.addAll(libraries);
       objects.add("-lstdc++");
       LinkCommand linker = new LinkCommand(clang, width);
       built = linker.run(objects, program, log);
@@ -133,12 +178,9 @@ public record CppTrial(Path clang, Path folder, List<String> flags, Path scratch
         built = linker.run(objects, program, log);
       }
       if (!built.succeeded()) {
-        return refused(compiler, built.output());
+        return new Built(built, false, false);
       }
-      SuiteTrial.Result ran =
-          SuiteTrial.of(
-              compiler, ToolRun.runQuietly(program, folder, log, NativeBuild.TIMEOUT_MILLIS));
-      return new Result(ran.failedTests(), ran.problem(), new TreeSet<>(), incomplete);
+      return new Built(ToolRun.runQuietly(program, folder, log, NativeBuild.TIMEOUT_MILLIS), true, incomplete);
     } catch (IOException e) {
       throw NativeBuild.scratchFailure(scratch, e);
     }

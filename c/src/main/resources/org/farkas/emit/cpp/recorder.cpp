@@ -328,7 +328,8 @@ static void record(int number, void (*body)()) {
 }
 }
 
-#define FARKAS_SEE(...) FARKAS_GUARDED(farkas_recorder::see(__VA_ARGS__, {#__VA_ARGS__, 0}))
+#define FARKAS_SEE(...) farkas_recorder::say("root", #__VA_ARGS__, ""); FARKAS_GUARDED(farkas_recorder::see(__VA_ARGS__, {#__VA_ARGS__, 0}))
+#define FARKAS_MESSAGE(text) farkas_recorder::say("root", #text, ""); FARKAS_GUARDED(farkas_recorder::see(std::string(text), {#text, 0}))
 #define FARKAS_MEMBER(...) FARKAS_GUARDED(farkas_recorder::see(farkas_object->__VA_ARGS__, farkas_place.then("." #__VA_ARGS__)))
 #define FARKAS_VARIABLE(name) farkas_recorder::track((void *)__builtin_addressof(name), sizeof name, farkas_recorder::variable, false);
 

@@ -1,5 +1,4 @@
 package org.farkas.frontend.clang.cpp;
-import static org.bytedeco.llvm.global.clang.CXType_Void;
 
 import static org.bytedeco.llvm.global.clang.CXCursor_Constructor;
 import static org.bytedeco.llvm.global.clang.CXCursor_ConversionFunction;
@@ -215,9 +214,6 @@ final class StubPlan {
             declared.size(),
             passed,
             parts,
-            result.kind() == CXType_Void
-                && !shape.is(CXCursor_Constructor)
-                && !shape.is(CXCursor_Destructor),
             outcome.spelling(),
             returns ? outcome.ending() : StubResults.SKIPPED + "farkas_exit(0);",
             throwing ? caught.orElseThrow() : List.of(),

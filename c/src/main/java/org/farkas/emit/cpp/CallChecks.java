@@ -1,0 +1,85 @@
+package org.farkas.emit.cpp;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.farkas.source.CppStub;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Chooses the stubs whose calls one test checks. The calls of a <em>command</em> are counted; a
+ * <em>query</em> only returns a value, and the unit may call it as often as it likes.
+ *
+ * @param all whether every stub is a command
+ * @param discarded the names of the functions whose result some call ignores
+ */
+@NullMarked
+record CallChecks(
+    CppPlans plans,
+    CppRecording recording,
+    Function<CppStub, StubChecks> checks,
+    boolean all,
+    Set<String> discarded) {
+  private static final int MOST_ABSENT = 3;
+
+  private boolean isCommand(CppStub stub) {
+    return all
+        || stub.procedure()
+        || plans.writes(stub)
+        || (!stub.isSpecialMember() && discarded.contains(stub.qualifiedName().replaceFirst(".*::", "")));
+  }
+
+  private Optional<Integer> calls(CppStub stub) {
+    return plans.made(stub) == 0 ? Optional.of(0) : recording.calls(plans.name(stub));
+  }
+
+  /** The symbols of the commands that the unit calls. */
+  List<String> commands() {
+    return plans.called().stream()
+        .filter(each -> isCommand(each) && calls(each).orElse(0) > 0)
+        .map(CppStub::symbol)
+        .toList();
+  }
+
+  /**
+   * The checks of each stub that has some.
+   *
+   * @param watched has the commands that other tests of the function call
+   * @param onlyRun whether all calls are the unit's, so that the run's counts do without a recording
+   */
+  Map<CppStub, List<String>> of(List<CppStub> stubs, Set<String> watched, boolean onlyRun) {
+    Map<CppStub, List<String>> lines = new LinkedHashMap<>();
+    List<CppStub> absent = new ArrayList<>();
+    for (CppStub stub : stubs) {
+      Optional<Integer> calls = calls(stub).or(() -> Optional.of(plans.made(stub)).filter(_ -> onlyRun));
+      if (calls.orElse(0) > 0) {
+        StubChecks own = checks.apply(stub);
+        lines.put(stub, isCommand(stub) ? own.ofCommand(recording, calls.orElseThrow()) : own.ofQuery(recording));
+      } else if (calls.isPresent() && watched.contains(stub.symbol())) {
+        absent.add(stub);
+      }
+    }
+    absent.stream().limit(MOST_ABSENT).forEach(it -> lines.put(it, checks.apply(it).ofCommand(CppRecording.NONE, 0)));
+    lines.values().removeIf(List::isEmpty);
+    return lines;
+  }
+
+  /** For a test that has no other check: the queries that it makes are made at all. */
+  Map<CppStub, List<String>> ofQueries() {
+    Map<CppStub, List<String>> lines = new LinkedHashMap<>();
+    plans.called().stream()
+        .filter(each -> !each.isSpecialMember() && calls(each).orElse(0) > 0)
+        .limit(MOST_ABSENT)
+        .forEach(each -> lines.put(each, List.of("EXPECT_TRUE(%s.calls() > 0);".formatted(plans.name(each)))));
+    return lines;
+  }
+
+  /** Whether the set-up calls a stub. */
+  boolean isCalledBefore(CppStub stub) {
+    return plans.made(stub) > 0 && recording.earlierCalls(plans.name(stub)) > 0;
+  }
+}

@@ -1,0 +1,148 @@
+package org.farkas.emit.cpp;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.farkas.emit.request.EmissionTest;
+import org.farkas.source.CType;
+import org.farkas.source.CppStub;
+import org.farkas.source.constants.ValueSlot;
+import org.farkas.testcase.ObjectValue;
+import org.farkas.testcase.ObservedCall;
+import org.farkas.testcase.PointerTarget;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The checks of how one test calls one stub. The recording has the arguments; the machine knows how
+ * much can be read through a pointer.
+ *
+ * @param name the stub's variable
+ */
+@NullMarked
+record StubChecks(
+    CppStub stub, String name, EmissionTest test, CppObjects objects, CppValues values) {
+  private static final String ANY = "FARKAS_ANY";
+  private static final int MOST_QUERIES = 4;
+  private static final int MOST_READ_CALLS = 16;
+  private static final long UNINITIALISED = 0xaaaa_aaaa_aaaa_aaaaL;
+
+  /** The statements that make the stub record what its pointers point to. */
+  List<String> reads() {
+    List<String> lines = new ArrayList<>();
+    for (int i = 0; i < stub.passed().size(); i++) {
+      int index = i;
+      List<String> sizes =
+          test.callsOf(stub.symbol()).stream()
+              .limit(MOST_READ_CALLS)
+              .map(call -> Integer.toString(readable(call, index)))
+              .toList();
+      if (!sizes.stream().allMatch("0"::equals)) {
+        lines.add("%s.reads(%d, {%s});".formatted(name, stub.recordedIndex(i), String.join(", ", sizes)));
+      }
+    }
+    return lines;
+  }
+
+  /** The number of elements that an argument certainly points to, and that mean something. */
+  private int readable(ObservedCall call, int index) {
+    return Optional.ofNullable(call.arguments().get(index))
+        .flatMap(ObservedCall.Argument::text)
+        .map(text -> text.length() + 1)
+        .orElse(0);
+  }
+
+  /** The number of calls, and the arguments of each of the first ones. */
+  List<String> ofCommand(CppRecording recording, int calls) {
+    List<String> lines = new ArrayList<>(List.of("EXPECT_EQ(%s.calls(), %du);".formatted(name, calls)));
+    List<List<String>> arguments = arguments(recording);
+    for (int call = 0; call < arguments.size(); call++) {
+      if (!arguments.get(call).stream().allMatch(ANY::equals)) {
+        lines.add("EXPECT_ARGUMENTS(%s, %d, %s);".formatted(name, call, String.join(", ", arguments.get(call))));
+      }
+    }
+    return lines;
+  }
+
+  /** The arguments that some call has had, in any order and however often. */
+  List<String> ofQuery(CppRecording recording) {
+    return arguments(recording).stream()
+        .filter(each -> !each.stream().allMatch(ANY::equals))
+        .distinct()
+        .limit(MOST_QUERIES)
+        .map(each -> "EXPECT_CALLED_WITH(%s, %s);".formatted(name, String.join(", ", each)))
+        .toList();
+  }
+
+  private List<List<String>> arguments(CppRecording recording) {
+    List<List<Optional<CppRecording.Argument>>> calls = recording.arguments(name);
+    List<CppStub.Part> parts = stub.recorded();
+    int earlier = recording.earlierCalls(name);
+    return IntStream.range(0, calls.size())
+        .mapToObj(
+            call ->
+                IntStream.range(0, parts.size())
+                    .mapToObj(
+                        i ->
+                            calls.get(call).get(i)
+                                .flatMap(it -> expected(it, parts.get(i), earlier + call))
+                                .orElse(ANY))
+                    .toList())
+        .toList();
+  }
+
+  private Optional<String> expected(CppRecording.Argument argument, CppStub.Part part, int call) {
+    if (part.number().isPresent()) {
+      return number(argument, part, part.number().get());
+    }
+    String text = argument.text();
+    if (text.startsWith("\"")) {
+      byte[] characters = text.substring(1, text.length() - 1).getBytes(StandardCharsets.ISO_8859_1);
+      return Optional.of(CppValues.text(characters)).filter(it -> it.length() < 400 && !it.contains("\\252"));
+    }
+    return text.startsWith("address")
+        ? address(part, call)
+        : Optional.of(text).filter(it -> it.length() < 400 && !it.equals("{}") && !it.contains("" + Long.MIN_VALUE));
+  }
+
+  private Optional<String> number(CppRecording.Argument argument, CppStub.Part part, CType type) {
+    int width = (int) type.sizeBytes() * Byte.SIZE;
+    long bits;
+    if (argument.real()) {
+      double real = Double.longBitsToDouble(Long.reverseBytes(HexFormat.fromHexDigitsToLong(argument.hex())));
+      if (Double.isNaN(real)) {
+        return Optional.empty();
+      }
+      bits = width == Float.SIZE ? Float.floatToIntBits((float) real) : Double.doubleToLongBits(real);
+    } else {
+      bits = Long.parseLong(argument.text());
+    }
+    ObjectValue value = ObjectValue.zero(type.sizeBytes()).withBits(0, width, bits);
+    ValueSlot slot =
+        part.expression().contains(".") ? ValueSlot.NONE : ValueSlot.argument(stub.qualifiedName(), part.position());
+    return Optional.of(values.literal(new CppValues.Leaf("", type, 0, width, slot), value))
+        .filter(_ -> value.bits(0, width) != UNINITIALISED >>> (Long.SIZE - width));
+  }
+
+  /** A pointer into one of the test's objects. */
+  private Optional<String> address(CppStub.Part part, int call) {
+    for (int i = 0; i < stub.passed().size(); i++) {
+      CppStub.Passed passed = stub.passed().get(i);
+      int index = i;
+      if (passed.position() == part.position()) {
+        CppValues.Leaf leaf = new CppValues.Leaf("", passed.type(), 0, 0, ValueSlot.NONE);
+        return test.callsOf(stub.symbol()).stream()
+            .skip(call)
+            .findFirst()
+            .map(each -> each.arguments().get(index))
+            .map(ObservedCall.Argument::value)
+            .filter(it -> CppObjects.target(leaf, it) instanceof PointerTarget.Into into && objects.isDeclared(into.object()))
+            .flatMap(it -> objects.address(leaf, it))
+            .map(it -> it.matches("[\\w:]+") ? "&%s[0]".formatted(it) : it);
+      }
+    }
+    return Optional.empty();
+  }
+}
