@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Makes of clang's preprocessor output ({@code -E -dD -fkeep-system-includes}) a text that gcc and
@@ -38,6 +39,14 @@ public final class PreprocessedText {
    */
   public static String of(String raw, Set<String> conflicts) {
     return new PreprocessedText(conflicts).clean(userLines(raw));
+  }
+
+  /** The user's {@code #define} and {@code #undef} lines in the preprocessor's output. */
+  public static String macros(String raw) {
+    return userLines(raw).stream()
+        .filter(MACRO.asMatchPredicate())
+        .map(line -> line + "\n")
+        .collect(Collectors.joining());
   }
 
   /** The lines, with everything from {@code <built-in>} and {@code <command line>} left out. */

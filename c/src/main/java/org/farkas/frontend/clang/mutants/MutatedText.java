@@ -1,0 +1,162 @@
+package org.farkas.frontend.clang.mutants;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.farkas.frontend.clang.instrument.Instrumenter;
+import org.farkas.frontend.clang.instrument.Site;
+import org.farkas.frontend.clang.instrument.VolatileAccesses;
+import org.farkas.ir.MutantSwitch;
+import org.farkas.model.Mutant;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * A file with all its mutants and without marks. Each changed expression {@code e} becomes {@code
+ * (__farkas_mutant(k) ? changed : e)}, so mutant {@code k} runs if that function is true for it.
+ */
+@NullMarked
+public final class MutatedText {
+  private static final String C_SWITCH = "extern int %s(int);\n".formatted(MutantSwitch.FUNCTION);
+
+  /** A number in braces is no longer a constant, so it may look like a narrowing conversion. */
+  private static final String CPP_SWITCH =
+      """
+      #pragma clang diagnostic ignored "-Wc++11-narrowing"
+      extern "C" int %1$s(int) noexcept;
+      #define %1$s(k) (__builtin_is_constant_evaluated() ? 0 : %1$s(k))
+      """
+          .formatted(MutantSwitch.FUNCTION);
+
+  private static final Pattern ERROR =
+      Pattern.compile("(?m)^(.*?):(\\d+):\\d+: (?:fatal )?error: ");
+
+  /** An error may be reported so many lines away from the start of its expression. */
+  private static final int NEARBY_LINES = 5;
+
+  private final String text;
+  private final String macros;
+  private final List<Change> changes;
+  private final List<Site> others;
+  private final Function<Change.Excerpt, String> excerpts;
+  private final BiFunction<List<Site>, String, Instrumenter.Instrumented> instrumenter;
+  private final String declaration;
+
+  private MutatedText(
+      String text,
+      String macros,
+      List<Change> changes,
+      List<Site> others,
+      Function<Change.Excerpt, String> excerpts,
+      BiFunction<List<Site>, String, Instrumenter.Instrumented> instrumenter,
+      String declaration) {
+    this.changes = new ArrayList<>(changes);
+    this.text = text;
+    this.macros = macros;
+    this.others = others;
+    this.excerpts = excerpts;
+    this.instrumenter = instrumenter;
+    this.declaration = declaration;
+  }
+
+  /**
+   * The text of a C file.
+   *
+   * @param macros the definitions of the user's macros, which suites may use
+   * @param sites of the instrumented text, of which those of volatile objects stay
+   * @param instrumenter writes the text with some sites and one more declaration
+   */
+  public static MutatedText ofC(
+      String text,
+      String macros,
+      List<Change> changes,
+      List<Site> sites,
+      int volatileReads,
+      BiFunction<List<Site>, String, Instrumenter.Instrumented> instrumenter) {
+    List<Site> reads = sites.stream().filter(VolatileAccesses::ofVolatile).toList();
+    return new MutatedText(
+        text,
+        macros,
+        changes,
+        reads,
+        each -> Instrumenter.excerpt(text, each.start(), each.end(), reads, volatileReads),
+        instrumenter,
+        C_SWITCH);
+  }
+
+  /** The text of a C++ file. */
+  public static MutatedText ofCpp(
+      String text,
+      String macros,
+      List<Change> changes,
+      BiFunction<List<Site>, String, Instrumenter.Instrumented> instrumenter) {
+    return new MutatedText(
+        text,
+        macros,
+        changes,
+        List.of(),
+        each -> text.substring(each.start(), each.end()),
+        instrumenter,
+        CPP_SWITCH);
+  }
+
+  /** Writes the text, without the entries. */
+  public Instrumenter.Instrumented write() {
+    List<Site> sites = switches(excerpts);
+    sites.addAll(others);
+    return instrumenter.apply(VolatileAccesses.nested(sites), declaration);
+  }
+
+  /** Writes a text that a suite can include in place of the user's file: it has only switches. */
+  public String forSuites() {
+    List<Site> sites = switches(each -> text.substring(each.start(), each.end()));
+    return declaration
+        + Instrumenter.excerpt(text, 0, text.length(), VolatileAccesses.nested(sites), 0)
+        + "\n"
+        + macros;
+  }
+
+  /** Whether the text has a mutant, which it does not if the compiler refused it. */
+  public boolean has(Mutant mutant) {
+    return changes.stream().anyMatch(each -> each.mutant().id() == mutant.id());
+  }
+
+  private List<Site> switches(Function<Change.Excerpt, String> copies) {
+    List<Site> sites = new ArrayList<>();
+    for (Change change : changes) {
+      String test = "(%s(%d) ? ".formatted(MutantSwitch.FUNCTION, change.mutant().id());
+      String before =
+          change.replacement().isEmpty()
+              ? test + "(void)0 : (void)("
+              : test + "(" + change.text(copies) + ") : (";
+      sites.add(new Site.Text(change.start(), change.end(), before, "))"));
+    }
+    return sites;
+  }
+
+  /**
+   * Leaves out the mutants at the places of a compiler's errors; no run reaches them then. Returns
+   * whether there are any.
+   */
+  public boolean dropRefused(String messages) {
+    boolean dropped = false;
+    for (Matcher error = ERROR.matcher(messages); error.find(); ) {
+      String file = error.group(1);
+      int line = Integer.parseInt(error.group(2));
+      dropped |= drop(file, line, 0);
+    }
+    for (Matcher error = ERROR.matcher(messages); !dropped && error.find(); ) {
+      dropped = drop(error.group(1), Integer.parseInt(error.group(2)), NEARBY_LINES);
+    }
+    return dropped;
+  }
+
+  private boolean drop(String file, int line, int distance) {
+    return changes.removeIf(
+        each ->
+            each.mutant().where().file().equals(file)
+                && Math.abs(each.mutant().where().line() - line) <= distance);
+  }
+}
