@@ -1,4 +1,11 @@
 package org.farkas.app.c;
+import org.farkas.testcase.InputVector;
+import org.farkas.frontend.clang.Program;
+import org.farkas.expr.simplify.Simplifications;
+import org.farkas.exec.machine.MachineOptions;
+import org.farkas.exec.machine.Machine;
+import org.farkas.exec.observe.Observation;
+import org.farkas.replay.trial.CppTrial;
 
 import java.nio.file.Path;
 import java.util.Optional;
@@ -13,15 +20,29 @@ import org.jspecify.annotations.NullMarked;
 
 /** The suites of a C++ file: for GoogleTest, or plain programs. */
 @NullMarked
-record CppSuiteWriter(ClangEngine engine, Path scratch) implements SuiteWriter {
+record CppSuiteWriter(ClangEngine engine, CppTrial.Builds builds) implements SuiteWriter {
+  private static final long MAX_OBSERVED_INSTRUCTIONS = 2_000_000;
+
+  CppSuiteWriter(ClangEngine engine, Path scratch) {
+    this(engine, new CppTrial.Builds(scratch));
+  }
+
   @Override
   public TriedSuite write(SuiteOrder order, GenerateOptions options) {
     boolean stateful =
         order.functions().stream()
             .anyMatch(each -> !engine.unit(each, options.shapes()).variables().isEmpty());
     Optional<SuiteFormat> format = options.format().filter(CppSuiteWriter::supports);
-    return new CppDelivery(engine.program(), order, stateful, format, options.assertsAllCalls(), engine::calls, scratch)
+    CppDelivery.Form form = new CppDelivery.Form(format, stateful, options.assertsAllCalls());
+    return new CppDelivery(engine.program(), order, form, inputs -> observe(inputs, options), builds)
         .deliver();
+  }
+
+  private Observation observe(InputVector inputs, GenerateOptions options) {
+    Program program = engine.program();
+    MachineOptions machine = MachineOptions.DEFAULT.withWrap(options.source().wrap());
+    return new Machine(program.module(), program.source(), Simplifications.newContext(), machine)
+        .observe(inputs, MAX_OBSERVED_INSTRUCTIONS);
   }
 
   @Override

@@ -1,4 +1,5 @@
 package org.farkas.app.delivery;
+import org.farkas.exec.observe.Observation;
 import org.farkas.source.constants.NamedConstants;
 
 import java.nio.file.Path;
@@ -29,7 +30,6 @@ import org.farkas.replay.trial.CppTrial;
 import org.farkas.source.CppDoubles;
 import org.farkas.source.FunctionInfo;
 import org.farkas.testcase.InputVector;
-import org.farkas.testcase.ObservedCall;
 import org.jspecify.annotations.NullMarked;
 
 /** Turns the planned suite of a C++ function or file into a test program that has been tried. */
@@ -53,42 +53,48 @@ public final class CppDelivery {
   private Optional<String> gccRefusal = Optional.empty();
   private List<String> renamed = List.of();
   private boolean sourceChecked;
-  private NamedConstants constants = NamedConstants.NONE;
+  private NamedConstants constants;
 
   private record Passing(EmittedFile file, List<String> libraries) {}
 
   /**
+   * What kind of suite is wanted.
+   *
+   * @param format empty for GoogleTest if that works here, else plain C++
+   * @param stateful whether the functions use variables that outlive a test
+   * @param allCalls whether tests count every call of every stub
+   */
+  public record Form(Optional<SuiteFormat> format, boolean stateful, boolean allCalls) {}
+
+  /**
    * Prepares the delivery of one suite.
    *
-   * @param stateful whether the functions use variables that outlive a test
-   * @param format empty for GoogleTest if that works here, else plain C++
-   * @param allCalls whether tests count every call of every stub
-   * @param observer tells what the stubs are given in a run
+   * @param observer tells what the machine sees of a run
    */
   public CppDelivery(
       Program program,
       SuiteOrder order,
-      boolean stateful,
-      Optional<SuiteFormat> format,
-      boolean allCalls,
-      Function<InputVector, List<ObservedCall>> observer,
-      Path scratch) {
+      Form form,
+      Function<InputVector, Observation> observer,
+      CppTrial.Builds builds) {
     this.program = program;
     this.order = order;
-    this.stateful = stateful;
-    this.format = format;
+    this.stateful = form.stateful();
+    this.format = form.format();
     this.doubles = usedDoubles(program);
     this.sourceMacros = program.words().macros();
     List<String> flags =
         new ArrayList<>(FlagPaths.rebased(order.flags(), order.flagsFrom(), order.folder()));
     flags.addAll(BuildSettings.SEMANTICS_FLAGS);
-    this.trial = new CppTrial(program.clangExecutable(), order.folder(), flags, scratch);
+    this.trial = new CppTrial(program.clangExecutable(), order.folder(), flags, builds);
     this.recordings = new CppRecordings(trial);
-    this.allCalls = allCalls;
+    this.allCalls = form.allCalls();
+    Set<String> undefined = program.words().undefined();
+    this.constants = program.source().constants().without(CppSuite.OWN_MACRO.asMatchPredicate().or(undefined::contains));
     this.tests =
         new TestStates(
             order.tests().stream()
-                .map(test -> test.finding().isEmpty() ? TestStates.observed(test, observer) : test)
+                .map(test -> test.finding().isEmpty() ? TestStates.observing(test, observer) : test)
                 .toList());
   }
 
@@ -98,6 +104,7 @@ public final class CppDelivery {
     if (!needs.isEmpty()) {
       EmittedFile draft = suite(needs.keySet(), Set.of(), false).plain();
       hidden = trial.hiddenNames(draft, sourceMacros);
+      constants = constants.without(hidden::contains);
     }
     // No stub is optional: the constructors of static objects may call it before any test.
     SuiteReduction.Result<Optional<Passing>> reduced =

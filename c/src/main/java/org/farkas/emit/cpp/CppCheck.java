@@ -28,11 +28,17 @@ record CppCheck(String path, Kind kind, String expected) {
     TRUE,
     FALSE,
     NAN,
-    ADDRESS
+    ADDRESS,
+    /** The machine knows that the value means nothing, whatever a recording shows. */
+    UNKNOWN
   }
 
   static CppCheck notNull(String pointer) {
     return new CppCheck("(%s != nullptr)".formatted(pointer), Kind.TRUE, "");
+  }
+
+  boolean isKnown() {
+    return kind != Kind.UNKNOWN;
   }
 
   /** What it is about; all checks of one pointer have the same subject. */
@@ -102,6 +108,7 @@ record CppCheck(String path, Kind kind, String expected) {
     return switch (kind) {
       case EQ, NEAR, STREQ -> "%s(%s, %s);".formatted(kind, value, expected);
       case TRUE, FALSE -> "%s(%s);".formatted(kind, value);
+      case UNKNOWN -> throw new IllegalStateException("no check of " + path);
       case NAN -> "TRUE(std::isnan(%s));".formatted(value);
       case ADDRESS -> "TRUE(%s == %s);".formatted(value, expected);
     };

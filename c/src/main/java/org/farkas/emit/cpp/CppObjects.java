@@ -1,4 +1,6 @@
 package org.farkas.emit.cpp;
+import org.farkas.emit.request.SkippedBytes;
+import java.util.OptionalDouble;
 import org.farkas.emit.values.InputSpellings;
 import org.farkas.source.constants.ValueSlot;
 
@@ -269,7 +271,13 @@ final class CppObjects {
   }
 
   /** The check of a scalar or pointer against what it was in the run. */
-  CppCheck expectation(CppValues.Leaf leaf, ObjectValue value) {
+  CppCheck expectation(CppValues.Leaf leaf, ObjectValue value, SkippedBytes.Mask skipped) {
+    if (leaf.skipped(skipped)) {
+      OptionalDouble tolerance = skipped.tolerance(leaf.offsetBytes(), leaf.type().sizeBytes());
+      return leaf.type() instanceof CType.Floating && tolerance.isPresent()
+          ? values.approximately(leaf, value, tolerance.getAsDouble())
+          : new CppCheck(leaf.path(), CppCheck.Kind.UNKNOWN, "");
+    }
     if (!(leaf.type() instanceof CType.Pointer)) {
       return values.expectation(leaf, value);
     }

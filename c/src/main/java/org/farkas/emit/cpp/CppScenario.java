@@ -93,7 +93,8 @@ final class CppScenario {
 
   private String preparing(CppCall preparation, String text) {
     CppEntry.View result = entry.earlier().get(preparation.id());
-    return CppCheck.statements(views.of(result == null ? List.of() : List.of(result), text)).stream()
+    List<CppCheck> checks = views.of(result == null ? List.of() : List.of(result), text);
+    return CppCheck.statements(checks.stream().filter(CppCheck::isKnown).toList()).stream()
         .findFirst()
         .orElse((preparation.form() == CppCall.Form.METHOD ? "(void)" : "") + text + ";");
   }
@@ -173,7 +174,7 @@ final class CppScenario {
     owned.stream().filter(it -> !changes.pointers().contains(it)).forEach(it -> lines.add(own(it, owned)));
     lines.add("}");
     lines.addAll(checksCallsLast() ? stubs : List.of());
-    changes.recorded().forEach(path -> lines.add("FARKAS_SEE(%s)".formatted(path)));
+    changes.pointers().forEach(path -> lines.add("FARKAS_SEE(%s)".formatted(path)));
     owned.stream().filter(changes.pointers()::contains).forEach(it -> lines.add(own(it, owned)));
     return lines;
   }
@@ -183,7 +184,7 @@ final class CppScenario {
   }
 
   private List<String> recordedResult() {
-    if (!hasResult() || resultViews.stream().anyMatch(it -> it.path().equals(RESULT) && it.kind() == CppCheck.Kind.ADDRESS)) {
+    if (!hasResult() || resultViews.stream().anyMatch(it -> it.path().equals(RESULT))) {
       return List.of();
     }
     return List.of(

@@ -1,4 +1,6 @@
 package org.farkas.emit.cpp;
+import java.math.MathContext;
+import java.math.BigDecimal;
 import org.farkas.source.constants.ValueSlot;
 import org.farkas.source.constants.NamedConstants;
 import org.farkas.emit.syntax.ValueSpelling;
@@ -171,6 +173,17 @@ record CppValues(NamedConstants constants) {
             .map(name -> promoted && !name.matches("[\\w:]+::\\w+") ? name : cast(leaf.type(), name))
             .orElseGet(() -> numeral(leaf, value));
     return new CppCheck(leaf.path(), Kind.EQ, expected);
+  }
+
+  /** The same with a relative tolerance, for a floating-point number. */
+  CppCheck approximately(Leaf leaf, ObjectValue value, double relative) {
+    double number = number(leaf, value);
+    if (!Double.isFinite(number)) {
+      return expectation(leaf, value);
+    }
+    BigDecimal tolerance = BigDecimal.valueOf(relative * (Math.abs(number) + 0.001)).round(new MathContext(1));
+    String expected = "%s, %se%d".formatted(numeral(leaf, value), tolerance.unscaledValue(), -tolerance.scale());
+    return new CppCheck(leaf.path(), Kind.NEAR, expected);
   }
 
   static double number(Leaf leaf, ObjectValue value) {

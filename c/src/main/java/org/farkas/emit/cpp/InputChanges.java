@@ -21,14 +21,13 @@ final class InputChanges {
   private static final int SHORT_ARRAY = 16;
 
   private static final int MOST_UNCHANGED = 8;
-  private static final int MOST_RECORDED = 32;
 
   /** A scalar, a pointer or an array of numbers, with its checks. */
   private record Part(String topic, boolean changed, List<CppCheck> checks) {}
 
   private final CppObjects objects;
   private final List<Part> parts = new ArrayList<>();
-  private final Map<String, Boolean> recorded = new LinkedHashMap<>();
+  private final List<String> pointers = new ArrayList<>();
 
   InputChanges(EmissionTest test, CppObjects objects) {
     this.objects = objects;
@@ -47,7 +46,7 @@ final class InputChanges {
 
   private void add(
       List<CppValues.Leaf> leaves, ObjectValue before, ObjectValue after, SkippedBytes.Mask unknown) {
-    List<CppValues.Leaf> changed = leaves.stream().filter(it -> differs(it, before, after)).toList();
+    List<CppValues.Leaf> changed = leaves.stream().filter(it -> differs(it, before, after) || it.skipped(unknown)).toList();
     // Short or mostly changed arrays are compared from their start, to one beyond the last change.
     int end = changed.isEmpty() ? 0 : leaves.indexOf(changed.getLast()) + 2;
     int prefix = end <= Math.max(SHORT_ARRAY, 4 * changed.size()) ? Math.max(SHORT_ARRAY, end) : 0;
@@ -55,25 +54,14 @@ final class InputChanges {
     leaves.stream().limit(prefix).takeWhile(it -> !it.skipped(unknown)).forEach(compared::add);
     List<CppCheck> checks = new ArrayList<>();
     for (CppValues.Leaf leaf : leaves) {
-      boolean pointer = leaf.type() instanceof CType.Pointer;
-      if (leaf.skipped(unknown)) {
-        if (leaf.type() instanceof CType.Floating) {
-          record(leaf.path(), false);
-        }
-      } else if (pointer && objects.address(leaf, after).isEmpty()) {
-        record(leaf.path(), true);
+      if (leaf.type() instanceof CType.Pointer && !leaf.skipped(unknown) && objects.address(leaf, after).isEmpty()) {
+        pointers.add(leaf.path());
       } else if (compared.contains(leaf)) {
-        checks.add(objects.expectation(leaf, after));
+        Optional.of(objects.expectation(leaf, after, unknown)).filter(CppCheck::isKnown).ifPresent(checks::add);
       }
     }
     String topic = CppCheck.topicOf(leaves.getFirst().path());
-    parts.add(new Part(topic, !changed.isEmpty(), text(leaves, checks, after).map(List::of).orElse(checks)));
-  }
-
-  private void record(String path, boolean pointer) {
-    if (recorded.size() < MOST_RECORDED) {
-      recorded.put(path, pointer);
-    }
+    parts.add(new Part(topic, !changed.isEmpty() && !checks.isEmpty(), text(leaves, checks, after).map(List::of).orElse(checks)));
   }
 
   /** One check for an array of characters that holds a readable string and then only zeros. */
@@ -99,14 +87,9 @@ final class InputChanges {
         : leaf.bits(after) != leaf.bits(before);
   }
 
-  /** The paths of the values that only a recording can tell: inexact numbers, and new pointers. */
-  Set<String> recorded() {
-    return recorded.keySet();
-  }
-
-  /** The new pointers among them. */
+  /** The paths of the pointers to memory that the test has not declared. */
   List<String> pointers() {
-    return recorded.entrySet().stream().filter(Map.Entry::getValue).map(Map.Entry::getKey).toList();
+    return pointers;
   }
 
   /** The {@link CppCheck#topic topics} of the parts that the run has changed. */
@@ -123,9 +106,7 @@ final class InputChanges {
         checks.addAll(part.checks());
       }
     }
-    recorded.forEach(
-        (path, pointer) ->
-            checks.addAll(recording.of(path, pointer ? List.of(CppCheck.notNull(path)) : List.of())));
+    pointers.forEach(path -> checks.addAll(recording.of(path, List.of(CppCheck.notNull(path)))));
     return checks;
   }
 }

@@ -50,11 +50,11 @@ record RecordedChecks(
         all.keySet().removeIf(it -> it.matches(whole + "(\\.size\\(\\)|\\.substr\\(.*)"));
       }
     }
-    return List.copyOf(all.values());
+    return all.values().stream().filter(CppCheck::isKnown).toList();
   }
 
   private static CppCheck stronger(CppCheck known, CppCheck recorded) {
-    return recorded.kind() == Kind.STREQ && known.kind() != Kind.ADDRESS ? recorded : known;
+    return recorded.kind() == Kind.STREQ && known.kind() == Kind.TRUE ? recorded : known;
   }
 
   /** The slot of a value that a path names. */
@@ -93,23 +93,13 @@ record RecordedChecks(
                 : Optional.of(values.expectation(it, object)));
   }
 
-  /** The machine does not know the value exactly, so it may depend on the library's version. */
+  /** Nothing tells whether the value comes from {@code sinf} or the like, which are inexact. */
   private Optional<CppCheck> approximate(CppValues.Leaf leaf, ObjectValue value) {
     double number = CppValues.number(leaf, value);
-    if (Double.isNaN(number)) {
-      return Optional.empty(); // also the pattern of uninitialised variables
-    }
-    if (Double.isInfinite(number)) {
-      return Optional.of(values.expectation(leaf, value));
-    }
-    double relative = leaf.widthBits() == Float.SIZE ? 1e-5 : 1e-9;
-    BigDecimal tolerance =
-        BigDecimal.valueOf(relative * (Math.abs(number) + 0.1)).round(new MathContext(1));
-    return Optional.of(
-        new CppCheck(
-            leaf.path(),
-            Kind.NEAR,
-            "%s, %se%d".formatted(values.literal(leaf, value), tolerance.unscaledValue(), -tolerance.scale())));
+    // NaN is also the pattern of uninitialised variables.
+    return Double.isNaN(number)
+        ? Optional.empty()
+        : Optional.of(values.approximately(leaf, value, leaf.widthBits() == Float.SIZE ? 1e-4 : 1e-6));
   }
 
   private Optional<CType> type(String kind, int size) {

@@ -26,6 +26,7 @@ record StubChecks(
     CppStub stub, String name, EmissionTest test, CppObjects objects, CppValues values) {
   private static final String ANY = "FARKAS_ANY";
   private static final int MOST_QUERIES = 4;
+  private static final int MOST_ELEMENTS = 32;
   private static final int MOST_READ_CALLS = 16;
   private static final long UNINITIALISED = 0xaaaa_aaaa_aaaa_aaaaL;
 
@@ -48,10 +49,29 @@ record StubChecks(
 
   /** The number of elements that an argument certainly points to, and that mean something. */
   private int readable(ObservedCall call, int index) {
-    return Optional.ofNullable(call.arguments().get(index))
-        .flatMap(ObservedCall.Argument::text)
-        .map(text -> text.length() + 1)
-        .orElse(0);
+    ObservedCall.Contents contents = call.pointees().get(index);
+    if (contents == null
+        || stub.passed().get(index).reference()
+        || !(stub.passed().get(index).type() instanceof CType.Pointer pointer)
+        || !(pointer.pointee() instanceof CType.Int || pointer.pointee() instanceof CType.Void)) {
+      return 0;
+    }
+    int known = contents.knownBytes(0) / (int) Math.max(1, pointer.pointee().sizeBytes());
+    // A buffer that the stub may write to holds data only if the source has put some there.
+    if (!pointer.pointeeConst() && IntStream.range(0, contents.knownBytes(0)).allMatch(i -> contents.value().byteAt(i) == 0)) {
+      return 0;
+    }
+    boolean text = pointer.pointee() instanceof CType.Int it && it.spelling().equals("char");
+    Optional<Integer> length = contents.stringLength(0).filter(_ -> text).map(it -> it + 1);
+    return length.orElseGet(() -> (int) Math.min(Math.min(known, MOST_ELEMENTS), count(call, index + 1).orElse(Long.MAX_VALUE)));
+  }
+
+  /** The value of an argument that may be the length of the buffer before it. */
+  private Optional<Long> count(ObservedCall call, int index) {
+    return Optional.ofNullable(call.values().get(index))
+        .filter(it -> it.unknown().isEmpty() && stub.passed().get(index).type() instanceof CType.Int)
+        .map(it -> it.value().bits(0, it.value().sizeBytes() * Byte.SIZE))
+        .filter(it -> it >= 0);
   }
 
   /** The number of calls, and the arguments of each of the first ones. */
@@ -121,7 +141,7 @@ record StubChecks(
     }
     ObjectValue value = ObjectValue.zero(type.sizeBytes()).withBits(0, width, bits);
     ValueSlot slot =
-        part.expression().contains(".") ? ValueSlot.NONE : ValueSlot.argument(stub.qualifiedName(), part.position());
+        part.expression().matches("\\w+") ? ValueSlot.argument(stub.qualifiedName(), part.position()) : ValueSlot.NONE;
     return Optional.of(values.literal(new CppValues.Leaf("", type, 0, width, slot), value))
         .filter(_ -> value.bits(0, width) != UNINITIALISED >>> (Long.SIZE - width));
   }
@@ -136,8 +156,8 @@ record StubChecks(
         return test.callsOf(stub.symbol()).stream()
             .skip(call)
             .findFirst()
-            .map(each -> each.arguments().get(index))
-            .map(ObservedCall.Argument::value)
+            .map(each -> each.values().get(index))
+            .map(ObservedCall.Contents::value)
             .filter(it -> CppObjects.target(leaf, it) instanceof PointerTarget.Into into && objects.isDeclared(into.object()))
             .flatMap(it -> objects.address(leaf, it))
             .map(it -> it.matches("[\\w:]+") ? "&%s[0]".formatted(it) : it);

@@ -39,13 +39,13 @@ record ViewChecks(
       }
       String path = view.of(value);
       List<CppValues.Leaf> all = CppValues.leaves(path, field.type(), field.offsetBits(), slots.apply(path));
-      List<CppValues.Leaf> known = all.stream().filter(each -> !each.skipped(skipped)).toList();
-      if (known.size() < all.size()) {
+      boolean known = all.stream().noneMatch(each -> each.skipped(skipped));
+      if (!known) {
         unknown.add(view.member());
       }
       if (!(field.type() instanceof CType.Array)) {
-        known.forEach(each -> checks.add(objects.expectation(each, returned)));
-      } else if (known.size() == all.size()) {
+        all.forEach(each -> checks.add(objects.expectation(each, returned, skipped)));
+      } else if (known) {
         long size = number(view.guard());
         if (size <= field.type().sizeBytes()) {
           checks.removeIf(each -> each.path().equals(path + ".size()"));

@@ -1,4 +1,7 @@
 package org.farkas.replay.trial;
+import org.farkas.base.ContentHash;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Map;
 import java.util.stream.Stream;
 
 import java.io.IOException;
@@ -31,7 +34,7 @@ import org.jspecify.annotations.NullMarked;
  * @param flags as seen from that folder
  */
 @NullMarked
-public record CppTrial(Path clang, Path folder, List<String> flags, Path scratch) {
+public record CppTrial(Path clang, Path folder, List<String> flags, Builds builds) {
   /** Lets a program link although it names functions of other files, which no test calls. */
   public static final List<String> WITHOUT_OTHER_FILES =
       List.of("-no-pie", "-Wl,--unresolved-symbols=ignore-all");
@@ -74,6 +77,19 @@ public record CppTrial(Path clang, Path folder, List<String> flags, Path scratch
     }
   }
 
+  /**
+   * The builds for one source file. They are remembered, because a suite is often tried again
+   * unchanged: after a search for better tests, and before it is run on mutants.
+   */
+  public static final class Builds {
+    private final Path scratch;
+    private final Map<String, Built> known = new ConcurrentHashMap<>();
+
+    public Builds(Path scratch) {
+      this.scratch = scratch;
+    }
+  }
+
   /** The machine's g++, if it has one. */
   public static Optional<String> gcc() {
     return TrialSource.compiler(true);
@@ -84,14 +100,14 @@ public record CppTrial(Path clang, Path folder, List<String> flags, Path scratch
     List<String> command = command(compiler);
     command.addAll(List.of("-w", "-fsyntax-only", source.toString()));
     try {
-      Path log = Files.createTempFile(scratch, "output", ".txt");
+      Path log = Files.createTempFile(builds.scratch, "output", ".txt");
       ToolRun checked =
           ToolRun.run(command, folder, Path.of("/dev/null"), log, NativeBuild.TIMEOUT_MILLIS);
       return checked.succeeded()
           ? Optional.empty()
           : Optional.of(TrialSource.reason(checked.output()));
     } catch (IOException e) {
-      throw NativeBuild.scratchFailure(scratch, e);
+      throw NativeBuild.scratchFailure(builds.scratch, e);
     }
   }
 
@@ -101,12 +117,12 @@ public record CppTrial(Path clang, Path folder, List<String> flags, Path scratch
    * @param ofSource the macros that the user's files define
    */
   public SortedSet<String> hiddenNames(EmittedFile file, Set<String> ofSource) {
-    return HiddenNames.in(file, command(clang.toString()), ofSource::contains, folder, scratch);
+    return HiddenNames.in(file, command(clang.toString()), ofSource::contains, folder, builds.scratch);
   }
 
   /** The names of the C library that a source uses without including their headers. */
   public SortedSet<String> libraryNames(Path source, EmittedFile suite) {
-    return HiddenNames.ofLibrary(source, suite, command(clang.toString()), folder, scratch);
+    return HiddenNames.ofLibrary(source, suite, command(clang.toString()), folder, builds.scratch);
   }
 
   private List<String> command(String compiler) {
@@ -149,9 +165,19 @@ public record CppTrial(Path clang, Path folder, List<String> flags, Path scratch
   private record Built(ToolRun last, boolean ran, boolean incomplete) {}
 
   private Built run(String compiler, EmittedFile file, boolean googleTest, List<String> options, List<String> libraries) {
+    String key = new ContentHash().add(List.of(compiler, folder, flags, options, libraries).toString()).add(file.content()).toString();
+    Built built = builds.known.get(key);
+    if (built == null) {
+      built = build(compiler, file, googleTest, options, libraries);
+      builds.known.put(key, built);
+    }
+    return built;
+  }
+
+  private Built build(String compiler, EmittedFile file, boolean googleTest, List<String> options, List<String> libraries) {
     try {
       Files.createDirectories(folder);
-      Path work = Files.createTempDirectory(scratch, "trial");
+      Path work = Files.createTempDirectory(builds.scratch, "trial");
       Path log = work.resolve("output.txt");
       Path program = work.resolve("program");
       String object = work.resolve("program.o").toString();
@@ -167,7 +193,7 @@ public record CppTrial(Path clang, Path folder, List<String> flags, Path scratch
       List<String> width = ClangFrontEnd.widthFlags(flags);
       List<String> objects =
           new ArrayList<>(
-              List.of(object, ReplayRuntime.object(container, clang, width, scratch).toString()));
+              List.of(object, ReplayRuntime.object(container, clang, width, builds.scratch).toString()));
       objects.addAll(libraries);
       objects.add("-lstdc++");
       LinkCommand linker = new LinkCommand(clang, width);
@@ -182,7 +208,7 @@ public record CppTrial(Path clang, Path folder, List<String> flags, Path scratch
       }
       return new Built(ToolRun.runQuietly(program, folder, log, NativeBuild.TIMEOUT_MILLIS), true, incomplete);
     } catch (IOException e) {
-      throw NativeBuild.scratchFailure(scratch, e);
+      throw NativeBuild.scratchFailure(builds.scratch, e);
     }
   }
 

@@ -13,8 +13,8 @@ struct farkas_argument {
 
   farkas_argument() {}
   farkas_argument(std::nullptr_t) : text("nullptr") {}
-  farkas_argument(float value) : text(std::to_string(value)), real(value), tolerance(1e-5) {}
-  farkas_argument(double value) : text(std::to_string(value)), real(value), tolerance(1e-9) {}
+  farkas_argument(float value) : text(std::to_string(value)), real(value), tolerance(1e-4) {}
+  farkas_argument(double value) : text(std::to_string(value)), real(value), tolerance(1e-6) {}
   farkas_argument(std::initializer_list<long long> values) : text(list(values.begin(), values.end(), 0)) {}
   template <typename T, typename = typename std::enable_if<std::is_integral<T>::value || std::is_enum<T>::value>::type>
   farkas_argument(T value) : text(std::to_string(static_cast<long long>(value))) {}
@@ -43,9 +43,11 @@ struct farkas_argument {
   }
   bool operator==(const farkas_argument &other) const {
     if (text == "any" || other.text == "any") return true;
-    return std::isfinite(real) ? std::fabs(real - other.real) <= tolerance * (std::fabs(real) + 0.1) : text == other.text;
+    return std::isfinite(real) ? std::fabs(real - other.real) <= tolerance * (std::fabs(real) + 0.001) : text == other.text;
   }
-  template <typename Stream> friend void PrintTo(const farkas_argument &argument, Stream *out) { *out << argument.text; }
+#ifdef GTEST_TEST
+  friend void PrintTo(const farkas_argument &argument, std::ostream *out) { *out << argument.text; }
+#endif
 };
 using farkas_arguments = std::vector<farkas_argument>;
 #define FARKAS_ANY farkas_argument()

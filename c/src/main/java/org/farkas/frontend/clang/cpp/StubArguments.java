@@ -48,6 +48,19 @@ record StubArguments(PlainTypes types, CppClasses classes) {
         .toList();
   }
 
+  /** The numbers in the constant plain structure that a parameter points to, if it does. */
+  static List<CppStub.Part> pointedTo(CppStub.Passed passed) {
+    if (!(passed.type() instanceof CType.Pointer pointer && pointer.pointeeConst() && pointer.pointee() instanceof CType.Record record)) {
+      return List.of();
+    }
+    return record.fields().stream()
+        .filter(each -> each.type() instanceof CType.Int || each.type() instanceof CType.Floating)
+        .filter(each -> !hasInvalidValues(each.type()))
+        .limit(MOST_MEMBERS)
+        .map(each -> new CppStub.Part(passed.position(), "%1$s ? %1$s->%2$s : 0".formatted(passed.expression(), each.name()), Optional.of(each.type())))
+        .toList();
+  }
+
   /** A constructor may leave such a member unset, and then UBSan reports its read. */
   private static boolean hasInvalidValues(CType type) {
     return type instanceof CType.Enumeration

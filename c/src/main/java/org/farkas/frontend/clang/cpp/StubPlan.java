@@ -196,7 +196,9 @@ final class StubPlan {
     List<FunctionInfo.Parameter> parameters = new ArrayList<>();
     boolean incomplete = clang_isFunctionTypeVariadic(shape.type()) != 0;
     for (int i = 0; i < declared.size(); i++) {
-      if (!pass(shape, i, passed, parameters)) {
+      if (pass(shape, i, passed, parameters)) {
+        parts.addAll(StubArguments.pointedTo(passed.getLast()));
+      } else {
         incomplete |= !isInert(declared.get(i));
         parts.addAll(new StubArguments(types, classes).parts(declared.get(i), i));
       }
