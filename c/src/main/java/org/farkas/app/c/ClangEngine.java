@@ -1,9 +1,4 @@
 package org.farkas.app.c;
-import org.farkas.ir.Module;
-import org.farkas.search.Candidate;
-import org.farkas.search.StrategyResult;
-import org.farkas.strategy.strengthen.SuiteStrengthener;
-import java.util.function.Supplier;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.GenerateOptions;
@@ -51,6 +47,7 @@ import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.frontend.clang.Program;
 import org.farkas.frontend.clang.driver.CrossFlags;
 import org.farkas.ir.Instruction;
+import org.farkas.ir.Module;
 import org.farkas.job.Delivered;
 import org.farkas.job.output.OutputFile;
 import org.farkas.model.Assumption;
@@ -63,8 +60,10 @@ import org.farkas.replay.build.ReplaySource;
 import org.farkas.replay.run.NativeReplay;
 import org.farkas.replay.run.ReplayOptions;
 import org.farkas.replay.store.StoredSuite;
+import org.farkas.search.Candidate;
 import org.farkas.search.Precondition;
 import org.farkas.search.SolverFactory;
+import org.farkas.search.StrategyResult;
 import org.farkas.search.UnitCode;
 import org.farkas.search.assume.VerdictAssumptions;
 import org.farkas.solve.Solver;
@@ -82,6 +81,7 @@ import org.farkas.source.UnhashedText;
 import org.farkas.source.UnmarkedCode;
 import org.farkas.source.VolatileReads;
 import org.farkas.strategy.refine.InvariantHints;
+import org.farkas.strategy.strengthen.SuiteStrengthener;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRunner;
 import org.farkas.testcase.ObservedCall;
@@ -403,7 +403,7 @@ public final class ClangEngine implements UnitEngine {
 
   /** Writes the suite of a function or a module, and tries it. */
   public TriedSuite suite(SuiteOrder order, GenerateOptions options) {
-    return suites.write(order, options);
+    return SuiteMutants.write(suites, program, order, options);
   }
 
   @Override
@@ -417,7 +417,7 @@ public final class ClangEngine implements UnitEngine {
       if (delivery.options().format().filter(TestComp.class::isInstance).isPresent()) {
         TestCompArchive.of(programs.files()).ifPresent(files::add);
       }
-      return new Delivered(files, programs.remarks(), programs.problem());
+      return programs.withFiles(files);
     } catch (DiagnosticException e) {
       OutputFile inputs = InputsFile.of(delivery, this, Map.of(), paths); // the inputs stay
       return Delivered.withoutPrograms(delivery.plan(), List.of(inputs), e);

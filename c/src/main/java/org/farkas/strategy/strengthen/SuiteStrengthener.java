@@ -2,7 +2,6 @@ package org.farkas.strategy.strengthen;
 
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -88,7 +87,8 @@ public final class SuiteStrengthener {
   public StrategyResult run(StrategyResult found, Request request) {
     Budget budget = task.budget();
     // The tests of boundary targets were chosen for their values.
-    boolean exact = task.ledger().items().stream().anyMatch(it -> it.kind() == Target.Kind.BOUNDARY);
+    boolean exact =
+        task.ledger().items().stream().anyMatch(it -> it.kind() == Target.Kind.BOUNDARY);
     Map<InputVector, Entry> others = new LinkedHashMap<>();
     for (Candidate test : found.candidates()) {
       Optional<Entry> entry = entry(test);
@@ -109,9 +109,12 @@ public final class SuiteStrengthener {
         .forEach(test -> suite.measure(test, counted::exhausted));
     judge.spendFrom(budget);
     List<Suite.Test> own =
-        suite.tests().stream().filter(it -> !request.fixed().contains(it.candidate.number())).toList();
+        suite.tests().stream()
+            .filter(it -> !request.fixed().contains(it.candidate.number()))
+            .toList();
     own.stream().filter(test -> !test.fixed).forEach(this::spread);
     own.forEach(test -> suite.measure(test, budget::exhausted));
+    Set<Candidate> settled = suite.tests().stream().map(it -> it.candidate).collect(Collectors.toSet());
     Killers killers = new Killers(judge, used, suite, budget);
     new SurvivorSearch(
             judge,
@@ -122,6 +125,13 @@ public final class SuiteStrengthener {
             new SurvivorSearch.Limits(request.triesPerMutant(), task.seed()))
         .run(others);
     killers.addTests();
+    // A changed test may use inputs that it did not use before.
+    for (Suite.Test test : suite.tests()) {
+      if (!settled.contains(test.candidate)) {
+        spread(test);
+        suite.measure(test, budget::exhausted);
+      }
+    }
     return result(found);
   }
 
@@ -141,12 +151,7 @@ public final class SuiteStrengthener {
     }
     InputVector inputs = test.candidate.inputs();
     InputVector distinct =
-        DistinctValues.of(
-            inputs,
-            judge,
-            used,
-            test.entry,
-            each -> test.entry.course(each).filter(test.course::equals).isPresent());
+        DistinctValues.of(inputs, judge, used, test.entry, each -> suite.keeps(test, each));
     if (distinct != inputs) {
       suite.replace(test, distinct);
     }

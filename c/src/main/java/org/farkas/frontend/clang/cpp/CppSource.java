@@ -45,6 +45,7 @@ import org.farkas.frontend.clang.instrument.Instrumenter;
 import org.farkas.frontend.clang.lowering.CppRuntime;
 import org.farkas.frontend.clang.mutants.MutantFinder;
 import org.farkas.frontend.clang.mutants.MutatedText;
+import org.farkas.frontend.clang.probes.Probes;
 import org.farkas.frontend.clang.text.Columns;
 import org.farkas.model.Mutant;
 import org.farkas.source.CType;
@@ -122,6 +123,7 @@ public final class CppSource {
         DecisionFinder.ofCpp(
             original, DIGIT_SEPARATOR.matcher(text).replaceAll("0"), onRequest.kinds());
     MutantFinder mutantFinder = new MutantFinder(original, text, onRequest.mutants());
+    Probes probes = new Probes(original, text, onRequest.kinds(), Optional.empty(), Set.of());
     MemberUses uses = new MemberUses();
     OutsideEffects seen = new OutsideEffects();
     finder.observe(
@@ -139,7 +141,7 @@ public final class CppSource {
       uses.enter(node);
       seen.enter(node);
       finder.function(name, node);
-      mutantFinder.function(name, node);
+      probes.mutants(node, mutantFinder.function(name, node), flags, true);
       flow.add(name, node);
     }
     declarations
@@ -173,7 +175,8 @@ public final class CppSource {
     stubs = new LinkedHashMap<>(plan.stubs());
     fakes = new LinkedHashMap<>(plan.declarations());
     List<Integer> ends = main.map(Instrumenter::ends).orElse(List.of());
-    instrumented = Instrumenter.instrumentCpp(text, finder.sites(), ends, "");
+    Probes.Text probed = probes.finishCpp(finder);
+    instrumented = Instrumenter.instrumentCpp(text, probed.sites(), ends, probed.before());
     mutants = mutantFinder.mutants();
     mutated =
         MutatedText.ofCpp(
