@@ -1,4 +1,8 @@
 package org.farkas.replay.trial;
+import org.farkas.base.ContentHash;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Map;
+import java.util.stream.Stream;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,13 +34,28 @@ import org.jspecify.annotations.NullMarked;
  * @param flags as seen from that folder
  */
 @NullMarked
-public record CppTrial(Path clang, Path folder, List<String> flags, Path scratch) {
+public record CppTrial(Path clang, Path folder, List<String> flags, Builds builds) {
   /** Lets a program link although it names functions of other files, which no test calls. */
   public static final List<String> WITHOUT_OTHER_FILES =
       List.of("-no-pie", "-Wl,--unresolved-symbols=ignore-all");
 
   /** What a program for GoogleTest is linked with. */
   public static final List<String> GOOGLE_TEST = List.of("-lgtest_main", "-lgtest", "-pthread");
+
+  /** UBSan's checks call handlers of recorder.cpp, so no run-time library is needed. */
+  private static final List<String> RECORDER_FLAGS =
+      List.of(
+          "-w",
+          "-D_GLIBCXX_ASSERTIONS",
+          "-ftrivial-auto-var-init=pattern",
+          "-fsanitize-minimal-runtime",
+          "-fsanitize=null,alignment,array-bounds,shift,bool,enum,signed-integer-overflow,"
+              + "integer-divide-by-zero,pointer-overflow,nonnull-attribute,vla-bound,builtin");
+
+  private static final List<String> RECORDER_LINK_FLAGS =
+      Stream.of("malloc calloc realloc strdup _Znwm _Znam _Znwj _Znaj".split(" ", -1))
+          .map(name -> "-Wl,--wrap=" + name)
+          .toList();
 
   private static final Pattern OWN_WARNING = Pattern.compile("(?m)^<stdin>:\\d+:\\d+: warning: ");
 
@@ -58,6 +77,19 @@ public record CppTrial(Path clang, Path folder, List<String> flags, Path scratch
     }
   }
 
+  /**
+   * The builds for one source file. They are remembered, because a suite is often tried again
+   * unchanged: after a search for better tests, and before it is run on mutants.
+   */
+  public static final class Builds {
+    private final Path scratch;
+    private final Map<String, Built> known = new ConcurrentHashMap<>();
+
+    public Builds(Path scratch) {
+      this.scratch = scratch;
+    }
+  }
+
   /** The machine's g++, if it has one. */
   public static Optional<String> gcc() {
     return TrialSource.compiler(true);
@@ -68,14 +100,14 @@ public record CppTrial(Path clang, Path folder, List<String> flags, Path scratch
     List<String> command = command(compiler);
     command.addAll(List.of("-w", "-fsyntax-only", source.toString()));
     try {
-      Path log = Files.createTempFile(scratch, "output", ".txt");
+      Path log = Files.createTempFile(builds.scratch, "output", ".txt");
       ToolRun checked =
           ToolRun.run(command, folder, Path.of("/dev/null"), log, NativeBuild.TIMEOUT_MILLIS);
       return checked.succeeded()
           ? Optional.empty()
           : Optional.of(TrialSource.reason(checked.output()));
     } catch (IOException e) {
-      throw NativeBuild.scratchFailure(scratch, e);
+      throw NativeBuild.scratchFailure(builds.scratch, e);
     }
   }
 
@@ -85,12 +117,12 @@ public record CppTrial(Path clang, Path folder, List<String> flags, Path scratch
    * @param ofSource the macros that the user's files define
    */
   public SortedSet<String> hiddenNames(EmittedFile file, Set<String> ofSource) {
-    return HiddenNames.in(file, command(clang.toString()), ofSource::contains, folder, scratch);
+    return HiddenNames.in(file, command(clang.toString()), ofSource::contains, folder, builds.scratch);
   }
 
   /** The names of the C library that a source uses without including their headers. */
   public SortedSet<String> libraryNames(Path source, EmittedFile suite) {
-    return HiddenNames.ofLibrary(source, suite, command(clang.toString()), folder, scratch);
+    return HiddenNames.ofLibrary(source, suite, command(clang.toString()), folder, builds.scratch);
   }
 
   private List<String> command(String compiler) {
@@ -105,25 +137,64 @@ public record CppTrial(Path clang, Path folder, List<String> flags, Path scratch
 
   /** Builds and runs a program, which is for GoogleTest or for no framework. */
   public Result of(String compiler, EmittedFile file, boolean googleTest) {
+    Built built = run(compiler, file, googleTest, List.of(), googleTest ? GOOGLE_TEST : List.of());
+    if (!built.ran()) {
+      return refused(compiler, built.last().output());
+    }
+    SuiteTrial.Result ran = SuiteTrial.of(compiler, built.last());
+    return new Result(ran.failedTests(), ran.problem(), new TreeSet<>(), built.incomplete());
+  }
+
+  /**
+   * What a program with recorder.cpp prints.
+   *
+   * @param problem why it does not build
+   */
+  public record Recording(String output, Optional<TrialFailure> problem) {}
+
+  /** Builds and runs a program with recorder.cpp. */
+  public Recording recording(EmittedFile file) {
+    Built built = run(clang.toString(), file, false, RECORDER_FLAGS, RECORDER_LINK_FLAGS);
+    String output = built.last().output();
+    return built.ran()
+        ? new Recording(output, Optional.empty())
+        : new Recording("", Optional.of(TrialFailure.ofBuild(clang.toString(), output)));
+  }
+
+  /** The run of a program, or the step of its build that has failed. */
+  private record Built(ToolRun last, boolean ran, boolean incomplete) {}
+
+  private Built run(String compiler, EmittedFile file, boolean googleTest, List<String> options, List<String> libraries) {
+    String key = new ContentHash().add(List.of(compiler, folder, flags, options, libraries).toString()).add(file.content()).toString();
+    Built built = builds.known.get(key);
+    if (built == null) {
+      built = build(compiler, file, googleTest, options, libraries);
+      builds.known.put(key, built);
+    }
+    return built;
+  }
+
+  private Built build(String compiler, EmittedFile file, boolean googleTest, List<String> options, List<String> libraries) {
     try {
       Files.createDirectories(folder);
-      Path work = Files.createTempDirectory(scratch, "trial");
+      Path work = Files.createTempDirectory(builds.scratch, "trial");
       Path log = work.resolve("output.txt");
       Path program = work.resolve("program");
       String object = work.resolve("program.o").toString();
       List<String> command = command(compiler);
+      command.addAll(options);
       command.addAll(List.of("-fno-pie", "-c", "-", "-o", object));
       Path input = Files.writeString(work.resolve("program.cpp"), file.content());
       ToolRun built = ToolRun.run(command, folder, input, log, NativeBuild.TIMEOUT_MILLIS);
       if (!built.succeeded() || OWN_WARNING.matcher(built.output()).find()) {
-        return refused(compiler, built.output());
+        return new Built(built, false, false);
       }
       String container = googleTest ? ReplayRuntime.FRAMEWORK_TRIAL_FILE : ReplayRuntime.TRIAL_FILE;
       List<String> width = ClangFrontEnd.widthFlags(flags);
       List<String> objects =
           new ArrayList<>(
-              List.of(object, ReplayRuntime.object(container, clang, width, scratch).toString()));
-      objects.addAll(googleTest ? GOOGLE_TEST : List.of());
+              List.of(object, ReplayRuntime.object(container, clang, width, builds.scratch).toString()));
+      objects.addAll(libraries);
       objects.add("-lstdc++");
       LinkCommand linker = new LinkCommand(clang, width);
       built = linker.run(objects, program, log);
@@ -133,14 +204,11 @@ public record CppTrial(Path clang, Path folder, List<String> flags, Path scratch
         built = linker.run(objects, program, log);
       }
       if (!built.succeeded()) {
-        return refused(compiler, built.output());
+        return new Built(built, false, false);
       }
-      SuiteTrial.Result ran =
-          SuiteTrial.of(
-              compiler, ToolRun.runQuietly(program, folder, log, NativeBuild.TIMEOUT_MILLIS));
-      return new Result(ran.failedTests(), ran.problem(), new TreeSet<>(), incomplete);
+      return new Built(ToolRun.runQuietly(program, folder, log, NativeBuild.TIMEOUT_MILLIS), true, incomplete);
     } catch (IOException e) {
-      throw NativeBuild.scratchFailure(scratch, e);
+      throw NativeBuild.scratchFailure(builds.scratch, e);
     }
   }
 
