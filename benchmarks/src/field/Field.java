@@ -41,8 +41,22 @@ public final class Field implements Callable<Integer> {
   @Option(names = "--launcher", description = "the version of Farkas to measure")
   Path launcher = CHECKOUT.resolve("farkas");
 
-  @Option(names = "--only", description = "only the repositories whose names contain this")
-  String only = "";
+  @Option(
+      names = "--only",
+      split = ",",
+      description = "only repositories with one of these in the name")
+  List<String> only = new ArrayList<>();
+
+  @Option(names = "--strengthen", description = "passed on to farkas generate")
+  @Nullable String strengthen;
+
+  @Option(
+      names = "--time-ratio",
+      description = "also generate with --strengthen off; compare times")
+  boolean timeRatio;
+
+  @Option(names = "--own-tests", description = "also run the projects' own tests on the mutants")
+  boolean ownTests;
 
   @Option(names = "--keep", description = "a folder in which the suites and logs stay")
   @Nullable Path keep;
@@ -79,9 +93,18 @@ public final class Field implements Callable<Integer> {
     for (CodeBase base : selected) {
       check(base);
     }
-    Path absolute = launcher.toAbsolutePath();
+    if (ownTests
+        && (language.equals("java") || blind() || selected.stream().noneMatch(this::hasOwnTests))) {
+      throw new IOException(
+          "--own-tests needs a C or C++ code base of the work set with a field-tests folder");
+    }
+    List<String> options = strengthen == null ? List.of() : List.of("--strengthen=" + strengthen);
+    Generator generator = new Generator(launcher, options, timeRatio);
+    OwnTests comparison = new OwnTests(ownTests);
     Measure measure =
-        language.equals("java") ? new JavaMeasure(CHECKOUT, absolute) : new NativeMeasure(absolute);
+        language.equals("java")
+            ? new JavaMeasure(CHECKOUT, generator)
+            : new NativeMeasure(generator, comparison);
     Path scratch = Files.createTempDirectory("farkas-field").toRealPath();
     try {
       if (choose) {
@@ -98,11 +121,13 @@ public final class Field implements Callable<Integer> {
                 Command.contained(scratch, List.of(), List.of("true")))
             .require("starting bubblewrap");
         Path results = keep == null ? scratch : keep.toAbsolutePath();
-        ScoreTable table = new ScoreTable(System.out, set.equals("blind"));
+        ScoreTable table = new ScoreTable(System.out, blind());
         for (CodeBase base : selected) {
           table.add(base, measure.measure(base, project(base), folderFor(base, results)));
         }
         table.finish();
+        generator.timeTable(blind()).forEach(System.out::println);
+        comparison.table().forEach(System.out::println);
       }
     } finally {
       Command.run(folder, Duration.ofMinutes(1), List.of("rm", "-rf", scratch.toString()));
@@ -113,7 +138,16 @@ public final class Field implements Callable<Integer> {
   private boolean selects(CodeBase base) {
     return base.language().equals(language)
         && base.set().equals(set)
-        && base.repository().contains(only);
+        && (only.isEmpty() || only.stream().anyMatch(base.repository()::contains));
+  }
+
+  private boolean blind() {
+    return set.equals("blind");
+  }
+
+  private boolean hasOwnTests(CodeBase base) {
+    Path project = folder.resolve(base.repository());
+    return base.files().stream().anyMatch(file -> Files.exists(OwnTests.makefile(project, file)));
   }
 
   /** A missing code base stops the run, because totals without it would not be comparable. */

@@ -61,6 +61,7 @@ record JavaFileCheck(JavaTools tools, List<Path> classPath, Path out) {
     }
     JavaSuite.Mutants mutants =
         mutated.isPresent() ? mutated.get() : untestedMutants(classes, scratch.resolve("count"));
+    Survivor.list(mutants.survivors(), source, out.resolveSibling(""));
     long branches = classes.branchCount();
     return new Score(
         new Share(passes ? claimed : 0, Math.max(targets, branches)),

@@ -1,7 +1,6 @@
 package field;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,10 +9,6 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import org.jspecify.annotations.NullMarked;
 
 /** Runs Farkas once on the chosen files of a Java project, and checks its suites. */
@@ -27,11 +22,11 @@ final class JavaMeasure implements Measure {
   private static final Duration TOTAL_LIMIT = Duration.ofMinutes(4);
 
   private final Path checkout;
-  private final Path launcher;
+  private final Generator generator;
 
-  JavaMeasure(Path checkout, Path launcher) {
+  JavaMeasure(Path checkout, Generator generator) {
     this.checkout = checkout;
-    this.launcher = launcher.toAbsolutePath();
+    this.generator = generator;
   }
 
   @Override
@@ -54,8 +49,14 @@ final class JavaMeasure implements Measure {
     JavaFileCheck check =
         new JavaFileCheck(
             JavaTools.fetch(checkout), prepared.testClassPath(), folder.resolve("out"));
-    Instant deadline = Instant.now().plus(TOTAL_LIMIT);
-    Command run = generate(prepared, chosen.values(), folder, check.out());
+    Command run =
+        generator.generate(
+            base,
+            folder,
+            GENERATE_LIMIT,
+            arguments(prepared, chosen.values(), folder),
+            check.out());
+    Instant deadline = Instant.now().plus(TOTAL_LIMIT).minusMillis((long) (1000 * run.seconds()));
     List<Score> files = scores(check, chosen, folder, deadline);
 
     List<String> remarks = new ArrayList<>();
@@ -86,42 +87,35 @@ final class JavaMeasure implements Measure {
     return chosen;
   }
 
-  private Command generate(JavaProject project, Collection<ClassFiles> files, Path folder, Path out)
-      throws IOException {
+  private static List<String> arguments(
+      JavaProject project, Collection<ClassFiles> files, Path folder) throws IOException {
     Path classes = project.mergedClasses(folder.resolve("classes"));
-    List<String> words =
-        new ArrayList<>(
-            List.of(launcher.toString(), "generate", classes.toString(), "--out", out.toString()));
+    List<String> words = new ArrayList<>(List.of(classes.toString()));
     if (!project.libraries().isEmpty()) {
       words.addAll(List.of("--class-path", JavaSuite.joined(project.libraries())));
     }
     for (ClassFiles file : files) {
       file.topLevelNames().forEach(name -> words.addAll(List.of("--include", name)));
     }
-    Command run = Command.run(folder, GENERATE_LIMIT, words);
-    Files.writeString(folder.resolve("generate.log"), run.output());
-    return run;
+    return words;
   }
 
   /** Checks the files in parallel, one on each processor. */
   private static List<Score> scores(
       JavaFileCheck check, Map<Path, ClassFiles> files, Path folder, Instant deadline)
       throws IOException {
-    try (ExecutorService pool =
-        Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
-      List<Future<Score>> pending = new ArrayList<>();
+    try (Workers workers = new Workers()) {
+      List<Workers.Pending<Score>> pending = new ArrayList<>();
       files.forEach(
           (source, classes) -> {
             Path scratch = folder.resolve("check-" + pending.size());
-            pending.add(pool.submit(() -> check.score(source, classes, scratch, deadline)));
+            pending.add(workers.start(() -> check.score(source, classes, scratch, deadline)));
           });
       List<Score> scores = new ArrayList<>();
-      for (Future<Score> each : pending) {
+      for (Workers.Pending<Score> each : pending) {
         scores.add(each.get());
       }
       return scores;
-    } catch (ExecutionException | InterruptedException e) {
-      throw new IOException("checking the suites failed: " + e.getMessage(), e);
     }
   }
 }

@@ -32,7 +32,7 @@ public record JavaSuite(JavaTools tools, ClassFiles subject, List<Path> librarie
   public record Outcome(Optional<String> failure, long branches) {}
 
   /** Counts of PIT's mutants. Those that time out or exhaust the memory count as killed. */
-  public record Mutants(long killed, long covered, long total) {}
+  public record Mutants(long killed, long covered, long total, List<Survivor> survivors) {}
 
   public static String joined(List<Path> paths) {
     return paths.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
@@ -120,14 +120,21 @@ public record JavaSuite(JavaTools tools, ClassFiles subject, List<Path> librarie
         : Optional.empty();
   }
 
-  /** Reads PIT's report, whose sixth column is the status. */
+  /** Reads PIT's report, whose third column is the mutator, then method, line and status. */
   private static Mutants count(Path report) throws IOException {
     List<String> rows = Files.exists(report) ? Files.readAllLines(report) : List.of();
     List<String> states = rows.stream().map(row -> row.split(",", -1)[5]).toList();
     return new Mutants(
         states.stream().filter(List.of("KILLED", "TIMED_OUT", "MEMORY_ERROR")::contains).count(),
         states.stream().filter(each -> !each.equals("NO_COVERAGE")).count(),
-        states.size());
+        states.size(),
+        rows.stream()
+            .map(row -> row.split(",", -1))
+            .filter(cells -> cells[5].equals("SURVIVED"))
+            .map(
+                cells ->
+                    new Survivor(Integer.parseInt(cells[4]), cells[2].replaceFirst(".*\\.", "")))
+            .toList());
   }
 
   private Path testClasses() throws IOException {

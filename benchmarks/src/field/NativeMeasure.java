@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,13 +14,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** Measures C and C++: one project run, then the delivered suites with gcc, clang and llvm-cov. */
 @NullMarked
-record NativeMeasure(Path launcher) implements Measure {
+record NativeMeasure(Generator generator, OwnTests ownTests) implements Measure {
   private static final int MUTANTS_PER_CODE_BASE = 60;
   private static final String BUDGET_OF_LARGE_FILES = "75s";
   private static final Duration LIMIT = Duration.ofMinutes(4);
@@ -49,7 +47,7 @@ record NativeMeasure(Path launcher) implements Measure {
 
     Path out = scratch.resolve("out");
     List<String> remarks = new ArrayList<>();
-    List<String> words = new ArrayList<>(List.of(launcher + "", "generate", ".", "--out=" + out));
+    List<String> words = new ArrayList<>(List.of("."));
     modules.forEach(file -> words.add("--include=" + project.relativize(file)));
     otherFiles.forEach(file -> words.add("--exclude=" + project.relativize(file)));
     int functions = files.keySet().stream().mapToInt(file -> file.functions().size()).sum();
@@ -57,70 +55,30 @@ record NativeMeasure(Path launcher) implements Measure {
       words.add("--total-budget=" + BUDGET_OF_LARGE_FILES);
       remarks.add(functions + " functions, so `--total-budget " + BUDGET_OF_LARGE_FILES + "`");
     }
-    Command run = Command.run(project, LIMIT, words);
-    Files.writeString(scratch.resolve("generate.txt"), words + "\n" + run.output());
-    if (run.status() != 0 && run.status() != 1) {
+    Command run = generator.generate(base, project, LIMIT, words, out);
+    if (!Generator.finished(run)) {
       remarks.add(run.status() == Command.TIMED_OUT ? "timed out" : "exit code " + run.status());
     }
 
     Results results = new Results(project, out, json(out.resolve("project.json")));
     Score sum = Score.ofRun(results.topFindings(paths), run.seconds(), remarks);
-    for (Map.Entry<MeasuredFile, CompileEntry> each : files.entrySet()) {
-      MutantSchema schema =
-          new MutantSchema(
-              each.getKey(), each.getValue(), MUTANTS_PER_CODE_BASE / files.size(), scratch);
-      sum = sum.plus(score(each.getKey(), results.suite(each.getValue()), schema, results));
+    try (Workers workers = new Workers()) {
+      List<NativeFileCheck> checks = new ArrayList<>();
+      files.forEach(
+          (file, entry) -> {
+            int mutants = MUTANTS_PER_CODE_BASE / files.size();
+            Workers.Pending<MutantSchema> schema =
+                workers.start(() -> new MutantSchema(file, entry, mutants, scratch));
+            checks.add(NativeFileCheck.start(file, schema, results.suite(entry), workers));
+          });
+      for (NativeFileCheck check : checks) {
+        Score score = check.score(results.targets(check.source(), check.passes()), scratch);
+        String file = project.relativize(check.source().path()).toString();
+        ownTests.compare(project, file, check.schema().get(), score.mutants().part(), scratch);
+        sum = sum.plus(score);
+      }
     }
     return sum;
-  }
-
-  private static Score score(
-      MeasuredFile source, Optional<Suite> delivered, MutantSchema schema, Results results)
-      throws IOException {
-    String name = "`" + source.path().getFileName() + "`";
-    Share mutants = new Share(0, schema.mutants().size());
-    if (delivered.isEmpty() || !delivered.get().passes()) {
-      String remark = name + (delivered.isEmpty() ? " has no suite" : " has a suite that fails");
-      return new Score(
-          source.decided(results.targets(source, false)),
-          source.branches(),
-          mutants,
-          Share.NONE,
-          new Share(0, 1),
-          0,
-          Share.NONE,
-          0,
-          List.of(remark));
-    }
-    Suite suite = delivered.get();
-    CompletableFuture<Boolean> sanitized =
-        CompletableFuture.supplyAsync(
-            () -> {
-              try {
-                return suite.passesUnderSanitizers();
-              } catch (IOException e) {
-                throw new UncheckedIOException(e);
-              }
-            });
-    Optional<LlvmCoverage> coverage = suite.coverage();
-    MeasuredFile covered = coverage.map(source::with).orElse(source);
-    List<Mutant> reached =
-        schema.mutants().stream().filter(each -> covered.isExecuted(each.start())).toList();
-    Optional<Integer> killed = reached.isEmpty() ? Optional.of(0) : suite.kills(schema, reached);
-    List<String> remarks = new ArrayList<>();
-    if (coverage.isEmpty() || killed.isEmpty()) {
-      remarks.add(name + ": the suite fails in the build for llvm-cov or for mutants");
-    }
-    return new Score(
-        source.decided(results.targets(source, true)),
-        covered.branches(),
-        new Share(killed.orElse(0), mutants.whole()),
-        new Share(killed.orElse(0), reached.size()),
-        new Share(sanitized.join() ? 1 : 0, 1),
-        0,
-        new Share(SourceText.read(suite.file()).nonBlankLines(), source.source().nonBlankLines()),
-        0,
-        remarks);
   }
 
   /** The output folder of a run, in the formats of docs/formats. Any part may be missing. */

@@ -55,6 +55,10 @@ final class SourceText {
     return index >= 0 ? index + 1 : -index - 1;
   }
 
+  int column(int offset) {
+    return offset - lineStarts[line(offset) - 1] + 1;
+  }
+
   /** Returns the tokens of C or C++ text, without comments and directives. */
   List<MatchResult> tokens() {
     return TOKEN

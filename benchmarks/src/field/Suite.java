@@ -11,19 +11,28 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
-/** A delivered C or C++ suite, which is built by the delivered Makefile. */
+/** A C or C++ suite, which the Makefile beside it builds. Its builds may run in parallel. */
 @NullMarked
 record Suite(Path file) {
   private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final List<String> CLANG = List.of("CC=clang-19", "CXX=clang++-19");
+  private static final Map<String, String> ORIGINAL = Map.of(MutantSchema.VARIABLE, "0");
 
-  boolean passes() throws IOException {
-    return passingProgram("plain", List.of(), Map.of()).isPresent();
+  /** A program, with the outcome of its run, or that of its build if the build failed. */
+  private record Trial(Path program, Command outcome) {
+    Optional<Path> ifPassed() {
+      return outcome.passed() ? Optional.of(program) : Optional.empty();
+    }
   }
 
-  boolean passesUnderSanitizers() throws IOException {
-    String flags = "CFLAGS=-fsanitize=address,undefined -fno-sanitize-recover=all";
-    return passingProgram("sanitized", List.of(flags), Map.of()).isPresent();
+  boolean passes() throws IOException {
+    return buildAndRun("plain", List.of(), Map.of()).outcome().passed();
+  }
+
+  Command underSanitizers() throws IOException {
+    String flags = "CFLAGS=-g -fsanitize=address,undefined -fno-sanitize-recover=all";
+    return buildAndRun("sanitized", List.of(flags), Map.of("UBSAN_OPTIONS", "print_stacktrace=1"))
+        .outcome();
   }
 
   /** Counters are kept in the profile's file, so that a test may end its process in any way. */
@@ -31,27 +40,31 @@ record Suite(Path file) {
     List<String> flags = new ArrayList<>(LlvmCoverage.FLAGS);
     flags.addAll(List.of("-w", "-mllvm", "-runtime-counter-relocation"));
     Optional<Path> program =
-        passingProgram("coverage", clang(flags), Map.of("LLVM_PROFILE_FILE", "%p%c.profraw"));
+        buildAndRun("coverage", clang(flags), Map.of("LLVM_PROFILE_FILE", "%p%c.profraw"))
+            .ifPassed();
     return program.isPresent() ? Optional.of(LlvmCoverage.of(program.get())) : Optional.empty();
   }
 
-  /** Returns how many of the mutants fail the suite; nothing if the original fails it too. */
-  Optional<Integer> kills(MutantSchema schema, List<Mutant> mutants) throws IOException {
+  /** Returns the program that holds the mutants; nothing if it fails without a mutant. */
+  Optional<Path> programWith(MutantSchema schema) throws IOException {
     List<String> settings = clang(schema.compileFlags());
     settings.add("LDFLAGS=" + quoted(schema.switchObject().toString()));
-    Map<String, String> original = Map.of(MutantSchema.VARIABLE, "0");
-    Optional<Path> program = passingProgram("mutants", settings, original);
-    if (program.isEmpty()) {
-      return Optional.empty();
-    }
-    double seconds = run(program.get(), LIMIT, original).seconds();
+    return buildAndRun("mutants", settings, ORIGINAL).ifPassed();
+  }
+
+  /** Returns the mutants with which a program of {@link #programWith} still passes. */
+  static List<Mutant> survivors(Path program, MutantSchema schema, List<Mutant> mutants)
+      throws IOException {
+    double seconds = run(program, LIMIT, ORIGINAL).seconds();
     Duration limit = Duration.ofMillis((long) (1500 + 5000 * seconds));
-    int killed = 0;
+    List<Mutant> survivors = new ArrayList<>();
     for (Mutant mutant : mutants) {
       String number = Integer.toString(schema.mutants().indexOf(mutant) + 1);
-      killed += run(program.get(), limit, Map.of(MutantSchema.VARIABLE, number)).passed() ? 0 : 1;
+      if (run(program, limit, Map.of(MutantSchema.VARIABLE, number)).passed()) {
+        survivors.add(mutant);
+      }
     }
-    return Optional.of(killed);
+    return survivors;
   }
 
   private static List<String> clang(List<String> flags) {
@@ -65,8 +78,8 @@ record Suite(Path file) {
   }
 
   /** Builds in a copy beside the delivered folder, from which its relative paths still hold. */
-  private Optional<Path> passingProgram(
-      String purpose, List<String> settings, Map<String, String> variables) throws IOException {
+  private Trial buildAndRun(String purpose, List<String> settings, Map<String, String> variables)
+      throws IOException {
     Path delivered = file.resolveSibling("");
     String name = file.getFileName().toString().replaceFirst("\\.\\w+$", "");
     Path folder = Files.createTempDirectory(delivered.resolveSibling(""), purpose + "-" + name);
@@ -76,7 +89,7 @@ record Suite(Path file) {
     Command built = Command.run(folder, LIMIT, make);
     Command last = built.passed() ? run(folder.resolve(name), LIMIT, variables) : built;
     Files.writeString(folder.resolve("log.txt"), last.output());
-    return Optional.of(folder.resolve(name)).filter(_ -> last.passed());
+    return new Trial(folder.resolve(name), last);
   }
 
   private static Command run(Path program, Duration limit, Map<String, String> variables)

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.BeforeEach;
@@ -64,14 +66,80 @@ class FieldBenchmarkTest {
         .doesNotContain("acme");
   }
 
-  private String field(String set, Path launcher) throws Exception {
-    return run(
-        folder,
-        CHECKOUT + "/benchmarks/field",
-        "--language=c",
-        "--folder=.",
-        "--manifest=field.json",
-        "--set=" + set,
-        "--launcher=" + launcher);
+  /** The launcher records its arguments, and fails from its fourth call on. */
+  @Test
+  void theTimeRatioNeedsASecondRunThatFinishes() throws Exception {
+    Path calls = folder.resolve("calls.txt");
+    Path launcher =
+        script("echo \"$*\" >>'" + calls + "'; exit $(($(wc -l <'" + calls + "') / 4 * 2))");
+    assertThat(field("blind", launcher, "--time-ratio"))
+        .contains("| with `--strengthen off` | ratio |")
+        .doesNotContain("acme");
+    assertThat(Files.readAllLines(calls))
+        .map(call -> call.contains("--strengthen=off"))
+        .containsExactly(false, true);
+    assertThat(field("blind", launcher, "--time-ratio"))
+        .contains("because a run did not finish: 1")
+        .doesNotContain("| ratio |");
+  }
+
+  @Test
+  void ownTestsMeetTheSameMutants() throws Exception {
+    Path project = folder.resolve("acme/same");
+    Files.writeString(
+        project.resolve("test.c"),
+        "#include \"same.c\"\nint main(void) { return same(1, 2) != 1; }\n");
+    Files.writeString(
+        Files.createDirectories(project.resolve("field-tests/same.c")).resolve("Makefile"),
+        "same:\n\t$(CC) $(CFLAGS) '%s/test.c' $(LDFLAGS) -o $@\n".formatted(project.toRealPath()));
+    assertThat(field("work", Path.of("/bin/false"), "--own-tests"))
+        .contains("| `same/same.c` | 3 | 0 | 1 |", "more mutants in 0 of 1 files");
+  }
+
+  @Test
+  void theKeptFolderListsSurvivorsAndSanitizerErrors() throws Exception {
+    Path tests = Files.createDirectories(folder.resolve("delivered/tests"));
+    Files.writeString(
+        tests.resolve("weak.c"),
+        """
+        #include "%s"
+        int main(void) { int most = 2147483647; most += same(1, 1); return same(1, 2) != 1; }
+        """
+            .formatted(folder.resolve("acme/same/same.c").toRealPath()));
+    Files.writeString(
+        tests.resolve("Makefile"), "weak:\n\t$(CC) $(CFLAGS) weak.c $(LDFLAGS) -o $@\n");
+    Files.writeString(
+        tests.resolveSibling("project.json"),
+        "{\"files\": [{\"file\": \"same.c\", \"suite\": \"tests/weak.c\"}]}");
+    Path launcher = script("for last; do :; done; cp -R ../../delivered \"${last#--out=}\"");
+    assertThat(field("work", launcher, "--keep=kept")).contains("| 1 of 3 | 1 of 3 | 0 of 1 |");
+    assertThat(Files.readAllLines(folder.resolve("kept/acme/same/survivors.txt")))
+        .map(line -> line.substring(line.indexOf("same.c")))
+        .containsExactly(
+            "same.c:3: `!=` to `==` at column 9: if (a != b) return b;",
+            "same.c:4: `7` to `8` at column 10: return 7;");
+    assertThat(folder.resolve("kept/acme/same/sanitizers-weak.c.txt"))
+        .content()
+        .contains("signed integer overflow");
+  }
+
+  private Path script(String text) throws Exception {
+    Path script = Files.writeString(folder.resolve("launcher"), "#!/bin/sh\n" + text + "\n");
+    run(folder, "chmod", "+x", script.toString());
+    return script;
+  }
+
+  private String field(String set, Path launcher, String... options) throws Exception {
+    List<String> words =
+        new ArrayList<>(
+            List.of(
+                CHECKOUT + "/benchmarks/field",
+                "--language=c",
+                "--folder=.",
+                "--manifest=field.json",
+                "--set=" + set,
+                "--launcher=" + launcher));
+    words.addAll(List.of(options));
+    return run(folder, words.toArray(String[]::new));
   }
 }
