@@ -56,7 +56,7 @@ public final class ChildMain {
     SubjectLoader loader = new SubjectLoader(setup);
     Thread.currentThread().setContextClassLoader(loader);
     Invoker invoker = new Invoker(loader, setup.topClass());
-    Watchdog watchdog = new Watchdog(loader);
+    Watchdog watchdog = new Watchdog();
     Thread.ofPlatform().daemon().start(watchdog);
     while (true) {
       Object message = Wire.receive(in);
@@ -69,11 +69,30 @@ public final class ChildMain {
           Runtime.getRuntime().halt(THREADS_EXIT_CODE);
         }
         watchdog.toggle();
-        Messages.Result result = run(request, setup, loader, invoker).finish();
+        Messages.Result result =
+            request instanceof Messages.Mutated mutated
+                ? runMutated(mutated, setup, loader, invoker)
+                : run(request, setup, loader, invoker).finish();
         watchdog.toggle();
         Wire.send(out, result);
       }
     }
+  }
+
+  private static Messages.Result runMutated(
+      Messages.Mutated mutated, Messages.Setup setup, SubjectLoader loader, Invoker invoker)
+      throws IOException {
+    MutantSwitch.activate(mutated.mutant());
+    if (mutated.request() instanceof Messages.RunTest) {
+      try (SubjectLoader fresh = new SubjectLoader(setup)) {
+        Thread.currentThread().setContextClassLoader(fresh);
+        return run(mutated.request(), setup, fresh, invoker).finish();
+      }
+    }
+    Runner runner = run(mutated.request(), setup, loader, invoker);
+    // Restoring static state may call the subject.
+    MutantSwitch.activate(Messages.Mutated.ORIGINAL);
+    return runner.finish();
   }
 
   /** A run without calls initialises the class under test. */

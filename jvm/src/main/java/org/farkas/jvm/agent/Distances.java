@@ -149,6 +149,12 @@ public final class Distances {
     record((site >>> 8) + 1, jumps ? 0 : gap + 1, left, right);
   }
 
+  /** Whether an edge is wanted, and the run has not taken it yet. */
+  static boolean lacks(int edge) {
+    Messages.Comparison best = closest[edge];
+    return wanted[edge] && (best == null || best.distance() > 0);
+  }
+
   static void record(int edge, double distance, @Nullable Object left, @Nullable Object right) {
     Messages.Comparison best = closest[edge];
     if (wanted[edge] && (best == null || distance < best.distance())) {

@@ -66,7 +66,16 @@ public final class Messages {
    */
   public record Run(List<Call> calls, long fuel, int observers) {}
 
-  /** Several {@link Run}s or {@link RunTest}s. Each is answered as soon as it ends. */
+  /**
+   * A {@link Run} or {@link RunTest} on the mutated build, with one mutant active. A test gets
+   * freshly loaded classes, so it sees no state of other runs.
+   */
+  public record Mutated(int mutant, Record request) {
+    /** No mutant is active, and the result tells which ones the run reaches and infects. */
+    public static final int ORIGINAL = -1;
+  }
+
+  /** Several {@link Run}s, {@link RunTest}s or {@link Mutated} ones. Each is answered as soon as it ends. */
   public record Batch(List<? extends Record> requests) {}
 
   /** Runs a method of a compiled test class. */

@@ -130,6 +130,11 @@ public final class StaticState {
     return SavedState.of(Objects.requireNonNull(root.field));
   }
 
+  /** Whether a static initialiser of the project is running; false unless the state is watched. */
+  static boolean initialising() {
+    return runningInitialisers > 0;
+  }
+
   /** Called when a static initialiser of the project starts. */
   public static synchronized void beforeInitialiser() {
     if (loader != null && runningInitialisers++ == 0) {

@@ -1,5 +1,6 @@
 package org.farkas.jvm.agent;
 
+import java.util.Map;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,8 +24,12 @@ final class SubjectLoader extends URLClassLoader {
       List.of(
           "org.farkas.jvm.agent.", "org.junit.jupiter.", "org.junit.platform.", "org.opentest4j.");
 
+  private static final AtomicInteger LOADED = new AtomicInteger();
+
+  /** By name, the classes with guards. All loaders of a JVM have the same setup. */
+  private static final Map<String, byte[]> GUARDED = new ConcurrentHashMap<>();
+
   private final Messages.Setup setup;
-  private final AtomicInteger loaded = new AtomicInteger();
   private final ProtectionDomain domain;
   private final Set<String> ownClasses = ConcurrentHashMap.newKeySet();
 
@@ -44,8 +49,8 @@ final class SubjectLoader extends URLClassLoader {
   }
 
   /** The number of classes loaded so far; while it grows, a slow run is not stuck. */
-  int loaded() {
-    return loaded.get();
+  static int loaded() {
+    return LOADED.get();
   }
 
   @Override
@@ -71,7 +76,7 @@ final class SubjectLoader extends URLClassLoader {
     if (own) {
       ownClasses.add(name);
     }
-    return define(name, GuardInstrumenter.instrument(bytes, own));
+    return define(name, GUARDED.computeIfAbsent(name, _ -> GuardInstrumenter.instrument(bytes, own)));
   }
 
   /** Whether a class is the project's: from a class folder, or the jar of the class under test. */
@@ -90,7 +95,7 @@ final class SubjectLoader extends URLClassLoader {
   }
 
   Class<?> define(String name, byte[] bytes) {
-    loaded.incrementAndGet();
+    LOADED.incrementAndGet();
     return defineClass(name, bytes, 0, bytes.length, domain);
   }
 

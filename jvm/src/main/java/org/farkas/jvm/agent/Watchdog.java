@@ -21,14 +21,11 @@ public final class Watchdog implements Runnable {
   private static final long MAX_CPU_NANOS = 700_000_000;
 
   private final Thread watched = Thread.currentThread();
-  private final SubjectLoader loader;
 
   /** Odd during a run. */
   private final AtomicLong phase = new AtomicLong();
 
-  Watchdog(SubjectLoader loader) {
-    this.loader = loader;
-  }
+  Watchdog() {}
 
   /** Marks the start or the end of a run. */
   synchronized void toggle() {
@@ -40,12 +37,12 @@ public final class Watchdog implements Runnable {
   public void run() {
     while (true) {
       long run = phase.get();
-      int classes = loader.loaded();
+      int classes = SubjectLoader.loaded();
       int waits = 0;
       long startNanos = 0;
       LockSupport.parkNanos(PERIOD_MILLIS * 1_000_000);
       for (int periods = 1;
-          run % 2 == 1 && run == phase.get() && classes == loader.loaded();
+          run % 2 == 1 && run == phase.get() && classes == SubjectLoader.loaded();
           periods++) {
         if (watched.getState() != Thread.State.RUNNABLE && ++waits >= WAITS_UNTIL_INTERRUPT) {
           interrupt(run);

@@ -43,7 +43,8 @@ public final class Wire {
           Messages.Snapshot.class,
           Messages.Snapshot.Form.class,
           Messages.Result.class,
-          Messages.Batch.class);
+          Messages.Batch.class,
+          Messages.Mutated.class);
 
   private static final RecordComponent[][] COMPONENTS = new RecordComponent[TYPES.size()][];
   private static final Constructor<?>[] CONSTRUCTORS = new Constructor<?>[TYPES.size()];

@@ -169,7 +169,7 @@ public final class ClassUnit {
       }
     }
     Expressions expressions = new Expressions(owner.replace('.', '/'), code);
-    MethodFacts facts = new MethodFacts(owner, new MethodCode(code, firstEdges), expressions);
+    MethodFacts facts = new MethodFacts(owner, new MethodCode(code, firstEdges), expressions, flow);
     methods.add(facts);
     if ((code.access & Opcodes.ACC_BRIDGE) == 0) {
       flows.putIfAbsent(facts.title(), new MethodFlow(code, firstEdges));

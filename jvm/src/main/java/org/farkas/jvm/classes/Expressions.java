@@ -33,7 +33,7 @@ import org.objectweb.asm.tree.analysis.SourceValue;
  * Rebuilds the expressions of a method from its bytecode, to show conditions without the source.
  */
 @NullMarked
-final class Expressions {
+public final class Expressions {
   private static final int MAX_DEPTH = 5;
   private static final String UNKNOWN = "...";
 
@@ -56,7 +56,7 @@ final class Expressions {
   }
 
   /** The instruction that pushed an operand, if there is only one; 0 is the top of the stack. */
-  @Nullable AbstractInsnNode operand(AbstractInsnNode user, int position) {
+  public @Nullable AbstractInsnNode operand(AbstractInsnNode user, int position) {
     Frame<SourceValue> frame = frames[method.instructions.indexOf(user)];
     if (frame == null || position >= frame.getStackSize()) {
       return null;
@@ -81,7 +81,7 @@ final class Expressions {
   }
 
   /** The condition under which a jump falls through. */
-  String condition(AbstractInsnNode jump) {
+  public String condition(AbstractInsnNode jump) {
     int opcode = jump.getOpcode();
     AbstractInsnNode top = operand(jump, 0);
     if (opcode == Opcodes.IFNULL || opcode == Opcodes.IFNONNULL) {
@@ -125,7 +125,7 @@ final class Expressions {
   }
 
   /** An operation that can fail. */
-  String operation(AbstractInsnNode node) {
+  public String operation(AbstractInsnNode node) {
     int opcode = node.getOpcode();
     if (FaultAnalysis.isArrayAccess(opcode)) {
       // A compound assignment duplicates the array and the index.
@@ -204,14 +204,19 @@ final class Expressions {
   }
 
   private Optional<LocalVariableNode> variable(VarInsnNode load) {
-    int at = method.instructions.indexOf(load);
+    return variable(load, load.var);
+  }
+
+  /** The variable of the source that a slot holds at an instruction. */
+  public Optional<LocalVariableNode> variable(AbstractInsnNode node, int slot) {
+    int at = method.instructions.indexOf(node);
     if (method.localVariables == null || method.localVariables.isEmpty()) {
-      return parameter(load.var);
+      return parameter(slot);
     }
     return method.localVariables.stream()
         .filter(
             each ->
-                each.index == load.var
+                each.index == slot
                     && method.instructions.indexOf(each.start) <= at
                     && at < method.instructions.indexOf(each.end))
         .findFirst();
@@ -229,6 +234,21 @@ final class Expressions {
       }
     }
     return Optional.empty();
+  }
+
+  /** The expression whose value an instruction pushes. */
+  public String value(AbstractInsnNode node) {
+    return text(node, 0);
+  }
+
+  /** The expression of an operand; 0 is the top of the stack. */
+  public String operandValue(AbstractInsnNode user, int position) {
+    return text(operand(user, position), 0);
+  }
+
+  /** The same as a part of the user's expression. */
+  public String nestedOperand(AbstractInsnNode user, int position) {
+    return text(operand(user, position), 1);
   }
 
   /** At a depth above 0, an expression with an operator stands in parentheses. */

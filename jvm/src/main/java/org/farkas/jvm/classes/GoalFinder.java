@@ -256,7 +256,7 @@ final class GoalFinder {
         .map(first -> first + position);
   }
 
-  private static int line(AbstractInsnNode node) {
+  static int line(AbstractInsnNode node) {
     for (AbstractInsnNode each = node; each != null; each = each.getPrevious()) {
       if (each instanceof LineNumberNode number) {
         return number.line;

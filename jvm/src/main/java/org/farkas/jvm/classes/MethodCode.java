@@ -49,6 +49,11 @@ public record MethodCode(MethodNode node, Map<AbstractInsnNode, Integer> firstEd
     return GoalFinder.keys(choice);
   }
 
+  /** The source line of an instruction; 0 without debug information. */
+  public static int line(AbstractInsnNode instruction) {
+    return GoalFinder.line(instruction);
+  }
+
   /** The value that an instruction pushes, if it is a constant. */
   public static Optional<Object> constant(AbstractInsnNode instruction) {
     return Expressions.constant(instruction);

@@ -32,6 +32,8 @@ public final class MethodFacts {
   private final String owner;
   private final MethodCode code;
   private final MethodNode node;
+  private final Expressions expressions;
+  private final ProbeFlow flow;
   private final List<Object> constants = new ArrayList<>();
   private final SequencedSet<String> types = new LinkedHashSet<>();
   private final SequencedSet<Call> calls = new LinkedHashSet<>();
@@ -43,7 +45,9 @@ public final class MethodFacts {
   /** A method that is called, or referred to by a lambda. */
   public record Call(String owner, String name, String descriptor) {}
 
-  MethodFacts(String owner, MethodCode code, Expressions expressions) {
+  MethodFacts(String owner, MethodCode code, Expressions expressions, ProbeFlow flow) {
+    this.expressions = expressions;
+    this.flow = flow;
     this.owner = owner;
     this.code = code;
     this.node = code.node();
@@ -99,6 +103,20 @@ public final class MethodFacts {
 
   public MethodCode code() {
     return code;
+  }
+
+  public Expressions expressions() {
+    return expressions;
+  }
+
+  /** Whether JaCoCo counts an instruction; it ignores much of what the compiler generates. */
+  public boolean counts(AbstractInsnNode instruction) {
+    return flow.counts(instruction);
+  }
+
+  /** An instruction, and its duplicates in the other copies of a {@code finally} block. */
+  public Stream<AbstractInsnNode> copies(AbstractInsnNode instruction) {
+    return flow.copies(instruction, 0).map(ProbeFlow.Edge::from).distinct();
   }
 
   public String name() {

@@ -78,7 +78,7 @@ public final class ChildJvm implements AutoCloseable {
   }
 
   /** Starts the process without waiting for it. */
-  ChildJvm(Launcher launcher, Environment environment, Messages.Setup setup) {
+  public ChildJvm(Launcher launcher, Environment environment, Messages.Setup setup) {
     this.launcher = launcher;
     this.environment = environment;
     this.setup = setup;
