@@ -11,6 +11,8 @@ import java.util.stream.Stream;
 import javax.lang.model.SourceVersion;
 import org.farkas.jvm.classes.ClassPath;
 import org.farkas.jvm.sequence.Operation;
+import org.farkas.jvm.sequence.Sequence;
+import org.farkas.jvm.sequence.Step;
 import org.farkas.jvm.sequence.Visibility;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.tree.ClassNode;
@@ -41,6 +43,14 @@ final class ParameterNames {
     return operation.member() instanceof Executable code
         ? of(code, index)
         : Optional.of(operation.name());
+  }
+
+  /** The name of the first named parameter that takes the result of a step. */
+  Optional<String> ofResult(Sequence sequence, Step step) {
+    return sequence.steps().stream()
+        .filter(user -> user.arguments().contains(step.result()))
+        .flatMap(user -> of(user.operation(), user.arguments().indexOf(step.result())).stream())
+        .findFirst();
   }
 
   Optional<String> of(Executable code, int index) {

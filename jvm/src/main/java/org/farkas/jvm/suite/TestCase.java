@@ -1,6 +1,7 @@
 package org.farkas.jvm.suite;
 
 import java.util.List;
+import java.util.Objects;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.search.Candidate;
 import org.farkas.jvm.sequence.Sequence;
@@ -38,6 +39,33 @@ record TestCase(
   /** The call that the test is about. */
   Step last() {
     return sequence.steps().get(regular - 1);
+  }
+
+  /** The run whose result {@link #passesIn} judges. */
+  Messages.Run request(long fuel) {
+    return new Messages.Run(sequence.calls(), fuel, regular);
+  }
+
+  /** Whether the written test would pass in a run. Only the compiled test can confirm it. */
+  boolean passesIn(Messages.Result result) {
+    return endsAlike(result) && checks.stream().allMatch(each -> holds(each, result));
+  }
+
+  /** Whether a run returns or throws as the first one did. */
+  boolean endsAlike(Messages.Result result) {
+    Candidate again = new Candidate(sequence, result);
+    return result.end() == Objects.requireNonNull(run.result()).end()
+        && result.completed() == regular - (again.thrown().isPresent() ? 1 : 0)
+        && again
+            .thrown()
+            .map(Messages.Thrown::type)
+            .equals(run.thrown().map(Messages.Thrown::type));
+  }
+
+  private static boolean holds(Check check, Messages.Result result) {
+    return check
+        .expected()
+        .equals((check.atEnd() ? result.finalStates() : result.results()).get(check.step()));
   }
 
   TestCase with(Sequence observed, List<Check> others) {

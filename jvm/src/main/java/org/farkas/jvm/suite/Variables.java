@@ -34,15 +34,7 @@ final class Variables {
   }
 
   String declare(Step step, boolean last) {
-    Optional<String> asArgument =
-        sequence.steps().stream()
-            .filter(user -> user.arguments().contains(step.result()))
-            .flatMap(
-                user ->
-                    parameters
-                        .of(user.operation(), user.arguments().indexOf(step.result()))
-                        .stream())
-            .findFirst();
+    Optional<String> asArgument = parameters.ofResult(sequence, step);
     String name =
         fresh(
             asArgument.orElse(

@@ -1,0 +1,159 @@
+package org.farkas.jvm.suite;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.sequence.JdkTypes;
+import org.farkas.jvm.sequence.Sequence;
+import org.farkas.jvm.sequence.Step;
+import org.farkas.jvm.sequence.Value;
+import org.jspecify.annotations.NullMarked;
+
+/** Replaces the strings of a test with ones that suit the names of their parameters. */
+@NullMarked
+final class SuitableStrings {
+  private static final int MAX_ATTEMPTS = 2;
+  private static final String ALPHABET = "abcdefghijklmnopqrstuvwxyz";
+  private static final String DIGITS = "1234567890";
+  private static final List<String> ANY =
+      List.of("alpha", "beta", "gamma", "delta", "epsilon", "zeta", "eta", "theta");
+
+  /** For the last words of a name, values separated by {@code |}. The first match counts. */
+  private static final List<Map.Entry<String, String>> BY_NAME =
+      List.of(
+          Map.entry("e?mail( address)?|recipient|sender", "alice@example.com|bob@example.com"),
+          Map.entry("url|uri|link|href|endpoint", "https://example.com/a|https://example.org/b"),
+          Map.entry("host( name)?|hostname|domain|server", "example.com|example.org"),
+          Map.entry("ip( address)?", "192.0.2.1|192.0.2.2"),
+          Map.entry("file( name)?|filename", "report.txt|notes.txt"),
+          Map.entry("path|dir|directory|folder", "docs/report.txt|docs/notes.txt"),
+          Map.entry("(last|family) name|surname", "Smith|Jones"),
+          Map.entry(
+              "(first|given|user|full|display|nick) name|username|user|login|owner|author"
+                  + "|customer|seller|buyer|person|employee|holder|player|member",
+              "alice|bob|carol|dave"),
+          Map.entry("password|passwd|secret|token", "secret-1|secret-2"),
+          Map.entry("phone( number)?", "555-0100|555-0101"),
+          Map.entry("street|address", "1 Main Street|2 High Street"),
+          Map.entry("city|town", "Paris|Berlin"),
+          Map.entry("country( code)?", "US|DE"),
+          Map.entry("currency( code)?", "EUR|USD"),
+          Map.entry("lang|language|locale", "en|de"),
+          Map.entry("charset( name)?|encoding", "UTF-8|ISO-8859-1"),
+          Map.entry("(time )?zone( id)?|timezone", "UTC|Europe/Paris"),
+          Map.entry("(content|mime|media) type", "text/plain|text/html"),
+          Map.entry("date|day", "2024-03-15|2024-04-20"),
+          Map.entry("time", "12:30:45|08:15:00"),
+          Map.entry("version", "1.2.3|2.0.1"),
+          Map.entry("uuid", "123e4567-e89b-12d3-a456-426614174000"),
+          Map.entry("id|identifier|sku|code", "A-17|B-42|C-63"),
+          Map.entry("number|num|digits|amount|price", "42|17|365"),
+          Map.entry("sep|separator|delim|delimiter", ",|;"),
+          Map.entry("prefix", "pre|sub"),
+          Map.entry("suffix", "end|tail"),
+          Map.entry("extension|ext", "txt|csv"),
+          Map.entry("key|property|attribute|field", "color|size|weight"),
+          Map.entry("value|val", "red|green|blue"),
+          Map.entry(
+              "message|msg|text|description|desc|comment|reason|body|content|line|title|subject",
+              "Hello world|Good morning|See you"));
+
+  private final ParameterNames parameters;
+
+  SuitableStrings(ParameterNames parameters) {
+    this.parameters = parameters;
+  }
+
+  /**
+   * The test with as many suitable strings as possible, and with different ones for different
+   * parameters. Strings that must be equal are replaced together.
+   *
+   * @param works whether a changed test still does its job; each accepted change is kept
+   */
+  Sequence improve(Sequence test, Predicate<Sequence> works) {
+    Sequence best = test;
+    List<String> settled = new ArrayList<>();
+    for (int index = 0; index < test.size(); index++) {
+      for (int position = 0; position < test.steps().get(index).arguments().size(); position++) {
+        Step step = best.steps().get(index);
+        if (step.arguments().get(position) instanceof Value.Literal(String old)
+            && JdkTypes.texts(step.operation().owner()).isEmpty()) {
+          best = replaced(best, index, position, settled.contains(old), works);
+          if (best.steps().get(index).arguments().get(position) instanceof Value.Literal(String now)) {
+            settled.add(now);
+          }
+        }
+      }
+    }
+    return best;
+  }
+
+  /** With {@code repeated}, an earlier argument has the same string and keeps it. */
+  private Sequence replaced(
+      Sequence test, int index, int position, boolean repeated, Predicate<Sequence> works) {
+    Step step = test.steps().get(index);
+    Value old = step.arguments().get(position);
+    List<String> suitable = forName(nameOf(test, step, position).orElse(""));
+    String text = old instanceof Value.Literal(String value) ? value : "";
+    if (!repeated && suitable.contains(text)) {
+      return test;
+    }
+    Stream<Value> candidates =
+        Stream.concat(unused(suitable.stream(), test).limit(MAX_ATTEMPTS), unused(sameLength(text), test));
+    for (Value other : candidates.toList()) {
+      Sequence changed =
+          repeated
+              ? test.with(index, step.with(position, other))
+              : new Sequence(test.steps().stream().map(each -> each.replacing(old, other)).toList());
+      if (works.test(changed)) {
+        return changed;
+      }
+    }
+    return test;
+  }
+
+  private static Stream<Value> unused(Stream<String> texts, Sequence test) {
+    return texts
+        .<Value>map(Value.Literal::new)
+        .filter(each -> test.steps().stream().noneMatch(step -> step.arguments().contains(each)));
+  }
+
+  /** The elements of an array or a container are named after the parameter that takes it. */
+  private Optional<String> nameOf(Sequence test, Step step, int position) {
+    if (!step.operation().hasElements()) {
+      return parameters.of(step.operation(), position);
+    }
+    if (step.operation().kind() == Messages.Kind.CONTAINER && step.elementWidth() == 2) {
+      return Optional.of(position % 2 == 0 ? "key" : "value");
+    }
+    return parameters.ofResult(test, step).map(each -> each.replaceFirst("s$", ""));
+  }
+
+  /** Values for a parameter, the most suitable first. */
+  static List<String> forName(String parameter) {
+    String words =
+        parameter
+            .replaceAll("([a-z])([A-Z])", "$1 $2")
+            .replace('_', ' ')
+            .toLowerCase(Locale.ROOT)
+            .replaceFirst("( result| str| string|\\d+)$", "");
+    return BY_NAME.stream()
+        .filter(each -> words.matches("(.* )?(" + each.getKey() + ")"))
+        .findFirst()
+        .map(each -> List.of(each.getValue().split("\\|", -1)))
+        .orElse(ANY);
+  }
+
+  /** For code that depends on the length; short words and numbers are readable as they are. */
+  private static Stream<String> sameLength(String text) {
+    return text.matches("[a-z]{0,3}|\\d{1,4}")
+        ? Stream.empty()
+        : Stream.of(ALPHABET, DIGITS, ALPHABET.toUpperCase(Locale.ROOT))
+            .map(each -> each.repeat(text.length() / each.length() + 1).substring(0, text.length()));
+  }
+}
