@@ -1,5 +1,7 @@
 package org.farkas.app.jvm;
 
+import org.farkas.jvm.mutants.ClassMutants;
+import org.farkas.jvm.mutants.Strengthening;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -51,6 +53,11 @@ final class ClassSubject implements Subject, JobOptions {
   private static final int PROOF_SHARE = 10;
 
   private static final long MIN_PROOF_MILLIS = 2_000;
+
+  /** Strengthening may take this part of the time that the search and the delivery take. */
+  static final double STRENGTHENING_SHARE = 0.35;
+
+  private static final int STRENGTHENING_ROUNDS = 150;
 
   private final JavaCode code;
   private final OpenClass subject;
@@ -108,6 +115,9 @@ final class ClassSubject implements Subject, JobOptions {
       jvm.initialisation(); // like building a C file, this comes before the budget
       Work work = unit.allowed(work());
       Budget budget = work.budget(unit.whole());
+      long startMillis = budget.nowMillis();
+      Progress progress =
+          user.warningOfFailures(unit.function(), user.progress(unit.function(), budget));
       ClassSearch search =
           new ClassSearch(
               subject.catalog(),
@@ -115,7 +125,7 @@ final class ClassSubject implements Subject, JobOptions {
               jvm,
               budget,
               work().seed(),
-              user.warningOfFailures(unit.function(), user.progress(unit.function(), budget)));
+              progress);
       Map<Integer, Evaluation<Candidate>> archive = search.run(options.strategy());
       user.status(
           unit.function(), "%s: minimising and checking the suite".formatted(unit.function()));
@@ -123,7 +133,11 @@ final class ClassSubject implements Subject, JobOptions {
       long millis = Math.max(MIN_SHRINK_MILLIS, work.budgetMillis() / SHRINK_SHARE);
       Suite suite =
           builder.build(
-              archive, search.fitness(), jvm, work.withBudget(millis).budget(unit.whole()));
+              archive,
+              search,
+              jvm,
+              work.withBudget(millis).budget(unit.whole()),
+              strengthening(unit, budget.nowMillis() - startMillis, progress));
       List<String> notes = new ArrayList<>(builder.notes());
       if (Files.exists(code.ownTests(file()))) {
         user.note(
@@ -136,6 +150,18 @@ final class ClassSubject implements Subject, JobOptions {
       return outcome(
           unit, suite, search.deadBranches(), search.fitness().obstacles()::explain, notes);
     }
+  }
+
+  private Optional<Strengthening> strengthening(Unit unit, long searchMillis, Progress progress) {
+    Work work = unit.allowed(work());
+    long millis = (long) (STRENGTHENING_SHARE * (searchMillis + ClassRun.DELIVERY_MILLIS));
+    return Optional.of(
+            new Strengthening(
+                () -> new ClassMutants(subject.unit(), file()),
+                () -> work.withBudget(millis).budget(unit.whole()),
+                STRENGTHENING_ROUNDS,
+                progress))
+        .filter(_ -> work.strengthen());
   }
 
   private UnitOutcome outcome(

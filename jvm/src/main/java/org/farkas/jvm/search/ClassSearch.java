@@ -84,6 +84,11 @@ public final class ClassSearch {
     return fitness;
   }
 
+  /** The random choices, with what they have learnt. */
+  public GuidedChoices choices() {
+    return choices;
+  }
+
   /** The proofs so far. */
   public DeadBranches deadBranches() {
     return dead;

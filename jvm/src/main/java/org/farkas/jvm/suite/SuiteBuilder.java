@@ -1,5 +1,11 @@
 package org.farkas.jvm.suite;
 
+import org.farkas.jvm.mutants.ClassMutants;
+import org.farkas.jvm.search.ClassSearch;
+import org.farkas.jvm.mutants.MutantRunner;
+import org.farkas.schedule.OptionalStep;
+import org.farkas.jvm.mutants.Strengthening;
+import java.util.function.UnaryOperator;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
@@ -50,36 +56,94 @@ public final class SuiteBuilder {
   }
 
   /**
-   * Minimises, adds assertions, writes and tries.
+   * Minimises, adds assertions, strengthens, writes and tries.
    *
    * @param jvm the one that the search used
    * @param budget for minimising; after it tests stay as long as they are
    */
   public Suite build(
       Map<Integer, Evaluation<Candidate>> archive,
-      ClassFitness fitness,
+      ClassSearch search,
       ChildJvm jvm,
-      Budget budget) {
+      Budget budget,
+      Optional<Strengthening> strengthening) {
+    ClassFitness fitness = search.fitness();
     RegressionOracle oracle = new RegressionOracle(catalog, 10 * fitness.fuel());
     fitness.chargeTo(budget);
     jvm.want(new BitSet());
+    List<TestCase> plain;
     List<TestCase> tests;
     try (ChildJvm east = launcher.forCandidates(Environment.EAST);
         ChildJvm west = launcher.forCandidates(Environment.WEST)) {
+      UnaryOperator<List<TestCase>> stable =
+          some -> oracle.stable(oracle.stable(oracle.stable(some, jvm, true), east, false), west, false);
+      plain =
+          stable.apply(
+              new TestSelection(fitness, budget)
+                  .choose(archive, goals.targets()).stream()
+                      .map(test -> oracle.assertions(test, jvm))
+                      .toList());
       tests =
-          new TestSelection(fitness, budget)
-              .choose(archive, goals.targets()).stream()
-                  .map(test -> oracle.assertions(test, jvm))
-                  .sorted(Comparator.comparingInt(this::line))
-                  .toList();
-      tests =
-          oracle.stable(oracle.stable(oracle.stable(tests, jvm, true), east, false), west, false);
+          strengthening
+              .flatMap(
+                  how ->
+                      OptionalStep.get(
+                          "strengthening the suite",
+                          how.progress(),
+                          () -> strengthened(plain, archive, search, oracle, jvm, how, stable)))
+              .orElse(plain);
     }
-    Suite suite = tried(new ArrayList<>(tests), oracle.staticWrites());
+    Suite suite = triedWithFallback(tests, plain, oracle.staticWrites());
     if (goals.exceptions()) {
       UnshownFaults.note(catalog.unit().goals(), suite).ifPresent(notes::add);
     }
     return suite;
+  }
+
+  private List<TestCase> strengthened(
+      List<TestCase> plain,
+      Map<Integer, Evaluation<Candidate>> archive,
+      ClassSearch search,
+      RegressionOracle oracle,
+      ChildJvm jvm,
+      Strengthening how,
+      UnaryOperator<List<TestCase>> stable) {
+    List<TestCase> regular = plain.stream().filter(each -> !each.fault()).toList();
+    ClassMutants mutants = how.mutants().get();
+    if (regular.isEmpty() || mutants.all().isEmpty()) {
+      return plain;
+    }
+    List<TestCase> strong;
+    try (MutantRunner runner = new MutantRunner(mutants, launcher)) {
+      runner.start(how.budget());
+      strong =
+          new Strengthener(catalog, goals, search, oracle, new SuitableStrings(parameters), runner, jvm)
+              .strengthen(
+                  regular,
+                  archive.values().stream().map(each -> each.test().sequence()).toList(),
+                  how.rounds());
+    }
+    return Stream.of(
+            strong.stream().filter(plain::contains).toList(),
+            stable.apply(strong.stream().filter(each -> !plain.contains(each)).toList()),
+            plain.stream().filter(TestCase::fault).toList())
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  /** A test that was replaced comes back if the suite loses one of its targets without it. */
+  private Suite triedWithFallback(
+      List<TestCase> tests, List<TestCase> plain, Collection<String> staticWrites) {
+    List<TestCase> kept = new ArrayList<>(tests);
+    Suite suite = tried(kept, staticWrites);
+    BitSet open = (BitSet) goals.targets().clone();
+    suite.tests().stream().filter(each -> !each.showsFault()).forEach(each -> open.andNot(each.covered()));
+    List<TestCase> needed =
+        plain.stream()
+            .filter(each -> !tests.contains(each))
+            .filter(each -> goals.coveredBy(Objects.requireNonNull(each.run().result())).intersects(open))
+            .toList();
+    return kept.addAll(needed) ? tried(kept, staticWrites) : suite;
   }
 
   private int line(TestCase test) {
@@ -93,6 +157,7 @@ public final class SuiteBuilder {
 
   /** Each round weakens or drops a test, so the rounds end. */
   private Suite tried(List<TestCase> tests, Collection<String> staticWrites) {
+    tests.sort(Comparator.comparingInt(this::line));
     JunitTrial trial = new JunitTrial(catalog.unit(), goals, launcher);
     for (int runs = 0; ; ) {
       Map<String, TestClassSource> classes = new TreeMap<>();

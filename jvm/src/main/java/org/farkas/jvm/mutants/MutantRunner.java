@@ -1,0 +1,157 @@
+package org.farkas.jvm.mutants;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import org.farkas.base.Budget;
+import org.farkas.jvm.run.ChildJvm;
+import org.farkas.jvm.run.Environment;
+import java.util.stream.IntStream;
+import org.farkas.jvm.run.Launcher;
+import java.util.List;
+import java.util.Map;
+import org.farkas.jvm.agent.Messages;
+import org.jspecify.annotations.NullMarked;
+import org.farkas.jvm.agent.StopReasons;
+import java.util.function.Supplier;
+
+/**
+ * Runs candidates on the mutated build. That has a JVM of its own, so what a mutant damages never
+ * reaches an assertion or the coverage.
+ */
+@NullMarked
+public final class MutantRunner implements AutoCloseable {
+  /** A mutant is endless if it needs this many times the fuel of the original, and a bit more. */
+  private static final long SLOWDOWN = 10;
+
+  private static final long MIN_FUEL = 5_000;
+
+  /** Counted work. */
+  private static final long NANOS_PER_RUN = 250_000,
+      NANOS_PER_TICK = 20,
+      NANOS_PER_STALL = 100_000_000,
+      NANOS_PER_RESTART = 1_200_000_000;
+
+  private final ClassMutants mutants;
+  private final ChildJvm jvm;
+  private final BitSet abandoned = new BitSet();
+  private BitSet wanted = new BitSet();
+  private Budget budget = Budget.ofMillis(0);
+  private long runs;
+
+  /** A run of the original code, and a mutant to repeat it with. */
+  public record Attempt(Messages.Run run, Messages.Result original, int mutant) {}
+
+  /** Starts the JVM without waiting for it. */
+  public MutantRunner(ClassMutants mutants, Launcher launcher) {
+    this.mutants = mutants;
+    this.jvm = new ChildJvm(launcher, Environment.SEARCH, mutants.setup(Map.of()));
+  }
+
+  /**
+   * Waits for the JVM, and charges further runs to a budget.
+   *
+   * @throws IllegalStateException if the mutated build cannot be loaded
+   */
+  public void start(Supplier<Budget> other) {
+    Messages.Result result = jvm.initialisation();
+    if (result.end() != Messages.End.RETURNED) {
+      throw new IllegalStateException("the mutated class cannot be initialised: " + result.detail());
+    }
+    budget = other.get();
+  }
+
+  public ClassMutants mutants() {
+    return mutants;
+  }
+
+  public Budget budget() {
+    return budget;
+  }
+
+  public long runs() {
+    return runs;
+  }
+
+  /** The mutants that are not run again, because they have ended a JVM or had a forbidden effect. */
+  public BitSet abandoned() {
+    return abandoned;
+  }
+
+  /** Runs the original code. The comparisons of a result are the observed mutants that it reaches. */
+  public List<Messages.Result> originals(List<Messages.Run> requests, BitSet observed) {
+    if (!wanted.equals(observed)) {
+      wanted = (BitSet) observed.clone();
+      jvm.want(wanted);
+    }
+    List<Messages.Result> results = new ArrayList<>(jvm.runSome(requests));
+    results.forEach(this::charge);
+    while (results.size() < requests.size()) {
+      results.add(Messages.Result.lost(Messages.End.INVALID, "is not run"));
+    }
+    return results;
+  }
+
+  public Messages.Result original(Messages.Run request, BitSet observed) {
+    return originals(List.of(request), observed).getFirst();
+  }
+
+  /** The mutants that a run of the original code infects. */
+  public static BitSet infected(Messages.Result original) {
+    BitSet infected = new BitSet();
+    original.comparisons().stream()
+        .filter(each -> each.distance() == 0)
+        .forEach(each -> infected.set(each.edge()));
+    return infected;
+  }
+
+  /** The result of each attempt; the original one where a mutant is abandoned or time is over. */
+  public List<Messages.Result> run(List<Attempt> attempts) {
+    List<Messages.Result> results = new ArrayList<>(attempts.stream().map(Attempt::original).toList());
+    for (int next = 0; next < attempts.size() && !budget.exhausted(); ) {
+      List<Integer> batch =
+          IntStream.range(next, attempts.size())
+              .filter(i -> !abandoned.get(attempts.get(i).mutant()))
+              .boxed()
+              .toList();
+      if (batch.isEmpty()) {
+        break;
+      }
+      List<Messages.Result> some = jvm.runSome(batch.stream().map(attempts::get).map(MutantRunner::request).toList());
+      for (int i = 0; i < some.size(); i++) {
+        results.set(batch.get(i), some.get(i));
+        if (charge(some.get(i))) {
+          abandoned.set(attempts.get(batch.get(i)).mutant());
+        }
+      }
+      next = batch.get(some.size() - 1) + 1;
+    }
+    return results;
+  }
+
+  private static Messages.Mutated request(Attempt attempt) {
+    long fuel = MIN_FUEL + SLOWDOWN * attempt.original().ticks();
+    return new Messages.Mutated(
+        attempt.mutant(), new Messages.Run(attempt.run().calls(), fuel, attempt.run().observers()));
+  }
+
+  /** Says whether the run was costly or had an effect. */
+  private boolean charge(Messages.Result result) {
+    runs++;
+    boolean lost = result.ticks() == 0;
+    boolean stalled = result.detail().equals(StopReasons.WAITS) || result.detail().equals(StopReasons.HEAP);
+    budget.spend(
+        lost ? NANOS_PER_RESTART : stalled ? NANOS_PER_STALL : NANOS_PER_RUN + NANOS_PER_TICK * result.ticks());
+    return lost || (result.end() == Messages.End.STOPPED && !result.detail().equals(StopReasons.ENDLESS));
+  }
+
+  /** Replaces the JVM, after a mutant has changed state that is not restored. */
+  public void restart() {
+    jvm.restart();
+    budget.spend(NANOS_PER_RESTART);
+  }
+
+  @Override
+  public void close() {
+    jvm.close();
+  }
+}

@@ -1,0 +1,17 @@
+package org.farkas.jvm.mutants;
+
+import org.farkas.base.Budget;
+import org.jspecify.annotations.NullMarked;
+import org.farkas.schedule.Progress;
+import java.util.function.Supplier;
+
+/**
+ * How a suite is strengthened.
+ *
+ * @param budget starts when it is asked for
+ * @param rounds the most variations that are tried for one mutant
+ * @param progress is told of a failure
+ */
+@NullMarked
+public record Strengthening(
+    Supplier<ClassMutants> mutants, Supplier<Budget> budget, int rounds, Progress progress) {}

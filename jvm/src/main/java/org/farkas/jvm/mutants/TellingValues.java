@@ -1,0 +1,201 @@
+package org.farkas.jvm.mutants;
+
+import java.util.ArrayList;
+import org.farkas.jvm.sequence.Catalog;
+import org.farkas.jvm.generate.Choices;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.farkas.jvm.sequence.JavaType;
+import org.farkas.jvm.sequence.JdkTypes;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.farkas.jvm.generate.Numbers;
+import java.util.function.Predicate;
+import org.farkas.jvm.sequence.Sequence;
+import org.farkas.jvm.generate.SequenceBuilder;
+import java.util.Set;
+import org.farkas.jvm.sequence.Step;
+import org.farkas.jvm.sequence.Value;
+
+/**
+ * Replaces the values that hide mistakes. Zero, one, null, empty collections and equal neighbours
+ * become small distinct numbers, objects, and collections whose elements differ.
+ */
+@NullMarked
+public final class TellingValues {
+  /** No two have the same sum and product, and none divides another. */
+  private static final List<Integer> NUMBERS = List.of(3, 5, 7, 11, 13, 17, 19, 23, 29, 31, 37, 41);
+
+  private static final String LETTERS = "abcdefghijkl";
+  private static final int ELEMENTS = 3;
+  private static final int MAX_NEW_STEPS = 2;
+  private static final int OBJECT_ATTEMPTS = 3;
+
+  private final Catalog catalog;
+  private final Choices choices;
+  private final Predicate<Sequence> works;
+  private Sequence best;
+
+  private TellingValues(Catalog catalog, Choices choices, Sequence test, Predicate<Sequence> works) {
+    this.catalog = catalog;
+    this.choices = choices;
+    this.best = test;
+    this.works = works;
+  }
+
+  /**
+   * The test with as many telling values as possible.
+   *
+   * @param works whether a changed test still does its job; each accepted change is kept
+   */
+  public static Sequence improve(Catalog catalog, Choices choices, Sequence test, Predicate<Sequence> works) {
+    TellingValues values = new TellingValues(catalog, choices, test, works);
+    for (Step step : test.steps()) {
+      if (JdkTypes.texts(step.operation().owner()).isEmpty()) {
+        values.improve(step.id());
+      }
+    }
+    return values.best;
+  }
+
+  private boolean attempt(Sequence other) {
+    boolean accepted = works.test(other);
+    best = accepted ? other : best;
+    return accepted;
+  }
+
+  private Step step(int id) {
+    return best.steps().get(best.indexOf(id));
+  }
+
+  private void improve(int id) {
+    for (int position = 0; position < step(id).arguments().size(); position++) {
+      Value argument = step(id).arguments().get(position);
+      if (argument.equals(Value.NULL)) {
+        replaceNull(id, position);
+      } else if (argument instanceof Value.Literal(Object value)
+          && (isPlain(value) || step(id).arguments().indexOf(argument) < position)) {
+        replaceLiteral(id, position, value);
+      }
+    }
+    if (step(id).operation().hasElements()) {
+      grow(step(id));
+    }
+  }
+
+  private static boolean isPlain(Object value) {
+    return value.equals("")
+        || (value instanceof Number number && (number.doubleValue() == 0 || Math.abs(number.doubleValue()) == 1));
+  }
+
+  /** Equal values in different calls, such as a key, are replaced together if possible. */
+  private void replaceLiteral(int id, int position, Object value) {
+    Value old = new Value.Literal(value);
+    for (boolean negative : value instanceof Number ? List.of(false, true) : List.of(false)) {
+      Value other = unused(value.getClass(), negative, best);
+      Sequence alone = best.with(best.indexOf(id), step(id).with(position, other));
+      Sequence together =
+          new Sequence(
+              alone.steps().stream()
+                  .map(each -> each.id() == id || !each.arguments().contains(old) ? each : each.with(each.arguments().indexOf(old), other))
+                  .toList());
+      if (!other.equals(Value.NULL) && (attempt(together) || (!together.equals(alone) && attempt(alone)))) {
+        return;
+      }
+    }
+  }
+
+  /** A literal that the test does not have yet; null if there is none. */
+  private static Value unused(Class<?> type, boolean negative, Sequence test) {
+    Set<String> used =
+        test.steps().stream()
+            .flatMap(step -> step.arguments().stream())
+            .map(each -> each instanceof Value.Literal(Object value) ? String.valueOf(value).replaceAll("^-|\\..*", "") : "")
+            .collect(Collectors.toSet());
+    return IntStream.range(0, type == Boolean.class ? 0 : NUMBERS.size())
+        .mapToObj(i -> literal(type, i, negative ? -1 : 1))
+        .filter(each -> !used.contains(each.toString().replaceAll("^-|\\..*", "")))
+        .findFirst()
+        .<Value>map(Value.Literal::new)
+        .orElse(Value.NULL);
+  }
+
+  private static Object literal(Class<?> type, int index, int sign) {
+    if (type == String.class) {
+      return LETTERS.substring(index, index + 1).repeat(2) + "c";
+    }
+    // A cast to an integer type drops the half.
+    return type == Character.class ? (Object) LETTERS.charAt(index) : Numbers.as(type, sign * (NUMBERS.get(index) + 0.5));
+  }
+
+  private void replaceNull(int id, int position) {
+    Step step = step(id);
+    for (int i = 0; i < OBJECT_ATTEMPTS; i++) {
+      SequenceBuilder builder = new SequenceBuilder(catalog, choices, best, best.indexOf(id));
+      Value object = builder.argument(step.operation(), position, step.parameters().get(position), 0);
+      Sequence other = builder.replacingNext(step.with(position, object));
+      if (!object.equals(Value.NULL) && isSmall(other) && attempt(tidied(other))) {
+        return;
+      }
+    }
+  }
+
+  /** Adds elements to an array or a container that has fewer than two. */
+  private void grow(Step step) {
+    int width = step.elementWidth();
+    List<JavaType> parts =
+        !step.parameters().isEmpty()
+            ? step.parameters().subList(0, width)
+            : step.type() instanceof JavaType.ArrayOf array
+                ? List.of(array.element())
+                : step.type().arguments().stream().map(JavaType::bound).toList();
+    if (step.arguments().size() > width || parts.size() != width) {
+      return;
+    }
+    for (int size = ELEMENTS; size > 1; size--) {
+      SequenceBuilder builder = new SequenceBuilder(catalog, choices, best, best.indexOf(step.id()));
+      List<JavaType> types = new ArrayList<>(step.parameters());
+      List<Value> values = new ArrayList<>(step.arguments());
+      while (values.size() < size * width) {
+        JavaType type = parts.get(values.size() % width);
+        types.add(type);
+        values.add(
+            values.size() >= width && values.get(values.size() - width) instanceof Value.Literal(Object like) && like != null
+                ? new Value.Literal(like)
+                : builder.argument(step.operation(), -1, type, 1));
+      }
+      Sequence other = builder.replacingNext(new Step(step.id(), step.operation(), step.type(), types, values));
+      if (isSmall(other) && attempt(tidied(other))) {
+        return;
+      }
+    }
+  }
+
+  private boolean isSmall(Sequence other) {
+    return other.size() <= best.size() + MAX_NEW_STEPS
+        && other.steps().stream()
+            .filter(each -> !best.steps().contains(each))
+            .allMatch(each -> each.operation().fakedMethods().size() <= 1 && (!each.operation().hasElements() || each.arguments().size() <= 2 * ELEMENTS));
+  }
+
+  /** The sequence with telling literals in all places that {@link #best} does not have. */
+  private Sequence tidied(Sequence other) {
+    Sequence tidy = other;
+    for (int index = 0; index < other.size(); index++) {
+      Step step = other.steps().get(index);
+      List<Value> before =
+          best.steps().stream().filter(each -> each.id() == step.id()).findFirst().map(Step::arguments).orElse(List.of());
+      for (int position = 0; position < step.arguments().size(); position++) {
+        if ((position >= before.size() || before.get(position).equals(Value.NULL))
+            && JdkTypes.texts(step.operation().owner()).isEmpty()
+            && step.arguments().get(position) instanceof Value.Literal(Object value)
+            && value != null
+            && unused(value.getClass(), false, tidy) instanceof Value.Literal literal
+            && literal.value() != null) {
+          tidy = tidy.with(index, tidy.steps().get(index).with(position, literal));
+        }
+      }
+    }
+    return tidy;
+  }
+}

@@ -1,0 +1,183 @@
+package org.farkas.jvm.mutants;
+
+import java.util.ArrayList;
+import org.farkas.jvm.sequence.Catalog;
+import java.util.Collections;
+import java.util.stream.Collectors;
+import org.farkas.jvm.sequence.EntryPoints;
+import org.farkas.jvm.generate.GuidedChoices;
+import java.util.HashMap;
+import org.farkas.jvm.sequence.JdkTypes;
+import java.util.List;
+import java.util.Map;
+import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.classes.MethodFacts;
+import org.farkas.jvm.generate.Mutator;
+import org.jspecify.annotations.NullMarked;
+import org.farkas.jvm.generate.Numbers;
+import org.farkas.jvm.sequence.Operation;
+import java.util.random.RandomGenerator;
+import org.farkas.jvm.sequence.Sequence;
+import org.farkas.jvm.generate.SequenceBuilder;
+import java.util.Set;
+import org.farkas.jvm.sequence.Step;
+import java.util.stream.Stream;
+import org.farkas.jvm.sequence.Value;
+
+/** Changes a test at random, so that it may infect a mutant or show its effect. */
+@NullMarked
+final class Variations {
+  private static final int MAX_TEXT_LENGTH = 100;
+
+  private final Catalog catalog;
+  private final GuidedChoices choices;
+  private final RandomGenerator random;
+  private final Mutator mutator;
+  private final Map<MethodFacts, List<Operation>> readers = new HashMap<>();
+
+  /** A literal that is not null. */
+  private record Place(int step, int position, Object value) {}
+
+  Variations(Catalog catalog, GuidedChoices choices) {
+    this.catalog = catalog;
+    this.choices = choices;
+    this.random = choices.random();
+    this.mutator = new Mutator(catalog, choices);
+  }
+
+  /**
+   * The same calls with another value.
+   *
+   * @param closest how near the test comes to infecting the mutant
+   */
+  Sequence ofValues(Sequence test, Messages.Comparison closest) {
+    List<Place> places = places(test);
+    if (places.isEmpty()) {
+      return test;
+    }
+    Place place = choices.weighted(places, each -> isOperand(each.value(), closest) ? 6 : each.step() == test.size() - 1 ? 2 : 1);
+    Object value =
+        closest.left() instanceof Number left && closest.right() instanceof Number right && choices.chance(0.8)
+            ? towards(place.value(), left, right)
+            : other(place.value());
+    return with(test, place, value);
+  }
+
+  /** Any change: of values, of arguments, or of the calls. */
+  Sequence ofCalls(Sequence test, MethodFacts method, Messages.Comparison closest) {
+    int roll = random.nextInt(100);
+    if (roll < 25) {
+      return ofValues(test, closest);
+    }
+    if (roll < 35) {
+      return mutator.create(method);
+    }
+    if (roll < (closest.distance() == 0 ? 65 : 35)) {
+      Sequence longer = observed(test, method);
+      return choices.chance(0.25) ? observed(longer, method) : longer;
+    }
+    // The mutator takes the edge for that of an operation that can fail.
+    return mutator.mutate(test, method, new Messages.Comparison(-1, closest.distance(), closest.left(), closest.right()));
+  }
+
+  private static List<Place> places(Sequence test) {
+    List<Place> places = new ArrayList<>();
+    for (int i = 0; i < test.size(); i++) {
+      Step step = test.steps().get(i);
+      for (int position = 0; position < step.arguments().size(); position++) {
+        if (step.arguments().get(position) instanceof Value.Literal(Object value)
+            && value != null
+            && JdkTypes.texts(step.operation().owner()).isEmpty()) {
+          places.add(new Place(i, position, value));
+        }
+      }
+    }
+    return places;
+  }
+
+  private static Sequence with(Sequence test, Place place, Object value) {
+    return test.with(place.step(), test.steps().get(place.step()).with(place.position(), new Value.Literal(value)));
+  }
+
+  private static boolean isOperand(Object value, Messages.Comparison comparison) {
+    double own =
+        switch (value) {
+          case Number number -> number.doubleValue();
+          case Character letter -> letter;
+          case String text -> text.length();
+          default -> Double.NaN;
+        };
+    return Stream.of(comparison.left(), comparison.right())
+        .anyMatch(each -> each instanceof Number operand && operand.doubleValue() == own);
+  }
+
+  /** A value that makes the operands equal, if one of them is the value, its length or a letter. */
+  private Object towards(Object value, Number left, Number right) {
+    boolean swap =
+        isOperand(value, new Messages.Comparison(0, 0, right, right)) || (!isOperand(value, new Messages.Comparison(0, 0, left, left)) && choices.chance(0.4));
+    Number from = swap ? right : left;
+    Number to = swap ? left : right;
+    long gap = to.longValue() - from.longValue();
+    return switch (value) {
+      case String text when from.longValue() >= ' ' && text.indexOf(from.intValue()) >= 0 && random.nextBoolean() ->
+          text.replace((char) from.intValue(), (char) to.intValue());
+      case String text when gap > -MAX_TEXT_LENGTH && gap < MAX_TEXT_LENGTH && text.length() + gap >= 0 ->
+          (text.isEmpty() ? "a" : text).repeat(1 + (int) Math.abs(gap)).substring(0, text.length() + (int) gap);
+      case Character letter -> (char) (letter + gap);
+      case Number number when from.doubleValue() == number.doubleValue() -> Numbers.as(value.getClass(), to);
+      case Number number when value instanceof Double || value instanceof Float ->
+          Numbers.as(value.getClass(), number.doubleValue() + to.doubleValue() - from.doubleValue());
+      case Number number -> Numbers.as(value.getClass(), number.longValue() + gap);
+      default -> other(value);
+    };
+  }
+
+  private Object other(Object value) {
+    if (value instanceof Boolean flag) {
+      return !flag;
+    }
+    if (value instanceof Number number && random.nextBoolean()) {
+      int step = choices.any(List.of(-2, -1, 1, 2, 3, 10));
+      return Numbers.as(value.getClass(), choices.chance(0.2) ? -number.longValue() : number.longValue() + step);
+    }
+    Object other = choices.literal(value.getClass());
+    return value instanceof String text && random.nextBoolean() ? random.nextBoolean() ? text + other : other + text : other;
+  }
+
+  /** The test with one more call on its objects, which mostly repeats the test's values. */
+  private Sequence observed(Sequence test, MethodFacts method) {
+    SequenceBuilder builder = new SequenceBuilder(catalog, choices, test, test.size());
+    List<Operation> calls =
+        (choices.chance(0.7) ? readers.computeIfAbsent(method, this::readersOf) : catalog.entryPoints().all())
+            .stream()
+                .filter(each -> each.kind() == Messages.Kind.METHOD)
+                .filter(each -> !each.hasReceiver() || !builder.instancesOf(each.owner()).isEmpty())
+                .toList();
+    if (calls.isEmpty() || builder.call(choices.any(calls), true).isEmpty()) {
+      return test;
+    }
+    Sequence longer = builder.sequence();
+    for (Place place : places(longer)) {
+      List<Place> alike = places(test).stream().filter(each -> each.value().getClass() == place.value().getClass()).toList();
+      if (place.step() >= test.size() && !alike.isEmpty() && choices.chance(0.6)) {
+        longer = with(longer, place, choices.any(alike).value());
+      }
+    }
+    return longer;
+  }
+
+  /** The accessible methods that read a field which the method or its callees change. */
+  private List<Operation> readersOf(MethodFacts method) {
+    EntryPoints entries = catalog.entryPoints();
+    Set<String> changed =
+        entries.reachedFrom(method).stream().flatMap(each -> each.modified().stream()).collect(Collectors.toSet());
+    List<Operation> found =
+        entries.all().stream()
+            .filter(
+                each ->
+                    entries.reachedFrom(entries.body(each).orElseThrow()).stream()
+                        .anyMatch(callee -> !Collections.disjoint(callee.read(), changed)))
+            .toList();
+    return found.isEmpty() ? entries.all() : found;
+  }
+}

@@ -1,0 +1,66 @@
+package org.farkas.jvm.suite;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import org.farkas.jvm.sequence.Catalog;
+import org.farkas.jvm.generate.Choices;
+import java.util.List;
+import java.util.Map;
+import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.mutants.MutantRunner;
+import org.jspecify.annotations.NullMarked;
+import java.util.Optional;
+import org.farkas.jvm.sequence.Sequence;
+import org.farkas.jvm.generate.SequenceBuilder;
+import org.farkas.jvm.sequence.Step;
+
+/** The observers of all objects of a test. A test gets one of them if only that shows a mutant. */
+@NullMarked
+final class ExtraObservers {
+  private static final int MAX_CALLS = 24;
+
+  private final Catalog catalog;
+  private final Choices choices;
+  private final Observers observers;
+
+  ExtraObservers(Catalog catalog, Choices choices) {
+    this.catalog = catalog;
+    this.choices = choices;
+    this.observers = new Observers(catalog);
+  }
+
+  /** A sequence followed by the observers of its first steps, those of the latest ones first. */
+  Sequence appendedTo(Sequence test, int steps) {
+    SequenceBuilder builder = new SequenceBuilder(catalog, choices, test, test.size());
+    List<Step> objects = test.prefix(steps).steps().reversed();
+    Step last = objects.getFirst();
+    objects.stream()
+        .filter(each -> each.equals(last) || last.arguments().contains(each.result()) || catalog.isUnderTest(each.type().raw()))
+        .filter(each -> each.operation().kind() != Messages.Kind.FAKE || catalog.isUnderTest(each.type().raw()))
+        .flatMap(object -> observers.of(object.type().raw()).stream().map(each -> Map.entry(object, each)))
+        .limit(MAX_CALLS)
+        .forEach(each -> builder.callOn(each.getKey(), each.getValue()));
+    return builder.sequence();
+  }
+
+  /** The test with an assertion on the first observer that a mutant changes. */
+  Optional<TestCase> showing(TestCase test, int mutant, MutantRunner runner, long fuel) {
+    Sequence all = appendedTo(test.sequence(), test.regular());
+    Messages.Run request = new Messages.Run(all.calls(), fuel, test.regular());
+    Messages.Result original = runner.original(request, new BitSet());
+    List<Messages.Snapshot> expected = original.results();
+    List<Messages.Snapshot> actual =
+        runner.run(List.of(new MutantRunner.Attempt(request, original, mutant))).getFirst().results();
+    for (int i = test.sequence().size(); i < Math.min(expected.size(), actual.size()); i++) {
+      Messages.Snapshot value = expected.get(i);
+      if (!value.equals(actual.get(i)) && value.form() != Messages.Snapshot.Form.NONE && value.form() != Messages.Snapshot.Form.SAME) {
+        List<Step> steps = new ArrayList<>(test.sequence().steps());
+        List<TestCase.Check> checks = new ArrayList<>(test.checks());
+        checks.add(new TestCase.Check(steps.size(), value, false));
+        steps.add(all.steps().get(i));
+        return Optional.of(test.with(new Sequence(steps), checks));
+      }
+    }
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,222 @@
+package org.farkas.jvm.suite;
+
+import java.util.BitSet;
+import org.farkas.base.Budget;
+import org.farkas.jvm.search.Candidate;
+import org.farkas.jvm.sequence.Catalog;
+import org.farkas.jvm.run.ChildJvm;
+import org.farkas.jvm.search.ClassFitness;
+import org.farkas.jvm.search.ClassSearch;
+import org.farkas.base.DebugLog;
+import org.farkas.evolve.Evaluation;
+import org.farkas.jvm.search.Goals;
+import java.util.List;
+import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.mutants.MutantRunner;
+import org.farkas.jvm.mutants.MutantSearch;
+import org.jspecify.annotations.NullMarked;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.farkas.jvm.sequence.Sequence;
+import org.farkas.jvm.mutants.TellingValues;
+
+/**
+ * Makes a suite kill more mutants: by telling values, by one more assertion, by a variation in the
+ * place of a test, and at last by a further test.
+ */
+@NullMarked
+final class Strengthener implements MutantSearch.Client {
+  /** Choosing telling values may take one of this many parts of the budget. */
+  private static final int VALUE_SHARE = 3;
+
+  private final Catalog catalog;
+  private final ClassSearch search;
+  private final ClassFitness fitness;
+  private final RegressionOracle oracle;
+  private final SuitableStrings strings;
+  private final ExtraObservers observers;
+  private final MutantRunner runner;
+  private final ChildJvm jvm;
+  private final MeasuredSuite suite;
+  private final long fuel;
+
+  /**
+   * Works on a runner that is started.
+   *
+   * @param jvm the one that the search used
+   */
+  Strengthener(
+      Catalog catalog, Goals goals, ClassSearch search, RegressionOracle oracle, SuitableStrings strings, MutantRunner runner, ChildJvm jvm) {
+    this.catalog = catalog;
+    this.search = search;
+    this.fitness = search.fitness();
+    this.oracle = oracle;
+    this.strings = strings;
+    this.observers = new ExtraObservers(catalog, search.choices());
+    this.runner = runner;
+    this.jvm = jvm;
+    this.fuel = 10 * fitness.fuel();
+    this.suite = new MeasuredSuite(runner, goals, jvm, fuel);
+  }
+
+  /**
+   * The stronger tests. Those that are new or changed have run only in this environment.
+   *
+   * @param tests without faults
+   * @param candidates other tests of the search
+   * @param rounds the most variations that are tried for a mutant
+   */
+  List<TestCase> strengthen(List<TestCase> tests, List<Sequence> candidates, int rounds) {
+    Budget budget = runner.budget();
+    fitness.chargeTo(budget);
+    Budget values = budget.slice(budget.remainingMillis() / VALUE_SHARE);
+    List<MeasuredSuite.Entry> improved = tests.stream().map(each -> withTellingValues(suite.measure(each), values)).toList();
+    improved.forEach(suite::add);
+    log("with telling values");
+    new MutantSearch(catalog, search.choices(), fitness.findings(), runner, this)
+        .run(improved.stream().map(each -> each.test.run().sequence()).toList(), candidates, rounds);
+    log("in the end");
+    return suite.entries().stream().map(each -> each.test).toList();
+  }
+
+  private void log(String when) {
+    DebugLog.log(
+        "%s, %d tests leave %d of %d mutants (%d runs, %d ms left)",
+        when, suite.entries().size(), survivors().cardinality(), suite.all().cardinality(), runner.runs(), runner.budget().remainingMillis());
+  }
+
+  /** The test keeps its path, and each mutant that it infects, so values at a boundary stay. */
+  private MeasuredSuite.Entry withTellingValues(MeasuredSuite.Entry entry, Budget budget) {
+    Sequence plain = entry.test.run().sequence();
+    if (budget.exhausted()) {
+      return entry;
+    }
+    Evaluation<Candidate> before = fitness.run(plain);
+    BitSet infected = infected(plain);
+    Predicate<Sequence> works =
+        other -> {
+          if (budget.exhausted()) {
+            return false;
+          }
+          Evaluation<Candidate> run = fitness.run(other);
+          return run.test().sequence().size() == other.size()
+              && run.covered().equals(before.covered())
+              && run.test().thrown().map(Messages.Thrown::type).equals(before.test().thrown().map(Messages.Thrown::type))
+              && !fitness.findings().isFault(run.test())
+              && includes(infected(other), infected);
+        };
+    Sequence better = TellingValues.improve(catalog, search.choices(), plain, works);
+    return better.equals(plain)
+        ? entry
+        : asserted(strings.improve(better, works))
+            .filter(each -> includes(each.covered, entry.covered))
+            .orElse(entry);
+  }
+
+  private BitSet infected(Sequence test) {
+    return MutantRunner.infected(runner.original(new Messages.Run(test.calls(), fuel, -1), suite.all()));
+  }
+
+  private static boolean includes(BitSet all, BitSet some) {
+    return some.stream().allMatch(all::get);
+  }
+
+  /** A sequence as a test with assertions; empty if it faults or does not repeat. */
+  private Optional<MeasuredSuite.Entry> asserted(Sequence sequence) {
+    Evaluation<Candidate> run = fitness.run(sequence);
+    return run.covered().isEmpty() || fitness.findings().isFault(run.test())
+        ? Optional.empty()
+        : measured(oracle.assertions(TestCase.of(run.test(), false), jvm));
+  }
+
+  private Optional<MeasuredSuite.Entry> measured(TestCase test) {
+    return oracle.stable(List.of(test), jvm, false).stream().findFirst().map(suite::measure);
+  }
+
+  @Override
+  public BitSet survivors() {
+    return suite.survivors();
+  }
+
+  @Override
+  public Messages.Run observed(Sequence test) {
+    return new Messages.Run(observers.appendedTo(test, test.size()).calls(), fuel, test.size());
+  }
+
+  @Override
+  public void offer(Sequence test, int mutant) {
+    Optional<MeasuredSuite.Entry> known =
+        suite.entries().stream().filter(each -> each.test.run().sequence().equals(test)).findFirst();
+    known
+        .or(() -> tidied(test, mutant).flatMap(this::asserted))
+        .flatMap(each -> each.kills(mutant) ? Optional.of(each) : withObserver(each, mutant))
+        .filter(each -> !suite.entries().contains(each))
+        .ifPresent(this::admit);
+  }
+
+  private Optional<MeasuredSuite.Entry> withObserver(MeasuredSuite.Entry entry, int mutant) {
+    return observers
+        .showing(entry.test, mutant, runner, fuel)
+        .flatMap(this::measured)
+        .filter(each -> each.kills(mutant));
+  }
+
+  /** The test takes the place of those that it makes redundant. */
+  private void admit(MeasuredSuite.Entry entry) {
+    List<MeasuredSuite.Entry> rivals = rivals(entry.test.run().sequence());
+    suite.add(entry);
+    rivals.forEach(suite::removeIfRedundant);
+  }
+
+  /** The tests whose method a sequence calls. */
+  private List<MeasuredSuite.Entry> rivals(Sequence test) {
+    return suite.entries().stream()
+        .filter(each -> test.steps().stream().anyMatch(step -> step.operation().equals(each.test.last().operation())))
+        .toList();
+  }
+
+  /**
+   * A short and readable test that still shows the mutant, and that can still take the place of a
+   * test of the suite if the given one can. Empty if the difference does not repeat.
+   */
+  private Optional<Sequence> tidied(Sequence test, int mutant) {
+    Evaluation<Candidate> start = fitness.run(test);
+    BitSet infected = MutantRunner.infected(runner.original(observed(test), suite.all()));
+    Optional<MeasuredSuite.Entry> replaced =
+        rivals(test).stream()
+            .filter(each -> each.test.last().operation().equals(test.steps().getLast().operation()))
+            .filter(each -> includes(start.covered(), suite.onlyBy(each, it -> it.covered)))
+            .filter(each -> includes(infected, suite.onlyBy(each, it -> it.killed)))
+            .findFirst();
+    BitSet goals = replaced.map(each -> suite.onlyBy(each, it -> it.covered)).orElseGet(BitSet::new);
+    BitSet kills = replaced.map(each -> suite.onlyBy(each, it -> it.killed)).orElseGet(BitSet::new);
+    kills.set(mutant);
+    Predicate<Evaluation<Candidate>> acceptable =
+        run ->
+            !run.covered().isEmpty()
+                && includes(run.covered(), goals)
+                && !fitness.findings().isFault(run.test())
+                && (run.test().thrown().isEmpty() || start.test().thrown().isPresent())
+                && shows(run.test().sequence(), mutant, kills);
+    if (!acceptable.test(start)) {
+      return Optional.empty();
+    }
+    Predicate<Sequence> works =
+        other -> {
+          Evaluation<Candidate> run = fitness.run(other);
+          return run.test().sequence().size() == other.size() && acceptable.test(run);
+        };
+    Sequence small = Shrinker.shrink(fitness, runner.budget(), start, acceptable).test().sequence();
+    Sequence tidy = strings.improve(TellingValues.improve(catalog, search.choices(), small, works), works);
+    return Optional.of(tidy).filter(_ -> !runner.budget().exhausted());
+  }
+
+  /** Whether a test infects some mutants, and behaves differently on one of them. */
+  private boolean shows(Sequence test, int mutant, BitSet infected) {
+    Messages.Run request = observed(test);
+    Messages.Result original = runner.original(request, infected);
+    return includes(MutantRunner.infected(original), infected)
+        && MutantSearch.differ(
+            original, runner.run(List.of(new MutantRunner.Attempt(request, original, mutant))).getFirst());
+  }
+}
