@@ -1,5 +1,7 @@
 package org.farkas.app.jvm;
 
+import org.farkas.base.Budget;
+import org.farkas.criteria.MutantRun;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -40,6 +42,7 @@ final class ClassOutcome implements UnitOutcome {
   private final Report.Header header;
   private final OutputFile stored;
   private final List<String> notes;
+  private final Supplier<Budget> mutantBudget;
   private final List<OutputFile> certificates;
   private final List<SearchResult.Test> tests = new ArrayList<>();
   private final List<SuitePlan.PlannedTest> planned = new ArrayList<>();
@@ -48,6 +51,7 @@ final class ClassOutcome implements UnitOutcome {
   /**
    * Credits the ledger with the tests that passed.
    *
+   * @param mutantBudget for running the suite on mutants; starts when it is asked for
    * @param proofs then decides the other targets, and returns the certificates
    */
   ClassOutcome(
@@ -57,7 +61,9 @@ final class ClassOutcome implements UnitOutcome {
       Report.Header header,
       OutputFile stored,
       List<String> notes,
+      Supplier<Budget> mutantBudget,
       Supplier<List<OutputFile>> proofs) {
+    this.mutantBudget = mutantBudget;
     Ledger ledger = unit.ledger();
     this.unit = unit;
     this.subject = subject;
@@ -183,6 +189,11 @@ final class ClassOutcome implements UnitOutcome {
   @Override
   public List<OutputFile> certificates() {
     return certificates;
+  }
+
+  @Override
+  public Map<Integer, MutantRun> runMutants(SuitePlan plan, Delivered delivered) {
+    return subject.runMutants(suite, mutantBudget.get());
   }
 
   @Override

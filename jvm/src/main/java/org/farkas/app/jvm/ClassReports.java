@@ -1,5 +1,6 @@
 package org.farkas.app.jvm;
 
+import org.farkas.criteria.ExceptionsCriterion;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -80,12 +81,10 @@ final class ClassReports {
                         report.header().function(),
                         each.test()))
             .toList();
-    SortedMap<String, Totals> byCriterion =
-        new TreeMap<>(Map.of(report.header().criterion(), report.totals()));
-    byCriterion.put(
-        "branch",
-        Totals.of(
-            report.items().stream().filter(item -> item.kind() != Report.Kind.EXCEPTION).toList()));
+    SortedMap<String, Totals> byCriterion = new TreeMap<>(report.totalsByCriterion());
+    if (byCriterion.containsKey(ExceptionsCriterion.NAME)) {
+      byCriterion.put("branch", Totals.of(report.items().stream().filter(ClassReports::isBranch).toList()));
+    }
     return new ModuleReport(
         file, suite, report.testsInSuite(), functions, byCriterion, gaps, findings, changes, "", 0);
   }
@@ -93,8 +92,12 @@ final class ClassReports {
   private static List<String> criteria(Report.Item item) {
     return Stream.concat(
             item.criteria().stream(),
-            Stream.of("branch").filter(_ -> item.kind() != Report.Kind.EXCEPTION))
+            Stream.of("branch").filter(_ -> isBranch(item)))
         .distinct()
         .toList();
+  }
+
+  private static boolean isBranch(Report.Item item) {
+    return item.kind() != Report.Kind.EXCEPTION && item.kind() != Report.Kind.MUTANT;
   }
 }

@@ -83,9 +83,8 @@ final class ClassRun {
 
     boolean keep = changes.isEmpty() ? !stored.tests().isEmpty() && sameCode : !project.accept();
 
-    long share =
-        time.take(entry.methods(), entry.methods())
-            - (project.totalMillis().isPresent() ? DELIVERY_MILLIS : 0);
+    long taken = time.take(entry.methods(), entry.methods());
+    long share = project.totalMillis().isPresent() ? ClassSubject.searchMillis(options, taken) : taken;
     if (time.whole().cancelled()) {
       return new Project.Done(Optional.empty(), ExitStatus.INTERRUPTED);
     }

@@ -55,9 +55,13 @@ final class ClassSubject implements Subject, JobOptions {
   private static final long MIN_PROOF_MILLIS = 2_000;
 
   /** Strengthening may take this part of the time that the search and the delivery take. */
-  static final double STRENGTHENING_SHARE = 0.35;
+  private static final double STRENGTHENING_SHARE = 0.35;
 
-  private static final int STRENGTHENING_ROUNDS = 150;
+  /** The most variations for one mutant; there are more if mutants are targets. */
+  private static final int ROUNDS = 150, ROUNDS_FOR_TARGETS = 1_000;
+
+  /** Running the suite on the mutants may take the budget again, but at least this. */
+  private static final long MIN_MUTANT_TRIAL_MILLIS = 30_000;
 
   private final JavaCode code;
   private final OpenClass subject;
@@ -154,14 +158,24 @@ final class ClassSubject implements Subject, JobOptions {
 
   private Optional<Strengthening> strengthening(Unit unit, long searchMillis, Progress progress) {
     Work work = unit.allowed(work());
-    long millis = (long) (STRENGTHENING_SHARE * (searchMillis + ClassRun.DELIVERY_MILLIS));
+    boolean targets = subject.mutants().isPresent();
+    long millis =
+        (long) (STRENGTHENING_SHARE * (searchMillis + ClassRun.DELIVERY_MILLIS))
+            + (targets ? work.budgetMillis() / 2 : 0);
     return Optional.of(
             new Strengthening(
-                () -> new ClassMutants(subject.unit(), file()),
+                () -> subject.mutants().orElseGet(() -> new ClassMutants(subject.unit(), file())),
                 () -> work.withBudget(millis).budget(unit.whole()),
-                STRENGTHENING_ROUNDS,
+                targets ? ROUNDS_FOR_TARGETS : ROUNDS,
                 progress))
         .filter(_ -> work.strengthen());
+  }
+
+  /** The budget of a search, so that it ends in a given time together with the later steps. */
+  static long searchMillis(JavaOptions options, long millis) {
+    double strengthening = options.work().strengthen() ? STRENGTHENING_SHARE : 0;
+    double mutants = JavaOptions.hasMutants(options.criterion()) ? 1 : 0;
+    return (long) ((millis - (1 + strengthening) * ClassRun.DELIVERY_MILLIS) / (1 + strengthening + mutants));
   }
 
   private UnitOutcome outcome(
@@ -204,6 +218,7 @@ final class ClassSubject implements Subject, JobOptions {
             header,
             OutputFile.text(StoredClass.FILE_NAME, stored, false),
             notes,
+            () -> work().withBudget(Math.max(MIN_MUTANT_TRIAL_MILLIS, work().budgetMillis())).budget(unit.whole()),
             () -> new ClassProofs(subject, unit, dead).conclude(proofs.budget(unit.whole())));
     unit.ledger()
         .undecided()

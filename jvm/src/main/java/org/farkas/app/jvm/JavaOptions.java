@@ -1,5 +1,7 @@
 package org.farkas.app.jvm;
 
+import java.util.ArrayList;
+import org.farkas.criteria.MutationCriterion;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -23,11 +25,27 @@ public record JavaOptions(
   /** The criterion of this name, if Java has it. Exceptional exits include the branches. */
   public static Optional<Criterion> criterion(String names) {
     Set<String> parts = Set.copyOf(List.of(names.split("\\s*,\\s*", -1)));
-    return !Set.of("branch", ExceptionsCriterion.NAME).containsAll(parts)
-        ? Optional.empty()
-        : Optional.of(
-            parts.contains(ExceptionsCriterion.NAME)
-                ? new ExceptionsCriterion()
-                : new BranchCriterion());
+    if (!Set.of("branch", ExceptionsCriterion.NAME, MutationCriterion.NAME).containsAll(parts)) {
+      return Optional.empty();
+    }
+    List<Criterion> chosen = new ArrayList<>();
+    if (parts.contains(ExceptionsCriterion.NAME)) {
+      chosen.add(new ExceptionsCriterion());
+    } else if (parts.contains("branch")) {
+      chosen.add(new BranchCriterion());
+    }
+    if (parts.contains(MutationCriterion.NAME)) {
+      chosen.add(new MutationCriterion());
+    }
+    return Optional.of(Criterion.union(chosen));
+  }
+
+  /** The targets that a run with this criterion searches for: branches, or also exceptional exits. */
+  static Criterion coverage(Criterion criterion) {
+    return criterion.parts().stream().filter(Criterion::showsTargets).findFirst().orElseGet(BranchCriterion::new);
+  }
+
+  static boolean hasMutants(Criterion criterion) {
+    return criterion.parts().contains(new MutationCriterion());
   }
 }

@@ -61,7 +61,7 @@ public final class JavaSettings {
             () ->
                 bad(
                     "Java has no criterion '" + names.replaceFirst("^branch,", "") + "'",
-                    "the choices are branch and exceptions"));
+                    "the choices are branch, exceptions and mutation"));
   }
 
   private static JavaStrategy strategy(Settings settings) {

@@ -1,5 +1,10 @@
 package org.farkas.app.jvm;
 
+import org.farkas.base.Budget;
+import org.farkas.jvm.mutants.ClassMutants;
+import java.util.List;
+import org.farkas.criteria.MutantRun;
+import java.util.Optional;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -15,26 +20,37 @@ import org.farkas.jvm.suite.Suite;
 import org.farkas.model.SourceFunction;
 import org.jspecify.annotations.NullMarked;
 
-/** A class that is analysed and ready to run. */
+/**
+ * A class that is analysed and ready to run.
+ *
+ * @param mutants present if they are targets
+ */
 @NullMarked
 record OpenClass(
-    ClassUnit unit, ClassModel model, Catalog catalog, Goals goals, Launcher launcher) {
+    ClassUnit unit, ClassModel model, Catalog catalog, Goals goals, Launcher launcher, Optional<ClassMutants> mutants) {
   static OpenClass of(
       JavaCode code, JavaCode.Entry entry, Criterion criterion, boolean allowUncontained) {
     ClassUnit unit = new ClassUnit(entry.classPath(), entry.name());
     Catalog catalog = new Catalog(unit);
-    boolean exceptions = criterion instanceof ExceptionsCriterion;
+    boolean exceptions = JavaOptions.coverage(criterion) instanceof ExceptionsCriterion;
+    Optional<ClassMutants> mutants =
+        JavaOptions.hasMutants(criterion) ? Optional.of(new ClassMutants(unit, entry.source())) : Optional.empty();
     return new OpenClass(
         unit,
-        new ClassModel(unit, entry.source()),
+        new ClassModel(unit, entry.source(), mutants.map(ClassMutants::all).orElse(List.of())),
         catalog,
         new Goals(catalog, exceptions),
-        new Launcher(unit, exceptions, code.scratch(), allowUncontained));
+        new Launcher(unit, exceptions, code.scratch(), allowUncontained),
+ mutants);
   }
 
   /** The names of the unit and of its methods. */
   Set<String> functions() {
     return model.functions().stream().map(SourceFunction::name).collect(Collectors.toSet());
+  }
+
+  Map<Integer, MutantRun> runMutants(Suite suite, Budget budget) {
+    return new JunitTrial(unit, goals, launcher).onMutants(suite, mutants.orElseThrow(), budget);
   }
 
   Suite run(Map<String, String> sources) {

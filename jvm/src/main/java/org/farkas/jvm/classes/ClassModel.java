@@ -1,5 +1,6 @@
 package org.farkas.jvm.classes;
 
+import org.farkas.model.Mutant;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -34,6 +35,7 @@ import org.jspecify.annotations.NullMarked;
 public final class ClassModel implements DecisionModel {
   private final Path file;
   private final ClassUnit unit;
+  private final List<Mutant> mutants;
   private final SequencedMap<String, Member> functions = new LinkedHashMap<>();
   private final List<Decision> decisions = new ArrayList<>();
   private final List<Condition> conditions = new ArrayList<>();
@@ -51,12 +53,18 @@ public final class ClassModel implements DecisionModel {
       String name, SourceSpan where, boolean fileLocal, boolean defined, boolean fromSystemHeader)
       implements SourceFunction {}
 
+  /** The model of a unit, without mutants. */
+  public ClassModel(ClassUnit unit, Path file) {
+    this(unit, file, List.of());
+  }
+
   /**
    * The model of a unit.
    *
    * @param file its source file, as results should name it
    */
-  public ClassModel(ClassUnit unit, Path file) {
+  public ClassModel(ClassUnit unit, Path file, List<Mutant> mutants) {
+    this.mutants = mutants;
     this.file = file;
     this.unit = unit;
     functions.put(unit.name(), new Member(unit.name(), at(0), false, true, false));
@@ -88,6 +96,9 @@ public final class ClassModel implements DecisionModel {
         }
         case RETURN, FAULT -> {}
       }
+    }
+    for (Mutant each : mutants) {
+      functions.putIfAbsent(each.function(), new Member(each.function(), each.where(), true, true, false));
     }
   }
 
@@ -178,6 +189,11 @@ public final class ClassModel implements DecisionModel {
   @Override
   public List<Condition> conditions() {
     return conditions;
+  }
+
+  @Override
+  public List<Mutant> mutants() {
+    return mutants;
   }
 
   @Override

@@ -1,5 +1,9 @@
 package org.farkas.jvm.suite;
 
+import org.farkas.base.Budget;
+import org.farkas.jvm.mutants.ClassMutants;
+import org.farkas.criteria.MutantRun;
+import org.farkas.jvm.mutants.MutationTrial;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -40,9 +44,7 @@ public final class JunitTrial {
     if (sources.isEmpty()) {
       return Suite.EMPTY;
     }
-    List<Path> classPath =
-        Stream.concat(ToolJars.junit().stream(), unit.classPath().entries().stream()).toList();
-    Javac.Output compiled = Javac.compile(sources, classPath, List.of(), unit.release());
+    Javac.Output compiled = compile(sources);
     if (!compiled.problems().isEmpty()) {
       return new Suite(sources, compiled.problems(), List.of());
     }
@@ -75,6 +77,22 @@ public final class JunitTrial {
                       new BitSet())));
       return new Suite(sources, List.of(), tests);
     }
+  }
+
+  /** Runs the tests of a suite that have passed on each mutant. Those of findings do not count. */
+  public Map<Integer, MutantRun> onMutants(Suite suite, ClassMutants mutants, Budget budget) {
+    List<Messages.RunTest> tests =
+        suite.tests().stream()
+            .filter(each -> !each.showsFault() && !each.failed() && !each.disabled())
+            .map(each -> new Messages.RunTest(each.className(), each.method(), FUEL))
+            .toList();
+    return MutationTrial.run(mutants, launcher, compile(suite.sources()).classes(), tests, budget);
+  }
+
+  private Javac.Output compile(Map<String, String> sources) {
+    List<Path> classPath =
+        Stream.concat(ToolJars.junit().stream(), unit.classPath().entries().stream()).toList();
+    return Javac.compile(sources, classPath, List.of(), unit.release());
   }
 
   private BitSet covered(List<Messages.Result> results) {
