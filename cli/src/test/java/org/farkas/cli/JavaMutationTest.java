@@ -40,7 +40,7 @@ class JavaMutationTest extends JavaFixture {
         .readTree(results().resolve(name + "/result.json").toFile())
         .get("items")
         .valueStream()
-        .filter(item -> item.get("kind").asText().equals("mutant") && item.get("status").asText().equals(status))
+        .filter(item -> item.get("kind").asText().equals("mutant") && item.get("verdict").asText().equals(status))
         .map(JavaMutationTest::describe)
         .toList();
   }
