@@ -1,5 +1,7 @@
 package org.farkas.jvm.agent;
 
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.MethodVisitor;
@@ -11,12 +13,15 @@ import org.objectweb.asm.commons.GeneratorAdapter;
 @NullMarked
 final class FakeClasses {
   private static final Type ANSWERS = Type.getType(Object[].class);
+  private static final Type CALLS = Type.getType(List.class);
+  private static final String CALLED = "(Ljava/util/List;Ljava/lang/String;[Ljava/lang/Object;)V";
 
   private FakeClasses() {}
 
   /**
    * A subclass whose constructor takes an array of answers and then the arguments of its super
-   * constructor. The n-th method with a result returns the n-th answer.
+   * constructor. The n-th method with a result returns the n-th answer; the other methods
+   * record their calls.
    */
   static byte[] generate(String name, Class<?> base, Messages.Call call) {
     Type self = Type.getObjectType(name.replace('.', '/'));
@@ -32,12 +37,18 @@ final class FakeClasses {
         parent.getInternalName(),
         interfaces);
     writer.visitField(Opcodes.ACC_PRIVATE, "answers", ANSWERS.getDescriptor(), null, null);
+    writer.visitField(Opcodes.ACC_PUBLIC, Views.CALLS_FIELD, CALLS.getDescriptor(), null, null);
 
     GeneratorAdapter constructor =
         method(writer, "<init>", "(" + ANSWERS + call.descriptor().substring(1));
     constructor.loadThis();
     constructor.loadArg(0);
     constructor.putField(self, "answers", ANSWERS);
+    constructor.loadThis();
+    constructor.newInstance(Type.getType(ArrayList.class));
+    constructor.dup();
+    constructor.visitMethodInsn(Opcodes.INVOKESPECIAL, "java/util/ArrayList", "<init>", "()V", false);
+    constructor.putField(self, Views.CALLS_FIELD, CALLS);
     constructor.loadThis();
     constructor.loadArgs(1, Type.getArgumentCount(call.descriptor()));
     constructor.visitMethodInsn(
@@ -55,6 +66,12 @@ final class FakeClasses {
         method.push(answer++);
         method.visitInsn(Opcodes.AALOAD);
         method.unbox(method.getReturnType());
+      } else {
+        method.loadThis();
+        method.getField(self, Views.CALLS_FIELD, CALLS);
+        method.push(each);
+        method.loadArgArray();
+        method.visitMethodInsn(Opcodes.INVOKESTATIC, Type.getInternalName(Views.class), "called", CALLED, false);
       }
       method.returnValue();
       method.endMethod();

@@ -10,7 +10,9 @@ public enum Environment {
   SEARCH("UTC", "en", "US", 0),
   EAST("Pacific/Chatham", "en", "GB", 0),
   /** Its clock is ahead in every field, from the year to the millisecond. */
-  WEST("Pacific/Honolulu", "de", "DE", Duration.parse("P403DT7H23M31.5S").toMillis());
+  WEST("Pacific/Honolulu", "de", "DE", Duration.parse("P403DT7H23M31.5S").toMillis()),
+  /** The west, with {@link ReversedHashing}. It starts slowly, and stored suites need not pass in it. */
+  REHASHED(WEST.timeZone, WEST.language, WEST.country, WEST.clockShiftMillis);
 
   private final String timeZone;
   private final String language;
@@ -35,6 +37,6 @@ public enum Environment {
         "-Duser.language=" + language,
         "-Duser.country=" + country,
         "-XX:+UnlockExperimentalVMOptions",
-        "-XX:hashCode=" + (this == WEST ? 0 : 5));
+        "-XX:hashCode=" + (this == WEST || this == REHASHED ? 0 : 5));
   }
 }

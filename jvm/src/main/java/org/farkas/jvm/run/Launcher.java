@@ -86,6 +86,9 @@ public final class Launcher {
               List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
       command.addAll(OPTIONS);
       command.addAll(environment.options());
+      if (environment == Environment.REHASHED) {
+        command.add(ReversedHashing.option(Files.createTempDirectory(scratch, "patch")));
+      }
       command.addAll(
           List.of(
               "-Djava.io.tmpdir=" + folder,

@@ -32,6 +32,7 @@ public final class Catalog {
   private final Class<?> top;
   private final Visibility visibility;
   private final Operations operations;
+  private final GeneratedMembers generated;
   private final EntryPoints entryPoints;
   private final Map<Class<?>, List<Operation>> means = new HashMap<>();
   private final Map<Operation, Boolean> deprecated = new HashMap<>();
@@ -47,7 +48,8 @@ public final class Catalog {
     this.top = unit.classPath().require(unit.name());
     this.visibility = new Visibility(top.getPackageName(), unit.release());
     this.operations = new Operations(visibility);
-    this.entryPoints = new EntryPoints(unit, operations);
+    this.generated = new GeneratedMembers(unit.classPath());
+    this.entryPoints = new EntryPoints(unit, operations, generated);
   }
 
   public ClassUnit unit() {
@@ -64,6 +66,10 @@ public final class Catalog {
 
   public Operations operations() {
     return operations;
+  }
+
+  public GeneratedMembers generated() {
+    return generated;
   }
 
   public EntryPoints entryPoints() {

@@ -31,7 +31,7 @@ public final class EntryPoints {
   private final Map<MethodFacts, List<MethodFacts>> reached = new HashMap<>();
   private final List<MethodFacts> methods;
 
-  EntryPoints(ClassUnit unit, Operations operations) {
+  EntryPoints(ClassUnit unit, Operations operations, GeneratedMembers generated) {
     this.methods = unit.methods();
     unit.classNames()
         .forEach(name -> unit.classPath().find(name).ifPresent(type -> classes.put(name, type)));
@@ -51,6 +51,7 @@ public final class EntryPoints {
       if (owner != null) {
         operations
             .calling(owner, caller.name(), caller.descriptor())
+            .filter(each -> !generated.contains(each))
             .ifPresent(
                 each -> {
                   direct.put(caller, each);
@@ -71,7 +72,7 @@ public final class EntryPoints {
                 .isPresent());
   }
 
-  /** All operations that call a method of the unit directly. */
+  /** All operations that call a method of the unit directly, except generated members. */
   public List<Operation> all() {
     return List.copyOf(bodies.keySet());
   }

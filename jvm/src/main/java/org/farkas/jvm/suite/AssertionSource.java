@@ -1,90 +1,123 @@
 package org.farkas.jvm.suite;
 
 import java.util.Collection;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.function.IntFunction;
-import java.util.stream.Collectors;
-import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.classes.JavaLiterals;
-import org.farkas.jvm.sequence.Catalog;
+import org.farkas.jvm.oracle.Expected;
+import org.farkas.jvm.oracle.View;
+import org.farkas.jvm.sequence.JdkTypes;
+import org.farkas.jvm.sequence.Step;
 import org.jspecify.annotations.NullMarked;
+import org.farkas.jvm.agent.Snapshots.Shape;
 
-/** Writes the JUnit assertion for a snapshot. */
+/** Writes the JUnit assertions for an expected value. */
 @NullMarked
 final class AssertionSource {
-  private final Catalog catalog;
   private final TypeNames types;
+  private final LiteralSource literals;
+  private final ValueSource values;
+  private final IntFunction<String> earlier;
 
-  AssertionSource(Catalog catalog, TypeNames types) {
-    this.catalog = catalog;
-    this.types = types;
+  /** With {@code earlier}, it gets the expression of a step by its index. */
+  AssertionSource(SourceContext context, IntFunction<String> earlier) {
+    this.types = context.types();
+    this.literals = context.literals();
+    this.values = new ValueSource(context.catalog(), types, earlier);
+    this.earlier = earlier;
+  }
+
+  /** Whether its assertions evaluate the actual value twice. */
+  static boolean needsVariable(Expected expected) {
+    return expected instanceof Expected.Parts parts && parts.shape() == Shape.BAG && !parts.isDefault();
   }
 
   /**
-   * One statement.
+   * One or two statements.
    *
-   * @param type the static type of {@code actual}
-   * @param earlier the expression of a step, by its index
+   * @param actual the expression of the step's result
    */
-  String of(Messages.Snapshot expected, String actual, Class<?> type, IntFunction<String> earlier) {
-    Object value = expected.value();
-    String notNull = "assertNotNull(" + actual + ");";
-    return switch (expected.form()) {
-      case NULL -> "assertNull(" + actual + ");";
-      case NOT_NULL, NONE -> notNull;
-      case LITERAL -> literal(Objects.requireNonNull(value), actual, type);
-      case TEXT -> "assertEquals(%s, %s.toString());".formatted(JavaLiterals.of(value), actual);
-      case SAME ->
-          "assertSame(%s, %s);"
-              .formatted(earlier.apply((Integer) Objects.requireNonNull(value)), actual);
-      case ENUM -> {
-        List<?> names = (List<?>) Objects.requireNonNull(value);
-        yield catalog
-            .unit()
-            .classPath()
-            .find(String.valueOf(names.getFirst()))
-            .filter(catalog.visibility()::allows)
-            .map(
-                each ->
-                    "assertEquals(%s.%s, %s);".formatted(types.of(each), names.getLast(), actual))
-            .orElse(notNull);
-      }
-      case SIZE ->
-          type.isArray()
-              ? "assertEquals(%s, %s.length);".formatted(value, actual)
-              : Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type)
-                  ? "assertEquals(%s, %s.size());".formatted(value, actual)
-                  : notNull;
-      case ELEMENTS ->
-          !type.isArray()
-              ? notNull
-              : "assertArrayEquals(new %s {%s}, %s);"
-                  .formatted(
-                      types.of(type),
-                      ((List<?>) Objects.requireNonNull(value))
-                          .stream().map(JavaLiterals::of).collect(Collectors.joining(", ")),
-                      actual);
+  String of(Expected expected, Step step, String actual) {
+    Class<?> type = step.type().raw();
+    return switch (expected) {
+      case Expected.Literal(Object value, double tolerance) ->
+          value == null
+              ? call("assertNull", actual)
+              : type == boolean.class
+                  ? call(value.equals(true) ? "assertTrue" : "assertFalse", actual)
+                  : tolerance == 0
+                      ? call("assertEquals", literals.result(step, value), actual)
+                      : call(
+                          "assertEquals",
+                          JavaLiterals.of(value),
+                          as(JdkTypes.boxed(type), value.getClass(), actual),
+                          delta(tolerance, value instanceof Float));
+      case Expected.Same(int index) -> call("assertSame", earlier.apply(index), actual);
+      case Expected.Text text when values.of(text).isEmpty() ->
+          call("assertEquals", JavaLiterals.of(text.text()), CallSource.receiver(actual) + ".toString()");
+      case Expected.Text _, Expected.Constant _ -> call("assertEquals", value(expected), actual);
+      case Expected.Size size -> size(size, type, actual).orElseThrow();
+      case Expected.Parts parts -> parts(parts, step, actual);
+      case Expected.Present _, Expected.Missing _ ->
+          View.CAST.is(step)
+              ? call("assertTrue", actual.replaceFirst("^\\((.*?)\\) (.*)", "$2 instanceof $1"))
+              : call("assertNotNull", actual);
     };
   }
 
-  /** The last digits of a floating result may differ between processors. */
-  private static String literal(Object value, String actual, Class<?> type) {
-    if (type == boolean.class) {
-      return (value.equals(true) ? "assertTrue(" : "assertFalse(") + actual + ");";
+  private String parts(Expected.Parts expected, Step step, String actual) {
+    Class<?> type = step.type().raw();
+    Optional<String> size = expected.asSize().flatMap(each -> size(each, type, actual));
+    if (expected.isDefault() && size.isPresent()) {
+      return size.get();
     }
-    String tolerance = "";
-    if ((type == double.class || type == float.class)
-        && value instanceof Number number
-        && Double.isFinite(number.doubleValue())
-        && number.toString().length() > 8) {
-      int exponent = (int) Math.floor(Math.log10(Math.abs(number.doubleValue())));
-      tolerance =
-          type == float.class
-              ? ", 1e" + Math.max(-37, exponent - 5) + "f"
-              : ", 1e" + Math.max(-300, exponent - 10);
+    return switch (expected.shape()) {
+      case ARRAY -> {
+        Class<?> array = values.visible(expected.type()).orElseThrow();
+        double tolerance =
+            expected.parts().stream()
+                .mapToDouble(each -> each instanceof Expected.Literal literal ? literal.tolerance() : 0)
+                .max()
+                .orElse(0);
+        String typed = type.isArray() ? actual : as(type, array, actual);
+        yield tolerance == 0
+            ? call("assertArrayEquals", value(expected), typed)
+            : call("assertArrayEquals", value(expected), typed, delta(tolerance, array == float[].class));
+      }
+      case BAG -> size.orElseThrow() + "\n" + call("assertTrue", actual + ".containsAll(" + value(expected) + ")");
+      case LIST, ORDERED, SET, MAP, OPTIONAL, RECORD ->
+          call(View.ITERATED.is(step) ? "assertIterableEquals" : "assertEquals", value(expected), actual);
+    };
+  }
+
+  private static Optional<String> size(Expected.Size expected, Class<?> type, String actual) {
+    String size = Integer.toString(expected.size());
+    String object = CallSource.receiver(actual);
+    if (type.isArray()) {
+      return Optional.of(call("assertEquals", size, object + ".length"));
     }
-    return "assertEquals(%s, %s%s);".formatted(JavaLiterals.of(value), actual, tolerance);
+    if (Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type)) {
+      return Optional.of(
+          expected.size() == 0 ? call("assertTrue", object + ".isEmpty()") : call("assertEquals", size, object + ".size()"));
+    }
+    return Optional.of(call(expected.size() == 0 ? "assertFalse" : "assertTrue", object + ".isPresent()"))
+        .filter(_ -> type.getName().startsWith(Optional.class.getName()));
+  }
+
+  private String value(Expected expected) {
+    return values.whole(expected).orElseThrow();
+  }
+
+  private String as(Class<?> declared, Class<?> wanted, String expression) {
+    return declared == wanted ? expression : "(" + types.of(wanted) + ") " + expression;
+  }
+
+  private static String delta(double tolerance, boolean isFloat) {
+    return "1e" + Math.round(Math.log10(tolerance)) + (isFloat ? "f" : "");
+  }
+
+  private static String call(String assertion, String... arguments) {
+    return assertion + "(" + String.join(", ", arguments) + ");";
   }
 }

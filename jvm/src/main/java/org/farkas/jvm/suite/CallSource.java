@@ -1,5 +1,9 @@
 package org.farkas.jvm.suite;
 
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.farkas.jvm.oracle.View;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
@@ -30,13 +34,23 @@ final class CallSource {
   private final TestCase test;
   private final TypeNames types;
   private final ParameterNames parameters;
+  private final LiteralSource literals;
   private final Variables variables;
 
-  CallSource(TestCase test, TypeNames types, ParameterNames parameters, Variables variables) {
+  /** In a factory method, the parameters that stand for arguments. */
+  private final Map<SharedSetUp.Hole, String> filled = new HashMap<>();
+
+  CallSource(TestCase test, SourceContext context, Variables variables) {
     this.test = test;
-    this.types = types;
-    this.parameters = parameters;
+    this.types = context.types();
+    this.parameters = context.parameters();
+    this.literals = context.literals();
     this.variables = variables;
+  }
+
+  /** From now on, writes a name in the place of an argument. */
+  void fill(SharedSetUp.Hole hole, String name) {
+    filled.put(hole, name);
   }
 
   /** A type as this test writes it. */
@@ -55,7 +69,10 @@ final class CallSource {
     int first = operation.hasReceiver() ? 1 : 0;
     String diamond = written(step.type()).arguments().isEmpty() ? "" : "<>";
     return switch (operation.kind()) {
-      case METHOD -> target(step) + "." + operation.name() + arguments(step, first);
+      case METHOD ->
+          View.of(step)
+              .map(each -> view(each, step))
+              .orElseGet(() -> target(step) + "." + operation.name() + arguments(step, first));
       case GET_FIELD -> target(step) + "." + operation.name();
       case SET_FIELD -> target(step) + "." + operation.name() + " = " + argument(step, 1, false);
       case CLASS -> types.of(owner) + ".class";
@@ -77,6 +94,14 @@ final class CallSource {
               : "new " + types.of(owner) + diamond + arguments(step, 0);
       case FAKE -> fake(step);
     };
+  }
+
+  private String view(View view, Step step) {
+    String object = reference(test.sequence().step((Value.Reference) step.arguments().getFirst()));
+    return view.written(
+        receiver(object),
+        step.arguments().size() > 1 ? argument(step, 1, false) : "",
+        view == View.CAST ? types.of(step.type()) : view.named().map(types::of).orElse(""));
   }
 
   /** The statements that fill a container whose constructor does not take the elements. */
@@ -117,7 +142,12 @@ final class CallSource {
                 .getPackageName()
                 .equals(step.operation().owner().getPackageName());
     String object = argument(step, 0, hidden);
-    return object.startsWith("(") ? "(" + object + ")" : object;
+    return receiver(object);
+  }
+
+  /** An expression as it must stand before a dot. */
+  static String receiver(String expression) {
+    return expression.startsWith("(") && !expression.startsWith("((") ? "(" + expression + ")" : expression;
   }
 
   private String arguments(Step step, int first) {
@@ -134,19 +164,23 @@ final class CallSource {
   /**
    * With {@code exact}, the argument gets the parameter's own type, so that no overload is chosen.
    */
-  private String argument(Step step, int position, boolean exact) {
+  String argument(Step step, int position, boolean exact) {
     JavaType parameter = written(step.parameters().get(position));
     Class<?> wanted = parameter.raw();
     Supplier<String> cast = () -> "(" + types.of(parameter) + ") ";
+    String name = filled.get(new SharedSetUp.Hole(step, position));
+    if (name != null) {
+      return name;
+    }
     return switch (step.arguments().get(position)) {
       case Value.Literal(Object value) -> {
-        String literal = JavaLiterals.of(value);
+        String literal = literals.argument(step, position, exact);
         if (!exact || wanted.isPrimitive() || (value instanceof String && wanted == String.class)) {
           yield literal;
         }
         yield value != null && value.getClass() == wanted
             ? types.of(wanted) + ".valueOf(" + literal + ")"
-            : cast.get() + (literal.startsWith("-") ? "(" + literal + ")" : literal);
+            : cast.get() + (literal.matches("-.*|[\\w.]+ [+-] 1") ? "(" + literal + ")" : literal);
       }
       case Value.Reference used -> {
         Step source = test.sequence().step(used);
@@ -189,19 +223,17 @@ final class CallSource {
     JavaType type = written(step.type());
     List<Method> methods = step.operation().fakedMethods();
     int answer = step.operation().parameters().size();
-    if (type.raw().isInterface()
-        && methods.size() == 1
-        && methods.getFirst().getTypeParameters().length == 0) {
+    if (isLambda(step)) {
       List<String> names = parameterNames(type, methods.getFirst(), variables.nested()::fresh);
       return (names.size() == 1 ? names.getFirst() : "(" + String.join(", ", names) + ")")
           + " -> "
-          + (step.arguments().isEmpty() ? "{}" : argument(step, 0, false));
+          + (step.arguments().isEmpty() ? recording(step, methods.getFirst(), names).orElse("{}") : argument(step, 0, false));
     }
     List<String> bodies = new ArrayList<>();
     for (Method method : methods) {
       String value = method.getReturnType() == void.class ? null : argument(step, answer++, false);
       Variables local = new Variables(Sequence.EMPTY, parameters);
-      local.fresh(Objects.requireNonNullElse(value, ""));
+      local.fresh(Objects.requireNonNullElse(value, recorder(step, method).orElse("")));
       List<String> names = parameterNames(type, method, local::fresh);
       List<JavaType> kinds = Signatures.parametersOfFake(type, method);
       bodies.add(
@@ -212,7 +244,9 @@ final class CallSource {
                   IntStream.range(0, names.size())
                       .mapToObj(i -> types.of(kinds.get(i)) + " " + names.get(i))
                       .collect(Collectors.joining(", ")),
-                  value == null ? "" : "\n    return " + value + ";\n  "));
+                  (value == null ? recording(step, method, names) : Optional.of("return " + value))
+                      .map(each -> "\n    " + each + ";\n  ")
+                      .orElse("")));
     }
     return "new "
         + types.of(type)
@@ -221,6 +255,42 @@ final class CallSource {
         + (bodies.isEmpty() ? "" : "\n")
         + String.join("\n", bodies)
         + "}";
+  }
+
+  static boolean isLambda(Step fake) {
+    List<Method> methods = fake.operation().fakedMethods();
+    return fake.type().raw().isInterface()
+        && methods.size() == 1
+        && methods.getFirst().getTypeParameters().length == 0;
+  }
+
+  /** The lists in which a test records calls of a fake. */
+  static List<Step> recorders(TestCase test, Step fake) {
+    return test.written().steps().stream()
+        .filter(each -> View.CALLS.is(each) && each.arguments().getFirst().equals(fake.result()))
+        .toList();
+  }
+
+  private Optional<String> recorder(Step fake, Method method) {
+    return recorders(test, fake).stream()
+        .filter(each -> View.calledMethod(each).equals(View.key(method)))
+        .findFirst()
+        .map(this::reference);
+  }
+
+  /** The expression with which a void method records its arguments, if the test asserts them. */
+  private Optional<String> recording(Step fake, Method method, List<String> names) {
+    return recorder(fake, method)
+        .map(
+            list ->
+                "%s.add(%s)"
+                    .formatted(
+                        list,
+                        switch (names.size()) {
+                          case 0 -> JavaLiterals.of(method.getName());
+                          case 1 -> names.getFirst();
+                          default -> types.of(Arrays.class) + ".asList(" + String.join(", ", names) + ")";
+                        }));
   }
 
   private List<String> parameterNames(JavaType fake, Method method, UnaryOperator<String> unique) {

@@ -1,182 +1,235 @@
 package org.farkas.jvm.suite;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.classes.Goal;
+import org.farkas.jvm.classes.MethodFacts;
+import org.farkas.jvm.names.ConditionWords;
+import org.farkas.jvm.names.NamedConstants;
+import org.farkas.jvm.names.Words;
 import org.farkas.jvm.sequence.Catalog;
+import org.farkas.jvm.sequence.EntryPoints;
 import org.farkas.jvm.sequence.Operation;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Step;
 import org.farkas.jvm.sequence.Value;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Names tests after the method and its behaviour, such as {@code
- * withdrawThrowsIllegalArgumentExceptionWhenAmountIsZero}.
+ * Names tests after the method, its behaviour and the circumstances, such as {@code
+ * withdrawThrowsIllegalArgumentExceptionWhenAmountIsZero}. A cause follows {@code When}: a branch
+ * that the call takes, or an argument without which it does not throw. Mere facts about the input
+ * follow {@code For} and {@code After}.
  */
 @NullMarked
 final class MethodNames {
   private static final int MAX_TRAITS = 2;
+  private static final String WHEN = "When";
+  private static final String FOR = "For";
 
   private final Catalog catalog;
   private final ParameterNames parameters;
+  private final NamedConstants constants;
+  private final BehaviourNames behaviours;
+  private final ConditionWords conditions;
 
-  MethodNames(Catalog catalog, ParameterNames parameters) {
+  /** A test with its circumstances; the first {@code causes} of them explain its exception. */
+  private record Named(String subject, String behaviour, List<String> traits, int causes) {}
+
+  MethodNames(Catalog catalog, ParameterNames parameters, NamedConstants constants) {
     this.catalog = catalog;
     this.parameters = parameters;
+    this.constants = constants;
+    this.behaviours = new BehaviourNames(parameters, constants);
+    this.conditions = new ConditionWords(constants);
   }
 
-  /** A different name for each test. Circumstances are added only where they tell tests apart. */
+  /** A different name for each test. */
   List<String> of(List<TestCase> tests) {
-    List<String> bases =
-        tests.stream().map(test -> subject(test.last().operation()) + behaviour(test)).toList();
-    List<List<String>> traits = tests.stream().map(this::traits).toList();
+    List<Named> all = tests.stream().map(this::named).toList();
     Variables unique = new Variables(Sequence.EMPTY, parameters);
-    List<String> names = new ArrayList<>();
-    for (int i = 0; i < tests.size(); i++) {
-      int self = i;
-      List<Integer> rivals =
-          new ArrayList<>(
-              IntStream.range(0, tests.size())
-                  .filter(other -> other != self && bases.get(other).equals(bases.get(self)))
-                  .boxed()
-                  .toList());
-      List<String> chosen = new ArrayList<>();
-      for (String trait : traits.get(i)) {
-        boolean explains =
-            chosen.isEmpty()
-                && tests.get(i).run().thrown().isPresent()
-                && trait.matches(".*Is(Null|Negative|Empty|Zero)");
-        if (chosen.size() < MAX_TRAITS
-            && (rivals.removeIf(other -> !traits.get(other).contains(trait)) || explains)) {
-          chosen.add(trait);
+    return IntStream.range(0, all.size())
+        .mapToObj(
+            i -> {
+              List<Named> siblings = new ArrayList<>(all);
+              Named own = siblings.remove(i);
+              siblings.removeIf(each -> !each.subject.equals(own.subject));
+              return own.subject + own.behaviour + joined(chosen(own, siblings));
+            })
+        .map(unique::fresh)
+        .toList();
+  }
+
+  /** The cause, and then what tells a test apart from those with the same behaviour. */
+  private static List<String> chosen(Named own, List<Named> siblings) {
+    List<String> chosen = new ArrayList<>(own.traits.subList(0, Math.min(1, own.causes)));
+    if (chosen.isEmpty() && !siblings.isEmpty()) {
+      rarest(own.traits.stream().filter(each -> each.startsWith(WHEN)), siblings)
+          .filter(each -> 2 * count(each, siblings) <= siblings.size())
+          .ifPresent(chosen::add);
+    }
+    List<Named> rivals = new ArrayList<>(siblings);
+    rivals.removeIf(each -> !each.behaviour.equals(own.behaviour) || !each.traits.containsAll(chosen));
+    while (!rivals.isEmpty() && chosen.size() < MAX_TRAITS) {
+      Optional<String> trait = rarest(own.traits.stream(), rivals);
+      if (trait.isEmpty()) {
+        break;
+      }
+      chosen.add(trait.get());
+      rivals.removeIf(each -> !each.traits.contains(trait.get()));
+    }
+    return chosen;
+  }
+
+  /** The first of the traits that the fewest others have, if some lack it. */
+  private static Optional<String> rarest(Stream<String> traits, List<Named> others) {
+    return traits
+        .filter(each -> count(each, others) < others.size())
+        .min(Comparator.comparingLong(each -> count(each, others)));
+  }
+
+  private static long count(String trait, List<Named> others) {
+    return others.stream().filter(each -> each.traits.contains(trait)).count();
+  }
+
+  private static String joined(List<String> traits) {
+    StringBuilder text = new StringBuilder();
+    for (String each : traits) {
+      String prefix = each.startsWith(WHEN) ? WHEN : FOR;
+      text.append(each.startsWith(prefix) && text.indexOf(prefix) == 0 ? "And" + each.substring(prefix.length()) : each);
+    }
+    return text.toString();
+  }
+
+  private Named named(TestCase test) {
+    List<Goal> branches = branches(test);
+    List<String> traits = new ArrayList<>();
+    test.causes().arguments().stream()
+        .sorted()
+        .forEach(i -> special(test, i).ifPresent(each -> traits.add(WHEN + parameter(test.last(), i) + "Is" + each)));
+    Set<Integer> guards = guardsOfThrow(test);
+    words(branches.stream().filter(each -> !Collections.disjoint(each.edges(), guards))).forEach(traits::add);
+    int causes = traits.size();
+    words(branches.stream()).forEach(traits::add);
+    traits.addAll(facts(test));
+    return new Named(subject(test.last().operation()), behaviours.of(test), traits, causes);
+  }
+
+  private Stream<String> words(Stream<Goal> branches) {
+    return branches.flatMap(each -> conditions.of(each).stream()).map(each -> WHEN + each);
+  }
+
+  /**
+   * The branches that the last call takes, and whose opposite it never takes. Those of its own
+   * method come first, and in a method the later ones.
+   */
+  private List<Goal> branches(TestCase test) {
+    EntryPoints entries = catalog.entryPoints();
+    List<MethodFacts> reached = entries.body(test.last().operation()).map(entries::reachedFrom).orElse(List.of());
+    List<Goal> taken = catalog.unit().goals().stream().filter(each -> each.isBranch() && each.probes().intersects(test.causes().probes())).toList();
+    return taken.reversed().stream()
+        .filter(each -> reached.contains(each.method()))
+        .filter(each -> taken.stream().filter(other -> other.site() == each.site()).count() == 1)
+        .sorted(Comparator.comparingInt(each -> reached.indexOf(each.method())))
+        .toList();
+  }
+
+  /** The edges that lead to the {@code throw} statement that ends a test. */
+  private Set<Integer> guardsOfThrow(TestCase test) {
+    return catalog.unit().goals().stream()
+        .filter(each -> each.kind() == Goal.Kind.THROW && test.run().thrown().isPresent())
+        .filter(each -> each.probes().intersects(test.causes().probes()))
+        .flatMap(each -> each.guards().stream())
+        .collect(Collectors.toSet());
+  }
+
+  /** Unusual arguments, the call before the last one, the other arguments, and the overload. */
+  private List<String> facts(TestCase test) {
+    Step last = test.last();
+    List<Integer> positions = IntStream.range(last.operation().needsObject() ? 1 : 0, last.arguments().size()).boxed().toList();
+    List<String> facts = new ArrayList<>();
+    for (int i : positions) {
+      constant(test, i)
+          .or(() -> special(test, i).map(each -> each + parameter(last, i)))
+          .ifPresent(each -> facts.add(FOR + each));
+    }
+    test.sequence().prefix(test.regular() - 1).steps().reversed().stream()
+        .filter(each -> each.operation().hasReceiver() && catalog.isUnderTest(each.operation().owner()))
+        .limit(1)
+        .forEach(each -> facts.add("After" + Words.capital(each.operation().name())));
+    positions.forEach(i -> facts.add(FOR + Words.type(last.parameters().get(i).raw())));
+    positions.forEach(i -> ordinary(test, i).ifPresent(each -> facts.add(FOR + each)));
+    // Last, the literals that the receiver and the arguments were made of.
+    for (Step step : test.sequence().prefix(test.regular() - 1).steps().reversed()) {
+      for (int i = 0; i < step.arguments().size(); i++) {
+        Optional<String> name = parameters.of(step.operation(), i).map(Words::capital);
+        if (name.isPresent() && step.arguments().get(i) instanceof Value.Literal(Object value)) {
+          Words.exact(value).ifPresent(each -> facts.add("With" + name.get() + each));
         }
       }
-      names.add(
-          unique.fresh(
-              bases.get(i) + String.join("", chosen).replaceFirst("(When.*)When", "$1And")));
     }
-    return names;
+    return facts;
   }
 
-  private String subject(Operation operation) {
-    String name = operation.name().equals("<init>") ? "constructor" : word(operation.name());
-    return operation.owner() == catalog.top() || !catalog.visibility().allows(operation.owner())
-        ? name
-        : Variables.after(operation.owner()) + capital(name);
-  }
-
-  private static String behaviour(TestCase test) {
-    if (test.run().crashes()) {
-      return "CrashesTheJvm";
-    }
-    if (test.run().thrown().isPresent()) {
-      return "Throws" + word(test.run().thrown().get().type().replaceFirst(".*[.$]", ""));
-    }
-    Class<?> type = test.last().type().raw();
-    if (test.last().operation().kind() != Messages.Kind.METHOD) {
-      return "CreatesInstance";
-    }
-    if (type == void.class) {
-      return "Completes";
-    }
-    return "Returns"
-        + test.checks().stream()
-            .filter(each -> each.step() == test.regular() - 1)
-            .findFirst()
-            .flatMap(each -> describe(each.expected()))
-            .orElse(typeWord(type));
-  }
-
-  private static Optional<String> describe(Messages.Snapshot result) {
-    return switch (result.form()) {
-      case NULL, LITERAL -> describe(result.value());
-      case ENUM ->
-          Optional.of(
-              words(String.valueOf(((List<?>) Objects.requireNonNull(result.value())).getLast())));
-      case SAME -> Optional.of("SameObject");
-      case SIZE -> Optional.of("Empty").filter(_ -> Integer.valueOf(0).equals(result.value()));
-      case ELEMENTS, TEXT, NOT_NULL, NONE -> Optional.empty();
+  private Optional<String> constant(TestCase test, int position) {
+    Step last = test.last();
+    return switch (last.arguments().get(position)) {
+      case Value.Reference used ->
+          Optional.of(test.sequence().step(used))
+              .filter(TestBodySource::isConstant)
+              .map(Step::operation)
+              .map(each -> each.kind() == Messages.Kind.CLASS ? Words.type(each.owner()) + "Class" : Words.capital(each.name()));
+      case Value.Literal(Object value) ->
+          parameters
+              .of(last.operation(), position)
+              .flatMap(name -> Optional.ofNullable(value).flatMap(each -> constants.forArgument(last.operation(), name, each)))
+              .map(each -> Words.capital(each.name()) + List.of("MinusOne", "", "PlusOne").get(each.offset() + 1));
     };
   }
 
-  private static Optional<String> describe(@Nullable Object literal) {
-    return Optional.ofNullable(
-        switch (literal) {
-          case null -> "Null";
-          case Boolean flag -> flag ? "True" : "False";
-          case String text -> text.isEmpty() ? "Empty" : text.isBlank() ? "Blank" : null;
-          case Number number when Double.isNaN(number.doubleValue()) -> "NaN";
-          case Number number ->
-              number.doubleValue() == 0
-                  ? "Zero"
-                  : number.doubleValue() < 0
-                      ? "Negative"
-                      : number.doubleValue() == 1 ? "One" : null;
-          default -> null;
-        });
+  private static Optional<String> special(TestCase test, int position) {
+    return switch (test.last().arguments().get(position)) {
+      case Value.Literal literal -> Words.special(literal.value());
+      case Value.Reference used ->
+          Optional.of(test.sequence().step(used))
+              .filter(each -> each.operation().hasElements() && each.arguments().isEmpty())
+              .map(_ -> "Empty");
+    };
   }
 
-  private List<String> traits(TestCase test) {
-    Step last = test.last();
-    List<String> values = new ArrayList<>();
-    List<String> types = new ArrayList<>();
-    for (int i = last.operation().hasReceiver() ? 1 : 0; i < last.arguments().size(); i++) {
-      String type = typeWord(last.parameters().get(i).raw());
-      String name =
-          parameters.of(last.operation(), i).map(each -> capital(word(each))).orElse(type);
-      Optional<String> value =
-          switch (last.arguments().get(i)) {
-            case Value.Literal literal -> describe(literal.value());
-            case Value.Reference used -> describe(test.sequence().step(used));
-          };
-      value.ifPresent(each -> values.add("When" + name + "Is" + each));
-      types.add(type);
-    }
-    values.sort(Comparator.comparing(each -> !each.endsWith("Null")));
-    test.sequence().prefix(test.regular() - 1).steps().reversed().stream()
-        .filter(
-            step ->
-                step.operation().kind() == Messages.Kind.METHOD
-                    && catalog.isUnderTest(step.operation().owner()))
-        .limit(1)
-        .forEach(step -> values.add("After" + capital(word(step.operation().name()))));
-    if (!types.isEmpty()) {
-      values.add("For" + types.getFirst());
-    }
-    return values;
+  private Optional<String> ordinary(TestCase test, int position) {
+    String name = parameter(test.last(), position);
+    return switch (test.last().arguments().get(position)) {
+      case Value.Literal(Object value) ->
+          Words.exact(value)
+              .map(each -> name + each)
+              .or(() -> Optional.of(name + "OfLength" + String.valueOf(value).length()).filter(_ -> value instanceof String));
+      case Value.Reference used -> {
+        Step step = test.sequence().step(used);
+        yield Optional.of(
+            step.operation().hasElements()
+                ? name + "OfSize" + step.arguments().size() / step.elementWidth()
+                : Words.type(step.type().raw()));
+      }
+    };
   }
 
-  private static Optional<String> describe(Step argument) {
-    return argument.operation().kind() == Messages.Kind.GET_FIELD
-        ? Optional.of(words(argument.operation().name()))
-        : Optional.of("Empty")
-            .filter(_ -> argument.operation().hasElements() && argument.arguments().isEmpty());
+  private String parameter(Step call, int position) {
+    return parameters.of(call.operation(), position).map(Words::capital).orElse(Words.type(call.parameters().get(position).raw()));
   }
 
-  private static String typeWord(Class<?> type) {
-    return capital(word(type.getSimpleName().replace("[]", "Array")));
-  }
-
-  private static String words(String constant) {
-    return Stream.of(constant.toLowerCase(Locale.ROOT).split("_", -1))
-        .map(each -> capital(word(each)))
-        .collect(Collectors.joining());
-  }
-
-  private static String word(String name) {
-    return name.replaceAll("[^a-zA-Z0-9]", "");
-  }
-
-  private static String capital(String word) {
-    return word.isEmpty() ? word : Character.toUpperCase(word.charAt(0)) + word.substring(1);
+  private String subject(Operation operation) {
+    String name = operation.name().equals("<init>") ? "constructor" : operation.name().replaceAll("[^a-zA-Z0-9]", "");
+    return operation.owner() == catalog.top() || !catalog.visibility().allows(operation.owner())
+        ? name
+        : Variables.after(operation.owner()) + Words.capital(name);
   }
 }

@@ -1,5 +1,6 @@
 package org.farkas.jvm.suite;
 
+import org.farkas.jvm.agent.Views;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -30,7 +31,7 @@ final class ParameterNames {
   /** The name of the parameter that takes an argument of a step. */
   Optional<String> of(Operation operation, int argument) {
     int index = argument - (operation.hasReceiver() ? 1 : 0);
-    if (index < 0 || operation.member() == null) {
+    if (index < 0 || (operation.member() == null && operation.fakedMethods().isEmpty()) || operation.owner() == Views.class) {
       return Optional.empty();
     }
     if (index >= operation.parameters().size()) {
@@ -38,7 +39,8 @@ final class ParameterNames {
           .filter(each -> each.getReturnType() != void.class)
           .skip(index - operation.parameters().size())
           .findFirst()
-          .map(each -> each.getName() + "Result");
+          .map(each -> each.getName().matches("get[A-Z][a-z]\\w*") ? Character.toLowerCase(each.getName().charAt(3)) + each.getName().substring(4) : each.getName() + "Result")
+.filter(ParameterNames::isPlain);
     }
     return operation.member() instanceof Executable code
         ? of(code, index)

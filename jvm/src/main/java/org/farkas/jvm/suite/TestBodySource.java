@@ -5,194 +5,264 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.TypeVariable;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.IntStream;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
-import org.farkas.jvm.agent.Messages.Kind;
+import org.farkas.jvm.agent.Snapshots;
+import org.farkas.jvm.classes.JavaLiterals;
+import org.farkas.jvm.oracle.Check;
+import org.farkas.jvm.oracle.Expected;
+import org.farkas.jvm.oracle.View;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.JavaType;
+import org.farkas.jvm.sequence.Operation;
 import org.farkas.jvm.sequence.Step;
-import org.farkas.jvm.suite.TestCase.Check;
+import org.farkas.jvm.sequence.Value;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.farkas.jvm.agent.Messages.Kind;
 
-/** Writes the statements of one test. */
+/** Writes the statements of one test, or of the set-up that it shares with others. */
 @NullMarked
 final class TestBodySource {
-  /** A statement, with the check that it makes. */
+  /** A statement, with the check that it is written for. */
   record Statement(String text, @Nullable Check check) {}
 
   private static final int MAX_INLINE_ELEMENTS = 6;
+  private static final String NO_ASSERTION =
+      "// No assertion: the call has no stable, visible effect. No other test reaches this code.";
 
-  private final Catalog catalog;
+  private final SourceContext context;
   private final TestCase test;
+  private final SharedSetUp shared;
   private final TypeNames types;
   private final Variables variables;
   private final CallSource calls;
   private final AssertionSource assertions;
   private final List<Step> steps;
+  private final List<Step> written;
   private final List<Check> checks;
   private final List<Statement> statements = new ArrayList<>();
 
-  TestBodySource(Catalog catalog, TestCase test, TypeNames types, ParameterNames parameters) {
-    this.catalog = catalog;
+  TestBodySource(SourceContext context, TestCase test, SharedSetUp shared) {
+    this.context = context;
     this.test = test;
-    this.types = types;
-    this.variables = new Variables(test.sequence(), parameters);
-    this.calls = new CallSource(test, types, parameters, variables);
-    this.assertions = new AssertionSource(catalog, types);
+    this.shared = shared;
+    this.types = context.types();
+    this.variables = new Variables(test.sequence(), context.parameters());
+    this.calls = new CallSource(test, context, variables);
     this.steps = test.sequence().steps();
-    // An assertion on an observer implies that its object is not null.
-    this.checks =
-        test.checks().stream()
+    this.written = test.written().steps();
+    this.assertions = new AssertionSource(context, index -> calls.reference(steps.get(index)));
+    this.checks = test.checks().stream().filter(each -> !isImplied(each)).toList();
+    shared.field().ifPresent(each -> variables.fresh(each.name()));
+  }
+
+  /** An assertion on an observer implies that its object is not null, and of its class. */
+  private boolean isImplied(Check check) {
+    Step step = steps.get(check.step());
+    boolean present =
+        check.expected() instanceof Expected.Present
+            || (check.expected() instanceof Expected.Size size && size.shape() == Snapshots.Shape.OPTIONAL);
+    return present && written.stream().anyMatch(each -> isObserver(each) && each.arguments().contains(step.result()));
+  }
+
+  private boolean isObserver(Step step) {
+    return test.sequence().indexOf(step.id()) >= test.regular();
+  }
+
+  private long uses(Step step) {
+    int index = test.sequence().indexOf(step.id());
+    return written.stream().flatMap(each -> each.arguments().stream()).filter(step.result()::equals).count()
+        + checks.stream()
             .filter(
                 each ->
-                    each.expected().form() != Messages.Snapshot.Form.NOT_NULL
-                        || uses(each.step()) == 0)
-            .toList();
-  }
-
-  /** The steps that are written: the regular ones, and the observers that are checked. */
-  Stream<Step> written() {
-    return IntStream.range(0, steps.size()).filter(this::isWritten).mapToObj(steps::get);
-  }
-
-  private boolean isWritten(int index) {
-    return index < test.regular()
-        || test.checks().stream()
-            .anyMatch(
-                each ->
-                    each.step() == index
-                        || steps.get(each.step()).arguments().contains(steps.get(index).result()));
-  }
-
-  private long uses(int index) {
-    return written()
-            .flatMap(step -> step.arguments().stream())
-            .filter(steps.get(index).result()::equals)
-            .count()
-        + test.checks().stream()
-            .filter(
-                each ->
-                    (each.atEnd() && each.step() == index)
-                        || each.expected()
-                            .equals(new Messages.Snapshot(Messages.Snapshot.Form.SAME, index)))
+                    each.mentions(index)
+                        || (each.step() == index
+                            && (each.moment() == Check.Moment.END || AssertionSource.needsVariable(each.expected()))))
             .count();
   }
 
   List<Statement> statements() {
-    for (int i = 0; i < steps.size(); i++) {
-      if (i == test.regular() - 1 && test.run().thrown().isPresent()) {
-        expectException(steps.get(i), test.run().thrown().get());
-      } else if (isWritten(i)) {
-        step(i);
+    Map<Step, SharedSetUp.Use> uses = shared.in(test);
+    for (Step step : written) {
+      boolean last = step.id() == test.last().id();
+      if (last) {
+        written.stream()
+            .filter(each -> View.CALLS.is(each) && !each.arguments().getLast().equals(new Value.Literal(0)))
+            .forEach(each -> add(calls.reference(each) + ".clear();", each));
       }
-      if (i == test.regular() - 1) {
+      SharedSetUp.Use use = uses.get(step);
+      if (last && test.run().thrown().isPresent()) {
+        expectException(step, test.run().thrown().get());
+      } else if (use == null) {
+        declareRecorders(step);
+        step(step);
+      } else if (use.root().equals(step)) {
+        declareRecorders(step);
+        callShared(use);
+      }
+      if (last) {
         checks.stream()
-            .filter(Check::atEnd)
+            .filter(each -> each.moment() == Check.Moment.END)
             .forEach(each -> check(each, calls.reference(steps.get(each.step()))));
       }
     }
     return statements;
   }
 
-  private void step(int index) {
-    Step step = steps.get(index);
+  private void declareRecorders(Step fake) {
+    for (Step each : CallSource.recorders(test, fake)) {
+      declare(each, "new " + types.of(ArrayList.class) + "<>()");
+    }
+  }
+
+  private void callShared(SharedSetUp.Use use) {
+    if (use.isField()) {
+      variables.bind(use.root(), use.name());
+      return;
+    }
+    Stream<String> arguments =
+        Stream.concat(
+            use.holes().stream().map(each -> calls.argument(each.step(), each.position(), false)),
+            CallSource.recorders(test, use.root()).stream().map(calls::reference));
+    declare(use.root(), arguments.collect(Collectors.joining(", ", use.name() + "(", ")")));
+  }
+
+  /** Declares the parameters of a factory method. */
+  String parameters(SharedSetUp.Use use) {
+    List<String> declarations = new ArrayList<>();
+    for (SharedSetUp.Hole hole : use.holes()) {
+      JavaType type = hole.step().parameters().get(hole.position());
+      String name =
+          variables.fresh(context.parameters().of(hole.step().operation(), hole.position()).orElse(Variables.after(type.raw())));
+      calls.fill(hole, name);
+      declarations.add(types.of(type) + " " + name);
+    }
+    CallSource.recorders(test, use.root())
+        .forEach(each -> declarations.add(types.of(each.type()) + " " + variables.declare(each, false)));
+    return String.join(", ", declarations);
+  }
+
+  /** The statements of a shared set-up; the last one starts with {@code ending}. */
+  List<Statement> creation(SharedSetUp.Use use, String ending) {
+    use.steps().stream().filter(each -> !each.equals(use.root())).forEach(this::step);
+    add(ending + " " + calls.expression(use.root()) + ";", use.root());
+    return statements;
+  }
+
+  private void step(Step step) {
+    int index = test.sequence().indexOf(step.id());
     Kind kind = step.operation().kind();
     Optional<Check> check =
-        checks.stream().filter(each -> each.step() == index && !each.atEnd()).findFirst();
-    long uses = uses(index);
-    if (uses > 0 && check.isEmpty() && isInlined(step, uses, index)) {
+        checks.stream().filter(each -> each.step() == index && each.moment() == Check.Moment.RESULT).findFirst();
+    if (View.CALLS.is(step)) {
+      check.ifPresent(each -> check(each, calls.reference(step)));
+      return;
+    }
+    long uses = uses(step);
+    if (uses > 0 && check.isEmpty() && isInlined(step, uses)) {
       return;
     }
     String expression = calls.expression(step);
     if (uses == 0 && check.isPresent() && !isInferred(step)) {
       check(check.get(), expression);
-    } else if (uses == 0
-        && check.isEmpty()
-        && (kind == Kind.METHOD || kind == Kind.CONSTRUCTOR || kind == Kind.SET_FIELD)) {
-      boolean onlyClaim = checks.isEmpty() && index == test.regular() - 1 && !test.run().crashes();
-      statements.add(
-          new Statement(
-              onlyClaim ? "assertDoesNotThrow(() -> " + expression + ");" : expression + ";",
-              null));
+    } else if (uses == 0 && check.isEmpty() && (kind == Kind.METHOD || kind == Kind.CONSTRUCTOR || kind == Kind.SET_FIELD)) {
+      boolean onlyClaim = test.assertsNothing() && index == test.regular() - 1;
+      add(onlyClaim ? NO_ASSERTION + "\nassertDoesNotThrow(() -> " + expression + ");" : expression + ";", step);
     } else {
-      String name = variables.declare(step, index == test.regular() - 1);
-      statements.add(
-          new Statement(
-              "%s %s = %s;"
-                  .formatted(types.of(calls.written(step.type())), name, cast(step) + expression),
-              null));
-      calls.filling(step, name).forEach(each -> statements.add(new Statement(each, null)));
+      String name = declare(step, cast(step) + expression);
+      calls.filling(step, name).forEach(each -> add(each, step));
       check.ifPresent(each -> check(each, name));
     }
   }
 
+  private String declare(Step step, String expression) {
+    String name = variables.declare(step, step.id() == test.last().id());
+    add("%s %s = %s;".formatted(types.of(calls.written(step.type())), name, expression), step);
+    return name;
+  }
+
+  /** If the statement of an observer fails, the test loses a check that needs it. */
+  private void add(String text, Step step) {
+    Optional<Check> needing =
+        checks.stream()
+            .filter(_ -> isObserver(step))
+            .filter(each -> test.sequence().retaining(steps.get(each.step())::equals).steps().contains(step))
+            .findFirst();
+    statements.add(new Statement(text, needing.orElse(null)));
+  }
+
   /** With raw types, a generic method returns only the erasure of its result. */
   private String cast(Step step) {
-    return test.erased() && !step.type().raw().isAssignableFrom(step.operation().result())
+    return test.erased() && !View.CAST.is(step) && !step.type().raw().isAssignableFrom(step.operation().result())
         ? "(" + types.of(step.type().raw()) + ") "
         : "";
   }
 
   /** Whether the type of a result depends on where it is used. */
   private boolean isInferred(Step step) {
-    return !cast(step).isEmpty()
+    return (!cast(step).isEmpty() && !View.ITERATED.is(step))
         || (step.operation().member() instanceof Method method
             && method.getGenericReturnType() instanceof TypeVariable<?> result
             && result.getGenericDeclaration().equals(method));
   }
 
-  private boolean isInlined(Step step, long uses, int index) {
-    return switch (step.operation().kind()) {
-      case CLASS -> true;
-      case GET_FIELD ->
-          !step.operation().hasReceiver()
-              && Modifier.isFinal(Objects.requireNonNull(step.operation().member()).getModifiers());
-      case ARRAY ->
-          uses == 1
-              && step.arguments().size() <= MAX_INLINE_ELEMENTS
-              && step.uses().findAny().isEmpty()
-              && checks.stream()
-                  .noneMatch(
-                      each ->
-                          each.step() == index
-                              || each.expected()
-                                  .equals(
-                                      new Messages.Snapshot(Messages.Snapshot.Form.SAME, index)))
-              && written()
-                  .noneMatch(
-                      user ->
-                          user.operation().kind() == Kind.FAKE
-                              && user.arguments().contains(step.result()));
-      case CONSTRUCTOR, METHOD, SET_FIELD, CONTAINER, FAKE -> false;
-    };
+  /** Whether a step is a constant, which is written wherever it is used. */
+  static boolean isConstant(Step step) {
+    Operation operation = step.operation();
+    return operation.kind() == Kind.CLASS
+        || (operation.kind() == Kind.GET_FIELD
+            && !operation.hasReceiver()
+            && Modifier.isFinal(Objects.requireNonNull(operation.member()).getModifiers()));
+  }
+
+  static boolean isShortArray(Step step) {
+    return step.operation().kind() == Kind.ARRAY
+        && step.arguments().size() <= MAX_INLINE_ELEMENTS
+        && step.uses().findAny().isEmpty();
+  }
+
+  private boolean isInlined(Step step, long uses) {
+    if (isConstant(step) || uses > 1) {
+      return isConstant(step);
+    }
+    if (isObserver(step)) {
+      return !isInferred(step) && !step.operation().name().equals("next");
+    }
+    return isShortArray(step)
+        && !test.isChecked(step)
+        && written.stream()
+            .noneMatch(
+                user ->
+                    (user.operation().kind() == Kind.FAKE || isObserver(user))
+                        && user.arguments().contains(step.result()));
   }
 
   private void check(Check check, String actual) {
-    Class<?> type = steps.get(check.step()).type().raw();
-    statements.add(
-        new Statement(
-            assertions.of(
-                check.expected(), actual, type, index -> calls.reference(steps.get(index))),
-            check));
+    statements.add(new Statement(assertions.of(check.expected(), steps.get(check.step()), actual), check));
   }
 
   private void expectException(Step step, Messages.Thrown thrown) {
-    Class<?> type =
-        catalog
-            .unit()
-            .classPath()
-            .find(thrown.type())
-            .<Class<?>>map(each -> catalog.visibility().denotable(JavaType.of(each)).raw())
-            .orElse(Throwable.class);
+    Catalog catalog = context.catalog();
+    String type =
+        types.of(
+            catalog
+                .unit()
+                .classPath()
+                .find(thrown.type())
+                .<Class<?>>map(each -> catalog.visibility().denotable(JavaType.of(each)).raw())
+                .orElse(Throwable.class));
     String call =
         step.operation().kind() == Kind.GET_FIELD
             ? "assertNull(" + calls.expression(step) + ")"
             : calls.expression(step);
-    statements.add(
-        new Statement("assertThrows(%s.class, () -> %s);".formatted(types.of(type), call), null));
+    Optional<Check> message = checks.stream().filter(each -> each.moment() == Check.Moment.MESSAGE).findFirst();
+    add((message.isPresent() ? type + " thrown = " : "") + "assertThrows(%s.class, () -> %s);".formatted(type, call), step);
+    message.ifPresent(
+        each -> statements.add(new Statement("assertEquals(%s, thrown.getMessage());".formatted(JavaLiterals.of(thrown.message())), each)));
   }
 }

@@ -2,7 +2,12 @@ package org.farkas.jvm.suite;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.oracle.Causes;
+import org.farkas.jvm.oracle.Check;
 import org.farkas.jvm.search.Candidate;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Step;
@@ -22,23 +27,24 @@ record TestCase(
     Sequence sequence,
     int regular,
     List<Check> checks,
+    Causes causes,
     boolean fault,
     boolean erased) {
-  /**
-   * An assertion on the result of a step.
-   *
-   * @param atEnd whether it is made after the last regular step, because that changes the object
-   */
-  record Check(int step, Messages.Snapshot expected, boolean atEnd) {}
 
   /** A test without assertions. */
   static TestCase of(Candidate run, boolean fault) {
-    return new TestCase(run, run.sequence(), run.sequence().size(), List.of(), fault, false);
+    return new TestCase(
+        run, run.sequence(), run.sequence().size(), List.of(), Causes.UNKNOWN, fault, false);
   }
 
   /** The call that the test is about. */
   Step last() {
     return sequence.steps().get(regular - 1);
+  }
+
+  /** Whether it expects neither a value nor a failure of its last call. */
+  boolean assertsNothing() {
+    return checks.isEmpty() && run.thrown().isEmpty() && !run.crashes();
   }
 
   /** The run whose result {@link #passesIn} judges. */
@@ -48,7 +54,8 @@ record TestCase(
 
   /** Whether the written test would pass in a run. Only the compiled test can confirm it. */
   boolean passesIn(Messages.Result result) {
-    return endsAlike(result) && checks.stream().allMatch(each -> holds(each, result));
+    return endsAlike(result)
+        && checks.stream().allMatch(each -> each.expected().accepts(each.actualIn(result, regular)));
   }
 
   /** Whether a run returns or throws as the first one did. */
@@ -62,14 +69,27 @@ record TestCase(
             .equals(run.thrown().map(Messages.Thrown::type));
   }
 
-  private static boolean holds(Check check, Messages.Result result) {
-    return check
-        .expected()
-        .equals((check.atEnd() ? result.finalStates() : result.results()).get(check.step()));
+  /** The steps that are written: the regular ones, and the observers that the checks need. */
+  Sequence written() {
+    Set<Integer> ids =
+        IntStream.concat(IntStream.range(0, regular), checks.stream().mapToInt(Check::step))
+            .mapToObj(index -> sequence.steps().get(index).id())
+            .collect(Collectors.toSet());
+    return sequence.retaining(each -> ids.contains(each.id()));
+  }
+
+  /** Whether a check is made on a step, or names its result. */
+  boolean isChecked(Step step) {
+    int index = sequence.indexOf(step.id());
+    return checks.stream().anyMatch(each -> each.step() == index || each.mentions(index));
   }
 
   TestCase with(Sequence observed, List<Check> others) {
-    return new TestCase(run, observed, regular, others, fault, erased);
+    return new TestCase(run, observed, regular, others, causes, fault, erased);
+  }
+
+  TestCase with(Causes found) {
+    return new TestCase(run, sequence, regular, checks, found, fault, erased);
   }
 
   TestCase without(Check check) {
@@ -77,6 +97,6 @@ record TestCase(
   }
 
   TestCase withRawTypes() {
-    return new TestCase(run, sequence, regular, checks, fault, true);
+    return new TestCase(run, sequence, regular, checks, causes, fault, true);
   }
 }

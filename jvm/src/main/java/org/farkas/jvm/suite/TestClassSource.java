@@ -1,5 +1,9 @@
 package org.farkas.jvm.suite;
 
+import java.util.stream.Stream;
+import org.farkas.jvm.names.NamedConstants;
+import org.farkas.jvm.oracle.Check;
+import org.farkas.jvm.oracle.View;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -26,14 +30,15 @@ import org.jspecify.annotations.Nullable;
 final class TestClassSource {
   private static final String JUNIT = "org.junit.jupiter.api.";
   private static final Pattern ASSERTION =
-      Pattern.compile("^ {4}(assert\\w+)\\(", Pattern.MULTILINE);
+      Pattern.compile("^ {4}(?:[\\w.]+ thrown =\\s+)?(assert\\w+)\\(", Pattern.MULTILINE);
 
   /** What a line is part of. */
-  record Origin(TestCase test, TestCase.@Nullable Check check) {}
+  record Origin(TestCase test, @Nullable Check check) {}
 
   private final Catalog catalog;
   private final TypeNames types;
-  private final ParameterNames parameters;
+  private final SourceContext context;
+  private final SharedSetUp shared;
   private final String simpleName;
   private final List<String> lines = new ArrayList<>();
   private final Map<Integer, Origin> origins = new HashMap<>();
@@ -52,14 +57,19 @@ final class TestClassSource {
       List<TestCase> tests,
       Collection<String> staticWrites) {
     this.catalog = catalog;
-    this.parameters = parameters;
     this.types = new TypeNames(catalog);
     boolean faults = tests.getFirst().fault();
     this.simpleName = catalog.top().getSimpleName() + (faults ? Suite.FINDINGS_SUFFIX : "Test");
-    List<String> names = new MethodNames(catalog, parameters).of(tests);
+    NamedConstants constants = new NamedConstants(catalog);
+    this.context = new SourceContext(catalog, types, parameters, new LiteralSource(types, parameters, constants));
+    // A finding is shown on its own, and JUnit does not order two methods that run before a test.
+    this.shared = new SharedSetUp(faults ? List.of() : tests, staticWrites.isEmpty());
+    shared.field().ifPresent(this::field);
+    List<String> names = new MethodNames(catalog, parameters, constants).of(tests);
     for (int i = 0; i < tests.size(); i++) {
       method(tests.get(i), names.get(i));
     }
+    shared.factories().forEach(this::factory);
     if (!staticWrites.isEmpty()) {
       add(
           "\n" + StaticStateSource.of(staticWrites, types).indent(2).replaceAll("(?m)^ +$", ""),
@@ -99,12 +109,31 @@ final class TestClassSource {
     return text.append("class " + simpleName + " {\n").toString();
   }
 
+  private void field(SharedSetUp.Use use) {
+    Origin origin = new Origin(use.test(), null);
+    add("\n  private %s %s;".formatted(types.of(use.root().type()), use.name()), origin);
+    add("\n  @" + types.of(JUNIT + "BeforeEach"), origin);
+    add("  void setUp()" + throwsClause(use.steps().stream()) + " {", origin);
+    body(new TestBodySource(context, use.test(), shared).creation(use, use.name() + " ="), use.test());
+  }
+
+  private void factory(SharedSetUp.Use use) {
+    TestBodySource body = new TestBodySource(context, use.test(), shared);
+    add(
+        "\n"
+            + LineBreaks.wrapped(
+                "  private static %s %s(%s)%s {"
+                    .formatted(types.of(use.root().type()), use.name(), body.parameters(use), throwsClause(use.steps().stream()))),
+        new Origin(use.test(), null));
+    body(body.creation(use, "return"), use.test());
+  }
+
   private void method(TestCase test, String name) {
     byName.put(name, test);
-    TestBodySource body = new TestBodySource(catalog, test, types, parameters);
+    List<Step> written = test.written().steps();
     boolean rawTypes =
         test.erased()
-            || body.written()
+            || written.stream()
                 .anyMatch(
                     step ->
                         step.type().parts().anyMatch(JavaType::isRaw)
@@ -112,7 +141,7 @@ final class TestClassSource {
                                 && step.type().parts().count() > 2));
     suppressed.addAll(rawTypes ? List.of("rawtypes", "unchecked") : List.of());
     suppressed.addAll(
-        body.written().map(Step::operation).anyMatch(catalog::isDeprecated)
+        written.stream().filter(each -> View.of(each).isEmpty()).map(Step::operation).anyMatch(catalog::isDeprecated)
             ? List.of("deprecation", "removal")
             : List.of());
     Origin origin = new Origin(test, null);
@@ -120,7 +149,11 @@ final class TestClassSource {
     if (test.run().crashes()) {
       add("  @" + types.of(JUNIT + "Disabled") + "(\"crashes the JVM\")", origin);
     }
-    add("  void " + name + "()" + throwsClause(body, test) + " {", origin);
+    Stream<Step> throwing =
+        written.stream()
+            .filter(step -> View.of(step).isEmpty())
+            .filter(step -> step.id() != test.last().id() || test.run().thrown().isEmpty());
+    add("  void " + name + "()" + throwsClause(throwing) + " {", origin);
     if (test.run()
         .thrown()
         .filter(each -> each.type().equals(AssertionError.class.getName()))
@@ -130,19 +163,19 @@ final class TestClassSource {
               .formatted(types.of(JUNIT + "Assumptions"), types.of(catalog.top())),
           origin);
     }
-    body.statements()
-        .forEach(
-            each ->
-                add(
-                    each.text().indent(4).replaceAll("(?m)^ +$", ""),
-                    new Origin(test, each.check())));
-    add("  }", origin);
+    body(new TestBodySource(context, test, shared).statements(), test);
   }
 
-  private static String throwsClause(TestBodySource body, TestCase test) {
+  private void body(List<TestBodySource.Statement> statements, TestCase test) {
+    for (TestBodySource.Statement each : statements) {
+      add(LineBreaks.wrapped(each.text().indent(4).replaceAll("(?m)^ +$", "")), new Origin(test, each.check()));
+    }
+    add("  }", new Origin(test, null));
+  }
+
+  private static String throwsClause(Stream<Step> steps) {
     List<Class<?>> checked =
-        body.written()
-            .filter(step -> step.id() != test.last().id() || test.run().thrown().isEmpty())
+        steps
             .flatMap(step -> step.operation().declaredExceptions().stream())
             .filter(
                 each ->

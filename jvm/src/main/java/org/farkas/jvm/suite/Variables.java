@@ -1,5 +1,7 @@
 package org.farkas.jvm.suite;
 
+import org.farkas.jvm.oracle.View;
+import org.farkas.jvm.sequence.Operation;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Locale;
@@ -17,7 +19,7 @@ import org.jspecify.annotations.NullMarked;
 final class Variables {
   /** These would hide a package or a field of the test class. */
   private final Set<String> used =
-      new HashSet<>(Set.of("java", "javax", "org", "com", "net", "io", StaticStateSource.FIELD));
+      new HashSet<>(Set.of("java", "javax", "org", "com", "net", "io", "thrown", StaticStateSource.FIELD));
 
   private final Sequence sequence;
   private final ParameterNames parameters;
@@ -33,16 +35,31 @@ final class Variables {
     return Optional.ofNullable(names.get(step));
   }
 
+  /** The name of a step's variable. */
   String declare(Step step, boolean last) {
-    Optional<String> asArgument = parameters.ofResult(sequence, step);
-    String name =
-        fresh(
-            asArgument.orElse(
-                last && step.operation().kind() == Messages.Kind.METHOD
-                    ? "result"
-                    : after(step.type().raw())));
+    String name = fresh(wanted(step, last));
     names.put(step.id(), name);
     return name;
+  }
+
+  /** Gives a step a name that is declared elsewhere. */
+  void bind(Step step, String name) {
+    used.add(name);
+    names.put(step.id(), name);
+  }
+
+  private String wanted(Step step, boolean last) {
+    Operation operation = step.operation();
+    if (View.CALLS.is(step)) {
+      return View.calledMethod(step).replaceFirst("\\(.*", "Calls");
+    }
+    String property = operation.name().replaceFirst("^get(?=[A-Z][a-z])", "");
+    boolean getter = operation.hasReceiver() && operation.parameters().isEmpty() && !property.equals(operation.name());
+    return parameters
+        .ofResult(sequence, step)
+        .or(() -> Optional.of("result").filter(_ -> last && operation.kind() == Messages.Kind.METHOD))
+        .or(() -> Optional.of(uncapitalised(property)).filter(each -> getter && SourceVersion.isName(each)))
+        .orElse(after(step.type().raw()));
   }
 
   static String after(Class<?> type) {
@@ -50,11 +67,13 @@ final class Variables {
       String element = after(type.getComponentType());
       return element.endsWith("s") ? element + "Array" : element + "s";
     }
-    String simple = type.getSimpleName().replaceAll("[^a-zA-Z0-9]", "");
-    int capitals = simple.replaceFirst("^([A-Z]+?(?=[A-Z][a-z]|[^A-Z]|$))?.*", "$1").length();
-    String name =
-        simple.substring(0, capitals).toLowerCase(Locale.ROOT) + simple.substring(capitals);
+    String name = uncapitalised(type.getSimpleName().replaceAll("[^a-zA-Z0-9]", ""));
     return type == Class.class ? "type" : SourceVersion.isName(name) ? name : "value";
+  }
+
+  private static String uncapitalised(String name) {
+    int capitals = name.replaceFirst("^([A-Z]+?(?=[A-Z][a-z]|[^A-Z]|$))?.*", "$1").length();
+    return name.substring(0, capitals).toLowerCase(Locale.ROOT) + name.substring(capitals);
   }
 
   /** Names for the parameters of a lambda, which later variables may have again. */

@@ -1,0 +1,111 @@
+package org.farkas.jvm.agent;
+
+import java.lang.reflect.Array;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a written test does with a Java expression to look into a value. A candidate calls these
+ * methods instead; {@code org.farkas.jvm.oracle.View} has the expressions.
+ */
+@NullMarked
+public final class Views {
+  /** The field of a fake that lists the calls of its void methods. */
+  static final String CALLS_FIELD = "calls";
+
+  private static final int MAX_ELEMENTS = 100;
+
+  private Views() {}
+
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  private record Call(String method, @Nullable Object[] arguments) {}
+
+  /** Called by each void method of a fake, with its name and descriptor. */
+  public static void called(List<Object> calls, String method, @Nullable Object[] arguments) {
+    if (calls.size() <= MAX_ELEMENTS) {
+      calls.add(new Call(method, arguments));
+    }
+  }
+
+  /**
+   * For each call of a fake's method its only argument, the list of its arguments, or else its name.
+   *
+   * @param skipped the number of calls that the set-up has made
+   */
+  public static List<?> calls(Object fake, String method, int skipped)
+      throws ReflectiveOperationException {
+    return listOf((List<?>) fake.getClass().getField(CALLS_FIELD).get(fake)).stream()
+        .map(Call.class::cast)
+        .filter(each -> each.method().equals(method))
+        .skip(skipped)
+        .map(
+            each ->
+                switch (each.arguments().length) {
+                  case 0 -> method.substring(0, method.indexOf('('));
+                  case 1 -> each.arguments()[0];
+                  default -> Arrays.asList(each.arguments());
+                })
+        .toList();
+  }
+
+  public static @Nullable Object arrayElement(Object array, int index) {
+    return Array.get(array, index);
+  }
+
+  public static @Nullable Object listElement(List<?> list, int index) {
+    return list.get(index);
+  }
+
+  public static @Nullable Object mapValue(Map<?, ?> map, @Nullable Object key) {
+    return map.get(key);
+  }
+
+  public static @Nullable Object onlyElement(Iterable<?> all) {
+    return all.iterator().next();
+  }
+
+  public static List<?> iterated(Iterable<?> all) {
+    return drained(all.iterator());
+  }
+
+  public static List<?> listOf(Collection<?> all) {
+    return drained(all.iterator());
+  }
+
+  public static Set<?> setOf(Set<?> all) {
+    return new HashSet<>(listOf(all));
+  }
+
+  public static Map<?, ?> mapOf(Map<?, ?> all) {
+    return new HashMap<>(all);
+  }
+
+  public static List<?> collected(Stream<?> all) {
+    return drained(all.iterator());
+  }
+
+  public static Object cast(Object value, String className) throws ClassNotFoundException {
+    return Class.forName(className, false, value.getClass().getClassLoader()).cast(value);
+  }
+
+  private static List<?> drained(Iterator<?> elements) {
+    List<@Nullable Object> all = new ArrayList<>();
+    while (elements.hasNext()) {
+      all.add(elements.next());
+      if (all.size() > MAX_ELEMENTS) {
+        throw new IllegalStateException("too many elements");
+      }
+    }
+    return all;
+  }
+}

@@ -1,0 +1,129 @@
+package org.farkas.jvm.names;
+
+import java.math.BigDecimal;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.farkas.jvm.classes.Goal;
+import org.jspecify.annotations.NullMarked;
+
+/** Says in words what holds on a branch, such as {@code AmountIsAboveMaxAmount}. */
+@NullMarked
+public final class ConditionWords {
+  private static final int MAX_LENGTH = 44;
+  private static final String LITERAL = "'\\\\?.'|\"[^\"]*\"|-?\\d[\\d.]*[Lf]?|null";
+  private static final String PATH = "[a-zA-Z_]\\w*(?:\\(\\))?(?:\\.\\w+(?:\\(\\))?)*";
+  private static final String OPERAND = LITERAL + "|" + PATH;
+  private static final Pattern COMPARISON = Pattern.compile("(" + OPERAND + ") ([<>=!]=?) (" + OPERAND + ")");
+  private static final Pattern INSTANCE = Pattern.compile("(" + PATH + ") instanceof (\\w+)");
+  private static final Pattern CALL =
+      Pattern.compile("(?:(" + OPERAND + ")\\.)?(\\w+)\\((" + OPERAND + ")?(?:, (" + OPERAND + "))?\\)");
+
+  /** Loop counters, and what the compiler or the lack of debug information leaves unnamed. */
+  private static final Pattern MEANINGLESS =
+      Pattern.compile("(?<![\\w'\".])([ijk]|this(?!\\.)|(var|arg)\\d+)\\b|\\$|hashCode|hasNext|ordinal");
+
+  private static final List<String> OPERATORS = List.of("==", "!=", "<", ">=", ">", "<=");
+  private static final List<String> RELATIONS = List.of("Is", "IsNot", "IsBelow", "IsAtLeast", "IsAbove", "IsAtMost");
+  private static final List<String> SIGNS =
+      List.of("IsZero", "IsNotZero", "IsNegative", "IsNotNegative", "IsPositive", "IsNotPositive");
+
+  private final NamedConstants constants;
+
+  public ConditionWords(NamedConstants constants) {
+    this.constants = constants;
+  }
+
+  /** Empty if the condition is too complex for a name. */
+  public Optional<String> of(Goal branch) {
+    if (MEANINGLESS.matcher(branch.text()).find()) {
+      return Optional.empty();
+    }
+    String text = branch.text().replaceFirst("^!\\(?(.*? instanceof \\w+)\\)|^!", "$1");
+    boolean holds = branch.outcome().equals("true") != branch.text().startsWith("!");
+    Optional<String> words =
+        branch.kind() == Goal.Kind.JUMP
+            ? condition(branch, text, holds)
+            : branch.outcome().equals("default")
+                ? condition(branch, text + " == unknown", true)
+                : branch.outcome().startsWith("case at ")
+                    ? Optional.empty()
+                    : condition(branch, text + " == " + branch.outcome().replaceFirst("^case (.+?)(, .+)?$", "$1"), true);
+    return words.filter(each -> each.length() <= MAX_LENGTH && !each.contains("?"));
+  }
+
+  private Optional<String> condition(Goal branch, String text, boolean holds) {
+    Matcher comparison = COMPARISON.matcher(text);
+    if (comparison.matches() && OPERATORS.contains(comparison.group(2))) {
+      return Optional.of(comparison(branch, comparison, holds));
+    }
+    Matcher instance = INSTANCE.matcher(text);
+    if (instance.matches()) {
+      return Optional.of(operand(instance.group(1)) + (holds ? "Is" : "IsNot") + instance.group(2));
+    }
+    Matcher call = CALL.matcher(text);
+    if (call.matches()) {
+      return Optional.of(call(call, holds));
+    }
+    return Optional.of(text).filter(_ -> text.matches(PATH)).map(each -> operand(each) + (holds ? "IsTrue" : "IsFalse"));
+  }
+
+  private String comparison(Goal branch, Matcher parts, boolean holds) {
+    boolean reversed = parts.group(1).matches(LITERAL);
+    String left = parts.group(reversed ? 3 : 1);
+    String right = parts.group(reversed ? 1 : 3);
+    int operator = OPERATORS.indexOf(parts.group(2)) ^ (holds ? 0 : 1);
+    int relation = reversed && operator >= 2 ? operator ^ 6 : operator;
+    Optional<String> named =
+        constants.inCondition(branch.method(), left, right).map(each -> Words.capital(each.name()));
+    if (named.isEmpty() && right.matches("0(\\.0)?[Lf]?")) {
+      String whole = left.replaceFirst("\\.(length|size)(\\(\\))?$", "");
+      return !whole.equals(left) && relation != 2 && relation != 3
+          ? operand(whole) + (relation == 0 || relation == 5 ? "IsEmpty" : "IsNotEmpty")
+          : operand(left) + SIGNS.get(relation);
+    }
+    return operand(left) + RELATIONS.get(relation) + named.orElseGet(() -> operand(right));
+  }
+
+  /** The subject is the receiver, or else the first argument. */
+  private static String call(Matcher parts, boolean holds) {
+    List<String> operands =
+        IntStream.of(1, 3, 4).mapToObj(parts::group).filter(Objects::nonNull)
+            .sorted(Comparator.comparing(each -> each.matches(LITERAL)))
+            .map(ConditionWords::operand)
+            .toList();
+    String name = Words.capital(parts.group(2)).replaceFirst("^Equals(IgnoreCase)?$", "Is");
+    String verb =
+        holds
+            ? name
+            : name.matches("Is([A-Z].*)?|Can[A-Z].*")
+                ? name.replaceFirst("^(Is|Can)", "$1Not").replace("NotNot", "")
+                : name.matches("Has[A-Z].*")
+                    ? name.replaceFirst("^Has", "HasNo")
+                    : name.matches("(Contains|Starts|Ends|Exists|Supports|Accepts|Allows)([A-Z].*)?|Matches")
+                        ? name.replaceFirst("^([A-Z][a-z]*?)(?<!Matche)e?s(?![a-z])", "DoesNot$1")
+                        : "Not" + name;
+    return operands.stream().limit(1).collect(Collectors.joining())
+        + verb
+        + operands.stream().skip(1).collect(Collectors.joining());
+  }
+
+  /** The last two names of a path; a question mark for a value without a word. */
+  private static String operand(String text) {
+    if (text.matches(LITERAL)) {
+      String plain = text.replaceAll("^['\"]|['\"]$", "");
+      Object value =
+          !plain.equals(text)
+              ? plain.matches("\\\\[^u]") ? plain.translateEscapes() : plain
+              : text.equals("null") ? null : new BigDecimal(text.replaceFirst("[Lf]$", ""));
+      return Words.exact(value).orElse("?");
+    }
+    List<String> names = List.of(text.replace("()", "").split("\\.", -1));
+    return names.stream().skip(Math.max(0, names.size() - 2)).map(Words::property).collect(Collectors.joining());
+  }
+}

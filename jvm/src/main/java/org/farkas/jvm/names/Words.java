@@ -1,0 +1,76 @@
+package org.farkas.jvm.names;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Turns names and values into parts of an identifier. */
+@NullMarked
+public final class Words {
+  private static final String SIGNS = " \t\n\r,.:;-+*/\\\"'()[]{}<>=%$#@&|?!_\0";
+  private static final List<String> SIGN_NAMES =
+      List.of(
+          ("Space Tab Newline Return Comma Dot Colon Semicolon Minus Plus Star Slash Backslash"
+                  + " Quote Apostrophe OpenParen CloseParen OpenBracket CloseBracket OpenBrace"
+                  + " CloseBrace LessThan GreaterThan Equals Percent Dollar Hash At Ampersand Bar"
+                  + " QuestionMark ExclamationMark Underscore Nul")
+              .split(" ", -1));
+
+  private Words() {}
+
+  /** The words of a name in camel case or with underscores, in lower case. */
+  public static List<String> split(String name) {
+    return Stream.of(name.split("(?<=[a-z\\d])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])|[^a-zA-Z\\d]+", -1))
+        .filter(each -> !each.isEmpty())
+        .map(each -> each.toLowerCase(Locale.ROOT))
+        .toList();
+  }
+
+  /** {@code MAX_SIZE} and {@code maxSize} both give {@code MaxSize}. */
+  public static String capital(String name) {
+    return split(name).stream()
+        .map(each -> Character.toUpperCase(each.charAt(0)) + each.substring(1))
+        .collect(Collectors.joining());
+  }
+
+  /** What a getter gets: {@code getName} gives {@code Name}. */
+  public static String property(String getter) {
+    return capital(getter.replaceFirst("^(get|is)(?=[A-Z])", ""));
+  }
+
+  public static String type(Class<?> type) {
+    return capital(type.getSimpleName().replace("[]", "Array"));
+  }
+
+  /** The word for null, a boolean, an empty string, zero, a negative number or NaN. */
+  public static Optional<String> special(@Nullable Object literal) {
+    return Optional.ofNullable(
+        switch (literal) {
+          case null -> "Null";
+          case Boolean flag -> flag ? "True" : "False";
+          case String text -> text.isEmpty() ? "Empty" : text.isBlank() ? "Blank" : null;
+          case Number number when Double.isNaN(number.doubleValue()) -> "NaN";
+          case Number number ->
+              number.doubleValue() == 0 ? "Zero" : number.doubleValue() < 0 ? "Negative" : null;
+          default -> null;
+        });
+  }
+
+  /** The value itself, if it is a short word, a character or a short number. */
+  public static Optional<String> exact(@Nullable Object literal) {
+    String text = String.valueOf(literal);
+    if (literal instanceof Number) {
+      String plain = text.replaceFirst("\\.0$", "");
+      return Optional.of(plain.equals("0") ? "Zero" : plain.replace("-", "Minus").replace(".", "Point"))
+          .filter(_ -> plain.matches("-?\\d{1,7}(\\.\\d{1,2})?"));
+    }
+    if (text.length() == 1 && SIGNS.contains(text)) {
+      return Optional.of(SIGN_NAMES.get(SIGNS.indexOf(text)));
+    }
+    return text.matches("[a-zA-Z\\d][\\w-]{0,15}") ? Optional.of(capital(text)) : special(literal);
+  }
+}

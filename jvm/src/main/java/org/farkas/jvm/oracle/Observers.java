@@ -1,0 +1,167 @@
+package org.farkas.jvm.oracle;
+
+import java.lang.reflect.Member;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.classes.MethodFacts;
+import org.farkas.jvm.sequence.Catalog;
+import org.farkas.jvm.sequence.EntryPoints;
+import org.farkas.jvm.sequence.JdkTypes;
+import org.farkas.jvm.sequence.Operation;
+import org.farkas.jvm.sequence.Visibility;
+import org.jspecify.annotations.NullMarked;
+
+/** Finds the methods and fields that show the state of an object without changing it. */
+@NullMarked
+public final class Observers {
+  private static final int MAX_PER_TYPE = 32;
+  private static final Pattern QUERY =
+      Pattern.compile("(get|is|has)[A-Z]\\w*|get|size|length|count|toString|toByteArray");
+  private static final Pattern LOOK_UP =
+      Pattern.compile("(get|is|has|contains|find|lookup|count)([A-Z]\\w*)?|indexOf");
+  private static final Pattern CHANGING =
+      Pattern.compile(
+          "hashCode|getAnd.*|.*Or(Create|Add).*|(get)?[nN]ext.*|(previous|pop|poll|remove|read|take|close|increment|decrement).*");
+
+  /** The observers that the JDK declares, after the simple name of their class. */
+  private static final Pattern OF_JDK =
+      Pattern.compile(
+          "\\w+\\.(hasNext|size|getMessage)|(\\w*Entry\\.get(Key|Value))|Atomic\\w+\\.get|Date\\.getTime"
+              + "|ByteArrayOutputStream\\.toByteArray|ByteArrayInputStream\\.available"
+              + "|Buffer\\.(position|limit)|ByteBuffer\\.array|\\w+Statistics\\.get\\w+"
+              + "|(Point|Rectangle|Dimension|Double|Float)\\.get(X|Y|Width|Height)|Color\\.getRGB");
+
+  private final Catalog catalog;
+  private final Map<Class<?>, List<Operation>> byType = new HashMap<>();
+
+  public Observers(Catalog catalog) {
+    this.catalog = catalog;
+  }
+
+  /** The observers of a type, also static ones; those that it declares itself come first. */
+  public List<Operation> of(Class<?> type) {
+    return byType.computeIfAbsent(
+        type,
+        _ -> {
+          List<Operation> all =
+              type.isArray() || JdkTypes.isAtomic(type) || type == void.class
+                  ? List.of()
+                  : catalog.operations().of(type).stream().filter(this::observes).toList();
+          return all.stream()
+              .filter(each -> all.stream().noneMatch(other -> isGetterOf(other, each)))
+              .limit(MAX_PER_TYPE)
+              .toList();
+        });
+  }
+
+  /** The methods such as {@code get(key)} and {@code contains(element)} of a type. */
+  Stream<Operation> lookUpsOf(Class<?> type) {
+    return catalog.operations().of(type).stream()
+        .filter(
+            each ->
+                isQuery(each, 1)
+                    && !isOfJdk(each)
+                    && LOOK_UP.matcher(each.name()).matches()
+                    && reached(each).allMatch(method -> method.assigned().isEmpty()));
+  }
+
+  /** The method of a builder that makes its product, whose observers show the builder's state. */
+  Optional<Operation> productOf(Class<?> type) {
+    return catalog.operations().of(type).stream()
+        .filter(
+            each ->
+                each.hasReceiver()
+                    && each.parameters().isEmpty()
+                    && each.name().matches("build|create")
+                    && !Visibility.isJdk(each.result()))
+        .findFirst();
+  }
+
+  /** Whether an observer reads a field that another operation may change. */
+  boolean watches(Operation observer, Operation changing) {
+    Set<String> read =
+        observer.kind() == Messages.Kind.GET_FIELD
+            ? Set.of(observer.name())
+            : reached(observer).flatMap(each -> each.read().stream()).collect(Collectors.toSet());
+    // A call on a field may be a query, so it counts only in a method without a result.
+    return reached(changing)
+        .flatMap(each -> (changing.result() == void.class ? each.modified() : each.assigned()).stream())
+        .anyMatch(read::contains);
+  }
+
+  /** Whether an operation may call a method of this name and descriptor. */
+  boolean mayCall(Operation operation, String method) {
+    return reached(operation)
+        .flatMap(each -> each.calls().stream())
+        .anyMatch(each -> method.equals(each.name() + each.descriptor()));
+  }
+
+  private Stream<MethodFacts> reached(Operation operation) {
+    EntryPoints entries = catalog.entryPoints();
+    return entries.body(operation).stream().flatMap(each -> entries.reachedFrom(each).stream());
+  }
+
+  private boolean isGetterOf(Operation getter, Operation field) {
+    return field.kind() == Messages.Kind.GET_FIELD
+        && getter.kind() == Messages.Kind.METHOD
+        && (getter.name().matches("(?i)(get|is|has)?" + Pattern.quote(field.name()))
+            || (getter.result() == field.result()
+                && catalog
+                    .entryPoints()
+                    .body(getter)
+                    .filter(each -> each.read().equals(Set.of(field.name())))
+                    .isPresent()));
+  }
+
+  private boolean isQuery(Operation operation, int parameters) {
+    return operation.kind() != Messages.Kind.CONSTRUCTOR
+        && operation.parameters().size() == parameters
+        && operation.result() != void.class
+        && !catalog.isDeprecated(operation)
+        && !CHANGING.matcher(operation.name()).matches();
+  }
+
+  private static boolean isOfJdk(Operation operation) {
+    return Visibility.isJdk(Objects.requireNonNull(operation.member()).getDeclaringClass());
+  }
+
+  private boolean observes(Operation operation) {
+    if (!isQuery(operation, 0)) {
+      return false;
+    }
+    Member member = Objects.requireNonNull(operation.member());
+    if (isOfJdk(operation)) {
+      return OF_JDK.matcher(member.getDeclaringClass().getSimpleName() + "." + member.getName()).matches();
+    }
+    if (operation.kind() == Messages.Kind.GET_FIELD) {
+      return operation.hasReceiver() || !Modifier.isFinal(member.getModifiers());
+    }
+    if (catalog.generated().contains(operation)) {
+      return operation.owner().isRecord() && !operation.name().equals("toString");
+    }
+    boolean pure =
+        reached(operation).findAny().isPresent()
+            && reached(operation).allMatch(each -> each.assigned().isEmpty());
+    return QUERY.matcher(operation.name()).matches()
+        || (pure && JdkTypes.isAtomic(operation.result()))
+        || (operation.hasReceiver() && isNamedAfterField(member));
+  }
+
+  private static boolean isNamedAfterField(Member method) {
+    return Stream.of(method.getDeclaringClass().getDeclaredFields())
+        .anyMatch(
+            each ->
+                each.getName().equals(method.getName())
+                    && ((Method) method).getReturnType() != method.getDeclaringClass());
+  }
+}

@@ -1,0 +1,288 @@
+package org.farkas.jvm.oracle;
+
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.SplittableRandom;
+import java.util.function.Predicate;
+import java.util.stream.BaseStream;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.sequence.Catalog;
+import org.farkas.jvm.sequence.JavaType;
+import org.farkas.jvm.sequence.JdkTypes;
+import org.farkas.jvm.sequence.Operation;
+import org.farkas.jvm.sequence.Sequence;
+import org.farkas.jvm.sequence.Signatures;
+import org.farkas.jvm.sequence.Step;
+import org.farkas.jvm.sequence.Value;
+import org.farkas.jvm.sequence.Visibility;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.farkas.jvm.agent.Snapshots.Shape;
+import org.farkas.jvm.oracle.Probe.Source;
+
+/** Adds the steps that look into a value: getters, look-ups, elements and the calls of fakes. */
+@NullMarked
+final class ProbeExpander {
+  private static final int MAX_ELEMENTS = 3;
+  private static final int MAX_LOOK_UPS = 8;
+
+  private final Catalog catalog;
+  private final Observers observers;
+  private final Predicate<Expected> writable;
+  private final Signatures signatures;
+  private final Sequence test;
+  private final Step last;
+  private int nextId;
+
+  /** With {@code writable}, it asks whether a test can write a value as one expression. */
+  ProbeExpander(Catalog catalog, Observers observers, Predicate<Expected> writable, Sequence test) {
+    this.catalog = catalog;
+    this.observers = observers;
+    this.writable = writable;
+    this.signatures = new Signatures(catalog, new SplittableRandom(0));
+    this.test = test;
+    this.last = test.steps().getLast();
+    this.nextId = 1 + test.steps().stream().mapToInt(Step::id).max().orElse(0);
+  }
+
+  /** The static observers of the class of a static call. */
+  List<Probe> staticState() {
+    Class<?> owner = last.operation().owner();
+    return last.operation().hasReceiver() || !catalog.isUnderTest(owner)
+        ? List.of()
+        : Stream.concat(
+                observers.of(owner).stream().flatMap(each -> call(null, each, null).stream()),
+                lookUps(null, owner))
+            .filter(each -> each.operation() != last.operation())
+            .filter(each -> observers.watches(each.operation(), last.operation()))
+            .map(each -> new Probe(each, Source.STATE, 1))
+            .toList();
+  }
+
+  void expand(Probe probe) {
+    Step step = probe.step;
+    if (View.CALLS.is(step) && probe.source == Source.STATE) {
+      int skipped = probe.before.asSize().map(Expected.Size::size).orElse(0);
+      probe.delegates = true;
+      probe.add(
+          new Step(nextId++, step.operation(), step.type(), step.parameters(), step.arguments())
+              .with(2, new Value.Literal(skipped)),
+          Source.CALL);
+      return;
+    }
+    if (step.operation().kind() == Messages.Kind.FAKE) {
+      recordCalls(probe);
+    }
+    switch (probe.after) {
+      case Expected.Parts parts when parts.shape() == Shape.RECORD -> {
+        if (!writable.test(parts)) {
+          object(probe, parts.type());
+        }
+      }
+      case Expected.Parts parts -> container(probe, parts.shape(), parts.parts(), parts.parts().size());
+      case Expected.Size size -> container(probe, size.shape(), List.of(), size.size());
+      case Expected.Present present -> object(probe, present.type());
+      case Expected.Constant _ when probe.depth == 0 && probe.source == Source.STATE -> members(probe);
+      default -> {}
+    }
+  }
+
+  private void recordCalls(Probe fake) {
+    for (Method method : fake.step.operation().fakedMethods()) {
+      if (method.getReturnType() == void.class
+          && !fake.step.type().raw().getSimpleName().matches(".*Log(ger)?")) {
+        List<JavaType> types = Signatures.parametersOfFake(fake.step.type(), method);
+        JavaType element =
+            switch (types.size()) {
+              case 0 -> JavaType.STRING;
+              case 1 -> boxed(types.getFirst());
+              default -> generic(List.class, JavaType.OBJECT);
+            };
+        view(fake, View.CALLS, generic(List.class, element), View.key(method), 0);
+      }
+    }
+  }
+
+  private void container(Probe probe, Shape shape, List<Expected> parts, int size) {
+    JavaType type = probe.step.type();
+    Class<?> raw = type.raw();
+    boolean ordered = shape == Shape.LIST || shape == Shape.ORDERED;
+    boolean sorted = SortedSet.class.isAssignableFrom(raw) || raw == LinkedHashSet.class;
+    if (size > 0
+        && (sorted || (ordered && Collection.class.isAssignableFrom(raw) && !List.class.isAssignableFrom(raw)))) {
+      copy(probe, View.LIST_OF, generic(List.class, argument(type, Iterable.class, 0)));
+      return;
+    }
+    if (writable.test(probe.after) || View.ITERATED.is(probe.step)) {
+      return;
+    }
+    List<Integer> indices =
+        IntStream.range(0, size).filter(i -> i < MAX_ELEMENTS - 1 || i == size - 1).boxed().toList();
+    if (type instanceof JavaType.ArrayOf array) {
+      indices.forEach(i -> view(probe, View.ARRAY_ELEMENT, array.element(), i));
+    } else if (List.class.isAssignableFrom(raw)) {
+      indices.forEach(i -> view(probe, View.LIST_ELEMENT, argument(type, List.class, 0), i));
+    } else if (Collection.class.isAssignableFrom(raw) && size == 1) {
+      view(probe, View.ONLY_ELEMENT, argument(type, Iterable.class, 0));
+    } else if (Map.class.isAssignableFrom(raw)) {
+      parts.stream()
+          .limit(2 * MAX_ELEMENTS)
+          .forEach(each -> mapValue(probe, ((Expected.Parts) each).parts().getFirst()));
+    } else if (shape == Shape.OPTIONAL) {
+      named(probe.step, "get|getAs\\w+").forEach(each -> probe.add(each, probe.source));
+    }
+  }
+
+  private void mapValue(Probe map, Expected key) {
+    JavaType type = argument(map.step.type(), Map.class, 1);
+    switch (key) {
+      case Expected.Literal literal -> view(map, View.MAP_VALUE, type, new Value.Literal(literal.value()));
+      case Expected.Same(int index) when map.source != Source.STATE || index < test.size() - 1 ->
+          view(map, View.MAP_VALUE, type, test.steps().get(index).result());
+      case Expected.Constant(String owner, String name) ->
+          catalog.unit().classPath().find(owner).stream()
+              .flatMap(each -> catalog.operations().of(each).stream())
+              .filter(each -> each.kind() == Messages.Kind.GET_FIELD && each.name().equals(name))
+              .flatMap(each -> call(null, each, null).stream())
+              .forEach(
+                  constant -> {
+                    map.add(constant, map.source).delegates = true;
+                    view(map, View.MAP_VALUE, type, constant.result());
+                  });
+      default -> {}
+    }
+  }
+
+  /** An object of a subclass that a test can name is cast to it. */
+  private void object(Probe probe, String className) {
+    Class<?> declared = probe.step.type().raw();
+    Optional<Class<?>> subclass =
+        catalog
+            .unit()
+            .classPath()
+            .find(className)
+            .filter(each -> each != declared && declared.isAssignableFrom(each))
+            .filter(each -> !Visibility.isJdk(each) && each.getTypeParameters().length == 0)
+            .filter(each -> !Visibility.isJdk(declared) || declared == Object.class)
+            .filter(catalog.visibility()::allows);
+    if (subclass.isPresent() && (probe.source != Source.STATE || probe.depth > 0)) {
+      Probe cast = view(probe, View.CAST, JavaType.of(subclass.get()), className);
+      probe.delegates = true;
+      members(cast);
+    } else if (probe.step.operation().kind() != Messages.Kind.FAKE || catalog.isUnderTest(declared)) {
+      members(probe);
+    }
+  }
+
+  private void members(Probe probe) {
+    Step step = probe.step;
+    JavaType type = step.type();
+    Class<?> raw = type.raw();
+    boolean result = probe.source == Source.RESULT && probe.depth == 0;
+    JavaType element = argument(type, Iterable.class, 0);
+    if (Stream.class.isAssignableFrom(raw) && result) {
+      copy(probe, View.COLLECTED, generic(List.class, argument(type, Stream.class, 0)));
+    } else if (BaseStream.class.isAssignableFrom(raw) && result) {
+      named(step, "toArray").forEach(each -> probe.add(each, probe.source));
+    } else if (Iterator.class.isAssignableFrom(raw) && result) {
+      for (int i = 0; i < MAX_ELEMENTS; i++) {
+        named(step, "next").forEach(each -> probe.add(each, probe.source));
+      }
+    } else if (Set.class.isAssignableFrom(raw) && !SortedSet.class.isAssignableFrom(raw)) {
+      view(probe, View.SET_OF, generic(Set.class, element));
+    } else if (Collection.class.isAssignableFrom(raw)) {
+      view(probe, View.LIST_OF, generic(List.class, element));
+    } else if (Map.class.isAssignableFrom(raw)) {
+      view(probe, View.MAP_OF, generic(Map.class, argument(type, Map.class, 0), argument(type, Map.class, 1)));
+    } else if (Iterable.class.isAssignableFrom(raw)) {
+      view(probe, View.ITERATED, generic(Iterable.class, element));
+    }
+    boolean receiver = last.operation().hasReceiver() && last.arguments().getFirst().equals(step.result());
+    Stream.concat(observers.of(raw).stream(), observers.productOf(raw).stream().filter(_ -> receiver))
+        .filter(each -> !receiver || each != last.operation())
+        .flatMap(each -> call(step, each, null).stream())
+        .forEach(each -> probe.add(each, probe.source));
+    if (receiver || result) {
+      lookUps(step, raw)
+          .filter(each -> each.operation() != last.operation())
+          .forEach(each -> probe.add(each, probe.source));
+    }
+  }
+
+  /** Looks up the arguments of the last call. */
+  private Stream<Step> lookUps(@Nullable Step receiver, Class<?> type) {
+    List<Value> keys =
+        last.arguments().stream().skip(last.operation().hasReceiver() ? 1 : 0).distinct().toList();
+    return observers
+        .lookUpsOf(type)
+        .flatMap(each -> keys.stream().flatMap(key -> call(receiver, each, key).stream()))
+        .limit(MAX_LOOK_UPS);
+  }
+
+  private Stream<Step> named(Step receiver, String name) {
+    return catalog.operations().of(receiver.type().raw()).stream()
+        .filter(each -> each.parameters().isEmpty() && each.name().matches(name))
+        .flatMap(each -> call(receiver, each, null).stream())
+        .limit(1);
+  }
+
+  private Optional<Step> call(@Nullable Step receiver, Operation operation, @Nullable Value argument) {
+    if (operation.hasReceiver() != (receiver != null)) {
+      return Optional.empty();
+    }
+    List<Value> arguments =
+        Stream.<Value>concat(Stream.ofNullable(receiver).map(Step::result), Stream.ofNullable(argument)).toList();
+    return signatures
+        .of(operation, receiver == null ? null : receiver.type(), null)
+        .filter(each -> argument == null || fits(argument, each.parameters().getLast()))
+        .map(each -> new Step(nextId++, operation, each.result(), each.parameters(), arguments));
+  }
+
+  private boolean fits(Value argument, JavaType parameter) {
+    return switch (argument) {
+      case Value.Literal(Object value) -> JdkTypes.boxed(parameter.raw()).isInstance(value);
+      case Value.Reference used -> test.step(used).type().fits(parameter);
+    };
+  }
+
+  private void copy(Probe probe, View view, JavaType type) {
+    probe.delegates = true;
+    view(probe, view, type);
+  }
+
+  /** The further arguments are {@link Value}s or literals. */
+  private Probe view(Probe probe, View view, JavaType type, Object... further) {
+    List<Value> arguments = new ArrayList<>(List.of(probe.step.result()));
+    Stream.of(further)
+        .forEach(each -> arguments.add(each instanceof Value value ? value : new Value.Literal(each)));
+    List<JavaType> parameters = Collections.nCopies(arguments.size(), JavaType.OBJECT);
+    return probe.add(new Step(nextId++, view.operation(catalog), type, parameters, arguments), probe.source);
+  }
+
+  private JavaType argument(JavaType type, Class<?> parent, int index) {
+    List<JavaType> arguments =
+        parent.isAssignableFrom(type.raw()) ? type.as(parent).arguments() : List.of();
+    return arguments.isEmpty() ? JavaType.OBJECT : catalog.visibility().denotable(arguments.get(index));
+  }
+
+  private JavaType boxed(JavaType type) {
+    return type.raw().isPrimitive()
+        ? JavaType.of(JdkTypes.boxed(type.raw()))
+        : catalog.visibility().denotable(type);
+  }
+
+  private static JavaType generic(Class<?> raw, JavaType... arguments) {
+    return new JavaType.Plain(raw, List.of(arguments));
+  }
+}

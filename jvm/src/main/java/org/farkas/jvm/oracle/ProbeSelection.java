@@ -1,0 +1,142 @@
+package org.farkas.jvm.oracle;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.sequence.Sequence;
+import org.farkas.jvm.sequence.Step;
+import org.jspecify.annotations.NullMarked;
+import org.farkas.jvm.oracle.Probe.Source;
+
+/** Chooses the values that a test asserts, so that it stays short. */
+@NullMarked
+final class ProbeSelection {
+  private static final int MAX_OF_RESULT = 10;
+  private static final int MAX_CHANGED = 8;
+  private static final int MAX_PASSED = 8;
+  private static final int MAX_DEFAULTS = 3;
+  private static final int MAX_UNCHANGED = 2;
+
+  private final Observers observers;
+  private final Step last;
+  private final List<Probe> roots;
+  private final Map<Probe, Expected> values = new LinkedHashMap<>();
+  private final List<Probe> chosen = new ArrayList<>();
+
+  /** With {@code asserted}, it asks what an assertion can say of a probe. */
+  ProbeSelection(
+      Observers observers, Sequence test, List<Probe> roots, Function<Probe, Optional<Expected>> asserted) {
+    this.observers = observers;
+    this.last = test.steps().getLast();
+    this.roots = roots;
+    roots.stream()
+        .flatMap(Probe::all)
+        .forEach(probe -> asserted.apply(probe).ifPresent(value -> values.put(probe, value)));
+    roots.stream().flatMap(Probe::all).forEach(this::dropRepetitions);
+  }
+
+  List<Probe> chosen() {
+    take(each -> each.source == Source.RESULT && each.depth == 0 && !isNew(each), 1);
+    take(each -> each.consumes() || (each.source == Source.RESULT && View.CAST.is(each.step)), MAX_OF_RESULT);
+    take(each -> each.source == Source.RESULT && tells(each), MAX_OF_RESULT);
+    take(each -> each.source == Source.RESULT && isPlainDefault(each), MAX_DEFAULTS);
+    take(each -> each.changed() && (each.depth > 0 || !isOpaque(each)) && !View.CAST.is(each.step), MAX_CHANGED);
+    take(each -> each.source == Source.CALL && tells(each), MAX_PASSED);
+    take(this::mayHaveChanged, MAX_UNCHANGED);
+    if (chosen.isEmpty()) {
+      roots.stream()
+          .filter(each -> each.source == Source.STATE && last.arguments().contains(each.step.result()))
+          .flatMap(each -> Stream.concat(each.children.stream(), Stream.of(each).filter(this::isOutput)))
+          .filter(each -> values.containsKey(each) && !isOpaque(each) && last.type().raw() == void.class)
+          .sorted(Comparator.comparing(each -> each.after.isDefault()))
+          .limit(MAX_UNCHANGED)
+          .forEach(chosen::add);
+    }
+    return chosen;
+  }
+
+  /** The nearest values come first. */
+  private void take(Predicate<Probe> wanted, int limit) {
+    values.keySet().stream()
+        .filter(each -> !chosen.contains(each) && wanted.test(each))
+        .sorted(
+            Comparator.<Probe>comparingInt(each -> each.depth)
+                .thenComparing(each -> !observers.watches(each.step.operation(), last.operation())))
+        .limit(limit)
+        .toList()
+        .forEach(chosen::add);
+  }
+
+  /** That a constructor returns an object needs no assertion. */
+  private boolean isNew(Probe probe) {
+    return probe.step.operation().kind() != Messages.Kind.METHOD
+        && (isOpaque(probe) || values.get(probe) instanceof Expected.Parts);
+  }
+
+  private boolean isOpaque(Probe probe) {
+    return values.get(probe) instanceof Expected.Present;
+  }
+
+  private boolean isOutput(Probe probe) {
+    return probe.after instanceof Expected.Text || probe.after.asSize().isPresent();
+  }
+
+  private boolean tells(Probe probe) {
+    return probe.depth > 0 && !isOpaque(probe) && !probe.after.isDefault();
+  }
+
+  /** A look-up that finds nothing says little. */
+  private boolean isPlainDefault(Probe probe) {
+    return probe.after.isDefault()
+        && probe.depth <= 3
+        && (probe.step.arguments().size() == 1 || View.of(probe.step).isPresent());
+  }
+
+  /** What the last call leaves alone on this path, but changes or calls on another. */
+  private boolean mayHaveChanged(Probe probe) {
+    if (View.CALLS.is(probe.step)) {
+      return observers.mayCall(last.operation(), View.calledMethod(probe.step));
+    }
+    return probe.source == Source.STATE
+        && probe.depth == 1
+        && !isOpaque(probe)
+        && (!probe.step.operation().hasReceiver()
+            || (last.operation().hasReceiver()
+                && probe.step.arguments().getFirst().equals(last.arguments().getFirst())))
+        && chosen.stream().noneMatch(each -> each.changed() && probe.step.operation().name().equals("toString"))
+        && observers.watches(probe.step.operation(), last.operation());
+  }
+
+  /** Drops a {@code toString()} that lists the getters, and the size of what is asserted whole. */
+  private void dropRepetitions(Probe object) {
+    List<String> literals =
+        object.children.stream()
+            .filter(each -> !each.step.operation().name().equals("toString"))
+            .flatMap(each -> values.get(each) instanceof Expected.Literal literal ? Stream.ofNullable(literal.value()) : Stream.empty())
+            .map(String::valueOf)
+            .toList();
+    boolean copied =
+        object.children.stream()
+            .anyMatch(
+                each ->
+                    View.of(each.step).filter(view -> view != View.CALLS).isPresent()
+                        && values.get(each) instanceof Expected.Parts);
+    for (Probe each : object.children) {
+      String name = each.step.operation().name();
+      long listed =
+          name.equals("toString") && each.after instanceof Expected.Literal(String text, double _)
+              ? literals.stream().filter(text::contains).count()
+              : 0;
+      if ((listed >= 2 && 2 * listed >= literals.size()) || (copied && name.matches("size|isEmpty|toString"))) {
+        values.remove(each);
+      }
+    }
+  }
+}

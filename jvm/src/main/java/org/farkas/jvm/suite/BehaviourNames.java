@@ -1,0 +1,157 @@
+package org.farkas.jvm.suite;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.agent.Snapshots;
+import org.farkas.jvm.names.NamedConstants;
+import org.farkas.jvm.names.Words;
+import org.farkas.jvm.oracle.Check;
+import org.farkas.jvm.oracle.Expected;
+import org.farkas.jvm.oracle.View;
+import org.farkas.jvm.sequence.JdkTypes;
+import org.farkas.jvm.sequence.Step;
+import org.farkas.jvm.sequence.Value;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Says what the last call of a test does, such as {@code ReturnsEmptyList} or {@code SetsName}. */
+@NullMarked
+final class BehaviourNames {
+  private static final List<String> COUNTS = List.of("No", "One", "Two", "Three", "Four");
+
+  private final ParameterNames parameters;
+  private final NamedConstants constants;
+
+  BehaviourNames(ParameterNames parameters, NamedConstants constants) {
+    this.parameters = parameters;
+    this.constants = constants;
+  }
+
+  String of(TestCase test) {
+    if (test.run().crashes()) {
+      return "CrashesTheJvm";
+    }
+    if (test.run().thrown().isPresent()) {
+      return "Throws" + Words.capital(test.run().thrown().get().type().replaceFirst(".*[.$]", ""));
+    }
+    Step last = test.last();
+    if (last.operation().kind() != Messages.Kind.METHOD) {
+      return last.arguments().isEmpty() ? "CreatesDefaultInstance" : "CreatesInstance";
+    }
+    Optional<Expected> result =
+        test.checks().stream().filter(each -> each.step() == test.regular() - 1).map(Check::expected).findFirst();
+    boolean fluent =
+        last.operation().hasReceiver()
+            && result.equals(Optional.of(new Expected.Same(test.sequence().indexOf(last.uses().findFirst().orElseThrow()))));
+    if (last.type().raw() == void.class || fluent) {
+      return effect(test).orElse(fluent ? "ReturnsItself" : "DoesNotThrow");
+    }
+    return result
+        .flatMap(each -> result(each, test))
+        .map(each -> "Returns" + each)
+        .orElseGet(() -> "Returns" + kind(test));
+  }
+
+  /** The first change or call that the test asserts, or else the first that it rules out. */
+  private static Optional<String> effect(TestCase test) {
+    List<Check> checks =
+        test.checks().stream().filter(each -> each.step() >= test.regular() || each.moment() == Check.Moment.END).toList();
+    Function<Check, Step> origin = each -> origin(test, test.sequence().steps().get(each.step()));
+    Predicate<Check> call = each -> View.CALLS.is(origin.apply(each));
+    Function<Check, String> name =
+        each ->
+            call.test(each)
+                ? Words.capital(View.calledMethod(origin.apply(each)).replaceFirst("\\(.*", ""))
+                : property(test, origin.apply(each));
+    String verb = test.last().operation().name().matches("set[A-Z].*") ? "Stores" : "Updates";
+    return checks.stream()
+        .filter(each -> each.changed() || (call.test(each) && !each.expected().isDefault()))
+        .findFirst()
+        .map(each -> (call.test(each) ? "Calls" : verb) + name.apply(each))
+        .or(() -> checks.stream().findFirst().map(each -> (call.test(each) ? "DoesNotCall" : "Keeps") + name.apply(each)));
+  }
+
+  /** The first observer on the path to a value, or the regular step itself. */
+  private static Step origin(TestCase test, Step step) {
+    return step.uses()
+        .limit(1)
+        .filter(id -> test.sequence().indexOf(id) >= test.regular())
+        .mapToObj(id -> origin(test, test.sequence().step(new Value.Reference(id))))
+        .findFirst()
+        .orElse(step);
+  }
+
+  private static String property(TestCase test, Step step) {
+    String name = step.operation().name();
+    if (test.sequence().indexOf(step.id()) < test.regular()) {
+      return Words.type(step.type().raw());
+    }
+    return View.of(step).isPresent() || name.matches("get|toString|toByteArray|contains\\w*")
+        ? "Contents"
+        : name.matches("build|create") ? Words.type(step.type().raw()) : Words.property(name);
+  }
+
+  private Optional<String> result(Expected result, TestCase test) {
+    Step last = test.last();
+    return switch (result) {
+      case Expected.Literal(Object value, double _) ->
+          Optional.ofNullable(value)
+              .flatMap(each -> constants.forResult(last.operation(), each))
+              .map(each -> Words.capital(each.name()))
+              .or(() -> result.isDefault() || value instanceof Boolean ? Words.special(value) : parameter(last, new Value.Literal(value)))
+              .or(() -> Words.exact(value).filter(_ -> isInCode(test, value)))
+              .or(() -> Words.special(value));
+      case Expected.Constant constant -> Optional.of(Words.capital(constant.name()));
+      case Expected.Same(int index) -> {
+        Step same = test.sequence().steps().get(index);
+        yield parameter(last, same.result()).or(() -> Optional.of("Same" + Words.type(last.type().raw())));
+      }
+      default -> result.asSize().flatMap(BehaviourNames::count);
+    };
+  }
+
+  /** A value that the test supplies is a poor name; one that the code produces is a good one. */
+  private static boolean isInCode(TestCase test, @Nullable Object value) {
+    return test.sequence().steps().stream().noneMatch(each -> each.arguments().contains(new Value.Literal(value)))
+        && (value instanceof String text ? text.matches("[a-zA-Z]{3,}") : value instanceof Integer number && Math.abs(number) <= 1);
+  }
+
+  private Optional<String> parameter(Step call, Value argument) {
+    return Optional.of(call.arguments().indexOf(argument))
+        .filter(position -> position >= 0 && position == call.arguments().lastIndexOf(argument))
+        .flatMap(position -> parameters.of(call.operation(), position))
+        .filter(name -> name.length() > 1)
+        .map(Words::capital);
+  }
+
+  private static Optional<String> count(Expected.Size size) {
+    if (size.shape() == Snapshots.Shape.OPTIONAL) {
+      return Optional.of(size.size() == 0 ? "Empty" : "Value");
+    }
+    boolean map = size.shape() == Snapshots.Shape.MAP;
+    return Optional.of(size.size())
+        .filter(each -> each < COUNTS.size())
+        .map(each -> COUNTS.get(each) + (each == 1 ? map ? "Entry" : "Element" : map ? "Entries" : "Elements"));
+  }
+
+  /** What a getter gets, or the kind of the result. */
+  private static String kind(TestCase test) {
+    Step last = test.last();
+    Class<?> type =
+        test.sequence().steps().stream()
+            .filter(each -> View.CAST.is(each) && each.arguments().contains(last.result()))
+            .findFirst()
+            .orElse(last)
+            .type()
+            .raw();
+    if (last.operation().name().matches("get[A-Z]\\w*") && type == last.type().raw()) {
+      return Words.property(last.operation().name());
+    }
+    return type == String.class
+        ? "Text"
+        : type == Object.class || (JdkTypes.isAtomic(type) && type != char.class) ? "Value" : Words.type(type);
+  }
+}

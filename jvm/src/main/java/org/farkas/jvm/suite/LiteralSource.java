@@ -1,0 +1,71 @@
+package org.farkas.jvm.suite;
+
+import java.util.Collections;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.farkas.jvm.classes.JavaLiterals;
+import org.farkas.jvm.names.NamedConstants;
+import org.farkas.jvm.sequence.Step;
+import org.farkas.jvm.sequence.Value;
+import org.jspecify.annotations.NullMarked;
+
+/** Writes a literal as its author would: as the subject's constant, or as a character. */
+@NullMarked
+final class LiteralSource {
+  private static final Pattern CHARACTER_PARAMETER =
+      Pattern.compile("ch|chr|cp|character|code[pP]oint|.*(Char|Character|CodePoint)");
+  private static final Pattern CHARACTER_RESULT =
+      Pattern.compile("read|peek|(.*C|c)(har|haracter|odePoint)(At)?");
+
+  private final TypeNames types;
+  private final ParameterNames parameters;
+  private final NamedConstants constants;
+
+  LiteralSource(TypeNames types, ParameterNames parameters, NamedConstants constants) {
+    this.types = types;
+    this.parameters = parameters;
+    this.constants = constants;
+  }
+
+  /** With {@code overloaded}, the text has exactly the type of the value. */
+  String argument(Step step, int position, boolean overloaded) {
+    Object value = ((Value.Literal) step.arguments().get(position)).value();
+    Optional<String> name = parameters.of(step.operation(), position);
+    if (value == null || name.isEmpty()) {
+      return JavaLiterals.of(value);
+    }
+    boolean character =
+        step.parameters().get(position).raw() == int.class
+            && (CHARACTER_PARAMETER.matcher(name.get()).matches()
+                || (name.get().equals("c") && Collections.frequency(step.operation().parameters(), int.class) == 1));
+    return constants
+        .forArgument(step.operation(), name.get(), value)
+        .map(this::of)
+        .or(() -> character(value).filter(_ -> character).map(each -> (overloaded ? "(int) " : "") + each))
+        .orElse(JavaLiterals.of(value));
+  }
+
+  /** The expected result of a step. */
+  String result(Step step, Object value) {
+    boolean character =
+        step.type().raw() == int.class && CHARACTER_RESULT.matcher(step.operation().name()).matches();
+    return constants
+        .forResult(step.operation(), value)
+        .map(this::of)
+        .or(() -> character(value).filter(_ -> character))
+        .orElse(JavaLiterals.of(value));
+  }
+
+  private String of(NamedConstants.Constant constant) {
+    return types.of(constant.owner())
+        + "."
+        + constant.name()
+        + (constant.offset() == 0 ? "" : constant.offset() > 0 ? " + 1" : " - 1");
+  }
+
+  private static Optional<String> character(Object value) {
+    return value instanceof Integer code && ((code >= ' ' && code <= '~') || code == '\t' || code == '\n' || code == '\r')
+        ? Optional.of(JavaLiterals.of((char) code.intValue()))
+        : Optional.empty();
+  }
+}
