@@ -26,7 +26,6 @@ import org.farkas.jvm.search.Candidate;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Step;
-import org.farkas.jvm.suite.TestCase.Check;
 import org.jspecify.annotations.NullMarked;
 
 /**
