@@ -23,10 +23,10 @@ import org.farkas.jvm.sequence.Value;
  */
 @NullMarked
 public final class TellingValues {
-  /** No two have the same sum and product, and none divides another. */
-  private static final List<Integer> NUMBERS = List.of(3, 5, 7, 11, 13, 17, 19, 23, 29, 31, 37, 41);
+  /** Odd primes, so that different operators give different results. */
+  private static final List<Integer> NUMBERS = List.of(3, 5, 7, 11, 13, 17, 19, 23, 29, 31, 37, 41, 43, 47, 53, 59, 61, 67, 71, 73);
 
-  private static final String LETTERS = "abcdefghijkl";
+  private static final String LETTERS = "abcdefghijklmnopqrst";
   private static final int ELEMENTS = 3;
   private static final int MAX_NEW_STEPS = 2;
   private static final int OBJECT_ATTEMPTS = 3;
@@ -50,6 +50,16 @@ public final class TellingValues {
    */
   public static Sequence improve(Catalog catalog, Choices choices, Sequence test, Predicate<Sequence> works) {
     TellingValues values = new TellingValues(catalog, choices, test, works);
+    Sequence atOnce = test;
+    for (int index = 0; index < test.size(); index++) {
+      Step step = test.steps().get(index);
+      for (int position = 0; position < step.arguments().size(); position++) {
+        if (hidesMistakes(test, index, position)) {
+          atOnce = withUnused(atOnce, index, position);
+        }
+      }
+    }
+    var _ = atOnce.equals(test) || values.attempt(atOnce);
     for (Step step : test.steps()) {
       if (JdkTypes.texts(step.operation().owner()).isEmpty()) {
         values.improve(step.id());
@@ -73,8 +83,7 @@ public final class TellingValues {
       Value argument = step(id).arguments().get(position);
       if (argument.equals(Value.NULL)) {
         replaceNull(id, position);
-      } else if (argument instanceof Value.Literal(Object value)
-          && (isPlain(value) || step(id).arguments().indexOf(argument) < position)) {
+      } else if (argument instanceof Value.Literal(Object value) && hidesMistakes(best, best.indexOf(id), position)) {
         replaceLiteral(id, position, value);
       }
     }
@@ -83,23 +92,42 @@ public final class TellingValues {
     }
   }
 
-  private static boolean isPlain(Object value) {
+  /** Strings that are equal in different calls are left alone, because they are often keys. */
+  private static boolean hidesMistakes(Sequence test, int index, int position) {
+    Step step = test.steps().get(index);
+    if (!(step.arguments().get(position) instanceof Value.Literal(Object value)) || value == null) {
+      return false;
+    }
     return value.equals("")
-        || (value instanceof Number number && (number.doubleValue() == 0 || Math.abs(number.doubleValue()) == 1));
+        || step.arguments().indexOf(new Value.Literal(value)) < position
+        || (value instanceof Number number
+            && (number.doubleValue() == 0
+                || Math.abs(number.doubleValue()) == 1
+                || test.prefix(index).steps().stream().anyMatch(each -> each.arguments().contains(new Value.Literal(value)))));
   }
 
-  /** Equal values in different calls, such as a key, are replaced together if possible. */
+  /** The test with a new value in the place of a literal, if there is one. */
+  private static Sequence withUnused(Sequence test, int index, int position) {
+    Step step = test.steps().get(index);
+    Value other =
+        step.arguments().get(position) instanceof Value.Literal(Object value) && value != null && JdkTypes.texts(step.operation().owner()).isEmpty()
+            ? unused(value.getClass(), value instanceof Number number && number.doubleValue() < 0, test)
+            : Value.NULL;
+    return other.equals(Value.NULL) ? test : test.with(index, step.with(position, other));
+  }
+
+  /** Equal values in later calls, such as a key, are replaced too if the test needs them equal. */
   private void replaceLiteral(int id, int position, Object value) {
     Value old = new Value.Literal(value);
-    for (boolean negative : value instanceof Number ? List.of(false, true) : List.of(false)) {
+    for (boolean negative : value instanceof Number number && number.doubleValue() <= 0 ? List.of(false, true) : List.of(false)) {
       Value other = unused(value.getClass(), negative, best);
       Sequence alone = best.with(best.indexOf(id), step(id).with(position, other));
       Sequence together =
           new Sequence(
               alone.steps().stream()
-                  .map(each -> each.id() == id || !each.arguments().contains(old) ? each : each.with(each.arguments().indexOf(old), other))
+                  .map(each -> best.indexOf(each.id()) <= best.indexOf(id) || !each.arguments().contains(old) ? each : each.with(each.arguments().indexOf(old), other))
                   .toList());
-      if (!other.equals(Value.NULL) && (attempt(together) || (!together.equals(alone) && attempt(alone)))) {
+      if (!other.equals(Value.NULL) && (attempt(alone) || (!together.equals(alone) && attempt(together)))) {
         return;
       }
     }
@@ -186,13 +214,8 @@ public final class TellingValues {
       List<Value> before =
           best.steps().stream().filter(each -> each.id() == step.id()).findFirst().map(Step::arguments).orElse(List.of());
       for (int position = 0; position < step.arguments().size(); position++) {
-        if ((position >= before.size() || before.get(position).equals(Value.NULL))
-            && JdkTypes.texts(step.operation().owner()).isEmpty()
-            && step.arguments().get(position) instanceof Value.Literal(Object value)
-            && value != null
-            && unused(value.getClass(), false, tidy) instanceof Value.Literal literal
-            && literal.value() != null) {
-          tidy = tidy.with(index, tidy.steps().get(index).with(position, literal));
+        if (position >= before.size() || before.get(position).equals(Value.NULL)) {
+          tidy = withUnused(tidy, index, position);
         }
       }
     }

@@ -1,5 +1,8 @@
 package org.farkas.jvm.suite;
 
+import java.util.HashMap;
+import org.farkas.jvm.oracle.Observers;
+import org.farkas.jvm.sequence.Value;
 import java.util.ArrayList;
 import java.util.BitSet;
 import org.farkas.jvm.sequence.Catalog;
@@ -22,8 +25,10 @@ final class ExtraObservers {
   private final Catalog catalog;
   private final Choices choices;
   private final Observers observers;
+  private final RegressionOracle oracle;
 
-  ExtraObservers(Catalog catalog, Choices choices) {
+  ExtraObservers(Catalog catalog, Choices choices, RegressionOracle oracle) {
+    this.oracle = oracle;
     this.catalog = catalog;
     this.choices = choices;
     this.observers = new Observers(catalog);
@@ -43,6 +48,26 @@ final class ExtraObservers {
     return builder.sequence();
   }
 
+  /**
+   * A test followed by the observers that another one has for the objects of the same last call.
+   * They may look deeper into those objects.
+   */
+  Sequence appendedLike(Sequence test, TestCase model) {
+    Step last = test.steps().getLast();
+    Map<Value, Value> copies = new HashMap<>(Map.of(model.last().result(), last.result()));
+    for (int i = 0; i < Math.min(last.arguments().size(), model.last().arguments().size()); i++) {
+      copies.put(model.last().arguments().get(i), last.arguments().get(i));
+    }
+    SequenceBuilder builder = new SequenceBuilder(catalog, choices, test, test.size());
+    for (Step each : model.sequence().steps().subList(model.regular(), model.sequence().size())) {
+      if (each.uses().allMatch(id -> copies.containsKey(new Value.Reference(id)))) {
+        List<Value> arguments = each.arguments().stream().map(it -> copies.getOrDefault(it, it)).toList();
+        copies.put(each.result(), builder.insert(each.operation(), each.type(), each.parameters(), arguments).result());
+      }
+    }
+    return builder.sequence();
+  }
+
   /** The test with an assertion on the first observer that a mutant changes. */
   Optional<TestCase> showing(TestCase test, int mutant, MutantRunner runner, long fuel) {
     Sequence all = appendedTo(test.sequence(), test.regular());
@@ -53,12 +78,10 @@ final class ExtraObservers {
         runner.run(List.of(new MutantRunner.Attempt(request, original, mutant))).getFirst().results();
     for (int i = test.sequence().size(); i < Math.min(expected.size(), actual.size()); i++) {
       Messages.Snapshot value = expected.get(i);
-      if (!value.equals(actual.get(i)) && value.form() != Messages.Snapshot.Form.NONE && value.form() != Messages.Snapshot.Form.SAME) {
-        List<Step> steps = new ArrayList<>(test.sequence().steps());
-        List<TestCase.Check> checks = new ArrayList<>(test.checks());
-        checks.add(new TestCase.Check(steps.size(), value, false));
-        steps.add(all.steps().get(i));
-        return Optional.of(test.with(new Sequence(steps), checks));
+      Optional<TestCase> observing =
+          value.equals(actual.get(i)) ? Optional.empty() : oracle.withObserver(test, all.steps().get(i), value);
+      if (observing.isPresent()) {
+        return observing;
       }
     }
     return Optional.empty();

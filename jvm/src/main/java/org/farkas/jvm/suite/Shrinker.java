@@ -40,6 +40,7 @@ final class Shrinker {
   static Evaluation<Candidate> shrink(
       ClassFitness fitness,
       Budget budget,
+      SuitableStrings strings,
       Evaluation<Candidate> test,
       Predicate<Evaluation<Candidate>> acceptable) {
     Shrinker shrinker = new Shrinker(fitness, budget, test, acceptable);
@@ -47,6 +48,7 @@ final class Shrinker {
       shrinker.removeSteps();
       shrinker.simplifyArguments();
       shrinker.removeSteps();
+      strings.improve(shrinker.current(), shrinker::attempt);
     }
     return shrinker.best;
   }

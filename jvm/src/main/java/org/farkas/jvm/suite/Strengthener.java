@@ -1,5 +1,6 @@
 package org.farkas.jvm.suite;
 
+import java.util.Comparator;
 import java.util.BitSet;
 import org.farkas.base.Budget;
 import org.farkas.jvm.search.Candidate;
@@ -52,7 +53,7 @@ final class Strengthener implements MutantSearch.Client {
     this.fitness = search.fitness();
     this.oracle = oracle;
     this.strings = strings;
-    this.observers = new ExtraObservers(catalog, search.choices());
+    this.observers = new ExtraObservers(catalog, search.choices(), oracle);
     this.runner = runner;
     this.jvm = jvm;
     this.fuel = 10 * fitness.fuel();
@@ -70,11 +71,14 @@ final class Strengthener implements MutantSearch.Client {
     Budget budget = runner.budget();
     fitness.chargeTo(budget);
     Budget values = budget.slice(budget.remainingMillis() / VALUE_SHARE);
-    List<MeasuredSuite.Entry> improved = tests.stream().map(each -> withTellingValues(suite.measure(each), values)).toList();
-    improved.forEach(suite::add);
+    tests.forEach(each -> suite.entries().add(suite.measure(each)));
+    for (int i = 0; i < tests.size(); i++) {
+      suite.entries().set(i, withTellingValues(suite.entries().get(i), values));
+    }
+    suite.entries().forEach(each -> each.kills(survivors()));
     log("with telling values");
     new MutantSearch(catalog, search.choices(), fitness.findings(), runner, this)
-        .run(improved.stream().map(each -> each.test.run().sequence()).toList(), candidates, rounds);
+        .run(suite.entries().stream().map(each -> each.test.run().sequence()).toList(), candidates, rounds);
     log("in the end");
     return suite.entries().stream().map(each -> each.test).toList();
   }
@@ -85,7 +89,10 @@ final class Strengthener implements MutantSearch.Client {
         when, suite.entries().size(), survivors().cardinality(), suite.all().cardinality(), runner.runs(), runner.budget().remainingMillis());
   }
 
-  /** The test keeps its path, and each mutant that it infects, so values at a boundary stay. */
+  /**
+   * The test keeps its path. It infects as many mutants as before, and those that no other test
+   * does, so values at a boundary stay.
+   */
   private MeasuredSuite.Entry withTellingValues(MeasuredSuite.Entry entry, Budget budget) {
     Sequence plain = entry.test.run().sequence();
     if (budget.exhausted()) {
@@ -93,6 +100,9 @@ final class Strengthener implements MutantSearch.Client {
     }
     Evaluation<Candidate> before = fitness.run(plain);
     BitSet infected = infected(plain);
+    BitSet own = suite.onlyBy(entry, each -> each.infected);
+    own.and(infected);
+    Predicate<BitSet> suffices = other -> includes(other, own) && other.cardinality() >= infected.cardinality();
     Predicate<Sequence> works =
         other -> {
           if (budget.exhausted()) {
@@ -103,13 +113,14 @@ final class Strengthener implements MutantSearch.Client {
               && run.covered().equals(before.covered())
               && run.test().thrown().map(Messages.Thrown::type).equals(before.test().thrown().map(Messages.Thrown::type))
               && !fitness.findings().isFault(run.test())
-              && includes(infected(other), infected);
+              && suffices.test(infected(other));
         };
-    Sequence better = TellingValues.improve(catalog, search.choices(), plain, works);
+    Sequence better = telling(plain, works);
     return better.equals(plain)
         ? entry
-        : asserted(strings.improve(better, works))
-            .filter(each -> includes(each.covered, entry.covered))
+        : asserted(better)
+            .filter(each -> includes(each.covered, suite.onlyBy(entry, it -> it.covered)))
+            .filter(each -> !each.test.assertsNothing())
             .orElse(entry);
   }
 
@@ -140,7 +151,14 @@ final class Strengthener implements MutantSearch.Client {
 
   @Override
   public Messages.Run observed(Sequence test) {
-    return new Messages.Run(observers.appendedTo(test, test.size()).calls(), fuel, test.size());
+    Sequence deep =
+        suite.entries().stream()
+            .map(each -> each.test)
+            .filter(each -> each.last().operation().equals(test.steps().getLast().operation()))
+            .max(Comparator.comparingInt(each -> each.sequence().size() - each.regular()))
+            .map(each -> observers.appendedLike(test, each))
+            .orElse(test);
+    return new Messages.Run(observers.appendedTo(deep, test.size()).calls(), fuel, test.size());
   }
 
   @Override
@@ -150,7 +168,7 @@ final class Strengthener implements MutantSearch.Client {
     known
         .or(() -> tidied(test, mutant).flatMap(this::asserted))
         .flatMap(each -> each.kills(mutant) ? Optional.of(each) : withObserver(each, mutant))
-        .filter(each -> !suite.entries().contains(each))
+        .filter(each -> !suite.entries().contains(each) && !each.test.assertsNothing())
         .ifPresent(this::admit);
   }
 
@@ -206,9 +224,13 @@ final class Strengthener implements MutantSearch.Client {
           Evaluation<Candidate> run = fitness.run(other);
           return run.test().sequence().size() == other.size() && acceptable.test(run);
         };
-    Sequence small = Shrinker.shrink(fitness, runner.budget(), start, acceptable).test().sequence();
-    Sequence tidy = strings.improve(TellingValues.improve(catalog, search.choices(), small, works), works);
-    return Optional.of(tidy).filter(_ -> !runner.budget().exhausted());
+    Sequence small = Shrinker.shrink(fitness, runner.budget(), strings, start, acceptable).test().sequence();
+    return Optional.of(small).filter(_ -> !runner.budget().exhausted()).map(_ -> telling(small, works));
+  }
+
+  private Sequence telling(Sequence test, Predicate<Sequence> works) {
+    Sequence better = TellingValues.improve(catalog, search.choices(), test, works);
+    return better.equals(test) ? test : strings.improve(better, works);
   }
 
   /** Whether a test infects some mutants, and behaves differently on one of them. */

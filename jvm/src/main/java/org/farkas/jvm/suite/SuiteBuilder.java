@@ -1,5 +1,6 @@
 package org.farkas.jvm.suite;
 
+import org.farkas.jvm.oracle.Check;
 import org.farkas.jvm.mutants.ClassMutants;
 import org.farkas.jvm.search.ClassSearch;
 import org.farkas.jvm.mutants.MutantRunner;
@@ -74,15 +75,15 @@ public final class SuiteBuilder {
     List<TestCase> plain;
     List<TestCase> tests;
     try (ChildJvm east = launcher.forCandidates(Environment.EAST);
-        ChildJvm west = launcher.forCandidates(Environment.WEST)) {
+        ChildJvm west = launcher.forCandidates(Environment.REHASHED)) {
       UnaryOperator<List<TestCase>> stable =
           some -> oracle.stable(oracle.stable(oracle.stable(some, jvm, true), east, false), west, false);
-      plain =
-          stable.apply(
-              new TestSelection(fitness, budget)
-                  .choose(archive, goals.targets()).stream()
-                      .map(test -> oracle.assertions(test, jvm))
-                      .toList());
+      List<TestCase> chosen =
+          new TestSelection(fitness, budget, new SuitableStrings(parameters))
+              .choose(archive, goals.targets()).stream()
+                  .map(test -> oracle.assertions(test, jvm))
+                  .toList();
+      plain = TellingTests.of(catalog, goals, stable.apply(chosen));
       tests =
           strengthening
               .flatMap(
@@ -211,7 +212,10 @@ public final class SuiteBuilder {
                         "suite-not-compilable",
                         "the generated suite does not compile: " + problem.message()))
             .test();
-    if (replace(tests, test, test.erased() ? null : test.withRawTypes()) && test.erased()) {
+    Check check = origin.get().check();
+    if (check != null) {
+      replace(tests, test, test.without(check));
+    } else if (replace(tests, test, test.erased() ? null : test.withRawTypes()) && test.erased()) {
       notes.add(
           "a test of %s is left out, because it does not compile: %s"
               .formatted(test.last().operation(), problem.message()));
@@ -221,9 +225,9 @@ public final class SuiteBuilder {
   private void failed(
       Suite.Test run, TestClassSource source, List<TestCase> tests, boolean lenient) {
     TestCase test = source.named(run.method()).orElseThrow();
-    Optional<TestCase.Check> check =
+    Optional<Check> check =
         Stream.ofNullable(run.result().thrown())
-            .filter(thrown -> lenient && thrown.type().startsWith("org.opentest4j"))
+            .filter(_ -> lenient)
             .flatMap(thrown -> thrown.frames().stream())
             .filter(frame -> frame.className().equals(run.className()))
             .findFirst()

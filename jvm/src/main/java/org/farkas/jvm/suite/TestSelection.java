@@ -23,10 +23,12 @@ final class TestSelection {
   private final ClassFitness fitness;
   private final Findings findings;
   private final Budget budget;
+  private final SuitableStrings strings;
   private final List<Evaluation<Candidate>> chosen = new ArrayList<>();
   private final BitSet covered = new BitSet();
 
-  TestSelection(ClassFitness fitness, Budget budget) {
+  TestSelection(ClassFitness fitness, Budget budget, SuitableStrings strings) {
+    this.strings = strings;
     this.fitness = fitness;
     this.findings = fitness.findings();
     this.budget = budget;
@@ -58,6 +60,7 @@ final class TestSelection {
                       : Shrinker.shrink(
                           fitness,
                           budget,
+strings,
                           run,
                           smaller -> findings.keyOf(smaller.test()).equals(Optional.of(key))));
             });
@@ -78,6 +81,7 @@ final class TestSelection {
           Shrinker.shrink(
               fitness,
               budget,
+strings,
               test,
               smaller -> smaller.covered().get(goal) && severity(smaller) <= severity(test)));
     }
