@@ -1,5 +1,6 @@
 package org.farkas.jvm.suite;
 
+import org.farkas.jvm.oracle.Check;
 import org.farkas.jvm.oracle.Accidents;
 import org.farkas.jvm.oracle.Causes;
 import org.farkas.jvm.oracle.Expected;
