@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.farkas.base.Budget;
 import org.farkas.certificate.Certificate;
 import org.farkas.certificate.CertificateBasis;
@@ -28,6 +29,7 @@ import org.farkas.source.SourceModel;
 import org.farkas.strategy.allpaths.EarlierPaths;
 import org.farkas.strategy.allpaths.PathSink;
 import org.farkas.strategy.allpaths.PathsFound;
+import org.farkas.strategy.strengthen.SuiteStrengthener;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRunner;
 import org.farkas.testcase.ShapeOptions;
@@ -80,6 +82,17 @@ public interface UnitEngine extends AutoCloseable {
    * returns soon, with what it has.
    */
   Outcome search(Task task);
+
+  /**
+   * Changes the values of a suite and adds tests, so that it kills mutants.
+   *
+   * @param task its ledger has credited the tests
+   * @param budget starts the time for this step, once the mutants are built
+   */
+  default StrategyResult strengthen(
+      Task task, StrategyResult found, SuiteStrengthener.Request request, Supplier<Budget> budget) {
+    return found;
+  }
 
   /** Whether a function, or one that it calls, reads volatile objects. */
   default boolean readsVolatile(String function) {

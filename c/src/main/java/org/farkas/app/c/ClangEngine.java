@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.GenerateOptions;
@@ -46,6 +47,7 @@ import org.farkas.frontend.clang.ClangFrontEnd;
 import org.farkas.frontend.clang.Program;
 import org.farkas.frontend.clang.driver.CrossFlags;
 import org.farkas.ir.Instruction;
+import org.farkas.ir.Module;
 import org.farkas.job.Delivered;
 import org.farkas.job.output.OutputFile;
 import org.farkas.model.Assumption;
@@ -58,8 +60,10 @@ import org.farkas.replay.build.ReplaySource;
 import org.farkas.replay.run.NativeReplay;
 import org.farkas.replay.run.ReplayOptions;
 import org.farkas.replay.store.StoredSuite;
+import org.farkas.search.Candidate;
 import org.farkas.search.Precondition;
 import org.farkas.search.SolverFactory;
+import org.farkas.search.StrategyResult;
 import org.farkas.search.UnitCode;
 import org.farkas.search.assume.VerdictAssumptions;
 import org.farkas.solve.Solver;
@@ -77,6 +81,7 @@ import org.farkas.source.UnhashedText;
 import org.farkas.source.UnmarkedCode;
 import org.farkas.source.VolatileReads;
 import org.farkas.strategy.refine.InvariantHints;
+import org.farkas.strategy.strengthen.SuiteStrengthener;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRunner;
 import org.farkas.testcase.ObservedCall;
@@ -96,6 +101,7 @@ public final class ClangEngine implements UnitEngine {
   private final RunUnits units;
   private final ReplaySource replaySource;
   private final SuiteWriter suites;
+  private final MutatedModule mutated;
   private Optional<NativeProgram> builtForSearches;
   private NativeProgram built;
   private String othersHash;
@@ -111,6 +117,7 @@ public final class ClangEngine implements UnitEngine {
     this.calls = CallGraph.of(program.module());
     this.units = new RunUnits(program, calls);
     this.replaySource = ReplaySource.of(program);
+    this.mutated = new MutatedModule(program);
     this.suites =
         switch (program.source().language()) {
           case C -> new CSuiteWriter(this, calls, scratch.path());
@@ -339,6 +346,19 @@ public final class ClangEngine implements UnitEngine {
     }
   }
 
+  @Override
+  public StrategyResult strengthen(
+      Task task, StrategyResult found, SuiteStrengthener.Request wanted, Supplier<Budget> budget) {
+    if (found.candidates().stream().noneMatch(Candidate::clean) || task.budget().cancelled()) {
+      return found;
+    }
+    Module module = mutated.get(task.progress());
+    try (NativeRunner runner = runner()) {
+      return new UnitSearches(units, request, solvers, task, runner)
+          .strengthened(found, wanted, module, budget);
+    }
+  }
+
   private static Solver solver(TermContext terms, SolverStatistics statistics) {
     return SolverChain.standard(
         terms, new CadicalSolver(), new BitwuzlaSolver(), new Z3Solver(), statistics);
@@ -383,7 +403,7 @@ public final class ClangEngine implements UnitEngine {
 
   /** Writes the suite of a function or a module, and tries it. */
   public TriedSuite suite(SuiteOrder order, GenerateOptions options) {
-    return suites.write(order, options);
+    return SuiteMutants.write(suites, program, order, options);
   }
 
   @Override
@@ -397,7 +417,7 @@ public final class ClangEngine implements UnitEngine {
       if (delivery.options().format().filter(TestComp.class::isInstance).isPresent()) {
         TestCompArchive.of(programs.files()).ifPresent(files::add);
       }
-      return new Delivered(files, programs.remarks(), programs.problem());
+      return programs.withFiles(files);
     } catch (DiagnosticException e) {
       OutputFile inputs = InputsFile.of(delivery, this, Map.of(), paths); // the inputs stay
       return Delivered.withoutPrograms(delivery.plan(), List.of(inputs), e);

@@ -1,4 +1,5 @@
 package org.farkas.app.generate;
+import org.farkas.app.delivery.TestedCalls;
 
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -121,8 +122,10 @@ final class TargetsUnit implements UnitOutcome {
             simplification,
             user.warningOfFailures(function, user.progress(function, budget)));
     UnitEngine.Outcome outcome = engine.search(task.with(seeds.inputs()));
-    return new TargetsUnit(
-        options, engine, unit, seeds, task, outcome, planned.stream().findFirst());
+    StrongerSuite suite =
+        new StrongerSuite(outcome, planned.stream().findFirst())
+            .strengthened(engine, task, unit, seeds.numbers(outcome.result()));
+    return new TargetsUnit(options, engine, unit, seeds, task, suite.outcome(), suite.plan());
   }
 
   private static void noteChanges(StoredSeeds seeds, UnitEngine engine, Consumer<String> notes) {
@@ -186,13 +189,14 @@ final class TargetsUnit implements UnitOutcome {
 
   @Override
   public SuitePlan plan() {
-    return planned.orElseGet(
+    SuitePlan chosen = planned.orElseGet(
         () ->
             found.plan(
                 unit.ledger(),
                 unit.decisions(),
                 leftOut,
                 options.work().coverBudget(unit.whole())));
+    return TestedCalls.described(chosen, unit.ledger(), engine.source(), result.candidates());
   }
 
   @Override

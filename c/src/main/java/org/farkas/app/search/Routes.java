@@ -1,6 +1,8 @@
 package org.farkas.app.search;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiFunction;
 import org.farkas.search.StrategyResult;
 import org.farkas.search.UnitTask;
@@ -58,6 +60,21 @@ record Routes(List<Route> routes) {
     return first.accepts(task)
         ? first.simplify(task, found, next)
         : later().simplify(task, found, last);
+  }
+
+  /**
+   * By number, the task of each test's entry function. Tests that no route simplifies have none.
+   */
+  Map<Integer, UnitTask> tasksOf(UnitTask task, StrategyResult found) {
+    Map<Integer, UnitTask> tasks = new HashMap<>();
+    simplify(
+        task,
+        found,
+        (own, tests) -> {
+          tests.candidates().forEach(test -> tasks.put(test.number(), own));
+          return tests;
+        });
+    return tasks;
   }
 
   private Routes later() {

@@ -1,13 +1,17 @@
 package org.farkas.app.search;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.SourceRequest;
 import org.farkas.app.UnitEngine;
 import org.farkas.base.Budget;
 import org.farkas.criteria.cover.Minimisation;
+import org.farkas.exec.observe.AssertedCalls;
+import org.farkas.ir.Module;
 import org.farkas.model.OpenReason;
 import org.farkas.model.Remedy;
 import org.farkas.report.Report;
@@ -22,6 +26,7 @@ import org.farkas.strategy.boundary.ObservableBoundaries;
 import org.farkas.strategy.compaction.SuiteCompaction;
 import org.farkas.strategy.rows.CouplingAnalysis;
 import org.farkas.strategy.simplify.SuiteSimplifier;
+import org.farkas.strategy.strengthen.SuiteStrengthener;
 import org.farkas.testcase.NativeRunner;
 
 /** Searches one unit: it enumerates its paths, or decides its targets through its routes. */
@@ -75,6 +80,27 @@ public final class UnitSearches {
         result
             .paths()
             .map(p -> Report.Paths.counted(p.feasible(), p.infeasible(), result.complete())));
+  }
+
+  /** See {@link UnitEngine#strengthen}. */
+  public StrategyResult strengthened(
+      StrategyResult found,
+      SuiteStrengthener.Request request,
+      Module mutated,
+      Supplier<Budget> budget) {
+    Map<Integer, UnitTask> tasks = Routes.of(entries).tasksOf(direct, found);
+    AssertedCalls asserted = options.assertedCalls(direct.module(), direct.source());
+    return OptionalStep.get(
+            "the strengthening of the tests",
+            task.progress(),
+            () ->
+                new SuiteStrengthener(
+                        direct.with(budget.get()),
+                        test -> Optional.ofNullable(tasks.get(test.number())),
+                        mutated,
+                        asserted)
+                    .run(found, request))
+        .orElse(found);
   }
 
   private StrategyResult simplified(Routes routes, StrategyResult found) {

@@ -267,13 +267,13 @@ final class FunctionStore {
 
   private void writeTests(FunctionResult result) {
     Ledger ledger = scope.fresh();
-    result.tests().forEach(test -> ledger.credit(test.number(), test.usable()));
+    result.tests().forEach(test -> test.creditTo(ledger));
     SuitePlan plan =
         SuiteSelection.named(
             result.tests().stream().map(Candidate::number).toList(),
             result.tests(),
             result.findings(),
-            ledger);
+            ledger, module.engine.source());
     UnitEngine.Delivery delivery =
         new UnitEngine.Delivery(
             function, options, result.asStrategyResult(), plan, module.layout.out());

@@ -1,4 +1,7 @@
 package org.farkas.frontend.clang.cpp;
+import org.farkas.source.constants.NamedConstants;
+import org.farkas.source.Language;
+import org.farkas.frontend.clang.constants.ConstantFinder;
 
 import static org.bytedeco.llvm.global.clang.CXCursor_FriendDecl;
 import static org.bytedeco.llvm.global.clang.CXLinkage_External;
@@ -42,6 +45,7 @@ import org.farkas.frontend.clang.instrument.Instrumenter;
 import org.farkas.frontend.clang.lowering.CppRuntime;
 import org.farkas.frontend.clang.mutants.MutantFinder;
 import org.farkas.frontend.clang.mutants.MutatedText;
+import org.farkas.frontend.clang.probes.Probes;
 import org.farkas.frontend.clang.text.Columns;
 import org.farkas.model.Mutant;
 import org.farkas.source.CType;
@@ -89,6 +93,7 @@ public final class CppSource {
   private final MutatedText mutated;
   private final FlowGraphs graphs;
   private final List<String> notes;
+  private final NamedConstants constants;
 
   /** Has {@code main}, if that may reach its closing brace. */
   private final Set<String> openEnds;
@@ -118,6 +123,7 @@ public final class CppSource {
         DecisionFinder.ofCpp(
             original, DIGIT_SEPARATOR.matcher(text).replaceAll("0"), onRequest.kinds());
     MutantFinder mutantFinder = new MutantFinder(original, text, onRequest.mutants());
+    Probes probes = new Probes(original, text, onRequest.kinds(), Optional.empty(), Set.of());
     MemberUses uses = new MemberUses();
     OutsideEffects seen = new OutsideEffects();
     finder.observe(
@@ -135,7 +141,7 @@ public final class CppSource {
       uses.enter(node);
       seen.enter(node);
       finder.function(name, node);
-      mutantFinder.function(name, node);
+      probes.mutants(node, mutantFinder.function(name, node), flags, true);
       flow.add(name, node);
     }
     declarations
@@ -143,6 +149,10 @@ public final class CppSource {
         .forEach(each -> finder.skipLambdas(CppNames.qualified(each.cursor()), each));
     finder.finish();
     graphs = flow.graphs(finder);
+    ConstantFinder constantFinder = new ConstantFinder(original, Language.CPP);
+    declarations.definitions().forEach(constantFinder::add);
+    declarations.variables().forEach(constantFinder::add);
+    constants = constantFinder.found();
     notes = flow.notes();
     Optional<AstNode> main = Optional.ofNullable(named.get("main"));
     openEnds = main.filter(OpenEnds::in).isPresent() ? Set.of("main") : Set.of();
@@ -165,7 +175,8 @@ public final class CppSource {
     stubs = new LinkedHashMap<>(plan.stubs());
     fakes = new LinkedHashMap<>(plan.declarations());
     List<Integer> ends = main.map(Instrumenter::ends).orElse(List.of());
-    instrumented = Instrumenter.instrumentCpp(text, finder.sites(), ends, "");
+    Probes.Text probed = probes.finishCpp(finder);
+    instrumented = Instrumenter.instrumentCpp(text, probed.sites(), ends, probed.before());
     mutants = mutantFinder.mutants();
     mutated =
         MutatedText.ofCpp(
@@ -312,7 +323,8 @@ public final class CppSource {
         List.of(),
         Imports.NONE,
         graphs,
-        mutants);
+        mutants,
+        constants);
   }
 
   /** The instrumented text, the run-time functions and the entries, with one byte a char. */
