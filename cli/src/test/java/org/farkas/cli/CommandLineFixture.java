@@ -55,7 +55,20 @@ abstract class CommandLineFixture {
     if (counted.indexOf("generate") == 0 && !counted.contains("--deterministic")) {
       counted.add(1, "--deterministic");
     }
+    if (counted.indexOf("generate") == 0
+        && !strengthens()
+        && counted.stream().noneMatch(each -> each.matches("--strengthen.*|.*\\bmutation\\b.*"))) {
+      counted.add(1, "--strengthen=off");
+    }
     return farkasInRealTime(counted);
+  }
+
+  /**
+   * Whether {@code generate} strengthens its suites, as it does by default for users. Most tests
+   * are about the search, and expect its simplest values.
+   */
+  boolean strengthens() {
+    return false;
   }
 
   /** Runs a command as given. The caller may only assert what holds under any load. */

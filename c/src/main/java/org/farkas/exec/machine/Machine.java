@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.farkas.cfg.LoopEffects;
 import org.farkas.exec.memory.Addresses;
 import org.farkas.exec.memory.MemoryAccess;
@@ -289,13 +290,28 @@ public final class Machine {
 
   /** What a test with these inputs can assert beyond the values of a native run. */
   public Observation observe(InputVector inputs, long maxInstructions) {
+    Watched run = watch(inputs, maxInstructions);
+    return new Observation(run.calls(), run.end().get());
+  }
+
+  /** A run with all that tests can assert. The costly parts are read on request. */
+  record Watched(
+      Supplier<ConcreteRun> run,
+      List<ObservedCall> calls,
+      Optional<String> printed,
+      Supplier<Optional<Observation.End>> end) {}
+
+  Watched watch(InputVector inputs, long maxInstructions) {
     CallObserver observer = new CallObserver(execution);
     Ended run = end(inputs, maxInstructions, Optional.of(observer));
-    return new Observation(
+    return new Watched(
+        () -> concreteRun(run.state(), run.end(), run.vouchedWords()),
         observer.calls(),
-        run.end() instanceof PathEnd.Returned
-            ? Optional.of(new Snapshots(execution, run.state()).end(observer.printed()))
-            : Optional.empty());
+        observer.printed(),
+        () ->
+            run.end() instanceof PathEnd.Returned
+                ? Optional.of(new Snapshots(execution, run.state()).end(observer.printed()))
+                : Optional.empty());
   }
 
   /**

@@ -2,8 +2,8 @@ package org.farkas.exec.machine;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,7 +41,7 @@ public final class MutantPaths {
 
   /** Runs a state at the entry, with a mutant or, for a negative number, without one. */
   public Optional<Path> follow(State state, int mutant) {
-    Map<MemoryObject, BitSet> accessed = new IdentityHashMap<>();
+    Map<MemoryObject, BitSet> accessed = new HashMap<>();
     x.marks.select(mutant);
     x.accessed = accessed;
     try {
@@ -71,7 +71,8 @@ public final class MutantPaths {
     if (result instanceof Type.Int || result instanceof Type.Float) {
       int width = x.program.width(result);
       differences.add(
-          differ(machine.returned(original.state(), width), machine.returned(mutant.state(), width)));
+          differ(
+              machine.returned(original.state(), width), machine.returned(mutant.state(), width)));
     }
     int bytes = 0;
     for (MemoryObject object : objects(original.state())) {

@@ -1,11 +1,16 @@
 package org.farkas.exec.machine;
 
 import java.util.BitSet;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.farkas.exec.memory.MemoryObject;
+import org.farkas.exec.observe.Observation;
 import org.farkas.testcase.InputVector;
+import org.farkas.testcase.ObservedCall;
+import org.farkas.testcase.PointerTarget;
 import org.jspecify.annotations.NullMarked;
 
 /** Concrete runs of a program that has a {@linkplain org.farkas.ir.MutantSwitch switch}. */
@@ -17,17 +22,27 @@ public final class MutantRuns {
   private final Execution x;
 
   /**
-   * A run without a mutant.
+   * What a run did.
    *
    * @param reached the numbers of the mutants whose code it ran
+   * @param calls of stubs, without those of the set-up
+   * @param printed empty if not known
+   * @param end only if the result shows too little: it has inexact numbers, or points elsewhere
+   */
+  public record Run(
+      ConcreteRun result,
+      BitSet reached,
+      List<ObservedCall> calls,
+      Optional<String> printed,
+      Optional<Observation.End> end) {}
+
+  /**
+   * A run without a mutant.
+   *
    * @param accessed by object id, the bytes of the inputs that it read or wrote
    * @param planned the same inputs with a result of zero for each stub call that had none
    */
-  public record Original(
-      ConcreteRun run, BitSet reached, List<BitSet> accessed, InputVector planned) {}
-
-  /** A run of a mutant. */
-  public record Mutated(ConcreteRun run, BitSet reached) {}
+  public record Original(Run run, List<BitSet> accessed, InputVector planned) {}
 
   public MutantRuns(Machine machine) {
     this.machine = machine;
@@ -35,14 +50,13 @@ public final class MutantRuns {
   }
 
   public Original original(InputVector inputs, long maxInstructions) {
-    Map<MemoryObject, BitSet> accessed = new IdentityHashMap<>();
+    Map<MemoryObject, BitSet> accessed = new HashMap<>();
     x.accessed = accessed;
     try {
-      Mutated run = mutated(inputs, NO_MUTANT, maxInstructions);
+      Run run = run(inputs, NO_MUTANT, maxInstructions);
       InputState state = x.state.inputState();
       return new Original(
-          run.run(),
-          run.reached(),
+          run,
           state.objects().stream().map(each -> accessed.getOrDefault(each, new BitSet())).toList(),
           state.unplanned().withResults(inputs));
     } finally {
@@ -50,14 +64,23 @@ public final class MutantRuns {
     }
   }
 
-  public Mutated mutated(InputVector inputs, int mutant, long maxInstructions) {
+  public Run run(InputVector inputs, int mutant, long maxInstructions) {
     BitSet reached = x.marks.select(mutant);
-    return new Mutated(machine.runConcretely(inputs, maxInstructions), reached);
+    Machine.Watched watched = machine.watch(inputs, maxInstructions);
+    ConcreteRun result = watched.run().get();
+    return new Run(
+        result,
+        reached,
+        watched.calls().stream().filter(call -> !call.setUp()).toList(),
+        watched.printed(),
+        showsTooLittle(result) ? watched.end().get() : Optional.empty());
   }
 
-  /** The machine, with one mutant switched on; with none for a negative number. */
-  public Machine with(int mutant) {
-    x.marks.select(mutant);
-    return machine;
+  private static boolean showsTooLittle(ConcreteRun run) {
+    return Stream.concat(run.returned().stream(), run.after().stream())
+        .anyMatch(
+            each ->
+                !each.unknownBytes().isEmpty()
+                    || each.value().pointers().containsValue(new PointerTarget.Elsewhere()));
   }
 }

@@ -60,6 +60,7 @@ public final class Confirmer {
   private final Faults faults;
   private final RoomierInputs rooms;
   private final EndlessRuns endless;
+  private final CleanInputs repairs;
 
   /** Whether a run had to be stopped. Then others probably spin too, and are stopped sooner. */
   private boolean spins;
@@ -86,6 +87,7 @@ public final class Confirmer {
     this.reserve = new Reserve(task.ledger(), each -> runNatively(each, task.testTimeoutMillis()));
     this.rooms = new RoomierInputs(task, machine, faults);
     this.endless = new EndlessRuns(machine, each -> runNatively(each, task.testTimeoutMillis()));
+    this.repairs = new CleanInputs(task, this::meant, each -> runNatively(each, FIRST_MILLIS));
     this.neverReturns = neverReturns(task.module().functions().get(task.function().name()));
   }
 
@@ -233,6 +235,11 @@ public final class Confirmer {
       return credited(
           larger, runNatively(larger, task.testTimeoutMillis()), roomier.get().run(), keep);
     }
+    boolean undefined = clean && !keep && run.undefinedOperations() > 0;
+    Optional<InputVector> defined = undefined ? repairs.of(inputs, run) : Optional.empty();
+    if (defined.isPresent() && rerun(defined.get(), false)) {
+      return true;
+    }
     UnknownBytes unknown = UnknownBytes.of(concrete);
     if (!clean) {
       Optional<RunFault> fault = Optional.of(RunComparison.fault(end, run.end()));
@@ -256,7 +263,7 @@ public final class Confirmer {
         concrete.end() instanceof PathEnd.Cut cut && cut.limit() == PathEnd.Limit.STOPPED;
     boolean unwritable =
         !task.source().testsAbnormalRuns() && CppObstacles.of(inputs, run).isPresent();
-    if (!keep && (stopped || unwritable)) {
+    if (!keep && (stopped || unwritable || undefined)) {
       reserve.hold(
           new Candidate(-1, inputs, run, unknown, usable, Optional.empty()), concrete.end(), false);
       return false;

@@ -14,6 +14,7 @@ import org.farkas.exec.machine.PathEnd;
 import org.farkas.expr.simplify.Simplifications;
 import org.farkas.model.RunEnd;
 import org.farkas.search.Candidate;
+import org.farkas.search.Effort;
 import org.farkas.search.Finding;
 import org.farkas.search.Precondition;
 import org.farkas.search.ReplayMismatch;
@@ -146,12 +147,15 @@ public final class SuiteSimplifier {
             task.ledger().items().stream()
                 .filter(each -> task.ledger().prefers(each, before.number()))
                 .toList());
-    InputVector simpler = shrink(before.inputs(), essence);
-    if (simpler == before.inputs()) {
+    InputVector shrunk = shrink(before.inputs(), essence);
+    if (shrunk == before.inputs()) {
       return before;
     }
+    NativeRun first = task.runner().run(shrunk, task.testTimeoutMillis());
+    boolean worse = first.undefinedOperations() > before.run().undefinedOperations();
+    InputVector simpler = worse ? shrinkNatively(before, essence) : shrunk;
     ConcreteRun run = machine.runConcretely(simpler, MAX_INSTRUCTIONS);
-    NativeRun confirmed = task.runner().run(simpler, task.testTimeoutMillis());
+    NativeRun confirmed = worse ? task.runner().run(simpler, task.testTimeoutMillis()) : first;
     return confirmedTrace(simpler, run, confirmed, essence)
         .map(
             usable ->
@@ -206,6 +210,20 @@ public final class SuiteSimplifier {
             : new VectorShrinker(inputs, plain, holds, trialsPerTest).shrink();
     boolean thin = isDense(simpler) || (bytes > MAX_INPUT_BYTES && !budget.exhausted());
     return thin ? thinned(simpler, essence) : simpler;
+  }
+
+  /** Only a native run shows the undefined behaviour that UBSan sees and the machine allows. */
+  private InputVector shrinkNatively(Candidate test, Essence essence) {
+    Predicate<InputVector> holds =
+        inputs -> {
+          if (budget.exhausted() || !holds(inputs, essence)) {
+            return false;
+          }
+          budget.spend(Effort.NATIVE_RUN_NANOS);
+          return task.runner().run(inputs, task.testTimeoutMillis()).undefinedOperations()
+              <= test.run().undefinedOperations();
+        };
+    return new VectorShrinker(test.inputs(), plain, holds, trialsPerTest).shrink();
   }
 
   private InputVector thinned(InputVector inputs, Essence essence) {

@@ -2,20 +2,24 @@ package org.farkas.strategy.strengthen;
 
 import java.util.BitSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.exec.machine.ConcreteRun;
+import org.farkas.exec.machine.MutantRuns;
 import org.farkas.exec.machine.Snapshot;
 import org.farkas.exec.observe.AssertedCalls;
+import org.farkas.exec.observe.Observation;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.ObservedCall;
+import org.farkas.testcase.ObservedCall.Contents;
+import org.farkas.testcase.PointerTarget;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -25,11 +29,11 @@ final class AssertedResults {
   /** Tests check the arguments of so many calls of each stub. */
   private static final int CHECKED_CALLS = 8;
 
-  private final AssertedCalls asserted;
+  private final AssertedCalls calls;
   private final Set<String> variables;
 
-  AssertedResults(SourceModel source, AssertedCalls asserted) {
-    this.asserted = asserted;
+  AssertedResults(SourceModel source, AssertedCalls calls) {
+    this.calls = calls;
     this.variables =
         source.variables().stream()
             .filter(
@@ -39,14 +43,16 @@ final class AssertedResults {
             .collect(Collectors.toSet());
   }
 
-  boolean differInResults(InputVector inputs, ConcreteRun before, ConcreteRun after) {
-    return before.end().getClass() != after.end().getClass()
-        || differ(before.returned().orElse(null), after.returned().orElse(null))
-        || IntStream.range(0, Math.min(before.after().size(), inputs.objectCount()))
-            .filter(id -> isChecked(inputs.object(id)))
-            .anyMatch(id -> differ(before.after().get(id), after.after().get(id)))
-        || variables.stream()
-            .anyMatch(name -> differ(before.variables().get(name), after.variables().get(name)));
+  /** Whether some check fails. The cheap comparisons come first. */
+  boolean differ(InputVector inputs, MutantRuns.Run before, MutantRuns.Run after) {
+    return resultsDiffer(inputs, before.result(), after.result())
+        || callsDiffer(inputs, before.calls(), after.calls())
+        || (before.printed().filter(text -> !text.isEmpty()).isPresent()
+            && after.printed().isPresent()
+            && !before.printed().equals(after.printed()))
+        || (before.end().isPresent()
+            && after.end().isPresent()
+            && endsDiffer(inputs, before.end().get(), after.end().get()));
   }
 
   /** Whether a mutant returns bytes without a value where the original returns a known one. */
@@ -58,45 +64,92 @@ final class AssertedResults {
     return run.returned().map(result -> result.unknownBytes().cardinality()).orElse(0);
   }
 
-  boolean differInCalls(InputVector inputs, List<ObservedCall> before, List<ObservedCall> after) {
+  private boolean resultsDiffer(InputVector inputs, ConcreteRun before, ConcreteRun after) {
+    return before.end().getClass() != after.end().getClass()
+        || snapshotsDiffer(before.returned().orElse(null), after.returned().orElse(null))
+        || IntStream.range(0, Math.min(before.after().size(), inputs.objectCount()))
+            .filter(id -> isChecked(inputs.object(id)))
+            .anyMatch(id -> snapshotsDiffer(before.after().get(id), after.after().get(id)))
+        || before.variables().keySet().stream()
+            .filter(variables::contains)
+            .anyMatch(it -> snapshotsDiffer(before.variables().get(it), after.variables().get(it)));
+  }
+
+  private boolean endsDiffer(InputVector inputs, Observation.End before, Observation.End after) {
+    return contentsDiffer(before.returned().orElse(null), after.returned().orElse(null))
+        || !after.freed().containsAll(before.freed())
+        || before.objects().keySet().stream()
+            .filter(id -> id >= inputs.objectCount() || isChecked(inputs.object(id)))
+            .anyMatch(id -> contentsDiffer(before.objects().get(id), after.objects().get(id)));
+  }
+
+  private boolean callsDiffer(
+      InputVector inputs, List<ObservedCall> before, List<ObservedCall> after) {
     return !before.equals(after)
         && Stream.concat(before.stream(), after.stream())
             .map(ObservedCall::function)
             .distinct()
-            .anyMatch(stub -> differ(inputs, stub, callsOf(stub, before), callsOf(stub, after)));
+            .anyMatch(it -> callsDiffer(inputs, it, callsOf(it, before), callsOf(it, after)));
   }
 
-  private boolean differ(
+  private boolean callsDiffer(
       InputVector inputs, String stub, List<ObservedCall> before, List<ObservedCall> after) {
-    List<ObservedCall> checked = before.subList(0, Math.min(before.size(), CHECKED_CALLS));
-    return asserted.isCommand(stub, inputs)
-        ? before.size() != after.size() || !checked.equals(after.subList(0, checked.size()))
-        : checked.stream().anyMatch(call -> !call.arguments().isEmpty() && !after.contains(call));
+    int checked = Math.min(before.size(), CHECKED_CALLS);
+    if (calls.isCommand(stub, inputs)) {
+      return before.size() != after.size()
+          || IntStream.range(0, checked)
+              .anyMatch(i -> argumentsDiffer(before.get(i), after.get(i)));
+    }
+    return before.stream()
+        .limit(checked)
+        .filter(call -> !call.values().isEmpty())
+        .anyMatch(call -> after.stream().allMatch(other -> argumentsDiffer(call, other)));
+  }
+
+  private static boolean argumentsDiffer(ObservedCall before, ObservedCall after) {
+    return before.values().keySet().stream()
+        .anyMatch(
+            i ->
+                contentsDiffer(before.values().get(i), after.values().get(i))
+                    || contentsDiffer(before.pointees().get(i), after.pointees().get(i)));
   }
 
   private static List<ObservedCall> callsOf(String stub, List<ObservedCall> all) {
     return all.stream().filter(call -> call.function().equals(stub)).toList();
   }
 
-  /** Variables are compared by name. */
-  private static boolean isChecked(InputObject object) {
+  private boolean isChecked(InputObject object) {
     return !object.holdsInput()
         && (object.origin() instanceof InputObject.Pointee
-            || object.origin() instanceof InputObject.Fixed);
+            || object.origin() instanceof InputObject.Fixed
+            || object.variable().filter(variables::contains).isPresent());
   }
 
-  private static boolean differ(@Nullable Snapshot before, @Nullable Snapshot after) {
-    if (before == null || after == null || before.value().equals(after.value())) {
-      return false;
-    }
-    BitSet unknown = before.unknownBytes();
-    unknown.or(after.unknownBytes());
-    ObjectValue one = before.value();
-    ObjectValue other = after.value();
+  private static boolean snapshotsDiffer(@Nullable Snapshot one, @Nullable Snapshot other) {
+    return one != null
+        && other != null
+        && !one.value().equals(other.value())
+        && bytesDiffer(one.value(), one.unknownBytes(), other.value(), other.unknownBytes());
+  }
+
+  private static boolean contentsDiffer(@Nullable Contents one, @Nullable Contents other) {
+    return one != null
+        && other != null
+        && !one.value().equals(other.value())
+        && bytesDiffer(one.value(), one.unknown(), other.value(), other.unknown());
+  }
+
+  private static boolean bytesDiffer(
+      ObjectValue one, BitSet unknown, ObjectValue other, BitSet unknownInOther) {
+    IntPredicate known = at -> !unknown.get(at) && !unknownInOther.get(at);
     return IntStream.range(0, Math.min(one.sizeBytes(), other.sizeBytes()))
-            .anyMatch(i -> one.byteAt(i) != other.byteAt(i) && !unknown.get(i))
-        || one.pointers().keySet().stream()
-            .filter(offset -> !unknown.get(Math.toIntExact(offset)))
-            .anyMatch(at -> !Objects.equals(one.pointers().get(at), other.pointers().get(at)));
+            .anyMatch(at -> one.byteAt(at) != other.byteAt(at) && known.test(at))
+        || Stream.concat(one.pointers().keySet().stream(), other.pointers().keySet().stream())
+            .filter(at -> known.test(Math.toIntExact(at)))
+            .anyMatch(at -> !pointer(one, at).equals(pointer(other, at)));
+  }
+
+  private static PointerTarget pointer(ObjectValue value, long offset) {
+    return value.pointers().getOrDefault(offset, new PointerTarget.Null());
   }
 }

@@ -74,7 +74,7 @@ final class Entry {
     confirmer.keep(inputs);
     return confirmer.candidates().stream()
         .skip(known)
-        .filter(Candidate::clean)
+        .filter(test -> test.clean() && test.run().undefinedOperations() == 0)
         .filter(
             test ->
                 task.source().testsAbnormalRuns()

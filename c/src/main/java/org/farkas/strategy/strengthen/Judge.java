@@ -15,7 +15,6 @@ import org.farkas.search.confirm.RunComparison;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObservedCall;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /** Predicts, by runs in the machine, whether a test fails on a mutant. Not thread-safe. */
 @NullMarked
@@ -29,7 +28,7 @@ final class Judge {
   private static final long ENDLESS_INSTRUCTIONS = 4_000;
 
   /** What it counts to set up a run and to read its results: once, and for each input byte. */
-  private static final long RUN_NANOS = 30_000;
+  private static final long RUN_NANOS = 60_000;
 
   private static final long BYTE_NANOS = 40;
 
@@ -37,12 +36,15 @@ final class Judge {
   private static final Set<UndefinedKind> CRASHES =
       Set.of(UndefinedKind.NULL_DEREFERENCE, UndefinedKind.DIVISION_BY_ZERO);
 
+  private static final Set<UndefinedKind> STRAY_POINTERS =
+      Set.of(UndefinedKind.OUT_OF_BOUNDS, UndefinedKind.POINTER_ARITHMETIC);
+
   /** What a test does with a mutant. */
   enum Fate {
     KILLED,
     /** The mutant uses a value that it has not set, so the test most likely fails. */
     GARBLED,
-    /** The mutant has other undefined behaviour, on which the test may fail. */
+    /** The mutant uses memory outside its objects, on which the test may fail. */
     UNDEFINED,
     /** The mutant takes another path, but no check fails. */
     DISTURBED,
@@ -50,10 +52,9 @@ final class Judge {
   }
 
   /** A fault-free run of some inputs on the unchanged program. */
-  final class Baseline {
+  static final class Baseline {
     final InputVector inputs;
     final MutantRuns.Original original;
-    private @Nullable List<ObservedCall> calls;
 
     private Baseline(InputVector inputs, MutantRuns.Original original) {
       this.inputs = inputs;
@@ -61,18 +62,19 @@ final class Judge {
     }
 
     BitSet reached() {
-      return original.reached();
+      return original.run().reached();
+    }
+
+    ConcreteRun result() {
+      return original.run().result();
     }
 
     boolean returns() {
-      return original.run().end() instanceof PathEnd.Returned;
+      return result().end() instanceof PathEnd.Returned;
     }
 
     List<ObservedCall> calls() {
-      if (calls == null) {
-        calls = callsOf(this, -1, original.run());
-      }
-      return calls;
+      return original.run().calls();
     }
   }
 
@@ -95,8 +97,9 @@ final class Judge {
   /** Empty if the run faults, is long, or rests on values that the machine does not know. */
   Optional<Baseline> baseline(InputVector inputs) {
     MutantRuns.Original original = runs.original(inputs, MAX_INSTRUCTIONS);
-    spend(inputs, original.run());
-    return RunComparison.isClean(original.run().end()) && original.run().completed().isEmpty()
+    ConcreteRun result = original.run().result();
+    spend(inputs, result);
+    return RunComparison.isClean(result.end()) && result.completed().isEmpty()
         ? Optional.of(new Baseline(inputs, original))
         : Optional.empty();
   }
@@ -109,9 +112,10 @@ final class Judge {
     if (!test.reached().get(mutant)) {
       return Fate.UNNOTICED;
     }
-    ConcreteRun before = test.original.run();
-    MutantRuns.Mutated mutated = runs.mutated(test.inputs, mutant, limit(test));
-    ConcreteRun after = mutated.run();
+    ConcreteRun before = test.result();
+    long limit = ENDLESS_INSTRUCTIONS + ENDLESS_FACTOR * before.instructions();
+    MutantRuns.Run mutated = runs.run(test.inputs, mutant, limit);
+    ConcreteRun after = mutated.result();
     spend(test.inputs, after);
     boolean killed =
         switch (after.end()) {
@@ -119,9 +123,7 @@ final class Judge {
           case PathEnd.Unsupported _, PathEnd.Bound _, PathEnd.Approximate _ -> false;
           case PathEnd.Cut _ -> true;
           case PathEnd.Returned _, PathEnd.Exited _, PathEnd.Aborted _ ->
-              asserted.differInResults(test.inputs, before, after)
-                  || asserted.differInCalls(
-                      test.inputs, test.calls(), callsOf(test, mutant, after));
+              asserted.differ(test.inputs, test.original.run(), mutated);
         };
     if (killed) {
       return Fate.KILLED;
@@ -133,7 +135,9 @@ final class Judge {
     if (garbled) {
       return Fate.GARBLED;
     }
-    if (after.end() instanceof PathEnd.Undefined || after.end() instanceof PathEnd.Bound) {
+    if (after.end() instanceof PathEnd.Bound
+        || (after.end() instanceof PathEnd.Undefined undefined
+            && STRAY_POINTERS.contains(undefined.kind()))) {
       return Fate.UNDEFINED;
     }
     // A mutant skips the switches within its own expression, so only new ones count.
@@ -144,20 +148,7 @@ final class Judge {
         : Fate.DISTURBED;
   }
 
-  private static long limit(Baseline test) {
-    return ENDLESS_INSTRUCTIONS + ENDLESS_FACTOR * test.original.run().instructions();
-  }
-
-  private List<ObservedCall> callsOf(Baseline test, int mutant, ConcreteRun run) {
-    if (run.stubCalls().values().stream().allMatch(count -> count == 0)) {
-      return List.of();
-    }
-    spend(test.inputs, run);
-    return runs.with(mutant).calls(test.inputs, limit(test));
-  }
-
-  /** Counts a run. */
-  void spend(InputVector inputs, ConcreteRun run) {
+  private void spend(InputVector inputs, ConcreteRun run) {
     long bytes = inputs.values().stream().mapToLong(each -> each.sizeBytes()).sum();
     budget.spend(
         RUN_NANOS + bytes * BYTE_NANOS + run.instructions() * Effort.CONCRETE_INSTRUCTION_NANOS);

@@ -1,15 +1,15 @@
 package org.farkas.strategy.strengthen;
-import org.farkas.strategy.strengthen.Judge.Fate;
-import java.util.HashMap;
-import java.util.Map;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.farkas.base.Budget;
 import org.farkas.strategy.simplify.VectorShrinker;
+import org.farkas.strategy.strengthen.Judge.Fate;
 import org.farkas.strategy.strengthen.SurvivorSearch.Sample;
 import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
@@ -70,7 +70,8 @@ final class Killers {
           if (suite.isAlive(mutant) && !budget.exhausted()) {
             InputVector inputs = tidied(sample, mutant, Fate.KILLED);
             if (!fit(sample.entry(), inputs, mutant)) {
-              Optional<Suite.Test> added = suite.add(sample.entry(), inputs);
+              Optional<Suite.Test> added =
+                  suite.add(sample.entry(), inputs, sample.root().orElse(inputs));
               added.ifPresent(test -> credit(test, mutant));
               added.ifPresent(suite::absorb);
             }

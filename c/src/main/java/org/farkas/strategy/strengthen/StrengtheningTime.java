@@ -1,6 +1,7 @@
 package org.farkas.strategy.strengthen;
 
 import org.farkas.criteria.Criterion;
+import org.farkas.criteria.MutationCriterion;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -25,7 +26,7 @@ public record StrengtheningTime(long millis, int triesPerMutant) {
    */
   public static StrengtheningTime after(long searchedMillis, long budgetMillis, Criterion asked) {
     long usual = Math.min(MOST_MILLIS, LEAST_MILLIS + searchedMillis / SEARCH_DIVISOR);
-    return asked.parts().stream().anyMatch(each -> each.name().equals("mutation"))
+    return asked.parts().contains(new MutationCriterion())
         ? new StrengtheningTime(Math.max(usual, budgetMillis / 2), TRIES_FOR_TARGETS)
         : new StrengtheningTime(usual, TRIES);
   }

@@ -1,13 +1,13 @@
 package org.farkas.strategy.strengthen;
-import java.util.function.IntPredicate;
-import java.util.HashMap;
-import java.util.Map;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntPredicate;
 import org.farkas.search.Candidate;
 import org.farkas.strategy.strengthen.Judge.Baseline;
 import org.farkas.testcase.InputVector;
@@ -24,12 +24,17 @@ final class Suite {
     /** Whether its inputs must stay as they are. */
     final boolean fixed;
 
+    /** The inputs with which it came, or from which it descends. */
+    final InputVector first;
+
     final BitSet kills = new BitSet();
     Candidate candidate;
     Baseline baseline;
 
-    private Test(Entry entry, Candidate candidate, Baseline baseline, boolean fixed) {
+    private Test(
+        Entry entry, Candidate candidate, Baseline baseline, boolean fixed, InputVector first) {
       this.entry = entry;
+      this.first = first;
       this.course = entry.course(candidate.usable());
       this.fixed = fixed;
       this.candidate = candidate;
@@ -67,10 +72,15 @@ final class Suite {
 
   /** Takes a confirmed test, unless the machine cannot judge it. */
   Optional<Test> include(Entry entry, Candidate candidate, boolean fixed) {
+    return include(entry, candidate, fixed, candidate.inputs());
+  }
+
+  private Optional<Test> include(
+      Entry entry, Candidate candidate, boolean fixed, InputVector first) {
     Optional<Test> test =
         judge
             .baseline(candidate.inputs())
-            .map(run -> new Test(entry, candidate, run, fixed || !run.returns()));
+            .map(run -> new Test(entry, candidate, run, fixed || !run.returns(), first));
     test.ifPresent(tests::add);
     return test;
   }
@@ -162,7 +172,9 @@ final class Suite {
   }
 
   /** Adds a test with these inputs, if the real program confirms it. */
-  Optional<Test> add(Entry entry, InputVector inputs) {
-    return entry.confirmed(inputs).flatMap(each -> include(entry, each.withNumber(NEW), false));
+  Optional<Test> add(Entry entry, InputVector inputs, InputVector first) {
+    return entry
+        .confirmed(inputs)
+        .flatMap(each -> include(entry, each.withNumber(NEW), false, first));
   }
 }

@@ -12,7 +12,9 @@ import java.util.stream.Collectors;
 import org.farkas.base.Budget;
 import org.farkas.base.DebugLog;
 import org.farkas.criteria.Ledger;
+import org.farkas.criteria.MutationCriterion;
 import org.farkas.criteria.Target;
+import org.farkas.criteria.Verdict;
 import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.MachineOptions;
 import org.farkas.exec.observe.AssertedCalls;
@@ -46,7 +48,8 @@ public final class SuiteStrengthener {
    * @param settled mutants that need no search, because the tests of other units kill them
    * @param triesPerMutant after which a mutant is given up
    */
-  public record Request(Set<Integer> suite, Set<Integer> fixed, Set<Mutant> settled, int triesPerMutant) {}
+  public record Request(
+      Set<Integer> suite, Set<Integer> fixed, Set<Mutant> settled, int triesPerMutant) {}
 
   private final UnitTask task;
   private final Function<Candidate, Optional<UnitTask>> taskOf;
@@ -70,8 +73,7 @@ public final class SuiteStrengthener {
     this.task = task;
     this.taskOf = taskOf;
     this.mutated = mutated;
-    // A mutant's signed overflow wraps in the compiled test too.
-    MachineOptions options = MachineOptions.DEFAULT.withWrap(true);
+    MachineOptions options = MachineOptions.DEFAULT.withWrap(task.wrap());
     this.judge =
         new Judge(
             new Machine(mutated, task.source(), Simplifications.newContext(), options),
@@ -117,10 +119,19 @@ public final class SuiteStrengthener {
             .toList();
     own.stream().filter(test -> !test.fixed).forEach(this::spread);
     own.forEach(test -> suite.measure(test, budget::exhausted));
-    Set<Candidate> settled = suite.tests().stream().map(it -> it.candidate).collect(Collectors.toSet());
+    Set<Candidate> settled =
+        suite.tests().stream().map(it -> it.candidate).collect(Collectors.toSet());
     Killers killers = new Killers(judge, used, suite, budget);
     List<Mutant> mutants = task.source().mutants();
-    suite.ignore(mutant -> request.settled().contains(mutants.get(mutant)));
+    Set<String> equivalent =
+        task.ledger().targets().stream()
+            .filter(each -> task.ledger().verdict(each) instanceof Verdict.Infeasible)
+            .map(Target::id)
+            .collect(Collectors.toSet());
+    suite.ignore(
+        mutant ->
+            request.settled().contains(mutants.get(mutant))
+                || equivalent.contains(MutationCriterion.id(mutant)));
     try (SolvedInputs solver = new SolvedInputs(task, mutated)) {
       new SurvivorSearch(
               judge,
@@ -135,6 +146,7 @@ public final class SuiteStrengthener {
     // A changed test may use inputs that it did not use before.
     for (Suite.Test test : suite.tests()) {
       if (!settled.contains(test.candidate)) {
+        clear(test);
         spread(test);
         suite.measure(test, budget::exhausted);
       }
@@ -151,6 +163,15 @@ public final class SuiteStrengthener {
             own ->
                 entries.computeIfAbsent(
                     own.function().name(), _ -> new Entry(own.with(task.budget()))));
+  }
+
+  /** Undoes the changes of inputs that the test no longer uses. */
+  private void clear(Suite.Test test) {
+    InputVector inputs = test.baseline.inputs;
+    InputVector cleared = used.withoutUnusedChanges(test.baseline, test.first);
+    if (cleared != inputs && suite.keeps(test, cleared)) {
+      suite.replace(test, cleared);
+    }
   }
 
   private void spread(Suite.Test test) {

@@ -206,7 +206,7 @@ final class SurvivorSearch {
   }
 
   private static List<Object> path(Sample sample) {
-    long length = sample.run().original.run().instructions();
+    long length = sample.run().result().instructions();
     return List.of(sample.run().reached(), Long.numberOfLeadingZeros(length * length));
   }
 

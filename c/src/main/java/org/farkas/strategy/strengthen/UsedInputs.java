@@ -75,6 +75,18 @@ final class UsedInputs {
     return changed;
   }
 
+  /** The inputs with the earlier values in the cells that the run does not use. */
+  InputVector withoutUnusedChanges(Baseline test, InputVector earlier) {
+    InputVector inputs = test.inputs;
+    for (InputCell cell : changed(inputs, earlier)) {
+      if (!isPassed(inputs.object(cell.object()))
+          && !overlaps(accessed(test, cell.object()), cell.cell())) {
+        inputs = cell.with(inputs, cell.isAlike(inputs, earlier) ? cell.bits(earlier) : 0);
+      }
+    }
+    return inputs;
+  }
+
   /** The pointers that have a choice. */
   List<Pointer> pointers(Baseline test) {
     InputVector inputs = test.original.planned();

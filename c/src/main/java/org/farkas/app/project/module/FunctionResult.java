@@ -9,6 +9,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.certificate.Certificate;
+import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
 import org.farkas.search.Candidate;
@@ -51,6 +52,15 @@ record FunctionResult(
    * @param finished whether it is to get no further pass
    */
   record Progress(int passes, boolean progressed, boolean finished, boolean foundWithZ3) {}
+
+  void addProofsTo(Ledger ledger) {
+    verdicts.forEach(
+        (target, verdict) -> {
+          if (verdict instanceof Verdict.Infeasible proof) {
+            ledger.markInfeasible(target, proof.certificate(), proof.assumptions());
+          }
+        });
+  }
 
   FunctionResult finished() {
     return new FunctionResult(

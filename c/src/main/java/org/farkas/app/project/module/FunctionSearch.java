@@ -15,7 +15,6 @@ import org.farkas.base.Category;
 import org.farkas.base.DiagnosticException;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
-import org.farkas.criteria.Verdict;
 import org.farkas.criteria.cover.Minimisation;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.Work;
@@ -275,13 +274,7 @@ final class FunctionSearch implements SearchPasses.Unit {
   private void adopt(FunctionResult next) {
     // A target that only a faulting test reaches stays wanted: a longer pass may find a clean one.
     Ledger ledger = credited(next.tests().stream().filter(Candidate::clean).toList());
-    next.verdicts()
-        .forEach(
-            (target, verdict) -> {
-              if (verdict instanceof Verdict.Infeasible proof) {
-                ledger.markInfeasible(target, proof.certificate(), proof.assumptions());
-              }
-            });
+    next.addProofsTo(ledger);
     undecided = ledger.undecided();
     result = next;
     module.share(next.tests());

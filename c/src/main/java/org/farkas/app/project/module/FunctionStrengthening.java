@@ -96,7 +96,8 @@ final class FunctionStrengthening {
         FunctionResult.numbered(Stream.concat(before.tests().stream(), spare.stream()).toList());
     spare.clear();
     Ledger ledger = scope.fresh();
-    all.forEach(test -> test.creditTo(ledger));
+    all.stream().filter(Candidate::clean).forEach(test -> test.creditTo(ledger));
+    before.addProofsTo(ledger);
     Progress progress = module.user.warningOfFailures(name, Progress.NONE);
     List<Budget> started = new ArrayList<>();
     StrategyResult found =
