@@ -57,7 +57,7 @@ class AllocationEmissionTest {
                       .vector()));
 
       assertThat(text)
-          .contains("static const int failing[] = {1, 2};")
+          .contains("farkas_fail_allocations(1, 2);")
           .contains("expect_int(result, 6);");
     }
   }

@@ -89,10 +89,8 @@ final class StateChecks {
   void output() {
     printed()
         .map(text -> CharacterText.strings(text.getBytes(StandardCharsets.ISO_8859_1)))
-        .map(
-            pieces ->
-                String.join("\n" + " ".repeat(out.indent() + "expect_output(".length()), pieces))
-        .ifPresent(text -> out.line(OwnNames.mark("expect_output(") + text + ");"));
+        .map(pieces -> List.of(Comparisons.joined(pieces, out)))
+        .ifPresent(text -> out.call(OwnNames.mark("expect_output"), text, ";"));
   }
 
   private Optional<String> printed() {

@@ -87,10 +87,20 @@ public final class ChangeChecks {
     } else if (isScalar(type)
         && (!skipped.touches(offset, type.sizeBytes()) || isInexact(type, offset))) {
       comparisons.changed(type, offset, actual.text());
+    } else if (isShortBuffer(type) && !skipped.touches(offset, type.sizeBytes())) {
+      comparisons.part(type, offset, OwnNames.mark("farkas_changed_bytes(") + actual.text() + ")");
     } else {
       out.line(OwnNames.mark("farkas_ignore(") + actual.text() + ");");
       comparisons.part(type, offset, actual.text());
     }
+  }
+
+  /** Whether a type is an array of bytes that takes one check. */
+  private static boolean isShortBuffer(CType type) {
+    return type instanceof CType.Array(CType.Int element, long count)
+        && element.sizeBytes() == 1
+        && count >= 2
+        && count <= 256;
   }
 
   private boolean isInexact(CType type, long offset) {

@@ -1,5 +1,6 @@
 package org.farkas.emit.values;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HexFormat;
@@ -48,6 +49,9 @@ public final class Comparisons implements ValueChecks {
 
   /** So many equal elements in a row are compared in a loop. */
   private static final long LOOP_ELEMENTS = 6;
+
+  /** So many bytes stand on one line in hexadecimal. */
+  private static final int LINE_BYTES = 16;
 
   private final Addresses addresses;
   private final Names names;
@@ -285,17 +289,30 @@ public final class Comparisons implements ValueChecks {
 
   void bytes(String address, int from, int to) {
     byte[] expected = Arrays.copyOfRange(value.bytes(), from, to);
+    List<String> pieces = isText(expected) ? CharacterText.strings(expected) : new ArrayList<>();
+    for (int at = 0; !isText(expected) && at < expected.length; at += LINE_BYTES) {
+      pieces.add(literal(Arrays.copyOfRange(expected, at, Math.min(at + LINE_BYTES, expected.length))));
+    }
     out.call(
         OwnNames.mark("expect_bytes"),
-        List.of(address, Integer.toString(to - from), literal(expected)),
+        List.of(address, Integer.toString(to - from), joined(pieces, out)),
         ";");
   }
 
   /** A string literal of bytes: in hexadecimal, unless they are text. */
   static String literal(byte[] bytes) {
-    return IntStream.range(0, bytes.length).allMatch(i -> CharacterText.readable(bytes[i]))
+    return isText(bytes)
         ? CharacterText.string(bytes)
         : '"' + HexFormat.of().withPrefix("\\x").formatHex(bytes) + '"';
+  }
+
+  private static boolean isText(byte[] bytes) {
+    return IntStream.range(0, bytes.length).allMatch(i -> CharacterText.readable(bytes[i]));
+  }
+
+  /** Adjacent literals as an argument of {@link CodeText#call}, one on each line. */
+  public static String joined(List<String> literals, CodeText out) {
+    return String.join("\n" + " ".repeat(out.indent() + 2 * CodeText.INDENT), literals);
   }
 
   private void array(CType element, long count, long offset, Lvalue actual) {

@@ -5,7 +5,7 @@
                         sizeof(expected) / (size), size))
 #define expect_array(actual, type, ...) \
     (farkas_line = __LINE__, \
-     farkas_expect_ints(#actual, (const void *)(actual), (const type)__VA_ARGS__, \
+     farkas_expect_ints(#actual, (const void *)(actual), (const void *)(type)__VA_ARGS__, \
                         sizeof(type) / sizeof((actual)[0]), sizeof((actual)[0])))
 
 static void farkas_expect_ints(

@@ -14,6 +14,7 @@ static void farkas_expect_text(
         i++;
     }
     if (actual[i] != text[i]) {
-        farkas_differs(what, ": expected %s, got 0x%02x as character %lu", name, actual[i] & 0xff, i);
+        farkas_differs(
+            what, ": expected %s, got 0x%02x as character %lu", name, actual[i] & 0xff, i);
     }
 }

@@ -9,6 +9,7 @@
                      __builtin_alloca(sizeof(struct farkas_watched) + 2 * sizeof(object)))
 #define farkas_ignore(part) farkas_ignore_bytes(&(part), sizeof(part))
 #define farkas_changed(part) (farkas_ignore(part), (part))
+#define farkas_changed_bytes(array) (*(farkas_ignore(array), &(array)))
 #define expect_rest_unchanged() (farkas_line = __LINE__, farkas_expect_rest_unchanged())
 
 struct farkas_watched {
