@@ -1,4 +1,5 @@
 package org.farkas.exec.machine;
+import java.util.function.Predicate;
 
 import java.util.BitSet;
 import java.util.HashMap;
@@ -53,7 +54,7 @@ public final class MutantRuns {
     Map<MemoryObject, BitSet> accessed = new HashMap<>();
     x.accessed = accessed;
     try {
-      Run run = run(inputs, NO_MUTANT, maxInstructions);
+      Run run = run(inputs, NO_MUTANT, maxInstructions, MutantRuns::showsTooLittle);
       InputState state = x.state.inputState();
       return new Original(
           run,
@@ -64,7 +65,13 @@ public final class MutantRuns {
     }
   }
 
-  public Run run(InputVector inputs, int mutant, long maxInstructions) {
+  /** Runs a mutant on the inputs of an earlier run, and reads the same of it. */
+  public Run mutated(InputVector inputs, Run original, int mutant, long maxInstructions) {
+    return run(inputs, mutant, maxInstructions, _ -> original.end().isPresent());
+  }
+
+  private Run run(
+      InputVector inputs, int mutant, long maxInstructions, Predicate<ConcreteRun> needsEnd) {
     BitSet reached = x.marks.select(mutant);
     Machine.Watched watched = machine.watch(inputs, maxInstructions);
     ConcreteRun result = watched.run().get();
@@ -73,7 +80,7 @@ public final class MutantRuns {
         reached,
         watched.calls().stream().filter(call -> !call.setUp()).toList(),
         watched.printed(),
-        showsTooLittle(result) ? watched.end().get() : Optional.empty());
+        needsEnd.test(result) ? watched.end().get() : Optional.empty());
   }
 
   private static boolean showsTooLittle(ConcreteRun run) {

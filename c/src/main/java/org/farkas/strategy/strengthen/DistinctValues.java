@@ -1,4 +1,8 @@
 package org.farkas.strategy.strengthen;
+import org.farkas.testcase.PointerTarget;
+import org.farkas.testcase.PointerSlot;
+import org.farkas.testcase.ObjectValue;
+import org.farkas.source.CType;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -65,6 +69,7 @@ final class DistinctValues {
     DistinctValues search =
         new DistinctValues(
             judge, used, entry, holds, grown == inputs || holds.test(grown) ? grown : inputs);
+    search.giveObjects();
     for (int round = 0; round < ROUNDS && search.round(); round++) {}
     if (!search.changed) {
       return inputs;
@@ -74,6 +79,24 @@ final class DistinctValues {
         .map(test -> UsedInputs.trimmed(test, inputs))
         .filter(holds)
         .orElse(search.best);
+  }
+
+  /** A parameter that is NULL without need points to a number, which the test can check. */
+  private void giveObjects() {
+    for (InputObject object : best.layout().objects()) {
+      if (object.origin() instanceof InputObject.Parameter
+          && object.elementType() instanceof CType.Pointer pointer
+          && UsedInputs.isNumber(pointer.pointee())) {
+        ObjectValue value = best.values().get(object.id());
+        for (PointerSlot slot : object.slots()) {
+          if (slot.in(value) instanceof PointerTarget.Null
+              && slot.choices().size() > 1
+              && slot.choices().get(1) instanceof PointerTarget.Into own) {
+            attempt(InputCell.with(best, object.id(), slot.set(value, own)));
+          }
+        }
+      }
+    }
   }
 
   /** Returns whether there were new cells. */

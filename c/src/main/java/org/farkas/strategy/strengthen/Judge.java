@@ -114,7 +114,7 @@ final class Judge {
     }
     ConcreteRun before = test.result();
     long limit = ENDLESS_INSTRUCTIONS + ENDLESS_FACTOR * before.instructions();
-    MutantRuns.Run mutated = runs.run(test.inputs, mutant, limit);
+    MutantRuns.Run mutated = runs.mutated(test.inputs, test.original.run(), mutant, limit);
     ConcreteRun after = mutated.result();
     spend(test.inputs, after);
     boolean killed =

@@ -144,8 +144,11 @@ final class UsedInputs {
         && object.origin() instanceof InputObject.Pointee
         && object.guessedCount()
         && !object.sparse()
-        && (object.elementType() instanceof CType.Int
-            || object.elementType() instanceof CType.Floating);
+        && isNumber(object.elementType());
+  }
+
+  static boolean isNumber(CType type) {
+    return type instanceof CType.Int || type instanceof CType.Floating;
   }
 
   private static InputVector resized(InputVector inputs, int id, long count) {
