@@ -84,7 +84,7 @@ class StrengtheningTest extends ProjectFixture {
 
   @Test
   void valuesImproveBeforeATestIsAdded() throws IOException {
-    String text = "int f(int a, int b) { if (a > 500) return a - b; return a * b; }\n";
+    String text = "int f(short a, short b) { if (a > 500) return a - b; return a * b; }\n";
 
     assertThat(generate(text, "--function=f")).as(said()).isZero();
 
@@ -106,11 +106,11 @@ class StrengtheningTest extends ProjectFixture {
   @Test
   @InTier(Tier.ALL)
   void valuesThatMustChangeTogetherAreSolved() throws Exception {
-    file("a.c", "int f(int a, int b) { if (a * 7 + b == 12345 && a - b > 1000) return 1; return 0; }\n");
+    file("a.c", "int f(int a, int b) { if (a * 7 + b == 12343 && a - b > 1000) return 1; return 0; }\n");
 
     assertThat(run()).as(said()).isZero();
 
-    assertThat(missed("a.c", List.of(List.of("> 1000", "> 1008"), List.of("a - b", "a + b"))))
+    assertThat(missed("a.c", List.of(List.of("> 1000", "> 1001"), List.of("a - b", "a + b"))))
         .isEmpty();
   }
 
