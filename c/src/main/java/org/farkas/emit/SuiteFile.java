@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.farkas.base.Category;
 import org.farkas.base.DiagnosticException;
+import org.farkas.emit.body.SharedSetUp;
 import org.farkas.emit.body.SourceInclude;
 import org.farkas.emit.body.TestBody;
 import org.farkas.emit.request.EmissionRequest;
@@ -40,6 +41,7 @@ public final class SuiteFile {
   private final Names names;
   private final Stubs stubs;
   private final Watches watches;
+  private final SharedSetUp shared;
   private final List<EmittedFile.LeftOut> leftOut = new ArrayList<>();
   private final Map<String, String> parts = new HashMap<>();
 
@@ -51,6 +53,7 @@ public final class SuiteFile {
     this.names = Names.ofFile(request.source(), request.words());
     this.stubs = Stubs.of(request, names);
     this.watches = new Watches(names);
+    this.shared = new SharedSetUp(request, names);
   }
 
   /** The files of tests that have expectations: the C file comes first. */
@@ -159,14 +162,15 @@ public final class SuiteFile {
     if (tests.contains(OwnNames.mark("farkas_stub_calls("))) {
       body.raw(StubDefinitions.total(stubs)).blank();
     }
-    List<String> padding = watches.definitions(tests);
+    String setUp = shared.definitions(tests);
+    List<String> padding = watches.definitions(setUp + tests);
     if (!padding.isEmpty()) {
       body.line("/* Padding of the watched types; see farkas_watch_padded(). */");
       body.lines(padding).blank();
     }
-    reset(body, Helper.WATCH.usedBy(tests));
+    reset(body, Helper.WATCH.usedBy(setUp + tests));
     body.blank();
-    body.raw(tests);
+    body.raw(setUp).raw(tests);
     style.listTests(suite, body);
     return body.toString().stripTrailing() + "\n";
   }
@@ -269,7 +273,7 @@ public final class SuiteFile {
     comment(test, out);
     out.line(style.head(entry)).open("{");
     out.lines(style.first(entry));
-    TestBody.write(request, test, stubs, names, watches, out, !findings);
+    TestBody.write(request, test, stubs, names, watches, shared, out, !findings);
     out.lines(style.last(entry));
     out.close(style.foot(entry));
   }

@@ -25,6 +25,7 @@ import org.farkas.emit.request.EmittedFile;
 import org.farkas.emit.request.QuietWarnings;
 import org.farkas.emit.request.SuiteCompilers;
 import org.farkas.emit.request.SuiteParts;
+import org.farkas.emit.request.Workarounds;
 import org.farkas.job.Delivered;
 import org.farkas.replay.trial.SuiteTrial;
 import org.farkas.replay.trial.TrialSource;
@@ -40,6 +41,11 @@ final class CSuiteTrials {
   private final Optional<SuiteOutput> output;
   private final Set<String> definitions = new HashSet<>();
   private EmissionRequest whole;
+
+  /** Whether the files have numbers in place of the source's constants. */
+  private boolean numbers;
+
+  private boolean numbersTried;
 
   /**
    * Prepares the trials.
@@ -76,6 +82,7 @@ final class CSuiteTrials {
       BiFunction<Set<String>, Set<String>, Attempt<List<EmittedFile>>> trial) {
     Map<String, Set<String>> needs = new LinkedHashMap<>();
     some.forEach(test -> needs.put(SuiteParts.test(test), SuiteParts.usedBy(test)));
+    numbersTried = false;
     DiagnosticException problem;
     try {
       SuiteReduction.Result<List<EmittedFile>> result =
@@ -104,7 +111,7 @@ final class CSuiteTrials {
     }
     List<EmissionTest> withFindings =
         tests.matching(it -> it.finding().isPresent() || chosen.contains(SuiteParts.test(it)));
-    return output.get().of(whole.of(withFindings, omitted), source.suitedTo(whole.compilers()));
+    return output.get().of(request(withFindings, omitted), source.suitedTo(whole.compilers()));
   }
 
   /**
@@ -114,7 +121,7 @@ final class CSuiteTrials {
   private Attempt<List<EmittedFile>> plain(Set<String> chosen, Set<String> omitted) {
     boolean macrosKnown = false;
     while (!tests.among(chosen).isEmpty()) {
-      EmissionRequest request = whole.of(tests.among(chosen), omitted);
+      EmissionRequest request = request(tests.among(chosen), omitted);
       EmittedFile file;
       try {
         file = emit(request);
@@ -138,6 +145,8 @@ final class CSuiteTrials {
         macrosKnown = false;
       } else if (!result.warnings().equals(QuietWarnings.NONE)) {
         whole = whole.compiledBy(whole.compilers(), whole.quiet().with(result.warnings()));
+      } else if (doesBetterWithNumbers(request, file, result)) {
+        numbers = true;
       } else if (result.problem().isPresent()) {
         return Attempt.refused(file, result.problem().get());
       } else if (result.failedTests().isEmpty()) {
@@ -151,6 +160,38 @@ final class CSuiteTrials {
       }
     }
     return new Attempt.Passed<>(List.of());
+  }
+
+  private EmissionRequest request(List<EmissionTest> some, Set<String> omitted) {
+    return numbers ? withNumbers(whole.of(some, omitted)) : whole.of(some, omitted);
+  }
+
+  private static EmissionRequest withNumbers(EmissionRequest request) {
+    Set<String> omitted = new HashSet<>(request.workarounds().omitted());
+    omitted.add(Workarounds.CONSTANTS);
+    return request.of(request.tests(), omitted);
+  }
+
+  /** A constant may mean something else in the tests: a system header may define it anew. */
+  private boolean doesBetterWithNumbers(
+      EmissionRequest request, EmittedFile file, SuiteTrial.Result result) {
+    if (numbersTried || failures(result) == 0) {
+      return false;
+    }
+    numbersTried = true;
+    EmittedFile plain = emit(withNumbers(request));
+    if (plain.content().equals(file.content())) {
+      return false;
+    }
+    SuiteTrial.Result other =
+        new SuiteTrial(source.suitedTo(whole.compilers()))
+            .of(plain, plain.kind() == EmittedFile.Kind.TESTS, whole.quiet());
+    boolean ran = other.refusal().isEmpty() && other.warnings().equals(QuietWarnings.NONE);
+    return ran && failures(other) < failures(result);
+  }
+
+  private static int failures(SuiteTrial.Result result) {
+    return result.problem().isPresent() ? Integer.MAX_VALUE : result.failedTests().size();
   }
 
   private EmittedFile emit(EmissionRequest request) {

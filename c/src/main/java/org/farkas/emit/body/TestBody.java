@@ -6,10 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.farkas.base.Category;
-import org.farkas.base.Diagnostic;
-import org.farkas.base.DiagnosticException;
-import org.farkas.base.SourceSpan;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.emit.request.OracleCheck;
@@ -18,12 +14,10 @@ import org.farkas.emit.stubs.StubRows;
 import org.farkas.emit.stubs.Stubs;
 import org.farkas.emit.syntax.CharacterText;
 import org.farkas.emit.syntax.CodeText;
-import org.farkas.emit.syntax.FloatingLiterals;
 import org.farkas.emit.syntax.Names;
 import org.farkas.emit.syntax.OwnNames;
 import org.farkas.emit.values.Addresses;
 import org.farkas.emit.values.FlexibleArrays;
-import org.farkas.emit.values.LargeValues;
 import org.farkas.emit.values.ObjectDeclaration;
 import org.farkas.emit.values.ObjectInitialisers;
 import org.farkas.emit.values.Place;
@@ -34,7 +28,6 @@ import org.farkas.source.FunctionInfo;
 import org.farkas.source.Preparation;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.NativeRun;
-import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.PointerTarget;
 
 /**
@@ -54,10 +47,16 @@ public final class TestBody {
   private final FunctionInfo function;
   private final TestObjects objects;
   private final Addresses addresses;
+  private final VariableSetUp variables;
   private final List<String> statements = new ArrayList<>();
 
   private TestBody(
-      EmissionRequest request, EmissionTest test, Stubs stubs, Names names, CodeText out) {
+      EmissionRequest request,
+      EmissionTest test,
+      Stubs stubs,
+      Names names,
+      SharedSetUp shared,
+      CodeText out) {
     this.request = request;
     this.test = test;
     this.stubs = stubs;
@@ -68,6 +67,7 @@ public final class TestBody {
     this.addresses =
         new Addresses(
             request.source(), objects.places(), name -> SourceInclude.nameOf(stubs.nameOf(name)));
+    this.variables = new VariableSetUp(test, objects, addresses, names, shared);
   }
 
   /**
@@ -82,11 +82,12 @@ public final class TestBody {
       Stubs stubs,
       Names fileNames,
       Watches watches,
+      SharedSetUp shared,
       CodeText out,
       boolean compare) {
-    TestBody body = new TestBody(request, test, stubs, fileNames.nested(), out);
+    TestBody body = new TestBody(request, test, stubs, fileNames.nested(), shared, out);
     body.declareLocals();
-    body.setVariables();
+    body.statements.addAll(body.variables.write(out));
     StubRows rows =
         StubRows.of(body.objects.spellings(), stubs, body.addresses, body.names, out.indent());
     out.lines(rows.declarations());
@@ -141,97 +142,6 @@ public final class TestBody {
     statements.addAll(declaration.statements());
   }
 
-  /** Gives the file-scope variables that are inputs their values. */
-  private void setVariables() {
-    for (int id : objects.variables()) {
-      InputObject object = test.inputs().object(id);
-      ObjectValue value = test.inputs().values().get(id);
-      Place place = objects.places().get(id);
-      boolean fixed = object.origin() instanceof InputObject.Fixed;
-      if (!fixed && !(object.origin() instanceof InputObject.Global) || object.sizeBytes() == 0) {
-        continue;
-      }
-      if (object.origin() instanceof InputObject.Fixed(long address)) {
-        String map = OwnNames.mark("farkas_map(");
-        statements.add("%s0x%x, %d);".formatted(map, address, object.sizeBytes()));
-      }
-      boolean zero = value.equals(ObjectValue.zero(value.sizeBytes())) || isNull(value);
-      if (objects.readOnly(id)) {
-        if (zero) {
-          continue;
-        }
-        throw new DiagnosticException(
-            new Diagnostic(
-                Category.UNSUPPORTED,
-                "constant-without-a-named-type",
-                SourceSpan.UNKNOWN,
-                "'%s' is a constant of another file, and its type has no name"
-                    .formatted(object.name()),
-                "give the type a tag or a typedef name"));
-      }
-      boolean retyped = !place.element().equals(object.elementType()); // bytes alone have a name
-      if (retyped && !zero && !value.pointers().values().stream().allMatch(TestBody::isNull)) {
-        throw new DiagnosticException(
-            new Diagnostic(
-                Category.UNSUPPORTED,
-                "type-without-a-name",
-                SourceSpan.UNKNOWN,
-                "the type of '%s' has no usable name and contains pointers"
-                    .formatted(object.name()),
-                "give the type a tag or a typedef name, at file scope"));
-      }
-      Optional<List<String>> few =
-          zero ? Optional.of(List.of()) : LargeValues.assignments(place, value, addresses);
-      if (isScalar(place)) {
-        ObjectInitialisers writer = new ObjectInitialisers(addresses, _ -> true, false, value);
-        statements.add(place.name() + " = " + writer.of(place).flat() + ";");
-        statements.addAll(writer.late());
-      } else if (few.isPresent()) {
-        statements.add(OwnNames.mark("farkas_clear(") + place.name() + ");");
-        statements.addAll(few.get());
-      } else {
-        String name =
-            names.fresh(
-                object.origin() instanceof InputObject.Fixed(long address)
-                    ? "registers_%x".formatted(address)
-                    : place.name() + "_before");
-        declare(
-            ObjectDeclaration.of(
-                place.named(name),
-                value,
-                Optional.of(place.elementAt(0)),
-                false,
-                addresses,
-                _ -> true,
-                out.indent()));
-        statements.add(OwnNames.mark("farkas_set(%s, %s);").formatted(place.name(), name));
-      }
-    }
-  }
-
-  private static boolean isNull(ObjectValue value) {
-    for (int i = 0; i < value.sizeBytes(); i++) {
-      if (value.byteAt(i) != 0) {
-        return false;
-      }
-    }
-    return value.pointers().values().stream().allMatch(TestBody::isNull);
-  }
-
-  private static boolean isNull(PointerTarget target) {
-    return target instanceof PointerTarget.Null;
-  }
-
-  private static boolean isScalar(Place place) {
-    return !place.array()
-        && switch (place.element()) {
-          case CType.Int _, CType.Enumeration _, CType.Pointer _ -> true;
-          case CType.Floating floating -> FloatingLiterals.supports(floating);
-          case CType.Void _, CType.Array _, CType.Record _, CType.Function _, CType.Opaque _ ->
-              false;
-        };
-  }
-
   private void giveInput() {
     test.inputs()
         .standardInput()
@@ -279,7 +189,7 @@ public final class TestBody {
     boolean stops = compare && test.run().end().equals(RunEnd.STOPPED);
     StateChecks state = new StateChecks(request, test, objects, addresses, names, out);
     if (returns || stops) {
-      statements.addAll(state.watch(watches));
+      statements.addAll(variables.withSharedWatches(state.watch(watches), watches));
     }
     if (!out.toString().endsWith("{\n")) {
       out.blank();

@@ -1,5 +1,4 @@
 package org.farkas.emit.body;
-import org.farkas.emit.values.InputSpellings;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,6 +14,7 @@ import org.farkas.emit.syntax.Names;
 import org.farkas.emit.values.Addresses;
 import org.farkas.emit.values.ExternVariables;
 import org.farkas.emit.values.FlexibleArrays;
+import org.farkas.emit.values.InputSpellings;
 import org.farkas.emit.values.Place;
 import org.farkas.emit.values.Subobjects;
 import org.farkas.source.CType;
@@ -48,7 +48,9 @@ final class TestObjects {
   }
 
   static TestObjects of(EmissionRequest request, InputVector inputs, Names names) {
-    TestObjects objects = new TestObjects(new InputSpellings(request.source(), SourceInclude.constants(request), inputs));
+    TestObjects objects =
+        new TestObjects(
+            new InputSpellings(request.source(), SourceInclude.constants(request), inputs));
     Map<String, VariableInfo> fileScope = new LinkedHashMap<>();
     request.source().variables().stream()
         .filter(v -> v.enclosingFunction().isEmpty() && !v.irName().equals(RepeatedCalls.TIMES))

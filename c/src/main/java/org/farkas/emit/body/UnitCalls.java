@@ -195,12 +195,18 @@ final class UnitCalls {
       return prototyped ? text : "(" + Declarators.spell(own).orElse("void *") + ")" + text;
     }
     ObjectInitialisers writer = new ObjectInitialisers(addresses, _ -> true, false, value);
-    String text = writer.of(new Place(object.name(), type, 1, false, objects.spellings().of(object.id()))).flat();
+    String text =
+        writer
+            .of(new Place(object.name(), type, 1, false, objects.spellings().of(object.id())))
+            .flat();
     return prototyped ? suffixed(type, text) : castTo(type, text);
   }
 
   private static String castTo(CType type, String text) {
-    return "(" + Declarators.spell(type).orElse("int") + ")" + (text.contains(" ") ? "(" + text + ")" : text);
+    return "("
+        + Declarators.spell(type).orElse("int")
+        + ")"
+        + (text.contains(" ") ? "(" + text + ")" : text);
   }
 
   /** A function defined in the old style takes an argument as it is: a wide one must be wide. */

@@ -15,6 +15,9 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record Workarounds(Set<String> omitted, SortedSet<String> macros) {
+  /** Among the omitted parts, it makes a suite write numbers for the source's constants. */
+  public static final String CONSTANTS = "the names of constants";
+
   public static final Workarounds NONE = new Workarounds(Set.of(), new TreeSet<>());
 
   public Workarounds {

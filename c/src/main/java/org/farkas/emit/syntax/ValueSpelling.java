@@ -55,7 +55,11 @@ public record ValueSpelling(NamedConstants constants, ValueSlot slot, CType elem
             && CharacterText.readable(number.intValue());
     return names
         .spell(number)
-        .or(() -> Optional.of(number.intValue()).filter(_ -> character).map(CharacterText::character));
+        .or(
+            () ->
+                Optional.of(number.intValue())
+                    .filter(_ -> character)
+                    .map(CharacterText::character));
   }
 
   /** Whether the source treats the integers at a place of the object as characters. */

@@ -24,7 +24,8 @@ public record InputSpellings(SourceModel source, NamedConstants constants, Input
 
   /** Of what a function returns. */
   public ValueSpelling ofResult(FunctionInfo function) {
-    return new ValueSpelling(constants, ValueSlot.result(function.spelling()), function.type().result());
+    return new ValueSpelling(
+        constants, ValueSlot.result(function.spelling()), function.type().result());
   }
 
   /** Of what the source passes to the function of an IR name. */
@@ -42,7 +43,10 @@ public record InputSpellings(SourceModel source, NamedConstants constants, Input
               .map(
                   pointer ->
                       slotOf(inputs.object(id))
-                          .at(inputs.object(id).contents().element(), offset * Byte.SIZE, pointer.type()))
+                          .at(
+                              inputs.object(id).contents().element(),
+                              offset * Byte.SIZE,
+                              pointer.type()))
               .orElse(ValueSlot.NONE);
       case InputObject.Global _, InputObject.InitialVariable _ ->
           source.variables().stream()

@@ -1,6 +1,4 @@
 package org.farkas.emit.values;
-import java.util.stream.LongStream;
-import org.farkas.emit.syntax.ValueSpelling;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -10,6 +8,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 import org.farkas.base.Category;
 import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
@@ -19,6 +18,7 @@ import org.farkas.emit.syntax.FloatingLiterals;
 import org.farkas.emit.syntax.Initialiser;
 import org.farkas.emit.syntax.Literals;
 import org.farkas.emit.syntax.OwnNames;
+import org.farkas.emit.syntax.ValueSpelling;
 import org.farkas.source.CType;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.PointerTarget;
@@ -343,7 +343,9 @@ public final class ObjectInitialisers {
 
   /** The zero of an object that is one scalar, by its name in the source if it has one. */
   private String scalarZero(CType type) {
-    return spelling.named(type, value, 0, Math.toIntExact(type.sizeBytes() * 8)).orElseGet(() -> zero(type));
+    return spelling
+        .named(type, value, 0, Math.toIntExact(type.sizeBytes() * 8))
+        .orElseGet(() -> zero(type));
   }
 
   /** Zeros with braces at every level, for compilers warn where some are missing. */

@@ -26,7 +26,6 @@ public record Place(String name, CType element, long count, boolean array, Value
     return new Place(other, element, count, array, spelling);
   }
 
-
   /** One element as an lvalue. */
   public String elementAt(long index) {
     if (array) {

@@ -101,7 +101,9 @@ public final class NamedConstants {
   private List<ConstantUse> usesAt(Step step) {
     return uses.getOrDefault(step.slot(), Set.of()).stream()
         .filter(use -> !step.forward() || TESTS.contains(use.role()))
-        .map(use -> hidden.test(use.name()) ? new ConstantUse(use.role(), "", false, use.value()) : use)
+        .map(
+            use ->
+                hidden.test(use.name()) ? new ConstantUse(use.role(), "", false, use.value()) : use)
         .toList();
   }
 

@@ -10,7 +10,9 @@ import java.util.stream.Collectors;
 import org.farkas.source.constants.ConstantUse.Role;
 import org.jspecify.annotations.NullMarked;
 
-/** Spells the values of one slot. Where two names fit, or one may fit by accident, it gives none. */
+/**
+ * Spells the values of one slot. Where two names fit, or one may fit by accident, it gives none.
+ */
 @NullMarked
 public final class SlotNames {
   /** Counts and sums below this often equal a status code by accident. */

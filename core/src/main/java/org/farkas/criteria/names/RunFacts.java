@@ -32,6 +32,7 @@ final class RunFacts {
 
   private final DecisionModel source;
   private final String function;
+  private final MacroAsides asides;
   private final List<Branch> branches = new ArrayList<>();
   private final List<Fact> details = new ArrayList<>();
 
@@ -47,7 +48,8 @@ final class RunFacts {
 
   private record Branch(String function, SourceSpan where, Weight weight, Fact fact) {}
 
-  RunFacts(Ledger ledger, int test, String function) {
+  RunFacts(Ledger ledger, int test, String function, MacroAsides asides) {
+    this.asides = asides;
     this.source = ledger.source();
     this.function = function;
     Observations seen = ledger.observations(test);
@@ -74,7 +76,7 @@ final class RunFacts {
             .or(() -> own.stream().findFirst().map(first -> first.fact().conditions()))
             .orElse(List.of());
     List<String> taken = last(own, Set.of(Weight.TAKEN)).orElse(List.of());
-    List<String> both = Stream.concat(taken.stream(), last.stream()).distinct().toList();
+    List<String> both = Wording.joined(taken, last);
     return Wording.length(both) <= MAX_LENGTH ? both : last;
   }
 
@@ -102,7 +104,9 @@ final class RunFacts {
       return;
     }
     List<String> deciding = conditions(row, Masking.of(decision).unmasked(row).stream());
-    if (deciding.isEmpty()) {
+    conditions(row, IntStream.range(0, row.values().size()))
+        .forEach(each -> details.add(new Fact(List.of(each), always)));
+    if (deciding.isEmpty() || asides.contains(decision)) {
       return;
     }
     boolean looping = LOOPS.contains(decision.kind()) && (row.outcome() || !always);
@@ -115,8 +119,6 @@ final class RunFacts {
             new Fact(
                 Wording.length(deciding) <= MAX_LENGTH ? deciding : List.of(deciding.getLast()),
                 always)));
-    conditions(row, IntStream.range(0, row.values().size()))
-        .forEach(each -> details.add(new Fact(List.of(each), always)));
   }
 
   /** The conditions at some positions that a row evaluates, each as it holds. */

@@ -25,6 +25,7 @@ public final class TestNames {
   private static final int MAX_CAUSE_LENGTH = 64;
 
   private final Ledger ledger;
+  private final MacroAsides asides;
   private final IntFunction<TestedCall> calls;
   private final Map<List<String>, List<Named>> byCause = new HashMap<>();
   private final Map<Target, Integer> coveringTests = new HashMap<>();
@@ -35,6 +36,7 @@ public final class TestNames {
   private TestNames(Ledger ledger, IntFunction<TestedCall> calls) {
     this.ledger = ledger;
     this.calls = calls;
+    this.asides = new MacroAsides(ledger.source());
   }
 
   /**
@@ -66,7 +68,7 @@ public final class TestNames {
   }
 
   private List<String> cause(int test, TestedCall call) {
-    RunFacts run = new RunFacts(ledger, test, call.function());
+    RunFacts run = new RunFacts(ledger, test, call.function(), asides);
     List<String> cause = run.cause();
     List<Named> rivals =
         byCause.computeIfAbsent(
@@ -94,12 +96,13 @@ public final class TestNames {
 
   /** The difference, and as much of the end of the common cause as fits. */
   private static List<String> shortened(List<String> difference, List<String> cause) {
-    List<String> all = Stream.concat(difference.stream(), cause.stream()).distinct().toList();
-    List<String> kept = new ArrayList<>(all);
-    while (kept.size() > difference.size() && Wording.length(kept) > MAX_CAUSE_LENGTH) {
-      kept.remove(difference.size());
+    List<String> all = Wording.joined(difference, cause);
+    if (!all.containsAll(difference)) {
+      return difference;
     }
-    return kept;
+    return cause.isEmpty() || Wording.length(all) <= MAX_CAUSE_LENGTH
+        ? all
+        : shortened(difference, cause.subList(1, cause.size()));
   }
 
   /** The mutant for which alone the suite has a test. */

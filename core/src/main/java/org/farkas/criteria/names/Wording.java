@@ -30,7 +30,8 @@ final class Wording {
 
   /** What precedes a member: {@code s->pump.level} is known as {@code level}. */
   private static final Pattern OWNER =
-      Pattern.compile("\\b[A-Za-z_]\\w*+(?:\\[\\w+]|\\(\\))?(?:::|(?:->|\\.)(?=[A-Za-z_]\\w*+(?!\\()))");
+      Pattern.compile(
+          "\\b[A-Za-z_]\\w*+(?:\\[\\w+]|\\(\\))?(?:::|(?:->|\\.)(?=[A-Za-z_]\\w*+(?!\\()))");
 
   /** Scopes, and the minus before an error code. */
   private static final Pattern NOISE = Pattern.compile("\\w+::|-(?=E[A-Z\\d]+\\b|\\w*ERR)");
@@ -77,19 +78,36 @@ final class Wording {
         .orElse(isOperand(condition) ? "!" + condition : "!(" + condition + ")");
   }
 
+  /**
+   * Two lists of conditions as one. Of two opposites, which held at different times, the later
+   * stays.
+   */
+  static List<String> joined(List<String> earlier, List<String> later) {
+    return Stream.concat(
+            earlier.stream()
+                .filter(one -> later.stream().noneMatch(other -> areOpposite(one, other))),
+            later.stream())
+        .distinct()
+        .toList();
+  }
+
+  private static boolean areOpposite(String one, String other) {
+    return negation(one).equals(other) || negation(other).equals(one);
+  }
+
   /** What a test does and when, as the end of an identifier. */
   static String identifier(String behaviour, List<String> cause) {
     String does = words(NOISE.matcher(behaviour).replaceAll(""), MAX_BEHAVIOUR_LENGTH);
-    String when = cause.isEmpty() ? "" : "when_" + joined(cause);
+    String when = cause.isEmpty() ? "" : "when_" + words(cause);
     return does.isEmpty() || when.isEmpty() ? does + when : does + "_" + when;
   }
 
   /** How many characters conditions add to an identifier. */
   static int length(List<String> conditions) {
-    return joined(conditions).length();
+    return words(conditions).length();
   }
 
-  private static String joined(List<String> conditions) {
+  private static String words(List<String> conditions) {
     return conditions.stream().map(Wording::condition).collect(Collectors.joining("_and_"));
   }
 
@@ -102,7 +120,8 @@ final class Wording {
     String left = text.substring(0, operator.get().start()).strip();
     String right = text.substring(operator.get().end()).strip();
     boolean alike = plain(left).equals(plain(right));
-    return Stream.of(alike ? left : plain(left), operator.get().group(), alike ? right : plain(right))
+    return Stream.of(
+            alike ? left : plain(left), operator.get().group(), alike ? right : plain(right))
         .map(part -> words(part, MAX_OPERAND_LENGTH))
         .filter(part -> !part.isEmpty())
         .collect(Collectors.joining("_"));
@@ -153,7 +172,10 @@ final class Wording {
             || ")]'".indexOf(before.charAt(before.length() - 1)) >= 0);
   }
 
-  /** The tokens as ASCII words. A long text loses the arguments of its calls, then its end. */
+  /**
+   * The tokens as ASCII words. A long text loses the arguments of its calls, then its end. A single
+   * name may be twice as long, since its end often matters.
+   */
   private static String words(String text, int maxLength) {
     List<String> words = new ArrayList<>();
     for (MatchResult token : TOKEN.matcher(text).results().toList()) {
@@ -168,10 +190,8 @@ final class Wording {
     if (!withoutArguments.equals(text)) {
       return words(withoutArguments, maxLength);
     }
-    // The end of one long name tells it from others with the same prefix.
-    return text.strip().matches("\\w+")
-        ? all.substring(all.length() - maxLength).replaceFirst("^[^_]*_", "")
-        : all.substring(0, maxLength + 1).replaceFirst("_[^_]*$|.$", "");
+    int limit = text.strip().matches("[\\w:]+") ? 2 * maxLength : maxLength;
+    return all.length() <= limit ? all : all.substring(0, limit + 1).replaceFirst("_[^_]*$|.$", "");
   }
 
   private static String word(String token) {

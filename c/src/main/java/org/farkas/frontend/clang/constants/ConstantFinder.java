@@ -136,8 +136,7 @@ public final class ConstantFinder {
       case CXBinaryOperator_Assign -> slots.of(left).ifPresent(slot -> assign(slot, right));
       case CXBinaryOperator_OrAssign, CXBinaryOperator_XorAssign ->
           slots.of(left).ifPresent(slot -> operand(slot, right, Role.SET_FLAG));
-      case CXBinaryOperator_And, CXBinaryOperator_AndAssign ->
-          test(left, right, Role.TESTED_FLAG);
+      case CXBinaryOperator_And, CXBinaryOperator_AndAssign -> test(left, right, Role.TESTED_FLAG);
       case CXBinaryOperator_EQ, CXBinaryOperator_NE -> test(left, right, Role.COMPARED);
       case CXBinaryOperator_LT, CXBinaryOperator_GT, CXBinaryOperator_LE, CXBinaryOperator_GE ->
           test(left, right, Role.LIMIT);

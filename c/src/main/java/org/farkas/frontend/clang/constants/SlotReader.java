@@ -100,7 +100,8 @@ final class SlotReader {
       case CXCursor_FieldDecl -> Optional.of(ValueSlot.member(members(parent, unit), name));
       case CXCursor_ParmDecl ->
           IntStream.range(0, clang_Cursor_getNumArguments(parent))
-              .filter(i -> clang_equalCursors(clang_Cursor_getArgument(parent, i), declaration) != 0)
+              .filter(
+                  i -> clang_equalCursors(clang_Cursor_getArgument(parent, i), declaration) != 0)
               .mapToObj(i -> ValueSlot.parameter(qualified(parent), i))
               .findFirst();
       default -> Optional.empty();
