@@ -1,0 +1,97 @@
+package org.farkas.strategy.simplify;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.farkas.testcase.InputObject;
+import org.farkas.testcase.InputVector;
+import org.farkas.testcase.ObjectValue;
+import org.farkas.testcase.PointerSlot;
+import org.farkas.testcase.PointerTarget;
+import org.farkas.testcase.ScalarCell;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Clears all parts of a test's inputs that its run does not touch, in one step. A random input
+ * fills hundreds of structures and callbacks, and trying them one by one takes too long.
+ */
+@NullMarked
+final class UnusedInputs {
+  /** An input with more values that are not zero takes more than a screen to set up. */
+  private static final int MANY_VALUES = 48;
+
+  private UnusedInputs() {}
+
+  /** Whether inputs are so long that clearing pays even after the budget has ended. */
+  static boolean isBulky(InputVector inputs) {
+    long values = 0;
+    for (int id = 0; id < inputs.objectCount() && values <= MANY_VALUES; id++) {
+      if (isMemory(inputs.object(id))) {
+        ObjectValue value = inputs.values().get(id);
+        values += value.pointers().values().stream().filter(UnusedInputs::isSet).count();
+        values += BitSet.valueOf(value.bytes()).cardinality() / Short.SIZE;
+      }
+    }
+    return values > MANY_VALUES;
+  }
+
+  /**
+   * The inputs with NULL and the plainest numbers where they are not used.
+   *
+   * @param accessed by object id, the bytes that the run reads or writes
+   */
+  static InputVector cleared(InputVector inputs, List<BitSet> accessed, PlainValues plain) {
+    List<ObjectValue> values = new ArrayList<>(inputs.values());
+    for (int id = 0; id < Math.min(inputs.objectCount(), accessed.size()); id++) {
+      if (isMemory(inputs.object(id))) {
+        values.set(id, cleared(inputs.object(id), values.get(id), accessed.get(id), plain));
+      }
+    }
+    return new InputVector(
+        inputs.layout(),
+        inputs.dynamicObjects(),
+        values,
+        inputs.stubCalls(),
+        inputs.failingAllocations(),
+        inputs.stop());
+  }
+
+  private static ObjectValue cleared(
+      InputObject object, ObjectValue value, BitSet accessed, PlainValues plain) {
+    byte[] bytes = value.bytes();
+    SortedMap<Long, PointerTarget> pointers = new TreeMap<>(value.pointers());
+    BitSet kept = (BitSet) accessed.clone();
+    for (PointerSlot slot : object.slots()) {
+      int start = Math.toIntExact(slot.offsetBytes());
+      int end = start + Math.toIntExact(slot.type().sizeBytes());
+      boolean nullable = slot.choices().contains(new PointerTarget.Null());
+      if (nullable && isSet(slot.in(value)) && accessed.get(start, end).isEmpty()) {
+        slot.put(new PointerTarget.Null(), bytes, pointers);
+      }
+      if (pointers.containsKey(slot.offsetBytes())) {
+        kept.set(start, end); // the other members of a union
+      }
+    }
+    for (ScalarCell cell : ScalarCell.of(object)) {
+      int start = Math.toIntExact(cell.bitOffset() / Byte.SIZE);
+      int end = Math.toIntExact(Math.ceilDiv(cell.bitOffset() + cell.bitWidth(), Byte.SIZE));
+      if (cell.bitWidth() <= Long.SIZE && cell.get(value) != 0 && kept.get(start, end).isEmpty()) {
+        plain.plainest(cell).ifPresent(bits -> cell.put(bytes, bits));
+      }
+    }
+    return new ObjectValue(bytes, pointers);
+  }
+
+  private static boolean isSet(PointerTarget target) {
+    return !(target instanceof PointerTarget.Null || target instanceof PointerTarget.Number);
+  }
+
+  /** Arguments and the results of stubs are passed, not accessed. */
+  private static boolean isMemory(InputObject object) {
+    return !object.holdsInput()
+        && (object.origin() instanceof InputObject.Pointee
+            || object.origin() instanceof InputObject.Global);
+  }
+}
