@@ -41,12 +41,7 @@ public record InputSpellings(SourceModel source, NamedConstants constants, Input
               .filter(pointer -> pointer.offsetBytes() == offset)
               .findFirst()
               .map(
-                  pointer ->
-                      slotOf(inputs.object(id))
-                          .at(
-                              inputs.object(id).contents().element(),
-                              offset * Byte.SIZE,
-                              pointer.type()))
+                  pointer -> of(id).ofPart(pointer.type(), offset * Byte.SIZE).slot())
               .orElse(ValueSlot.NONE);
       case InputObject.Global _, InputObject.InitialVariable _ ->
           source.variables().stream()
