@@ -41,6 +41,10 @@ record CppCheck(String path, Kind kind, String expected) {
     return kind != Kind.UNKNOWN;
   }
 
+  boolean expectsZero() {
+    return kind == Kind.FALSE || expected.matches(CppValues.ZERO);
+  }
+
   /** What it is about; all checks of one pointer have the same subject. */
   String subject() {
     Matcher pointer = NOT_NULL.matcher(path);

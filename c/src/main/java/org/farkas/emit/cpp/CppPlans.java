@@ -18,8 +18,6 @@ import org.jspecify.annotations.NullMarked;
 /** What the stubs of one test do. */
 @NullMarked
 final class CppPlans {
-  private static final String ZERO = "0u?|0\\.0f?|false|nullptr";
-
   private final EmissionTest test;
   private final CppObjects objects;
   private final Map<CppStub, String> names = new HashMap<>();
@@ -82,7 +80,7 @@ final class CppPlans {
             .filter(i -> recorded.stream().noneMatch(each -> each.position() == i))
             .mapToObj("(void)a%d; "::formatted)
             .collect(Collectors.joining());
-    return "farkas_stub<%s> *%s;\n%s {\n  %s%s\n}\n"
+    return "farkas_stub<%s> *%s;\n%s { %s%s }\n"
         .formatted(resultType(stub), current(stub), stub.head(), unused, stub.ending(call));
   }
 
@@ -103,7 +101,7 @@ final class CppPlans {
     List<Integer> ids = calls.stream().flatMap(each -> each.result().stream()).toList();
     ids.forEach(id -> objects.passedAs(id, ValueSlot.result(stub.qualifiedName())));
     List<String> values = ids.stream().map(objects::expression).toList();
-    results.put(stub, values.reversed().stream().dropWhile(it -> it.matches(ZERO)).toList().reversed());
+    results.put(stub, values.reversed().stream().dropWhile(it -> it.matches(CppValues.ZERO)).toList().reversed());
     List<String> lines = new ArrayList<>();
     for (StubCall call : calls) {
       call.outputs()

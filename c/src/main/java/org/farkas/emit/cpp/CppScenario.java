@@ -226,7 +226,7 @@ final class CppScenario {
    */
   Text forSuite(Set<String> watched) {
     List<CppCheck> result = resultChecks();
-    List<CppCheck> state = objectChecks.checks(watched);
+    List<CppCheck> state = objectChecks.checks(watched, plans.called().stream().anyMatch(CppStub::isSpecialMember));
     List<String> after = new ArrayList<>(CppCheck.statements(changes.checks(watched, recorded)));
     boolean alone = entry.instances().stream().allMatch(it -> calls.variable(it).isEmpty());
     Map<CppStub, List<String>> stubs = callChecks.of(context.stubs(), watched, alone || context.allCalls());
@@ -288,7 +288,8 @@ final class CppScenario {
     }
     List<String> lines = new ArrayList<>(CppCheck.statements(result));
     if (!releases && lines.isEmpty()) {
-      return constructs && usesObject ? List.of() : List.of("(void)%s;".formatted(call));
+      boolean unused = hasResult() || entry.unit().form() == CppCall.Form.VALUE;
+      return constructs && usesObject ? List.of() : List.of((unused ? "(void)" : "") + call + ";");
     }
     if (!releases && result.size() == 1 && result.getFirst().subject().equals(RESULT)) {
       CppCheck only = result.getFirst();

@@ -20,6 +20,9 @@ import org.jspecify.annotations.NullMarked;
 /** The scalars and pointers within a value, and their spelling in C++. */
 @NullMarked
 record CppValues(NamedConstants constants) {
+  /** The literals for zero. */
+  static final String ZERO = "0u?|0\\.0f?|false|nullptr|'\\\\0'";
+
   private static final int LINE_WIDTH = 92;
 
   /** A scalar or pointer, with the expression that names it. */

@@ -1,4 +1,5 @@
 package org.farkas.emit.cpp;
+import java.util.stream.Stream;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class ObjectChecks {
-  private static final int MOST_UNCHANGED = 8;
+  private static final int MOST_UNCHANGED = 12;
   private static final int MOST_AS_LAST_RESORT = 3;
 
   /**
@@ -59,28 +60,39 @@ final class ObjectChecks {
         .collect(Collectors.toSet());
   }
 
-  /** The checks, given the topics that the function's tests change. */
-  List<CppCheck> checks(Set<String> watched) {
+  /**
+   * The checks.
+   *
+   * @param watched the topics that the function's tests change
+   * @param stubbed whether a stub stands for a constructor, and has set members to zero
+   */
+  List<CppCheck> checks(Set<String> watched, boolean stubbed) {
     Set<String> changed = changed();
-    Set<String> unchanged = new HashSet<>();
     List<CppCheck> checks = new ArrayList<>();
     for (Root root : roots) {
+      List<CppCheck> all = recorded.of(root.name(), root.views());
       Set<String> seen = topics(root, _ -> true);
-      Predicate<String> relevant =
-          topic -> watched.contains(topic) || (root.own() && affected.contains(topic.replaceAll(".*\\.|\\[]", "")));
-      checks.addAll(
-          withGuards(
-              recorded.of(root.name(), root.views()),
-              check -> {
-                String topic = check.topic();
-                return root.built()
-                    || changed.contains(topic)
-                    || !seen.contains(topic)
-                    || unchanged.contains(topic)
-                    || (relevant.test(topic) && unchanged.size() < MOST_UNCHANGED && unchanged.add(topic));
-              }));
+      List<String> topics = all.stream().map(CppCheck::topic).toList();
+      Set<String> unchanged =
+          Stream.concat(topics.stream().filter(it -> root.own() && isAffected(it)), topics.stream().filter(watched::contains))
+              .filter(it -> !changed.contains(it))
+              .distinct()
+              .limit(MOST_UNCHANGED)
+              .collect(Collectors.toSet());
+      Predicate<CppCheck> wanted =
+          root.built()
+              ? it -> !stubbed || !it.expectsZero() || isAffected(it.topic())
+              : it -> changed.contains(it.topic()) || unchanged.contains(it.topic()) || !seen.contains(it.topic());
+      checks.addAll(withGuards(all, wanted));
     }
     return checks;
+  }
+
+  /** Whether the unit writes by name what each step of a path reads. */
+  private boolean isAffected(String topic) {
+    List<String> steps =
+        Stream.of(topic.replace("[]", "").split("\\.", -1)).skip(1).filter(it -> !it.equals("size()") || affected.contains(it)).toList();
+    return !steps.isEmpty() && affected.containsAll(steps);
   }
 
   /** For a test that has no other check: the unit leaves its object as it is. */

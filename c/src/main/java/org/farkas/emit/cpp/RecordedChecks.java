@@ -25,7 +25,7 @@ record RecordedChecks(
   private static final Pattern UNINITIALISED = Pattern.compile("(aa)+");
 
   private static final Pattern ENUMERATION = Pattern.compile(".*\\[T = (?:const |volatile )*(.*)]");
-  private static final Pattern GETTER = Pattern.compile(".*[.](\\w+\\(\\))");
+  private static final Pattern GETTER = Pattern.compile(".*[.]((\\w+)\\([\\w:]*\\))");
 
   /** The checks of the machine for a value, completed by those of the recording. */
   List<CppCheck> of(String root, List<CppCheck> known) {
@@ -66,7 +66,7 @@ record RecordedChecks(
     String call = getter.group(1);
     return observers.members().entrySet().stream()
         .filter(each -> each.getValue().stream().anyMatch(it -> it.text().equals(call)))
-        .map(each -> ValueSlot.result(each.getKey() + "::" + call.replace("()", "")))
+        .map(each -> ValueSlot.result(each.getKey() + "::" + getter.group(2)))
         .findFirst()
         .orElse(ValueSlot.NONE);
   }

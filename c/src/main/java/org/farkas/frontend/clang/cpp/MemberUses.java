@@ -1,4 +1,6 @@
 package org.farkas.frontend.clang.cpp;
+import static org.bytedeco.llvm.global.clang.CXCursor_CompoundAssignOperator;
+import static org.bytedeco.llvm.global.clang.CXCursor_MemberRef;
 import static org.bytedeco.llvm.global.clang.CXCursor_UnaryOperator;
 import static org.bytedeco.llvm.global.clang.CXCursor_ArraySubscriptExpr;
 import static org.bytedeco.llvm.global.clang.CXType_Void;
@@ -48,12 +50,13 @@ final class MemberUses {
    *
    * @param used the names of the members that it mentions
    * @param written those that it may change
+   * @param assigned those of them that are objects, or that it initialises or assigns to
    * @param tested the types that it compares pointers to, or tests them for null
    * @param callees the names of the functions that it calls
    */
-  record Uses(Set<String> used, Set<String> written, Set<String> tested, Set<String> callees) {
+  record Uses(Set<String> used, Set<String> written, Set<String> assigned, Set<String> tested, Set<String> callees) {
     private static Uses none() {
-      return new Uses(new HashSet<>(), new HashSet<>(), new HashSet<>(), new HashSet<>());
+      return new Uses(new HashSet<>(), new HashSet<>(), new HashSet<>(), new HashSet<>(), new HashSet<>());
     }
 
     Uses and(Uses other) {
@@ -66,6 +69,7 @@ final class MemberUses {
     private void add(Uses other) {
       used.addAll(other.used);
       written.addAll(other.written);
+      assigned.addAll(other.assigned);
       tested.addAll(other.tested);
       callees.addAll(other.callees);
     }
@@ -81,6 +85,9 @@ final class MemberUses {
   /** The nodes that follow belong to this function. */
   void enter(AstNode function) {
     current = direct.computeIfAbsent(function.spelling(), _ -> Uses.none());
+    function.children().stream()
+        .filter(each -> each.kind() == CXCursor_MemberRef)
+        .forEach(each -> current.assigned().add(each.spelling()));
   }
 
   void look(AstNode node) {
@@ -100,12 +107,26 @@ final class MemberUses {
       if (!scalar || parent == null || parent.kind() != CXCursor_UnexposedExpr) {
         current.written().add(node.spelling());
       }
+      if (!scalar || isAssigned(node)) {
+        current.assigned().add(node.spelling());
+      }
     }
     if (node.canonicalTypeKind() == CXType_Pointer && isTested(node)) {
       current
           .tested()
           .add(CppNames.unqualified(clang_getPointeeType(clang_getCanonicalType(node.type()))));
     }
+  }
+
+  /** Other operators get the value of a member, through a conversion. */
+  private static boolean isAssigned(AstNode member) {
+    AstNode outer = member.parent();
+    return outer != null
+        && switch (outer.kind()) {
+          case CXCursor_ParenExpr -> isAssigned(outer);
+          case CXCursor_BinaryOperator, CXCursor_CompoundAssignOperator, CXCursor_UnaryOperator -> true;
+          default -> false;
+        };
   }
 
   private static boolean isStatement(AstNode expression) {

@@ -37,6 +37,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class ObserverPlan {
   private static final int MOST_DEPTH = 2;
+  private static final int MOST_ENUMERATORS = 4;
   private static final int MOST_VARIABLES = 16;
   private static final Pattern QUERY = Pattern.compile("(?i)(get|is|has)\\w*");
 
@@ -51,6 +52,7 @@ final class ObserverPlan {
               + "|mem(cpy|cmp|chr|move)|strn?(len|cmp|cpy|chr)|"
               + Pattern.quote(MemberUses.BUFFER_ACCESS));
 
+  private final CppDeclarations declarations;
   private final PlainTypes types;
   private final CppClasses classes;
   private final MemberUses uses;
@@ -60,6 +62,7 @@ final class ObserverPlan {
   private final CppEntry.Observers observers;
 
   ObserverPlan(CppDeclarations declarations, PlainTypes types, CppClasses classes, MemberUses uses) {
+    this.declarations = declarations;
     this.types = types;
     this.classes = classes;
     this.uses = uses;
@@ -92,7 +95,7 @@ final class ObserverPlan {
     add(CppTypes.target(result));
     return new CppEntry.Effects(
         result.kind() != CXType_Void,
-        uses.of(clang_getCursorSpelling(function).getString()).written(),
+        uses.of(clang_getCursorSpelling(function).getString()).assigned(),
         observers);
   }
 
@@ -138,22 +141,38 @@ final class ObserverPlan {
     }
     for (AstNode method : classes.methods(type)) {
       CXType result = CppTypes.referred(CppTypes.within(type, CppTypes.result(method.cursor())));
-      if (isObserver(method)
+      List<String> arguments = arguments(method);
+      if (!arguments.isEmpty()
+          && isObserver(method)
           && result.kind() != CXType_Void
           && !CppNames.unqualified(result).equals(CppNames.unqualified(type))
           && names.add(method.spelling())) {
-        found.add(
-            new CppEntry.Observer(
-                method.spelling() + "()", isConst(method), uses.of(method.spelling()).used()));
+        Set<String> reads = uses.of(method.spelling()).used();
+        for (String argument : arguments) {
+          found.add(new CppEntry.Observer("%s(%s)".formatted(method.spelling(), argument), isConst(method), reads));
+        }
         add(result, depth + 1);
       }
     }
     return found;
   }
 
+  /** The argument lists to call a method with: none, the first indices, or some enumerators. */
+  private List<String> arguments(AstNode method) {
+    List<CXType> parameters = CppTypes.parameters(CppTypes.of(method.cursor()));
+    if (parameters.size() != 1 || declarations.overloaded(method.cursor())) {
+      return parameters.isEmpty() ? List.of("") : List.of();
+    }
+    return switch (types.number(parameters.getFirst()).orElse(null)) {
+      case CType.Int it when it.kind() != CType.IntKind.BOOL -> List.of("0", "1");
+      case CType.Enumeration it ->
+          it.constants().stream().limit(MOST_ENUMERATORS).map(each -> it.spelling() + "::" + each.name()).toList();
+      case null, default -> List.of();
+    };
+  }
+
   private boolean isObserver(AstNode method) {
-    if (clang_Cursor_getNumArguments(method.cursor()) != 0
-        || clang_Cursor_isNull(clang_getCursorDefinition(method.cursor())) != 0
+    if (clang_Cursor_isNull(clang_getCursorDefinition(method.cursor())) != 0
         || NO_STATE.matcher(method.spelling()).matches()) {
       return false;
     }
