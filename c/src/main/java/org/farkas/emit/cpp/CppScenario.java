@@ -51,7 +51,7 @@ final class CppScenario {
   private final ViewChecks views;
   private final CppCalls calls;
   private final CppPlans plans;
-  private final CallChecks callChecks;
+  private final CheckedStubs checkedStubs;
   private final ObjectChecks objectChecks;
   private final InputChanges changes;
   private final String call;
@@ -82,8 +82,8 @@ final class CppScenario {
     objectChecks = new ObjectChecks(built && !destroys ? roots(returns) : List.of(), entry.effects(), recorded);
     changes = new InputChanges(test, objects);
     plans = new CppPlans(test, objects, context.stubs());
-    callChecks =
-        new CallChecks(
+    checkedStubs =
+        new CheckedStubs(
             plans,
             recording,
             stub -> new StubChecks(stub, plans.name(stub), test, objects, values),
@@ -126,7 +126,7 @@ final class CppScenario {
 
   /** What the unit changes and calls; the other tests of the function then watch it, too. */
   Stream<String> effects() {
-    return Stream.of(objectChecks.changed(), changes.changed(), callChecks.commands()).flatMap(Collection::stream);
+    return Stream.of(objectChecks.changed(), changes.changed(), checkedStubs.commands()).flatMap(Collection::stream);
   }
 
   private boolean hasResult() {
@@ -215,7 +215,7 @@ final class CppScenario {
 
   private List<String> plan(CppStub stub, boolean withArguments) {
     List<String> lines = new ArrayList<>(plans.plan(stub));
-    lines.addAll(withArguments ? callChecks.checks().apply(stub).reads() : List.of());
+    lines.addAll(withArguments ? checkedStubs.checks().apply(stub).reads() : List.of());
     return lines;
   }
 
@@ -229,17 +229,17 @@ final class CppScenario {
     List<CppCheck> state = objectChecks.checks(watched, plans.called().stream().anyMatch(CppStub::isSpecialMember));
     List<String> after = new ArrayList<>(CppCheck.statements(changes.checks(watched, recorded)));
     boolean alone = entry.instances().stream().allMatch(it -> calls.variable(it).isEmpty());
-    Map<CppStub, List<String>> stubs = callChecks.of(context.stubs(), watched, alone || context.allCalls());
-    if (result.isEmpty() && state.isEmpty() && after.isEmpty() && !calls.ended() && callChecks.commands().isEmpty()) {
+    Map<CppStub, List<String>> stubs = checkedStubs.of(context.stubs(), watched, alone || context.allCalls());
+    if (result.isEmpty() && state.isEmpty() && after.isEmpty() && !calls.ended() && checkedStubs.commands().isEmpty()) {
       state = objectChecks.lastResort();
-      stubs = stubs.isEmpty() ? callChecks.ofQueries() : stubs;
+      stubs = stubs.isEmpty() ? checkedStubs.ofQueries() : stubs;
     }
     boolean compares = !result.isEmpty() || !state.isEmpty() || !after.isEmpty() || calls.ended();
     List<String> ofCalls = stubs.values().stream().flatMap(List::stream).toList();
     Map<String, String> releases = new LinkedHashMap<>(recording.releases());
     changes.pointers().stream().filter(releases::containsKey).forEach(it -> after.add(releases.remove(it)));
 
-    boolean separates = stubs.keySet().stream().anyMatch(callChecks::isCalledBefore);
+    boolean separates = stubs.keySet().stream().anyMatch(checkedStubs::isCalledBefore);
     List<String> scope = setUp(separates ? List.of(END_OF_SET_UP) : List.of());
     scope.addAll(call(result, !releases.isEmpty(), !state.isEmpty()));
     (checksCallsLast() ? after : scope).addAll(ofCalls);

@@ -145,10 +145,10 @@ public record CppSuite(
             .collect(Collectors.groupingBy(each -> each.function().name(), Collectors.flatMapping(CppTestBody::effects, Collectors.toSet())));
     List<CppScenario.Text> texts =
         tests.stream().map(each -> each.forSuite(watched.getOrDefault(each.function().name(), Set.of()))).toList();
-    SharedSetUp shared =
-        new SharedSetUp(
+    SharedAssignments shared =
+        new SharedAssignments(
             IntStream.range(0, tests.size())
-                .mapToObj(i -> new SharedSetUp.Body(texts.get(i).lines(), tests.get(i).locals()))
+                .mapToObj(i -> new SharedAssignments.Body(texts.get(i).lines(), tests.get(i).locals()))
                 .toList());
     StringBuilder out = new StringBuilder(shared.functions());
     for (int i = 0; i < tests.size(); i++) {

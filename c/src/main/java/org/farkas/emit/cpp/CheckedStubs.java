@@ -18,7 +18,7 @@ import org.jspecify.annotations.NullMarked;
  * @param discarded the names of the functions whose result some call ignores
  */
 @NullMarked
-record CallChecks(
+record CheckedStubs(
     CppPlans plans,
     CppRecording recording,
     Function<CppStub, StubChecks> checks,

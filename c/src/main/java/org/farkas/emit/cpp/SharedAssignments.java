@@ -19,7 +19,7 @@ import org.jspecify.annotations.NullMarked;
  * and variables in which it differs.
  */
 @NullMarked
-final class SharedSetUp {
+final class SharedAssignments {
   private static final Pattern ASSIGNMENT =
       Pattern.compile(
           "(?s)( *)((?:FARKAS_FILL\\()?(::|\\w+(?=[.\\[]))[\\w:.\\[\\]]+)(?: = |, )(.*);");
@@ -42,7 +42,7 @@ final class SharedSetUp {
   private final Map<String, Integer> names = new HashMap<>();
   private final StringBuilder functions = new StringBuilder();
 
-  SharedSetUp(List<Body> tests) {
+  SharedAssignments(List<Body> tests) {
     this.tests = tests;
     Map<List<String>, List<Block>> alike = new LinkedHashMap<>();
     for (int test = 0; test < tests.size(); test++) {
@@ -78,14 +78,23 @@ final class SharedSetUp {
             || blocks.getLast().start() + blocks.getLast().targets().size() != i) {
           blocks.add(new Block(test, i, line.group(3), line.group(1), new ArrayList<>()));
         }
-        blocks.getLast().targets().add(line.group(2));
+        blocks.getLast().targets().add(general(line.group(2), line.group(3)));
       }
     }
     return blocks;
   }
 
+  /** Variables that differ only in their numbers, such as {@code driver_2}, share a function. */
+  private static String general(String text, String root) {
+    return text.replaceFirst(Pattern.quote(root), root.replaceFirst("_\\d+$", ""));
+  }
+
+  private String original(Block block, int index) {
+    return tests.get(block.test()).lines().get(block.start() + index);
+  }
+
   private String line(Block block, int index) {
-    return tests.get(block.test()).lines().get(block.start() + index).strip();
+    return general(original(block, index).strip(), block.root());
   }
 
   private void share(List<Block> blocks) {
@@ -106,8 +115,8 @@ final class SharedSetUp {
       }
     }
     if (saved > 0) {
-      String call = define(first.root(), List.copyOf(usual.values()));
-      blocks.forEach(each -> replace(each, call, usual));
+      String name = define(general(first.root(), first.root()), List.copyOf(usual.values()));
+      blocks.forEach(each -> replace(each, name, usual));
     }
   }
 
@@ -116,7 +125,7 @@ final class SharedSetUp {
     return Collections.disjoint(WordsOfText.of(value), tests.get(block.test()).locals());
   }
 
-  /** Returns its call. */
+  /** Returns its name. */
   private String define(String root, List<String> assignments) {
     boolean global = root.equals("::");
     String stem = "farkas_set_up_" + (global ? "variables" : root);
@@ -128,14 +137,15 @@ final class SharedSetUp {
             : "\ntemplate <typename Object> void %s(Object &%s) {\n".formatted(name, root));
     assignments.forEach(each -> functions.append("  ").append(each).append('\n'));
     functions.append("}\n");
-    return "%s(%s);".formatted(name, global ? "" : root);
+    return name;
   }
 
-  private void replace(Block block, String call, Map<Integer, String> usual) {
+  private void replace(Block block, String function, Map<Integer, String> usual) {
+    String call = "%s(%s);".formatted(function, block.root().equals("::") ? "" : block.root());
     for (int i = 0; i < block.targets().size(); i++) {
       List<String> lines = new ArrayList<>(i == 0 ? List.of(block.indent() + call) : List.of());
       if (!line(block, i).equals(usual.get(i))) {
-        lines.add(block.indent() + line(block, i));
+        lines.add(original(block, i));
       }
       replaced.get(block.test()).put(block.start() + i, lines);
     }
