@@ -89,7 +89,7 @@ class CppInputsTest extends CppFixture {
             "Heater object(sensor, limit);",
             "(FakeSensor_read_current, {41",
             "hal_read_stub.writes(0, 1, ",
-            "EXPECT_EQ(hal_read_stub.argument(0, 0), 7);",
+            "EXPECT_ARGUMENTS(hal_read_stub, 0, 7, ",
             "::hal_mode = 3;")
         .doesNotContain("gtest", "unresolved-symbols");
   }
@@ -157,7 +157,7 @@ class CppInputsTest extends CppFixture {
     assertThat(notCoveredBy("f", text, "--", "-std=c++20")).isEmpty();
     assertThat(suite("f"))
         .contains(
-            "EXPECT_EQ(result[0], 17);", "EXPECT_EQ(result[1], 4);", "EXPECT_EQ(log, \"kept\");");
+            "EXPECT_ELEMENTS(result, 17, 4);", "EXPECT_EQ(log, \"kept\");");
   }
 
   @Test

@@ -59,7 +59,7 @@ class CppObjectsTest extends CppFixture {
         .contains(
             "ns::Pump object(",
             "object.arm();",
-            "EXPECT_THROW((void)object.step(0), ns::Jam);",
+            "), ns::Jam, \"jam\");",
             "EXPECT_EQ(object.steps(), 1);");
   }
 
@@ -76,7 +76,7 @@ class CppObjectsTest extends CppFixture {
   @InTier(Tier.ALL)
   void aConstructorIsAUnit() throws IOException {
     assertThat(notCoveredBy("ns::Pump::Pump", PUMP)).isEmpty();
-    assertThat(suite("ns_Pump_Pump")).contains("std::invalid_argument);");
+    assertThat(suite("ns_Pump_Pump")).contains("std::invalid_argument, \"limit\");");
   }
 
   @Test
@@ -91,8 +91,8 @@ class CppObjectsTest extends CppFixture {
         """;
 
     assertThat(notCoveredIn(text)).isEmpty();
-    assertThat(suite("name")).contains("ASSERT_EQ(result.size(), 7u);", "\"running\");");
-    assertThat(suite("find")).contains("ASSERT_FALSE(result.has_value());", ", 21);");
+    assertThat(suite("name")).contains("EXPECT_EQ(::name(true), \"running\");");
+    assertThat(suite("find")).contains("EXPECT_FALSE(result.has_value());", ", 21);");
   }
 
   @Test

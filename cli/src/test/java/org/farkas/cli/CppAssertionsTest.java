@@ -1,0 +1,195 @@
+package org.farkas.cli;
+import java.util.ArrayList;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
+import org.junit.jupiter.api.Test;
+
+/** Which changes of the source fail a C++ suite, and which do not. */
+class CppAssertionsTest extends CppFixture {
+  private static final String SANITIZERS = "-fsanitize=address,undefined";
+
+  private static final String TILL =
+      """
+      #include <map>
+      #include <stdexcept>
+      #include <string>
+      #define FULL 28
+      enum class Mode { Off, Fast };
+      struct Reading { int low, high; };
+      struct Bus {
+        virtual int read(int address) = 0;
+        virtual void write(const unsigned char *data, int size) = 0;
+        virtual void log(const std::string &line, Mode mode, const Reading &reading) = 0;
+      };
+      class Till {
+       public:
+        explicit Till(Bus &bus) : bus_(bus) { bus_.log("start", Mode::Off, {0, 0}); }
+        virtual bool open() const { return open_; }
+        int twice() const { return 2 * total_; }
+        int unset() const { return unset_; }
+        int slot(int index) const { return slots_[index]; }
+        const char *state() const { return state_; }
+        const std::map<std::string, int> &stock() const { return stock_; }
+        int add(int count) {
+          if (count < 0) throw std::invalid_argument("negative");
+          if (count > 100) return -FULL;
+          open_ = true;
+          state_ = "busy";
+          total_ = 11;
+          slots_[1] = 12;
+          stock_["tea"] = 13;
+          unsigned char frame[2] = {14, 15};
+          bus_.write(frame, 2);
+          bus_.log("added", Mode::Fast, {16, 17});
+          return bus_.read(18) - bus_.read(18);
+        }
+       private:
+        Bus &bus_;
+        bool open_ = false;
+        const char *state_ = "idle";
+        int total_ = 0, slots_[2] = {}, unset_;
+        std::map<std::string, int> stock_;
+      };
+      """;
+
+  private String output = "";
+
+  private void generated(String text, String... options) throws IOException {
+    List<String> all = new ArrayList<>(List.of("--framework", "plain", "--budget", "1s"));
+    all.addAll(List.of(options));
+    assertThat(generate(text, all.toArray(String[]::new))).as(said()).isLessThan(2);
+  }
+
+  /** Whether a suite passes for a source. */
+  private boolean passes(Path suite, String text, String flag) throws Exception {
+    source(text);
+    String program = folder.resolve("program").toString();
+    assertThat(run("g++", flag, "-fno-sanitize-recover=all", "-o", program, suite.toString())).as(output).isZero();
+    return run(program) == 0;
+  }
+
+  private int run(String... command) throws Exception {
+    Path log = folder.resolve("log.txt");
+    Process process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+    assertThat(process.waitFor(120, TimeUnit.SECONDS)).isTrue();
+    output = Files.readString(log);
+    return process.exitValue();
+  }
+
+  @Test
+  void aVirtualGetterAndAnInexactResultAreCompared() throws IOException {
+    generated(
+        """
+        extern "C" double sin(double);
+        class Probe {
+         public:
+          virtual bool healthy() const { return ok_; }
+          double feed() { ok_ = true; return 2 * sin(0.5); }
+         private:
+          bool ok_ = false;
+        };
+        """,
+        "--function",
+        "Probe::feed");
+
+    assertThat(suite("Probe_feed"))
+        .contains("EXPECT_NEAR(object.feed(), 0.958851077208406, 1e-9);", "EXPECT_TRUE(object.healthy());");
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void whatAMethodProducesIsAssertedAndAccidentsAreNot() throws Exception {
+    generated(TILL, "--function", "Till::add");
+    Path suite = results().resolve("Till_add/tests/test_Till_add.cpp");
+
+    assertThat(suite("Till_add"))
+        .contains(
+            "std::invalid_argument, \"negative\");",
+            ", -FULL);",
+            "EXPECT_TRUE(object.open());",
+            "EXPECT_STREQ(object.state(), \"busy\");",
+            "EXPECT_EQ(object.twice(), 22);",
+            "EXPECT_EQ(object.slot(1), 12);",
+            "EXPECT_EQ(object.stock().at(\"tea\"), 13);",
+            "EXPECT_CALLED_WITH(FakeBus_read_stub, 18);")
+        .doesNotContain("unset()", "\"start\"", "FakeBus_read_stub.calls()");
+    String harmless =
+        TILL.replace("return bus_.read(18) - bus_.read(18);", "int rest = bus_.read(18); rest -= bus_.read(18); bus_.read(18); return rest;")
+            .replace("bus_.log(\"start\", Mode::Off, {0, 0});", "");
+    assertThat(passes(suite, harmless, SANITIZERS)).as(output).isTrue();
+    for (String change : List.of("15}=>16}", "17}=>18}", "added=>Added", "negative=>bad")) {
+      String[] words = change.split("=>", 2);
+      assertThat(passes(suite, TILL.replace(words[0], words[1]), "-O0")).as(change).isFalse();
+    }
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void allCallsAreCountedOnRequest() throws IOException {
+    generated(TILL, "--function", "Till::add", "--assert-calls", "all");
+
+    assertThat(suite("Till_add")).contains("FakeBus_read_stub.calls(), ", "0, \"start\", Mode::Off, 0, 0);");
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void testsFreeWhatTheyOwnAndHaveNoUndefinedBehaviour() throws Exception {
+    String text =
+        """
+        #include <cstdlib>
+        #include <cstring>
+        struct Item { virtual ~Item() {} int price = 3; };
+        struct Grid { int a[2], b[2]; };
+        Item *make() { return new Item; }
+        int *row() { return new int[2]{4, 5}; }
+        void label(char *&out) { out = static_cast<char *>(std::malloc(4)); if (out) std::strcpy(out, "big"); }
+        void lose() { (void)new int(1); }
+        int pick(Grid grid, int index) { return index == 2 ? grid.a[index] : 0; }
+        """;
+    generated(text);
+    Path suite = results().resolve("tests/test_unit.cpp");
+
+    assertThat(Files.readString(suite))
+        .contains(
+            "EXPECT_EQ(result->price, 3);",
+            "delete result;",
+            "EXPECT_ELEMENTS(result, 4, 5);",
+            "delete[] result;",
+            "EXPECT_STREQ(out, \"big\");",
+            "std::free(out);")
+        .containsOnlyOnce("farkas_ignore_leaks farkas_leaks;")
+        .containsPattern("This test asserts nothing.*\n.*lose");
+    assertThat(words()).contains("an index is outside its array");
+    assertThat(passes(suite, text, SANITIZERS)).as(output).isTrue();
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void assignmentsThatTestsShareStandInOneFunction() throws Exception {
+    String text =
+        """
+        struct Limits { int a = 1, b = 1, c = 1, d = 1, e = 1, f = 1; short table[40] = {9}; };
+        int rank(const Limits &limits) {
+          if (limits.a == 0) return limits.table[0];
+          if (limits.b == 0) return 1;
+          if (limits.c == 0) return 2;
+          return limits.d == 0 ? 3 : 4;
+        }
+        """;
+    generated(text, "--function", "rank", "--strengthen", "off");
+
+    assertThat(suite("rank"))
+        .contains("farkas_set_up_limits(limits);")
+        .containsOnlyOnce("limits.f = ")
+        .containsOnlyOnce("FARKAS_FILL(limits.table, ");
+    assertThat(result("rank").get("tests").findValuesAsText("program")).containsOnly("compared");
+  }
+}
