@@ -25,6 +25,7 @@ final class CppRecordings {
   private final Map<String, CppRecording> byId = new HashMap<>();
   private final Set<String> refused = new HashSet<>();
   private int failedBuilds;
+  private boolean waiting;
 
   CppRecordings(CppTrial trial) {
     this.trial = trial;
@@ -37,10 +38,11 @@ final class CppRecordings {
   /**
    * Whether a recording should be built now.
    *
-   * @param builds whether the suite is known to build; after a failure nothing is tried before that
+   * @param builds whether the suite is known to build; a failure that may be the suite's waits for that
    */
   boolean isDue(List<EmissionTest> tests, boolean builds) {
-    return (failedBuilds == 0 || (builds && failedBuilds < MOST_FAILED_BUILDS))
+    return failedBuilds < MOST_FAILED_BUILDS
+        && (builds || !waiting)
         && !tests.stream().map(EmissionTest::id).allMatch(byId::containsKey);
   }
 
@@ -53,7 +55,12 @@ final class CppRecordings {
     CppTrial.Recording run = trial.recording(file);
     if (run.problem().isPresent()) {
       DebugLog.log("the recording does not build: %s", run.problem().get().reason());
-      refused.addAll(file.partsAt(run.problem().get().lines()).keySet());
+      Set<String> blamed = file.partsAt(run.problem().get().lines()).keySet();
+      Set<String> observers = new HashSet<>(blamed);
+      observers.removeAll(suite.plain().parts().keySet());
+      // The notes on an error in an observer also name the tests that use it.
+      waiting = observers.isEmpty();
+      refused.addAll(waiting ? blamed : observers);
       failedBuilds++;
       return false;
     }

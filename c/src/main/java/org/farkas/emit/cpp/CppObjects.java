@@ -87,7 +87,9 @@ final class CppObjects {
     passedAs(object.id(), slot);
     String text = expression(object.id());
     boolean typed =
-        (argument.type().matches("int|double|float") && text.matches("-?\\d[\\w.-]*")) || object.elementType() instanceof CType.Record;
+        (argument.type().matches("int|double|float|bool") && text.matches("-?\\d[\\w.-]*|true|false"))
+            || object.elementType() instanceof CType.Enumeration
+            || object.elementType() instanceof CType.Record;
     return exact && !typed ? "static_cast<%s>(%s)".formatted(argument.type(), text) : text;
   }
 

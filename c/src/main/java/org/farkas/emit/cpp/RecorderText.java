@@ -21,7 +21,7 @@ final class RecorderText {
    */
   static String members(
       Map<String, List<CppEntry.Observer>> classes, Set<String> refused, Map<String, String> parts) {
-    StringBuilder out = new StringBuilder("\nnamespace farkas_recorder {\n");
+    StringBuilder out = new StringBuilder("\n");
     classes.forEach(
         (name, observers) -> {
           List<CppEntry.Observer> constant = observers.stream().filter(CppEntry.Observer::constant).toList();
@@ -30,13 +30,13 @@ final class RecorderText {
             out.append(function("::" + name, observers, refused, parts));
           }
         });
-    return out.append("}\n").toString();
+    return out.toString();
   }
 
   private static String function(
       String type, List<CppEntry.Observer> observers, Set<String> refused, Map<String, String> parts) {
     String head =
-        "template <class FarkasClass = %s> void farkas_members(%1$s *farkas_given, const Place &farkas_place) {\n"
+        "template <class FarkasClass = %s> void farkas_members(%1$s *farkas_given, const farkas_recorder::Place &farkas_place, farkas_global) {\n"
             .formatted(type);
     if (refused.contains(head)) {
       return "";

@@ -3,6 +3,7 @@
    Each test runs in up to four processes. The first two fill fresh memory with different bytes, so
    a value that depends on uninitialised memory differs between them. The third ends before the
    unit's call. The fourth frees what the first has leaked. */
+#include <ctime>
 #include <iterator>
 #include <setjmp.h>
 #include <signal.h>
@@ -11,11 +12,15 @@ extern "C" char __executable_start[], __data_start[], _end[];
 extern "C" void *__libc_calloc(std::size_t, std::size_t);
 extern "C" void __libc_free(void *);
 
+/* Lets argument-dependent lookup find farkas_members(), which follows the source. */
+struct farkas_global {};
+
 namespace farkas_recorder {
 enum Run { first, second, before, releasing };
 enum Origin { dead, variable, observer, from_malloc, from_new, from_new_array };
 struct Block { char *start; std::size_t size; Origin origin; bool reached; };
-const int most_blocks = 4096, most_lines = 600, most_elements = 32, most_objects = 4, most_depth = 5;
+const int most_blocks = 4096, most_lines = 400, most_elements = 32, most_objects = 4, most_depth = 5;
+const int most_seconds = 40; /* for all tests, in case observers do not end */
 
 static Block *blocks; /* on the heap, so that the search for leaks does not find it */
 static int block_count, output = 1, test, lines, candidates[7], leaked_candidates;
@@ -33,10 +38,10 @@ static void *track(void *start, std::size_t size, Origin origin, bool fresh) {
   return start;
 }
 
-static Block *block_of(const volatile void *address) {
+static Block *block_of(const volatile void *address, Origin least = variable) {
   for (int i = block_count - 1; i >= 0; i--) {
     Block &each = blocks[i];
-    if (each.origin != dead && address >= each.start &&
+    if (each.origin >= least && address >= each.start &&
         (address < each.start + each.size || address == each.start)) return &each;
   }
   return nullptr;
@@ -53,8 +58,8 @@ static void reach(const char *start, std::size_t size) {
   for (std::size_t at = 0; at + sizeof(void *) <= size; at += sizeof(void *)) {
     void *word;
     std::memcpy(&word, start + at, sizeof word);
-    Block *block = word ? block_of(word) : nullptr;
-    if (block && !block->reached && block->origin != variable) {
+    Block *block = word ? block_of(word, observer) : nullptr;
+    if (block && !block->reached) {
       block->reached = true;
       reach(block->start, block->size);
     }
@@ -163,8 +168,8 @@ template <class T> auto look(T &value, const Place &place, Rank<9>) -> If<std::i
 
 /* The classes of the source. */
 template <class T> auto look(T &value, const Place &place, Rank<8>)
-    -> decltype(farkas_members(__builtin_addressof(value), place)) {
-  farkas_members(__builtin_addressof(value), place);
+    -> decltype(farkas_members(__builtin_addressof(value), place, farkas_global())) {
+  farkas_members(__builtin_addressof(value), place, farkas_global());
 }
 
 template <class T> auto look(T &value, const Place &place, Rank<7>)
@@ -275,8 +280,8 @@ template <class T> const char *destroy(T *, Block &, Rank<0>) { return nullptr; 
 
 /* A pointer that the test may own. */
 template <class T> auto own(T *const &pointer, int number, const char *path) -> If<!std::is_function<T>::value> {
-  Block *block = block_of(pointer);
-  if (!block || block->origin < from_malloc) return;
+  Block *block = block_of(pointer, from_malloc);
+  if (!block) return;
   candidates[number] = block - blocks + 1;
   if (run != releasing || !(leaked_candidates >> number & 1)) return;
   const char *statement = destroy(pointer, *block, Rank<1>());
@@ -320,6 +325,8 @@ static int record(int number, Run which, void (*body)()) {
 }
 
 static void record(int number, void (*body)()) {
+  static const std::time_t start = std::time(nullptr);
+  if (std::time(nullptr) - start > most_seconds) return;
   leaked_candidates = record(number, first, body);
   if (leaked_candidates == 255) return;
   record(number, second, body);
@@ -351,7 +358,7 @@ void *__wrap_calloc(std::size_t count, std::size_t size) {
   return farkas_recorder::track(__real_calloc(count, size), count * size, farkas_recorder::from_malloc, false);
 }
 void *__wrap_realloc(void *old, std::size_t size) {
-  farkas_recorder::Block *block = farkas_recorder::block_of(old);
+  farkas_recorder::Block *block = farkas_recorder::block_of(old, farkas_recorder::observer);
   void *moved = __real_realloc(old, size);
   if (block && (moved || !size)) block->origin = farkas_recorder::dead;
   return farkas_recorder::track(moved, size, farkas_recorder::from_malloc, false);
@@ -360,7 +367,7 @@ void *__wrap_strdup(const char *text) {
   return farkas_recorder::track(__real_strdup(text), std::strlen(text) + 1, farkas_recorder::from_malloc, false);
 }
 void free(void *start) noexcept {
-  farkas_recorder::Block *block = start ? farkas_recorder::block_of(start) : nullptr;
+  farkas_recorder::Block *block = start ? farkas_recorder::block_of(start, farkas_recorder::observer) : nullptr;
   if (!block) return __libc_free(start);
   block->origin = farkas_recorder::dead;
   if (block->size > 65536) __libc_free(start);
