@@ -18,6 +18,8 @@ import org.farkas.criteria.MaskingMcdcCriterion;
 import org.farkas.criteria.MissingRowExplanation;
 import org.farkas.criteria.SuitePlan;
 import org.farkas.criteria.Target;
+import org.farkas.criteria.names.TestNames;
+import org.farkas.criteria.names.TestedCall;
 import org.farkas.model.Assumption;
 import org.farkas.model.OpenReason;
 import org.farkas.model.PreconditionKind;
@@ -152,7 +154,7 @@ public final class ReportSketch {
         interrupted,
         ledger,
         SearchResults.of(result, Set.of(), Optional.empty()),
-        plan,
+        TestNames.described(plan, ledger, _ -> new TestedCall("f", "f", "", List.of())),
         remarks,
         ReportBuilder.decisionsIn(source.decisions(), Set.of("f")),
         MissingRowExplanation.NOT_REQUIRED,

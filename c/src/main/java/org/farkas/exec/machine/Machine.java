@@ -1,5 +1,4 @@
 package org.farkas.exec.machine;
-import org.farkas.exec.observe.Observation;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -8,11 +7,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.farkas.cfg.LoopEffects;
 import org.farkas.exec.memory.Addresses;
 import org.farkas.exec.memory.MemoryAccess;
 import org.farkas.exec.memory.MemoryObject;
 import org.farkas.exec.memory.ValueSlot;
+import org.farkas.exec.observe.Observation;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
 import org.farkas.expr.eval.Assignment;
@@ -289,13 +290,28 @@ public final class Machine {
 
   /** What a test with these inputs can assert beyond the values of a native run. */
   public Observation observe(InputVector inputs, long maxInstructions) {
+    Watched run = watch(inputs, maxInstructions);
+    return new Observation(run.calls(), run.end().get());
+  }
+
+  /** A run with all that tests can assert. The costly parts are read on request. */
+  record Watched(
+      Supplier<ConcreteRun> run,
+      List<ObservedCall> calls,
+      Optional<String> printed,
+      Supplier<Optional<Observation.End>> end) {}
+
+  Watched watch(InputVector inputs, long maxInstructions) {
     CallObserver observer = new CallObserver(execution);
     Ended run = end(inputs, maxInstructions, Optional.of(observer));
-    return new Observation(
+    return new Watched(
+        () -> concreteRun(run.state(), run.end(), run.vouchedWords()),
         observer.calls(),
-        run.end() instanceof PathEnd.Returned
-            ? Optional.of(new Snapshots(execution, run.state()).end(observer.printed()))
-            : Optional.empty());
+        observer.printed(),
+        () ->
+            run.end() instanceof PathEnd.Returned
+                ? Optional.of(new Snapshots(execution, run.state()).end(observer.printed()))
+                : Optional.empty());
   }
 
   /**
@@ -319,8 +335,7 @@ public final class Machine {
     return state;
   }
 
-  private Ended end(
-      InputVector inputs, long maxInstructions, Optional<CallObserver> observed) {
+  private Ended end(InputVector inputs, long maxInstructions, Optional<CallObserver> observed) {
     State state = entry(inputs.layout(), Optional.of(inputs));
     InputState inputState = state.inputState();
     observed.ifPresent(inputState::observe);

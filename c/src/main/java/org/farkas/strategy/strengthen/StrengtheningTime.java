@@ -1,6 +1,7 @@
 package org.farkas.strategy.strengthen;
 
 import org.farkas.criteria.Criterion;
+import org.farkas.criteria.MutationCriterion;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -9,9 +10,9 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record StrengtheningTime(long millis, int triesPerMutant) {
-  private static final long LEAST_MILLIS = 200;
+  private static final long LEAST_MILLIS = 250;
   private static final long MOST_MILLIS = 3_000;
-  private static final int SEARCH_DIVISOR = 4;
+  private static final int SEARCH_DIVISOR = 3;
   private static final int TRIES = 120;
 
   /** If mutants are the targets, they get the time of a search. */
@@ -25,7 +26,7 @@ public record StrengtheningTime(long millis, int triesPerMutant) {
    */
   public static StrengtheningTime after(long searchedMillis, long budgetMillis, Criterion asked) {
     long usual = Math.min(MOST_MILLIS, LEAST_MILLIS + searchedMillis / SEARCH_DIVISOR);
-    return asked.parts().stream().anyMatch(each -> each.name().equals("mutation"))
+    return asked.parts().contains(new MutationCriterion())
         ? new StrengtheningTime(Math.max(usual, budgetMillis / 2), TRIES_FOR_TARGETS)
         : new StrengtheningTime(usual, TRIES);
   }

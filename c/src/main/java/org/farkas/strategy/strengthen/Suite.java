@@ -2,9 +2,12 @@ package org.farkas.strategy.strengthen;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntPredicate;
 import org.farkas.search.Candidate;
 import org.farkas.strategy.strengthen.Judge.Baseline;
 import org.farkas.testcase.InputVector;
@@ -21,12 +24,17 @@ final class Suite {
     /** Whether its inputs must stay as they are. */
     final boolean fixed;
 
+    /** The inputs with which it came, or from which it descends. */
+    final InputVector first;
+
     final BitSet kills = new BitSet();
     Candidate candidate;
     Baseline baseline;
 
-    private Test(Entry entry, Candidate candidate, Baseline baseline, boolean fixed) {
+    private Test(
+        Entry entry, Candidate candidate, Baseline baseline, boolean fixed, InputVector first) {
       this.entry = entry;
+      this.first = first;
       this.course = entry.course(candidate.usable());
       this.fixed = fixed;
       this.candidate = candidate;
@@ -64,10 +72,15 @@ final class Suite {
 
   /** Takes a confirmed test, unless the machine cannot judge it. */
   Optional<Test> include(Entry entry, Candidate candidate, boolean fixed) {
+    return include(entry, candidate, fixed, candidate.inputs());
+  }
+
+  private Optional<Test> include(
+      Entry entry, Candidate candidate, boolean fixed, InputVector first) {
     Optional<Test> test =
         judge
             .baseline(candidate.inputs())
-            .map(run -> new Test(entry, candidate, run, fixed || !run.returns()));
+            .map(run -> new Test(entry, candidate, run, fixed || !run.returns(), first));
     test.ifPresent(tests::add);
     return test;
   }
@@ -78,8 +91,10 @@ final class Suite {
     for (int mutant = survivors.nextSetBit(0);
         mutant >= 0 && !stop.getAsBoolean();
         mutant = survivors.nextSetBit(mutant + 1)) {
-      if (judge.kills(test.baseline, mutant)) {
-        credit(test, mutant);
+      switch (judge.fate(test.baseline, mutant)) {
+        case KILLED -> credit(test, mutant);
+        case GARBLED -> alive.clear(mutant);
+        case UNDEFINED, DISTURBED, UNNOTICED -> {}
       }
     }
   }
@@ -115,8 +130,51 @@ final class Suite {
     return true;
   }
 
+  /**
+   * Lets a test take over the kills of each other test if it has them all, so that the choice of
+   * the suite can drop that one.
+   */
+  void absorb(Test test) {
+    for (Test other : tests) {
+      if (!other.equals(test)
+          && !other.fixed
+          && other.kills.stream().allMatch(mutant -> judge.kills(test.baseline, mutant))) {
+        test.kills.or(other.kills);
+        other.kills.clear();
+      }
+    }
+  }
+
+  /** Drops the new tests whose mutants the other tests kill too. */
+  void dropSuperfluous() {
+    for (Test test : List.copyOf(tests)) {
+      if (test.candidate.number() == NEW) {
+        Map<Integer, Test> heirs = new HashMap<>();
+        if (test.kills.stream().allMatch(mutant -> findHeir(test, mutant, heirs))) {
+          heirs.forEach((mutant, heir) -> credit(heir, mutant));
+          tests.remove(test);
+        }
+      }
+    }
+  }
+
+  private boolean findHeir(Test test, int mutant, Map<Integer, Test> heirs) {
+    tests.stream()
+        .filter(other -> !other.equals(test) && judge.kills(other.baseline, mutant))
+        .findFirst()
+        .ifPresent(heir -> heirs.put(mutant, heir));
+    return heirs.containsKey(mutant);
+  }
+
+  /** Stops counting some mutants. */
+  void ignore(IntPredicate mutants) {
+    alive.stream().filter(mutants).boxed().toList().forEach(alive::clear);
+  }
+
   /** Adds a test with these inputs, if the real program confirms it. */
-  Optional<Test> add(Entry entry, InputVector inputs) {
-    return entry.confirmed(inputs).flatMap(each -> include(entry, each.withNumber(NEW), false));
+  Optional<Test> add(Entry entry, InputVector inputs, InputVector first) {
+    return entry
+        .confirmed(inputs)
+        .flatMap(each -> include(entry, each.withNumber(NEW), false, first));
   }
 }

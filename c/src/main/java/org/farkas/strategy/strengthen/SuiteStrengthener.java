@@ -12,7 +12,9 @@ import java.util.stream.Collectors;
 import org.farkas.base.Budget;
 import org.farkas.base.DebugLog;
 import org.farkas.criteria.Ledger;
+import org.farkas.criteria.MutationCriterion;
 import org.farkas.criteria.Target;
+import org.farkas.criteria.Verdict;
 import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.MachineOptions;
 import org.farkas.exec.observe.AssertedCalls;
@@ -43,14 +45,17 @@ public final class SuiteStrengthener {
    *
    * @param suite numbers of the chosen tests; the others are only starting points
    * @param fixed numbers of those whose inputs must stay, because the user has them already
+   * @param settled mutants that need no search, because the tests of other units kill them
    * @param triesPerMutant after which a mutant is given up
    */
-  public record Request(Set<Integer> suite, Set<Integer> fixed, int triesPerMutant) {}
+  public record Request(
+      Set<Integer> suite, Set<Integer> fixed, Set<Mutant> settled, int triesPerMutant) {}
 
   private final UnitTask task;
   private final Function<Candidate, Optional<UnitTask>> taskOf;
   private final Map<String, Entry> entries = new LinkedHashMap<>();
   private final UsedInputs used = new UsedInputs();
+  private final Module mutated;
   private final Judge judge;
   private final Suite suite;
 
@@ -67,8 +72,8 @@ public final class SuiteStrengthener {
       AssertedCalls asserted) {
     this.task = task;
     this.taskOf = taskOf;
-    // A mutant's signed overflow wraps in the compiled test too.
-    MachineOptions options = MachineOptions.DEFAULT.withWrap(true);
+    this.mutated = mutated;
+    MachineOptions options = MachineOptions.DEFAULT.withWrap(task.wrap());
     this.judge =
         new Judge(
             new Machine(mutated, task.source(), Simplifications.newContext(), options),
@@ -114,24 +119,39 @@ public final class SuiteStrengthener {
             .toList();
     own.stream().filter(test -> !test.fixed).forEach(this::spread);
     own.forEach(test -> suite.measure(test, budget::exhausted));
-    Set<Candidate> settled = suite.tests().stream().map(it -> it.candidate).collect(Collectors.toSet());
+    Set<Candidate> settled =
+        suite.tests().stream().map(it -> it.candidate).collect(Collectors.toSet());
     Killers killers = new Killers(judge, used, suite, budget);
-    new SurvivorSearch(
-            judge,
-            used,
-            suite,
-            killers,
-            budget.slice(budget.remainingMillis() * 2 / 3),
-            new SurvivorSearch.Limits(request.triesPerMutant(), task.seed()))
-        .run(others);
+    List<Mutant> mutants = task.source().mutants();
+    Set<String> equivalent =
+        task.ledger().targets().stream()
+            .filter(each -> task.ledger().verdict(each) instanceof Verdict.Infeasible)
+            .map(Target::id)
+            .collect(Collectors.toSet());
+    suite.ignore(
+        mutant ->
+            request.settled().contains(mutants.get(mutant))
+                || equivalent.contains(MutationCriterion.id(mutant)));
+    try (SolvedInputs solver = new SolvedInputs(task, mutated)) {
+      new SurvivorSearch(
+              judge,
+              used,
+              suite,
+              killers,
+              budget.slice(budget.remainingMillis() * 3 / 4),
+              new SurvivorSearch.Limits(request.triesPerMutant(), task.seed()))
+          .run(others, solver);
+    }
     killers.addTests();
     // A changed test may use inputs that it did not use before.
     for (Suite.Test test : suite.tests()) {
       if (!settled.contains(test.candidate)) {
+        clear(test);
         spread(test);
         suite.measure(test, budget::exhausted);
       }
     }
+    suite.dropSuperfluous();
     return result(found);
   }
 
@@ -143,6 +163,15 @@ public final class SuiteStrengthener {
             own ->
                 entries.computeIfAbsent(
                     own.function().name(), _ -> new Entry(own.with(task.budget()))));
+  }
+
+  /** Undoes the changes of inputs that the test no longer uses. */
+  private void clear(Suite.Test test) {
+    InputVector inputs = test.baseline.inputs;
+    InputVector cleared = used.withoutUnusedChanges(test.baseline, test.first);
+    if (cleared != inputs && suite.keeps(test, cleared)) {
+      suite.replace(test, cleared);
+    }
   }
 
   private void spread(Suite.Test test) {

@@ -8,6 +8,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.SourceSpan;
+import org.farkas.criteria.ExceptionsCriterion;
 import org.farkas.criteria.Verdict;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.Report;
@@ -80,21 +81,22 @@ final class ClassReports {
                         report.header().function(),
                         each.test()))
             .toList();
-    SortedMap<String, Totals> byCriterion =
-        new TreeMap<>(Map.of(report.header().criterion(), report.totals()));
-    byCriterion.put(
-        "branch",
-        Totals.of(
-            report.items().stream().filter(item -> item.kind() != Report.Kind.EXCEPTION).toList()));
+    SortedMap<String, Totals> byCriterion = new TreeMap<>(report.totalsByCriterion());
+    if (byCriterion.containsKey(ExceptionsCriterion.NAME)) {
+      byCriterion.put(
+          "branch", Totals.of(report.items().stream().filter(ClassReports::isBranch).toList()));
+    }
     return new ModuleReport(
         file, suite, report.testsInSuite(), functions, byCriterion, gaps, findings, changes, "", 0);
   }
 
   private static List<String> criteria(Report.Item item) {
-    return Stream.concat(
-            item.criteria().stream(),
-            Stream.of("branch").filter(_ -> item.kind() != Report.Kind.EXCEPTION))
+    return Stream.concat(item.criteria().stream(), Stream.of("branch").filter(_ -> isBranch(item)))
         .distinct()
         .toList();
+  }
+
+  private static boolean isBranch(Report.Item item) {
+    return item.kind() != Report.Kind.EXCEPTION && item.kind() != Report.Kind.MUTANT;
   }
 }

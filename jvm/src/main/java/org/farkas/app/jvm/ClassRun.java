@@ -83,9 +83,9 @@ final class ClassRun {
 
     boolean keep = changes.isEmpty() ? !stored.tests().isEmpty() && sameCode : !project.accept();
 
+    long taken = time.take(entry.methods(), entry.methods());
     long share =
-        time.take(entry.methods(), entry.methods())
-            - (project.totalMillis().isPresent() ? DELIVERY_MILLIS : 0);
+        project.totalMillis().isPresent() ? ClassSubject.searchMillis(options, taken) : taken;
     if (time.whole().cancelled()) {
       return new Project.Done(Optional.empty(), ExitStatus.INTERRUPTED);
     }

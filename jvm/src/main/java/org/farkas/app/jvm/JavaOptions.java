@@ -1,12 +1,14 @@
 package org.farkas.app.jvm;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.farkas.criteria.BranchCriterion;
 import org.farkas.criteria.Criterion;
 import org.farkas.criteria.ExceptionsCriterion;
+import org.farkas.criteria.MutationCriterion;
 import org.farkas.job.Work;
 import org.farkas.jvm.search.JavaStrategy;
 import org.jspecify.annotations.NullMarked;
@@ -23,11 +25,32 @@ public record JavaOptions(
   /** The criterion of this name, if Java has it. Exceptional exits include the branches. */
   public static Optional<Criterion> criterion(String names) {
     Set<String> parts = Set.copyOf(List.of(names.split("\\s*,\\s*", -1)));
-    return !Set.of("branch", ExceptionsCriterion.NAME).containsAll(parts)
-        ? Optional.empty()
-        : Optional.of(
-            parts.contains(ExceptionsCriterion.NAME)
-                ? new ExceptionsCriterion()
-                : new BranchCriterion());
+    if (!Set.of("branch", ExceptionsCriterion.NAME, MutationCriterion.NAME).containsAll(parts)) {
+      return Optional.empty();
+    }
+    List<Criterion> chosen = new ArrayList<>();
+    if (parts.contains(ExceptionsCriterion.NAME)) {
+      chosen.add(new ExceptionsCriterion());
+    } else if (parts.contains("branch")) {
+      chosen.add(new BranchCriterion());
+    }
+    if (parts.contains(MutationCriterion.NAME)) {
+      chosen.add(new MutationCriterion());
+    }
+    return Optional.of(Criterion.union(chosen));
+  }
+
+  /**
+   * The targets that a run with this criterion searches for: branches, or also exceptional exits.
+   */
+  static Criterion coverage(Criterion criterion) {
+    return criterion.parts().stream()
+        .filter(Criterion::showsTargets)
+        .findFirst()
+        .orElseGet(BranchCriterion::new);
+  }
+
+  static boolean hasMutants(Criterion criterion) {
+    return criterion.parts().contains(new MutationCriterion());
   }
 }

@@ -96,7 +96,8 @@ final class FunctionStrengthening {
         FunctionResult.numbered(Stream.concat(before.tests().stream(), spare.stream()).toList());
     spare.clear();
     Ledger ledger = scope.fresh();
-    all.forEach(test -> test.creditTo(ledger));
+    all.stream().filter(Candidate::clean).forEach(test -> test.creditTo(ledger));
+    before.addProofsTo(ledger);
     Progress progress = module.user.warningOfFailures(name, Progress.NONE);
     List<Budget> started = new ArrayList<>();
     StrategyResult found =
@@ -109,6 +110,7 @@ final class FunctionStrengthening {
                     .filter(test -> stored.contains(test.inputs()))
                     .map(Candidate::number)
                     .collect(Collectors.toSet()),
+                module.killed,
                 limits.triesPerMutant()),
             () -> {
               started.add(time.search(limits.millis()));
@@ -119,6 +121,7 @@ final class FunctionStrengthening {
         found.candidates().stream()
             .filter(test -> test.number() < own || test.number() >= all.size())
             .toList();
+    tests.forEach(test -> module.killed.addAll(test.kills()));
     return PassMerge.of(before, found, scope.only(List.of()), tests, true);
   }
 }

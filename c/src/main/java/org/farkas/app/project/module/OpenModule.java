@@ -16,6 +16,7 @@ import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Scope;
 import org.farkas.criteria.Target;
 import org.farkas.job.UserInterface;
+import org.farkas.model.Mutant;
 import org.farkas.model.RunEnd;
 import org.farkas.report.TargetKeys;
 import org.farkas.search.Candidate;
@@ -44,6 +45,9 @@ public final class OpenModule {
 
   /** The inputs of the tests from {@code --seeds}, which stay in the suite. */
   final Set<InputVector> kept = ConcurrentHashMap.newKeySet();
+
+  /** The mutants that the tests of some function are expected to kill. */
+  final Set<Mutant> killed = ConcurrentHashMap.newKeySet();
 
   /** The targets of the helpers, credited with the clean tests of all functions. */
   private final Ledger helperLedger;
