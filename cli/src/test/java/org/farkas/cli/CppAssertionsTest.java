@@ -1,11 +1,11 @@
 package org.farkas.cli;
-import java.util.ArrayList;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.farkas.testing.InTier;
@@ -72,13 +72,16 @@ class CppAssertionsTest extends CppFixture {
   private boolean passes(Path suite, String text, String flag) throws Exception {
     source(text);
     String program = folder.resolve("program").toString();
-    assertThat(run("g++", flag, "-fno-sanitize-recover=all", "-o", program, suite.toString())).as(output).isZero();
+    assertThat(run("g++", flag, "-fno-sanitize-recover=all", "-o", program, suite.toString()))
+        .as(output)
+        .isZero();
     return run(program) == 0;
   }
 
   private int run(String... command) throws Exception {
     Path log = folder.resolve("log.txt");
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+    Process process =
+        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
     assertThat(process.waitFor(120, TimeUnit.SECONDS)).isTrue();
     output = Files.readString(log);
     return process.exitValue();
@@ -101,7 +104,9 @@ class CppAssertionsTest extends CppFixture {
         "Probe::feed");
 
     assertThat(suite("Probe_feed"))
-        .contains("EXPECT_NEAR(object.feed(), 0.958851077208406, 1e-9);", "EXPECT_TRUE(object.healthy());");
+        .contains(
+            "EXPECT_NEAR(object.feed(), 0.958851077208406, 1e-9);",
+            "EXPECT_TRUE(object.healthy());");
   }
 
   @Test
@@ -122,7 +127,9 @@ class CppAssertionsTest extends CppFixture {
             "EXPECT_CALLED_WITH(FakeBus_read_stub, 18);")
         .doesNotContain("unset()", "\"start\"", "FakeBus_read_stub.calls()");
     String harmless =
-        TILL.replace("return bus_.read(18) - bus_.read(18);", "int rest = bus_.read(18); rest -= bus_.read(18); bus_.read(18); return rest;")
+        TILL.replace(
+                "return bus_.read(18) - bus_.read(18);",
+                "int rest = bus_.read(18); rest -= bus_.read(18); bus_.read(18); return rest;")
             .replace("bus_.log(\"start\", Mode::Off, {0, 0});", "");
     assertThat(passes(suite, harmless, SANITIZERS)).as(output).isTrue();
     for (String change : List.of("15}=>16}", "17}=>18}", "added=>Added", "negative=>bad")) {
@@ -136,7 +143,8 @@ class CppAssertionsTest extends CppFixture {
   void allCallsAreCountedOnRequest() throws IOException {
     generated(TILL, "--function", "Till::add", "--assert-calls", "all");
 
-    assertThat(suite("Till_add")).contains("FakeBus_read_stub.calls(), ", "0, \"start\", Mode::Off, 0, 0);");
+    assertThat(suite("Till_add"))
+        .contains("FakeBus_read_stub.calls(), ", "0, \"start\", Mode::Off, 0, 0);");
   }
 
   @Test

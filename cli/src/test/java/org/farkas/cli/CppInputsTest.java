@@ -155,9 +155,7 @@ class CppInputsTest extends CppFixture {
         """;
 
     assertThat(notCoveredBy("f", text, "--", "-std=c++20")).isEmpty();
-    assertThat(suite("f"))
-        .contains(
-            "EXPECT_ELEMENTS(result, 17, 4);", "EXPECT_EQ(log, \"kept\");");
+    assertThat(suite("f")).contains("EXPECT_ELEMENTS(result, 17, 4);", "EXPECT_EQ(log, \"kept\");");
   }
 
   @Test

@@ -108,7 +108,7 @@ public final class CppDelivery {
     if (!needs.isEmpty()) {
       EmittedFile draft = suite(needs.keySet(), Set.of(), false).plain();
       hidden = trial.hiddenNames(draft, sourceMacros);
-      constants = constants.without(hidden::contains);
+      constants = constants.without(Set.copyOf(hidden)::contains);
     }
     // No stub is optional: the constructors of static objects may call it before any test.
     SuiteReduction.Result<Optional<Passing>> reduced =

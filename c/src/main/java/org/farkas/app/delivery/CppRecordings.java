@@ -38,7 +38,8 @@ final class CppRecordings {
   /**
    * Whether a recording should be built now.
    *
-   * @param builds whether the suite is known to build; a failure that may be the suite's waits for that
+   * @param builds whether the suite is known to build; a failure that may be the suite's waits for
+   *     that
    */
   boolean isDue(List<EmissionTest> tests, boolean builds) {
     return failedBuilds < MOST_FAILED_BUILDS

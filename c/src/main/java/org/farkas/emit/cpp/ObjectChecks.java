@@ -1,5 +1,4 @@
 package org.farkas.emit.cpp;
-import java.util.stream.Stream;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.farkas.source.CppEntry;
 import org.jspecify.annotations.NullMarked;
 
@@ -49,7 +49,8 @@ final class ObjectChecks {
   /** The {@link CppCheck#topic topics} that the unit has changed. */
   Set<String> changed() {
     return roots.stream()
-        .flatMap(root -> topics(root, it -> recorded.recording().isChanged(root.name(), it)).stream())
+        .flatMap(
+            root -> topics(root, it -> recorded.recording().isChanged(root.name(), it)).stream())
         .collect(Collectors.toSet());
   }
 
@@ -74,7 +75,9 @@ final class ObjectChecks {
       Set<String> seen = topics(root, _ -> true);
       List<String> topics = all.stream().map(CppCheck::topic).toList();
       Set<String> unchanged =
-          Stream.concat(topics.stream().filter(it -> root.own() && isAffected(it)), topics.stream().filter(watched::contains))
+          Stream.concat(
+                  topics.stream().filter(it -> root.own() && isAffected(it)),
+                  topics.stream().filter(watched::contains))
               .filter(it -> !changed.contains(it))
               .distinct()
               .limit(MOST_UNCHANGED)
@@ -82,7 +85,10 @@ final class ObjectChecks {
       Predicate<CppCheck> wanted =
           root.built()
               ? it -> !stubbed || !it.expectsZero() || isAffected(it.topic())
-              : it -> changed.contains(it.topic()) || unchanged.contains(it.topic()) || !seen.contains(it.topic());
+              : it ->
+                  changed.contains(it.topic())
+                      || unchanged.contains(it.topic())
+                      || !seen.contains(it.topic());
       checks.addAll(withGuards(all, wanted));
     }
     return checks;
@@ -91,7 +97,10 @@ final class ObjectChecks {
   /** Whether the unit writes by name what each step of a path reads. */
   private boolean isAffected(String topic) {
     List<String> steps =
-        Stream.of(topic.replace("[]", "").split("\\.", -1)).skip(1).filter(it -> !it.equals("size()") || affected.contains(it)).toList();
+        Stream.of(topic.replace("[]", "").split("\\.", -1))
+            .skip(1)
+            .filter(it -> !it.equals("size()") || affected.contains(it))
+            .toList();
     return !steps.isEmpty() && affected.containsAll(steps);
   }
 
@@ -106,6 +115,8 @@ final class ObjectChecks {
 
   private static List<CppCheck> withGuards(List<CppCheck> all, Predicate<CppCheck> wanted) {
     List<CppCheck> chosen = all.stream().filter(wanted).toList();
-    return all.stream().filter(each -> chosen.contains(each) || chosen.stream().anyMatch(each::guards)).toList();
+    return all.stream()
+        .filter(each -> chosen.contains(each) || chosen.stream().anyMatch(each::guards))
+        .toList();
   }
 }

@@ -1,28 +1,28 @@
 package org.farkas.frontend.clang.cpp;
-import static org.bytedeco.llvm.global.clang.CXCursor_CompoundAssignOperator;
-import static org.bytedeco.llvm.global.clang.CXCursor_MemberRef;
-import static org.bytedeco.llvm.global.clang.CXCursor_UnaryOperator;
+
 import static org.bytedeco.llvm.global.clang.CXCursor_ArraySubscriptExpr;
-import static org.bytedeco.llvm.global.clang.CXType_Void;
+import static org.bytedeco.llvm.global.clang.CXCursor_BinaryOperator;
 import static org.bytedeco.llvm.global.clang.CXCursor_CStyleCastExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_CXXForRangeStmt;
-import static org.bytedeco.llvm.global.clang.CXCursor_ForStmt;
-import static org.bytedeco.llvm.global.clang.CXCursor_WhileStmt;
-import static org.bytedeco.llvm.global.clang.CXCursor_IfStmt;
-import static org.bytedeco.llvm.global.clang.CXCursor_DefaultStmt;
-import static org.bytedeco.llvm.global.clang.CXCursor_CaseStmt;
-import static org.bytedeco.llvm.global.clang.CXCursor_CompoundStmt;
-
-import static org.bytedeco.llvm.global.clang.CXCursor_BinaryOperator;
 import static org.bytedeco.llvm.global.clang.CXCursor_CXXMethod;
 import static org.bytedeco.llvm.global.clang.CXCursor_CallExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_CaseStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_CompoundAssignOperator;
+import static org.bytedeco.llvm.global.clang.CXCursor_CompoundStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_DefaultStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_ForStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_IfStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_MemberRef;
 import static org.bytedeco.llvm.global.clang.CXCursor_MemberRefExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_ParenExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_UnaryOperator;
 import static org.bytedeco.llvm.global.clang.CXCursor_UnexposedExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_WhileStmt;
 import static org.bytedeco.llvm.global.clang.CXType_Bool;
 import static org.bytedeco.llvm.global.clang.CXType_ConstantArray;
 import static org.bytedeco.llvm.global.clang.CXType_Pointer;
 import static org.bytedeco.llvm.global.clang.CXType_Record;
+import static org.bytedeco.llvm.global.clang.CXType_Void;
 import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
 import static org.bytedeco.llvm.global.clang.clang_getPointeeType;
 
@@ -54,9 +54,15 @@ final class MemberUses {
    * @param tested the types that it compares pointers to, or tests them for null
    * @param callees the names of the functions that it calls
    */
-  record Uses(Set<String> used, Set<String> written, Set<String> assigned, Set<String> tested, Set<String> callees) {
+  record Uses(
+      Set<String> used,
+      Set<String> written,
+      Set<String> assigned,
+      Set<String> tested,
+      Set<String> callees) {
     private static Uses none() {
-      return new Uses(new HashSet<>(), new HashSet<>(), new HashSet<>(), new HashSet<>(), new HashSet<>());
+      return new Uses(
+          new HashSet<>(), new HashSet<>(), new HashSet<>(), new HashSet<>(), new HashSet<>());
     }
 
     Uses and(Uses other) {
@@ -124,7 +130,8 @@ final class MemberUses {
     return outer != null
         && switch (outer.kind()) {
           case CXCursor_ParenExpr -> isAssigned(outer);
-          case CXCursor_BinaryOperator, CXCursor_CompoundAssignOperator, CXCursor_UnaryOperator -> true;
+          case CXCursor_BinaryOperator, CXCursor_CompoundAssignOperator, CXCursor_UnaryOperator ->
+              true;
           default -> false;
         };
   }
@@ -138,8 +145,10 @@ final class MemberUses {
       case CXCursor_UnexposedExpr -> isStatement(outer);
       case CXCursor_CompoundStmt, CXCursor_CaseStmt, CXCursor_DefaultStmt -> true;
       case CXCursor_IfStmt, CXCursor_WhileStmt -> outer.child(0).start() != expression.start();
-      case CXCursor_ForStmt, CXCursor_CXXForRangeStmt -> outer.lastChild().start() == expression.start();
-      default -> outer.kind() == CXCursor_CStyleCastExpr && outer.canonicalTypeKind() == CXType_Void;
+      case CXCursor_ForStmt, CXCursor_CXXForRangeStmt ->
+          outer.lastChild().start() == expression.start();
+      default ->
+          outer.kind() == CXCursor_CStyleCastExpr && outer.canonicalTypeKind() == CXType_Void;
     };
   }
 

@@ -7,7 +7,6 @@ import static org.bytedeco.llvm.global.clang.CXType_Enum;
 import static org.bytedeco.llvm.global.clang.CXType_Record;
 import static org.bytedeco.llvm.global.clang.CXType_Void;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isConst;
-import static org.bytedeco.llvm.global.clang.clang_Cursor_getNumArguments;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_isBitField;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_isNull;
 import static org.bytedeco.llvm.global.clang.clang_Type_getNumTemplateArguments;
@@ -61,7 +60,8 @@ final class ObserverPlan {
   private final Map<String, CType.Enumeration> enumerations = new HashMap<>();
   private final CppEntry.Observers observers;
 
-  ObserverPlan(CppDeclarations declarations, PlainTypes types, CppClasses classes, MemberUses uses) {
+  ObserverPlan(
+      CppDeclarations declarations, PlainTypes types, CppClasses classes, MemberUses uses) {
     this.declarations = declarations;
     this.types = types;
     this.classes = classes;
@@ -149,7 +149,9 @@ final class ObserverPlan {
           && names.add(method.spelling())) {
         Set<String> reads = uses.of(method.spelling()).used();
         for (String argument : arguments) {
-          found.add(new CppEntry.Observer("%s(%s)".formatted(method.spelling(), argument), isConst(method), reads));
+          found.add(
+              new CppEntry.Observer(
+                  "%s(%s)".formatted(method.spelling(), argument), isConst(method), reads));
         }
         add(result, depth + 1);
       }
@@ -166,7 +168,10 @@ final class ObserverPlan {
     return switch (types.number(parameters.getFirst()).orElse(null)) {
       case CType.Int it when it.kind() != CType.IntKind.BOOL -> List.of("0", "1");
       case CType.Enumeration it ->
-          it.constants().stream().limit(MOST_ENUMERATORS).map(each -> it.spelling() + "::" + each.name()).toList();
+          it.constants().stream()
+              .limit(MOST_ENUMERATORS)
+              .map(each -> it.spelling() + "::" + each.name())
+              .toList();
       case null, default -> List.of();
     };
   }
