@@ -24,7 +24,7 @@ final class RecorderText {
       Map<String, List<CppEntry.Observer>> classes,
       Set<String> refused,
       Map<String, String> parts) {
-    StringBuilder out = new StringBuilder("\nnamespace farkas_recorder {\n");
+    StringBuilder out = new StringBuilder("\n");
     classes.forEach(
         (name, observers) -> {
           List<CppEntry.Observer> constant =
@@ -34,7 +34,7 @@ final class RecorderText {
             out.append(function("::" + name, observers, refused, parts));
           }
         });
-    return out.append("}\n").toString();
+    return out.toString();
   }
 
   private static String function(
@@ -43,7 +43,7 @@ final class RecorderText {
       Set<String> refused,
       Map<String, String> parts) {
     String head =
-        "template <class FarkasClass = %s> void farkas_members(%1$s *farkas_given, const Place &farkas_place) {\n"
+        "template <class FarkasClass = %s> void farkas_members(%1$s *farkas_given, const farkas_recorder::Place &farkas_place, farkas_global) {\n"
             .formatted(type);
     if (refused.contains(head)) {
       return "";

@@ -1,4 +1,5 @@
 package org.farkas.emit.syntax;
+import java.util.List;
 
 import java.math.BigInteger;
 import java.util.Optional;
@@ -67,12 +68,43 @@ public record ValueSpelling(NamedConstants constants, ValueSlot slot, CType elem
     return names(type, bitOffset).holdsCharacters();
   }
 
-  /** The spelling for the elements of an array within the object, taken as an object. */
+  /** The spelling for an array within the object, or for what a pointer within it points to. */
   public ValueSpelling ofPart(CType leaf, long bitOffset) {
-    return new ValueSpelling(constants, slot.at(element, bitOffset, leaf), leaf);
+    return new ValueSpelling(constants, slotAt(slot, element, bitOffset, leaf), leaf);
+  }
+
+  /** The slot of a member. */
+  public static ValueSlot slotOf(CType.Record record, CType.Field field) {
+    return ValueSlot.member(
+        record.fields().stream().map(CType.Field::name).filter(name -> !name.isEmpty()).toList(),
+        field.name());
   }
 
   private SlotNames names(CType type, long bitOffset) {
-    return constants.of(slot.at(element, bitOffset, type));
+    return constants.of(slotAt(slot, element, bitOffset, type));
+  }
+
+  /** The slot of a scalar or pointer in an object. Its type tells the members of a union apart. */
+  private static ValueSlot slotAt(ValueSlot whole, CType type, long bitOffset, CType leaf) {
+    long sizeBits = type.sizeBytes() * Byte.SIZE;
+    long offset = sizeBits == 0 ? bitOffset : bitOffset % sizeBits;
+    if (type instanceof CType.Array array) {
+      return slotAt(whole, array.element(), offset, leaf);
+    }
+    if (!(type instanceof CType.Record record)) {
+      return type.equals(leaf) ? whole : ValueSlot.NONE;
+    }
+    List<ValueSlot> found =
+        record.fields().stream()
+            .filter(field -> holds(field, offset))
+            .map(field -> slotAt(slotOf(record, field), field.type(), offset - field.offsetBits(), leaf))
+            .filter(each -> !each.equals(ValueSlot.NONE))
+            .toList();
+    return found.size() == 1 ? found.getFirst() : ValueSlot.NONE;
+  }
+
+  private static boolean holds(CType.Field field, long bitOffset) {
+    long bits = field.bitField() ? field.bitWidth() : field.type().sizeBytes() * Byte.SIZE;
+    return bitOffset >= field.offsetBits() && bitOffset < field.offsetBits() + bits;
   }
 }

@@ -1,7 +1,6 @@
 package org.farkas.source.constants;
 
 import java.util.List;
-import org.farkas.source.CType;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -48,38 +47,9 @@ public record ValueSlot(Kind kind, String owner, String name) {
   }
 
   /** A member of a record. */
-  public static ValueSlot member(CType.Record record, CType.Field field) {
+  public static ValueSlot member(org.farkas.source.CType.Record record, org.farkas.source.CType.Field field) {
     return member(
-        record.fields().stream().map(CType.Field::name).filter(name -> !name.isEmpty()).toList(),
+        record.fields().stream().map(each -> each.name()).filter(name -> !name.isEmpty()).toList(),
         field.name());
-  }
-
-  /**
-   * The slot of a scalar or pointer in an object of this slot.
-   *
-   * @param type the object's type, or that of its elements
-   * @param leaf the type of the scalar, which tells the members of a union apart
-   */
-  public ValueSlot at(CType type, long offsetBits, CType leaf) {
-    long sizeBits = type.sizeBytes() * Byte.SIZE;
-    long offset = sizeBits == 0 ? offsetBits : offsetBits % sizeBits;
-    if (type instanceof CType.Array array) {
-      return at(array.element(), offset, leaf);
-    }
-    if (!(type instanceof CType.Record record)) {
-      return type.equals(leaf) ? this : NONE;
-    }
-    List<ValueSlot> found =
-        record.fields().stream()
-            .filter(field -> holds(field, offset))
-            .map(field -> member(record, field).at(field.type(), offset - field.offsetBits(), leaf))
-            .filter(slot -> !slot.equals(NONE))
-            .toList();
-    return found.size() == 1 ? found.getFirst() : NONE;
-  }
-
-  private static boolean holds(CType.Field field, long offsetBits) {
-    long bits = field.bitField() ? field.bitWidth() : field.type().sizeBytes() * Byte.SIZE;
-    return offsetBits >= field.offsetBits() && offsetBits < field.offsetBits() + bits;
   }
 }

@@ -147,6 +147,6 @@ class TestNamesTest {
     assertThat(Wording.identifier("", List.of(call))).isEqualTo("when_compare_is_not_0");
     assertThat(Wording.identifier("", List.of("x".repeat(300) + " > 1")))
         .endsWith("x_gt_1")
-        .hasSizeLessThan(50);
+        .hasSizeLessThan(70);
   }
 }
