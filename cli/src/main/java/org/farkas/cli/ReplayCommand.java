@@ -1,5 +1,6 @@
 package org.farkas.cli;
 
+import org.farkas.criteria.MutationCriterion;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -134,16 +135,14 @@ final class ReplayCommand implements Callable<ExitStatus> {
   private static String text(ReplayResult result) {
     StringBuilder text = new StringBuilder();
     text.append(
-        "%s: %d tests run, %s; %d of %d targets covered (%s)\n"
+        "%s: %d tests run, %s; %s\n"
             .formatted(
                 result.function(),
                 result.tests(),
                 result.deviations().isEmpty()
                     ? (result.lost().isEmpty() ? "all unchanged" : "with the same results")
                     : result.deviations().size() + " changed",
-                result.targets().size() - result.notCovered().size(),
-                result.targets().size(),
-                result.criterion()));
+                result.criterion().equals(MutationCriterion.NAME) ? "mutants are not run again" : "%d of %d targets covered (%s)".formatted(result.targets().size() - result.notCovered().size(), result.targets().size(), result.criterion().replaceAll("mutation,|,mutation", ""))));
     for (ReplayResult.Deviation each : result.deviations()) {
       if (!each.before().equals(each.now())) {
         text.append(

@@ -78,7 +78,7 @@ final class MutantProbes {
             Probe.of(mutant, obstacle));
     Deque<AstNode> around = new ArrayDeque<>();
     for (AstNode node = mutation.node();
-        !node.equals(function) && node.end() - node.start() <= MAX_REGION_BYTES;
+        !node.equals(function) && isSmall(node);
         node = node.parent()) {
       around.addFirst(node);
     }
@@ -94,6 +94,11 @@ final class MutantProbes {
         Stretch.of(mutation.node()),
         "((void)__farkas_condition(2 * %s + 1), ".formatted(probe),
         ")");
+  }
+
+  /** Line markers do not count, so that the text is the same wherever the file lies. */
+  private boolean isSmall(AstNode node) {
+    return node.end() - node.start() <= 50 * MAX_REGION_BYTES && operands.text(node).length() <= MAX_REGION_BYTES;
   }
 
   /** Marks are not passed in what a C++ compiler evaluates. */
