@@ -12,6 +12,7 @@ import org.farkas.exec.memory.Addresses;
 import org.farkas.exec.memory.MemoryAccess;
 import org.farkas.exec.memory.MemoryObject;
 import org.farkas.exec.memory.ValueSlot;
+import org.farkas.exec.observe.Observation;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
 import org.farkas.expr.eval.Assignment;
@@ -281,9 +282,20 @@ public final class Machine {
 
   /** The first calls of functions without source in a run on given inputs, in their order. */
   public List<ObservedCall> calls(InputVector inputs, long maxInstructions) {
-    List<ObservedCall> calls = new ArrayList<>();
-    end(inputs, maxInstructions, Optional.of(calls));
-    return List.copyOf(calls);
+    CallObserver observer = new CallObserver(execution);
+    end(inputs, maxInstructions, Optional.of(observer));
+    return observer.calls();
+  }
+
+  /** What a test with these inputs can assert beyond the values of a native run. */
+  public Observation observe(InputVector inputs, long maxInstructions) {
+    CallObserver observer = new CallObserver(execution);
+    Ended run = end(inputs, maxInstructions, Optional.of(observer));
+    return new Observation(
+        observer.calls(),
+        run.end() instanceof PathEnd.Returned
+            ? Optional.of(new Snapshots(execution, run.state()).end(observer.printed()))
+            : Optional.empty());
   }
 
   /**
@@ -307,8 +319,7 @@ public final class Machine {
     return state;
   }
 
-  private Ended end(
-      InputVector inputs, long maxInstructions, Optional<List<ObservedCall>> observed) {
+  private Ended end(InputVector inputs, long maxInstructions, Optional<CallObserver> observed) {
     State state = entry(inputs.layout(), Optional.of(inputs));
     InputState inputState = state.inputState();
     observed.ifPresent(inputState::observe);

@@ -1,5 +1,7 @@
 package org.farkas.app.jvm;
 
+import org.farkas.jvm.mutants.ClassMutants;
+import org.farkas.jvm.mutants.Strengthening;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -51,6 +53,15 @@ final class ClassSubject implements Subject, JobOptions {
   private static final int PROOF_SHARE = 10;
 
   private static final long MIN_PROOF_MILLIS = 2_000;
+
+  /** Strengthening may take this part of the time that the search and the delivery take. */
+  private static final double STRENGTHENING_SHARE = 0.35;
+
+  /** The most variations for one mutant; there are more if mutants are targets. */
+  private static final int ROUNDS = 150, ROUNDS_FOR_TARGETS = 1_000;
+
+  /** Running the suite on the mutants may take the budget again, but at least this. */
+  private static final long MIN_MUTANT_TRIAL_MILLIS = 30_000;
 
   private final JavaCode code;
   private final OpenClass subject;
@@ -108,6 +119,9 @@ final class ClassSubject implements Subject, JobOptions {
       jvm.initialisation(); // like building a C file, this comes before the budget
       Work work = unit.allowed(work());
       Budget budget = work.budget(unit.whole());
+      long startMillis = budget.nowMillis();
+      Progress progress =
+          user.warningOfFailures(unit.function(), user.progress(unit.function(), budget));
       ClassSearch search =
           new ClassSearch(
               subject.catalog(),
@@ -115,7 +129,7 @@ final class ClassSubject implements Subject, JobOptions {
               jvm,
               budget,
               work().seed(),
-              user.warningOfFailures(unit.function(), user.progress(unit.function(), budget)));
+              progress);
       Map<Integer, Evaluation<Candidate>> archive = search.run(options.strategy());
       user.status(
           unit.function(), "%s: minimising and checking the suite".formatted(unit.function()));
@@ -123,7 +137,11 @@ final class ClassSubject implements Subject, JobOptions {
       long millis = Math.max(MIN_SHRINK_MILLIS, work.budgetMillis() / SHRINK_SHARE);
       Suite suite =
           builder.build(
-              archive, search.fitness(), jvm, work.withBudget(millis).budget(unit.whole()));
+              archive,
+              search,
+              jvm,
+              work.withBudget(millis).budget(unit.whole()),
+              strengthening(unit, budget.nowMillis() - startMillis, progress));
       List<String> notes = new ArrayList<>(builder.notes());
       if (Files.exists(code.ownTests(file()))) {
         user.note(
@@ -136,6 +154,28 @@ final class ClassSubject implements Subject, JobOptions {
       return outcome(
           unit, suite, search.deadBranches(), search.fitness().obstacles()::explain, notes);
     }
+  }
+
+  private Optional<Strengthening> strengthening(Unit unit, long searchMillis, Progress progress) {
+    Work work = unit.allowed(work());
+    boolean targets = subject.mutants().isPresent();
+    long millis =
+        (long) (STRENGTHENING_SHARE * (searchMillis + ClassRun.DELIVERY_MILLIS))
+            + (targets ? work.budgetMillis() / 2 : 0);
+    return Optional.of(
+            new Strengthening(
+                () -> subject.mutants().orElseGet(() -> new ClassMutants(subject.unit(), file())),
+                () -> work.withBudget(millis).budget(unit.whole()),
+                targets ? ROUNDS_FOR_TARGETS : ROUNDS,
+                progress))
+        .filter(_ -> work.strengthen());
+  }
+
+  /** The budget of a search, so that it ends in a given time together with the later steps. */
+  static long searchMillis(JavaOptions options, long millis) {
+    double strengthening = options.work().strengthen() ? STRENGTHENING_SHARE : 0;
+    double mutants = JavaOptions.hasMutants(options.criterion()) ? 1 : 0;
+    return (long) ((millis - (1 + strengthening) * ClassRun.DELIVERY_MILLIS) / (1 + strengthening + mutants));
   }
 
   private UnitOutcome outcome(
@@ -178,6 +218,7 @@ final class ClassSubject implements Subject, JobOptions {
             header,
             OutputFile.text(StoredClass.FILE_NAME, stored, false),
             notes,
+            () -> work().withBudget(Math.max(MIN_MUTANT_TRIAL_MILLIS, work().budgetMillis())).budget(unit.whole()),
             () -> new ClassProofs(subject, unit, dead).conclude(proofs.budget(unit.whole())));
     unit.ledger()
         .undecided()

@@ -1,5 +1,6 @@
 package org.farkas.jvm.suite;
 
+import org.farkas.jvm.agent.Views;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -11,6 +12,8 @@ import java.util.stream.Stream;
 import javax.lang.model.SourceVersion;
 import org.farkas.jvm.classes.ClassPath;
 import org.farkas.jvm.sequence.Operation;
+import org.farkas.jvm.sequence.Sequence;
+import org.farkas.jvm.sequence.Step;
 import org.farkas.jvm.sequence.Visibility;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.tree.ClassNode;
@@ -28,7 +31,7 @@ final class ParameterNames {
   /** The name of the parameter that takes an argument of a step. */
   Optional<String> of(Operation operation, int argument) {
     int index = argument - (operation.hasReceiver() ? 1 : 0);
-    if (index < 0 || operation.member() == null) {
+    if (index < 0 || (operation.member() == null && operation.fakedMethods().isEmpty()) || operation.owner() == Views.class) {
       return Optional.empty();
     }
     if (index >= operation.parameters().size()) {
@@ -36,11 +39,20 @@ final class ParameterNames {
           .filter(each -> each.getReturnType() != void.class)
           .skip(index - operation.parameters().size())
           .findFirst()
-          .map(each -> each.getName() + "Result");
+          .map(each -> each.getName().matches("get[A-Z][a-z]\\w*") ? Character.toLowerCase(each.getName().charAt(3)) + each.getName().substring(4) : each.getName() + "Result")
+.filter(ParameterNames::isPlain);
     }
     return operation.member() instanceof Executable code
         ? of(code, index)
         : Optional.of(operation.name());
+  }
+
+  /** The name of the first named parameter that takes the result of a step. */
+  Optional<String> ofResult(Sequence sequence, Step step) {
+    return sequence.steps().stream()
+        .filter(user -> user.arguments().contains(step.result()))
+        .flatMap(user -> of(user.operation(), user.arguments().indexOf(step.result())).stream())
+        .findFirst();
   }
 
   Optional<String> of(Executable code, int index) {
