@@ -1,5 +1,7 @@
 package org.farkas.jvm.mutants;
 
+import java.util.LinkedHashMap;
+import java.util.Objects;
 import java.util.ArrayList;
 import java.util.BitSet;
 import org.farkas.base.Budget;
@@ -26,7 +28,7 @@ public final class MutantRunner implements AutoCloseable {
   private static final long MIN_FUEL = 5_000;
 
   /** Counted work. */
-  private static final long NANOS_PER_RUN = 250_000,
+  private static final long NANOS_PER_RUN = 350_000,
       NANOS_PER_TICK = 20,
       NANOS_PER_STALL = 100_000_000,
       NANOS_PER_RESTART = 1_200_000_000;
@@ -83,7 +85,7 @@ public final class MutantRunner implements AutoCloseable {
       wanted = (BitSet) observed.clone();
       jvm.want(wanted);
     }
-    List<Messages.Result> results = new ArrayList<>(jvm.runSome(requests));
+    List<Messages.Result> results = new ArrayList<>(requests.isEmpty() ? List.of() : jvm.runSome(requests));
     results.forEach(this::charge);
     while (results.size() < requests.size()) {
       results.add(Messages.Result.lost(Messages.End.INVALID, "is not run"));
@@ -126,6 +128,43 @@ public final class MutantRunner implements AutoCloseable {
       next = batch.get(some.size() - 1) + 1;
     }
     return results;
+  }
+
+  /**
+   * The indices of the attempts in which the mutant changes something that a test may assert.
+   * Values that also differ between two runs of the original code do not count.
+   */
+  public BitSet differences(List<Attempt> attempts) {
+    List<Messages.Result> mutated = run(attempts);
+    Map<Messages.Run, Messages.Result> again = new LinkedHashMap<>();
+    List<Integer> suspects =
+        IntStream.range(0, attempts.size())
+            .filter(i -> !outputs(attempts.get(i).original()).equals(outputs(mutated.get(i))))
+            .boxed()
+            .toList();
+    List<Messages.Run> requests = suspects.stream().map(i -> attempts.get(i).run()).distinct().toList();
+    originals(requests, wanted).forEach(each -> again.put(requests.get(again.size()), each));
+    BitSet shown = new BitSet();
+    for (int i : suspects) {
+      List<Object> first = outputs(attempts.get(i).original());
+      List<Object> second = outputs(Objects.requireNonNull(again.get(attempts.get(i).run())));
+      List<Object> changed = outputs(mutated.get(i));
+      shown.set(
+          i,
+          first.size() == second.size()
+              && IntStream.range(0, Math.min(first.size(), changed.size()))
+                  .anyMatch(at -> first.get(at).equals(second.get(at)) && !first.get(at).equals(changed.get(at))));
+    }
+    return shown;
+  }
+
+  private static List<Object> outputs(Messages.Result result) {
+    Messages.Thrown thrown = result.thrown();
+    List<Object> outputs = new ArrayList<>(List.of(result.end(), result.completed()));
+    outputs.addAll(thrown == null ? List.of() : List.of(thrown.type(), thrown.message()));
+    outputs.addAll(result.results());
+    outputs.addAll(result.finalStates());
+    return outputs;
   }
 
   private static Messages.Mutated request(Attempt attempt) {

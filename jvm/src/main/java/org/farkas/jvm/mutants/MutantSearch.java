@@ -32,7 +32,7 @@ public final class MutantSearch {
   private static final int MAX_EXTRA_STEPS = 6;
 
   /** A mutant is given up after this many differences that no assertion could show. */
-  private static final int MAX_REFUSALS = 3;
+  private static final int MAX_REFUSALS = 5;
 
   /** A mutant that many tests infect in vain may be equivalent, so it is run ever more rarely. */
   private static final int FREE_RUNS = 8;
@@ -123,7 +123,7 @@ public final class MutantSearch {
       for (int i = 0; i < part.size(); i++) {
         Messages.Result original = originals.get(i);
         Sequence test = part.get(i).prefix(original.completed() + 1);
-        for (Messages.Comparison each : isUsable(test, original) ? original.comparisons() : List.<Messages.Comparison>of()) {
+        for (Messages.Comparison each : findings.isRegular(new Candidate(test, original)) ? original.comparisons() : List.<Messages.Comparison>of()) {
           int mutant = each.edge();
           remember(new Start(test, each));
           if (each.distance() == 0
@@ -136,13 +136,6 @@ public final class MutantSearch {
       }
       offer(attempts, attempted);
     }
-  }
-
-  private boolean isUsable(Sequence test, Messages.Result result) {
-    return result.end() == Messages.End.RETURNED
-        || (result.end() == Messages.End.THREW
-            && !test.steps().getLast().operation().hasElements()
-            && !findings.isFault(new Candidate(test, result)));
   }
 
   /** The closest starts are kept. Among equals, the first stays and the others change. */
@@ -160,32 +153,13 @@ public final class MutantSearch {
 
   /** The shortest tests come first. */
   private void offer(List<MutantRunner.Attempt> attempts, List<Sequence> tests) {
-    List<Messages.Result> results = runner.run(attempts);
-    for (int i :
-        IntStream.range(0, attempts.size())
-            .filter(i -> differ(attempts.get(i).original(), results.get(i)))
-            .boxed()
-            .sorted(Comparator.comparingInt(i -> tests.get(i).weight()))
-            .toList()) {
+    BitSet shown = runner.differences(attempts);
+    for (int i : shown.stream().boxed().sorted(Comparator.comparingInt(i -> tests.get(i).weight())).toList()) {
       int mutant = attempts.get(i).mutant();
       if (open().get(mutant) && !runner.budget().exhausted()) {
         client.offer(tests.get(i), mutant);
         refusals[mutant]++;
       }
     }
-  }
-
-  /** Whether two runs differ in anything that a test may assert. */
-  public static boolean differ(Messages.Result first, Messages.Result second) {
-    return first.end() != second.end()
-        || first.completed() != second.completed()
-        || !first.results().equals(second.results())
-        || !first.finalStates().equals(second.finalStates())
-        || !thrown(first).equals(thrown(second));
-  }
-
-  private static String thrown(Messages.Result result) {
-    Messages.Thrown thrown = result.thrown();
-    return thrown == null ? "" : thrown.type() + ": " + thrown.message();
   }
 }

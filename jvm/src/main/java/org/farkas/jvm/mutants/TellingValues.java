@@ -81,8 +81,9 @@ public final class TellingValues {
   private void improve(int id) {
     for (int position = 0; position < step(id).arguments().size(); position++) {
       Value argument = step(id).arguments().get(position);
-      if (argument.equals(Value.NULL)) {
-        replaceNull(id, position);
+      if (argument.equals(Value.NULL)
+          || (argument instanceof Value.Reference && step(id).arguments().indexOf(argument) < position)) {
+        replaceObject(id, position);
       } else if (argument instanceof Value.Literal(Object value) && hidesMistakes(best, best.indexOf(id), position)) {
         replaceLiteral(id, position, value);
       }
@@ -156,13 +157,13 @@ public final class TellingValues {
     return type == Character.class ? (Object) LETTERS.charAt(index) : Numbers.as(type, sign * (NUMBERS.get(index) + 0.5));
   }
 
-  private void replaceNull(int id, int position) {
+  private void replaceObject(int id, int position) {
     Step step = step(id);
     for (int i = 0; i < OBJECT_ATTEMPTS; i++) {
       SequenceBuilder builder = new SequenceBuilder(catalog, choices, best, best.indexOf(id));
       Value object = builder.argument(step.operation(), position, step.parameters().get(position), 0);
       Sequence other = builder.replacingNext(step.with(position, object));
-      if (!object.equals(Value.NULL) && isSmall(other) && attempt(tidied(other))) {
+      if (!object.equals(Value.NULL) && !step.arguments().contains(object) && isSmall(other) && attempt(tidied(other))) {
         return;
       }
     }

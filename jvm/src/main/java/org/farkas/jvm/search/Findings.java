@@ -44,6 +44,16 @@ public final class Findings {
             .isPresent();
   }
 
+  /** Whether a test returns, or ends in an exception that a call announces. */
+  public boolean isRegular(Candidate test) {
+    Messages.Result result = test.result();
+    return result != null
+        && (result.end() == Messages.End.RETURNED
+            || (result.end() == Messages.End.THREW
+                && !test.sequence().steps().getLast().operation().hasElements()
+                && !isFault(test)));
+  }
+
   /** A {@code throws Exception} does not announce unchecked exceptions. */
   private boolean isDeclared(Messages.Thrown thrown, Operation operation) {
     Class<?> type = catalog.unit().classPath().find(thrown.type()).orElse(Throwable.class);

@@ -122,7 +122,7 @@ final class MeasuredSuite {
     List<Entry> others = entries.reversed().stream().filter(each -> !each.equals(entry)).toList();
     Operation subject = entry.test.last().operation();
     if (onlyBy(entry, each -> each.covered).isEmpty()
-        && others.stream().flatMap(each -> each.test.run().sequence().steps().stream()).anyMatch(step -> step.operation().equals(subject))
+        && others.stream().flatMap(each -> each.test.written().steps().stream()).anyMatch(step -> step.operation().equals(subject))
         && kills.stream().allMatch(mutant -> others.stream().anyMatch(each -> each.infected.get(mutant)))) {
       others.forEach(each -> kills.andNot(each.kills(kills)));
       if (kills.isEmpty()) {

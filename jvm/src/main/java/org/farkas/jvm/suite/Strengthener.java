@@ -1,5 +1,7 @@
 package org.farkas.jvm.suite;
 
+import java.util.stream.IntStream;
+import org.farkas.jvm.classes.MethodFacts;
 import java.util.Comparator;
 import java.util.BitSet;
 import org.farkas.base.Budget;
@@ -29,6 +31,9 @@ import org.farkas.jvm.mutants.TellingValues;
 final class Strengthener implements MutantSearch.Client {
   /** Choosing telling values may take one of this many parts of the budget. */
   private static final int VALUE_SHARE = 3;
+
+  /** The counted work of choosing the assertions of a test. */
+  private static final long NANOS_PER_ORACLE = 3_000_000;
 
   private final Catalog catalog;
   private final ClassSearch search;
@@ -79,8 +84,16 @@ final class Strengthener implements MutantSearch.Client {
     log("with telling values");
     new MutantSearch(catalog, search.choices(), fitness.findings(), runner, this)
         .run(suite.entries().stream().map(each -> each.test.run().sequence()).toList(), candidates, rounds);
+    List.copyOf(suite.entries()).stream().filter(this::isIdle).forEach(suite::removeIfRedundant);
     log("in the end");
     return suite.entries().stream().map(each -> each.test).toList();
+  }
+
+  /** Whether a test infects no mutant of its method, such as a getter's that expects null. */
+  private boolean isIdle(MeasuredSuite.Entry entry) {
+    Optional<MethodFacts> method = catalog.entryPoints().body(entry.test.last().operation());
+    int[] own = suite.all().stream().filter(each -> method.equals(Optional.of(runner.mutants().method(each)))).toArray();
+    return own.length > 0 && entry.test.run().thrown().isEmpty() && IntStream.of(own).noneMatch(entry.infected::get);
   }
 
   private void log(String when) {
@@ -112,7 +125,7 @@ final class Strengthener implements MutantSearch.Client {
           return run.test().sequence().size() == other.size()
               && run.covered().equals(before.covered())
               && run.test().thrown().map(Messages.Thrown::type).equals(before.test().thrown().map(Messages.Thrown::type))
-              && !fitness.findings().isFault(run.test())
+              && isRegular(run)
               && suffices.test(infected(other));
         };
     Sequence better = telling(plain, works);
@@ -135,9 +148,14 @@ final class Strengthener implements MutantSearch.Client {
   /** A sequence as a test with assertions; empty if it faults or does not repeat. */
   private Optional<MeasuredSuite.Entry> asserted(Sequence sequence) {
     Evaluation<Candidate> run = fitness.run(sequence);
-    return run.covered().isEmpty() || fitness.findings().isFault(run.test())
-        ? Optional.empty()
-        : measured(oracle.assertions(TestCase.of(run.test(), false), jvm));
+    runner.budget().spend(NANOS_PER_ORACLE);
+    return isRegular(run)
+        ? measured(oracle.assertions(TestCase.of(run.test(), false), jvm))
+        : Optional.empty();
+  }
+
+  private boolean isRegular(Evaluation<Candidate> run) {
+    return fitness.findings().isRegular(run.test());
   }
 
   private Optional<MeasuredSuite.Entry> measured(TestCase test) {
@@ -165,11 +183,18 @@ final class Strengthener implements MutantSearch.Client {
   public void offer(Sequence test, int mutant) {
     Optional<MeasuredSuite.Entry> known =
         suite.entries().stream().filter(each -> each.test.run().sequence().equals(test)).findFirst();
+    Optional<MeasuredSuite.Entry> replaced = known.or(() -> replaceable(test));
     known
-        .or(() -> tidied(test, mutant).flatMap(this::asserted))
-        .flatMap(each -> each.kills(mutant) ? Optional.of(each) : withObserver(each, mutant))
-        .filter(each -> !suite.entries().contains(each) && !each.test.assertsNothing())
+        .or(() -> replaced.flatMap(_ -> tidied(test, mutant, replaced)))
+        .flatMap(each -> killing(each, mutant))
+        .or(() -> tidied(test, mutant, Optional.empty()).flatMap(each -> killing(each, mutant)))
+        .filter(each -> !suite.entries().contains(each))
         .ifPresent(this::admit);
+  }
+
+  /** The test, with one more observer if it needs that to kill a mutant. */
+  private Optional<MeasuredSuite.Entry> killing(MeasuredSuite.Entry entry, int mutant) {
+    return !entry.test.assertsNothing() && entry.kills(mutant) ? Optional.of(entry) : withObserver(entry, mutant);
   }
 
   private Optional<MeasuredSuite.Entry> withObserver(MeasuredSuite.Entry entry, int mutant) {
@@ -193,27 +218,30 @@ final class Strengthener implements MutantSearch.Client {
         .toList();
   }
 
-  /**
-   * A short and readable test that still shows the mutant, and that can still take the place of a
-   * test of the suite if the given one can. Empty if the difference does not repeat.
-   */
-  private Optional<Sequence> tidied(Sequence test, int mutant) {
-    Evaluation<Candidate> start = fitness.run(test);
+  /** A test of the same method whose place a sequence may be able to take. */
+  private Optional<MeasuredSuite.Entry> replaceable(Sequence test) {
+    BitSet covered = fitness.run(test).covered();
     BitSet infected = MutantRunner.infected(runner.original(observed(test), suite.all()));
-    Optional<MeasuredSuite.Entry> replaced =
-        rivals(test).stream()
-            .filter(each -> each.test.last().operation().equals(test.steps().getLast().operation()))
-            .filter(each -> includes(start.covered(), suite.onlyBy(each, it -> it.covered)))
-            .filter(each -> includes(infected, suite.onlyBy(each, it -> it.killed)))
-            .findFirst();
+    return suite.entries().stream()
+        .filter(each -> each.test.last().operation().equals(test.steps().getLast().operation()))
+        .filter(each -> includes(covered, suite.onlyBy(each, it -> it.covered)))
+        .filter(each -> includes(infected, suite.onlyBy(each, it -> it.killed)))
+        .findFirst();
+  }
+
+  /**
+   * A short and readable test that still shows the mutant; empty if the difference does not repeat.
+   *
+   * @param replaced a test whose own goals and kills it must keep
+   */
+  private Optional<MeasuredSuite.Entry> tidied(Sequence test, int mutant, Optional<MeasuredSuite.Entry> replaced) {
+    Evaluation<Candidate> start = fitness.run(test);
     BitSet goals = replaced.map(each -> suite.onlyBy(each, it -> it.covered)).orElseGet(BitSet::new);
     BitSet kills = replaced.map(each -> suite.onlyBy(each, it -> it.killed)).orElseGet(BitSet::new);
     kills.set(mutant);
     Predicate<Evaluation<Candidate>> acceptable =
         run ->
-            !run.covered().isEmpty()
-                && includes(run.covered(), goals)
-                && !fitness.findings().isFault(run.test())
+            isRegular(run) && includes(run.covered(), goals)
                 && (run.test().thrown().isEmpty() || start.test().thrown().isPresent())
                 && shows(run.test().sequence(), mutant, kills);
     if (!acceptable.test(start)) {
@@ -225,7 +253,7 @@ final class Strengthener implements MutantSearch.Client {
           return run.test().sequence().size() == other.size() && acceptable.test(run);
         };
     Sequence small = Shrinker.shrink(fitness, runner.budget(), strings, start, acceptable).test().sequence();
-    return Optional.of(small).filter(_ -> !runner.budget().exhausted()).map(_ -> telling(small, works));
+    return Optional.of(small).filter(_ -> !runner.budget().exhausted()).flatMap(_ -> asserted(telling(small, works)));
   }
 
   private Sequence telling(Sequence test, Predicate<Sequence> works) {
@@ -238,7 +266,6 @@ final class Strengthener implements MutantSearch.Client {
     Messages.Run request = observed(test);
     Messages.Result original = runner.original(request, infected);
     return includes(MutantRunner.infected(original), infected)
-        && MutantSearch.differ(
-            original, runner.run(List.of(new MutantRunner.Attempt(request, original, mutant))).getFirst());
+        && runner.differences(List.of(new MutantRunner.Attempt(request, original, mutant))).get(0);
   }
 }
