@@ -36,8 +36,7 @@ class JavaMutationTest extends JavaFixture {
 
   /** The mutants with a status, each as its text and its change. */
   private List<String> mutants(String name, String status) throws IOException {
-    return new com.fasterxml.jackson.databind.ObjectMapper()
-        .readTree(results().resolve(name + "/result.json").toFile())
+    return result(name)
         .get("items")
         .valueStream()
         .filter(item -> item.get("kind").asText().equals("mutant") && item.get("verdict").asText().equals(status))
@@ -128,6 +127,25 @@ class JavaMutationTest extends JavaFixture {
         .contains("a >= b replaced by a > b", "(a * a) < -5 replaced by true", "(a * a) < -7 replaced by true");
     assertThat(mutants("Spill", "covered")).contains("rest != 0 replaced by true", "a >= b replaced by true");
     assertThat(underJunit("Spill", source, 8).getLast()).isZero();
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void aLongRunIsNotTakenForAKill() throws Exception {
+    String source =
+        """
+        public class Slow {
+          public static int size(int a) {
+            for (int i = 0; i < 20000; i++) Math.abs(i);
+            return a * 3 > 600 ? 2 : 5;
+          }
+        }
+        """;
+
+    generate("Slow", source, "--criterion mutation --strengthen on");
+
+    assertThat(mutants("Slow", "open")).contains("i < 20000 replaced by i <= 20000");
+    assertThat(mutants("Slow", "covered")).contains("(a * 3) > 600 replaced by (a * 3) >= 600");
   }
 
   @Test

@@ -26,6 +26,9 @@ final class Runner {
   /** Threads that this run starts have larger ids. */
   private final long lastThreadId = new Thread(() -> {}).threadId();
 
+  /** The fuel of the parts of this run that have ended; each observer gets its own. */
+  private long earlierTicks;
+
   private int completed;
   private End end = End.RETURNED;
   private String detail = "";
@@ -89,11 +92,13 @@ final class Runner {
     }
     for (int i = completed; i < results.length; i++) {
       int index = i;
+      earlierTicks += Guards.ticks();
       Runner observer = new Runner(setup, run.fuel());
       boolean returned = observer.attempt(() -> call(run, invoker, results, index));
       snapshots.add(
           returned && Guards.stopped() == null ? Snapshots.of(results, i) : Snapshots.NONE);
     }
+    earlierTicks += Guards.ticks();
     Guards.begin(run.fuel());
   }
 
@@ -167,7 +172,7 @@ final class Runner {
       Thread.yield(); // until it ends, waits like an idle executor, or runs out of fuel
     }
     String stopped = Guards.stopped();
-    long ticks = Guards.ticks();
+    long ticks = earlierTicks + Guards.ticks();
     BitSet probes = Probes.take(setup.probeOffsets());
     BitSet faults = Faults.take();
     List<Messages.Comparison> comparisons = Distances.takeComparisons();
