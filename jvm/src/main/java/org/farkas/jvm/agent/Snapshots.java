@@ -107,13 +107,17 @@ public final class Snapshots {
       return new Snapshot(Form.ENUM, List.of(constant.getDeclaringClass().getName(), constant.name()));
     }
     Snapshot contents = depth <= MAX_DEPTH ? contents(value, depth) : null;
-    if (contents != null) {
+    boolean immutable = value instanceof Comparable && !(value instanceof Appendable);
+    if (contents != null && !immutable) {
       return contents;
     }
     for (int i = 0; i < (depth == 0 ? known : results.length); i++) {
-      if (results[i] == value) {
+      if (results[i] == value && (contents == null || i < known)) {
         return new Snapshot(Form.SAME, i);
       }
+    }
+    if (contents != null) {
+      return contents;
     }
     if (type.isRecord() && SubjectLoader.isOwn(type) && depth <= MAX_DEPTH) {
       List<@Nullable Object> components = new ArrayList<>();

@@ -94,6 +94,10 @@ public final class Views {
     return drained(all.iterator());
   }
 
+  public static boolean equalHashes(Object value, Object twin) {
+    return value.equals(twin) && value.hashCode() == twin.hashCode();
+  }
+
   public static Object cast(Object value, String className) throws ClassNotFoundException {
     return Class.forName(className, false, value.getClass().getClassLoader()).cast(value);
   }

@@ -26,7 +26,11 @@ public final class ConditionWords {
 
   /** Loop counters, and what the compiler or the lack of debug information leaves unnamed. */
   private static final Pattern MEANINGLESS =
-      Pattern.compile("(?<![\\w'\".])([ijk]|this(?!\\.)|(var|arg)\\d+)\\b|\\$|hashCode|hasNext|ordinal");
+      Pattern.compile("(?<![\\w'\".])([ijk]|(var|arg)\\d+)\\b|\\$|hashCode|hasNext|ordinal");
+
+  /** Unboxing, and variables of one letter before a member. */
+  private static final Pattern NOISE =
+      Pattern.compile("\\.(int|long|double|float|char|boolean)Value\\(\\)|(?<![\\w.\"'])[a-z]\\.(?!(is[A-Z]\\w*|length|size)\\b)(?=\\w+(\\(\\))?( |$))");
 
   private static final List<String> OPERATORS = List.of("==", "!=", "<", ">=", ">", "<=");
   private static final List<String> RELATIONS = List.of("Is", "IsNot", "IsBelow", "IsAtLeast", "IsAbove", "IsAtMost");
@@ -44,8 +48,19 @@ public final class ConditionWords {
     if (MEANINGLESS.matcher(branch.text()).find()) {
       return Optional.empty();
     }
-    String text = branch.text().replaceFirst("^!\\(?(.*? instanceof \\w+)\\)|^!", "$1");
+    String text = NOISE.matcher(branch.text().replaceFirst("^!\\(?(.*? instanceof \\w+)\\)|^!", "$1")).replaceAll("");
     boolean holds = branch.outcome().equals("true") != branch.text().startsWith("!");
+    boolean guardOfEquals =
+        branch.method().name().equals("equals") && text.matches(".* instanceof .*|.*getClass.*|this .= .*|.* .= this");
+    if (hasShortLocal(branch, text)) {
+      return Optional.empty();
+    }
+    if (guardOfEquals) {
+      boolean same = holds != text.contains("!=");
+      return text.contains("this")
+          ? Optional.of("OtherIsThis").filter(_ -> same)
+          : Optional.of("OtherHasAnotherClass").filter(_ -> !same);
+    }
     Optional<String> words =
         branch.kind() == Goal.Kind.JUMP
             ? condition(branch, text, holds)
@@ -55,6 +70,17 @@ public final class ConditionWords {
                     ? Optional.empty()
                     : condition(branch, text + " == " + branch.outcome().replaceFirst("^case (.+?)(, .+)?$", "$1"), true);
     return words.filter(each -> each.length() <= MAX_LENGTH && !each.contains("?"));
+  }
+
+  /** A local variable of one letter says nothing, unless it is compared with a character. */
+  private static boolean hasShortLocal(Goal branch, String text) {
+    MethodNode method = branch.method().code().node();
+    return !text.contains("'")
+        && branch.kind() == Goal.Kind.JUMP
+        && Stream.ofNullable(method.localVariables)
+            .flatMap(List::stream)
+            .filter(each -> each.name.length() == 1 && method.instructions.indexOf(each.start) > 0)
+            .anyMatch(each -> List.of(text.split("\\W", -1)).contains(each.name));
   }
 
   private Optional<String> condition(Goal branch, String text, boolean holds) {
@@ -81,6 +107,9 @@ public final class ConditionWords {
     int relation = reversed && operator >= 2 ? operator ^ 6 : operator;
     Optional<String> named =
         constants.inCondition(branch.method(), left, right).map(each -> Words.capital(each.name()));
+    if (named.isEmpty() && Words.isCharacter(left) && right.matches("\\d{2,3}")) {
+      named = Words.exact((char) Integer.parseInt(right));
+    }
     if (named.isEmpty() && right.matches("0(\\.0)?[Lf]?")) {
       String whole = left.replaceFirst("\\.(length|size)(\\(\\))?$", "");
       return !whole.equals(left) && relation != 2 && relation != 3
@@ -97,7 +126,7 @@ public final class ConditionWords {
             .sorted(Comparator.comparing(each -> each.matches(LITERAL)))
             .map(ConditionWords::operand)
             .toList();
-    String name = Words.capital(parts.group(2)).replaceFirst("^Equals(IgnoreCase)?$", "Is");
+    String name = Words.capital(parts.group(2)).replaceFirst("^Equals(IgnoreCase)?$", "Is").replace("ContainsKey", "Contains");
     String verb =
         holds
             ? name
@@ -124,6 +153,6 @@ public final class ConditionWords {
       return Words.exact(value).orElse("?");
     }
     List<String> names = List.of(text.replace("()", "").split("\\.", -1));
-    return names.stream().skip(Math.max(0, names.size() - 2)).map(Words::property).collect(Collectors.joining());
+    return names.stream().skip(Math.max(0, names.size() - 2)).map(Words::variable).collect(Collectors.joining());
   }
 }

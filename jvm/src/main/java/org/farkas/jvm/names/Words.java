@@ -37,9 +37,24 @@ public final class Words {
         .collect(Collectors.joining());
   }
 
+  /** The word for a variable; the usual abbreviations are spelt out. */
+  public static String variable(String name) {
+    return switch (name) {
+      case "o", "obj", "that" -> "Other";
+      case "s", "str" -> "Text";
+      case "ch" -> "Char";
+      default -> property(name);
+    };
+  }
+
   /** What a getter gets: {@code getName} gives {@code Name}. */
   public static String property(String getter) {
     return capital(getter.replaceFirst("^(get|is)(?=[A-Z])", ""));
+  }
+
+  /** Whether an {@code int} variable of this name usually holds a character. */
+  public static boolean isCharacter(String variable) {
+    return variable.matches("ch|chr|cp|character|code[pP]oint|.*(Char|Character|CodePoint)");
   }
 
   public static String type(Class<?> type) {

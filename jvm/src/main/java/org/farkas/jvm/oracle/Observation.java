@@ -140,6 +140,9 @@ public final class Observation {
       return Optional.empty();
     }
     Class<?> type = probe.step.type().raw();
+    if (View.EQUAL_HASHES.is(probe.step)) {
+      return Optional.of(value).filter(each -> !each.isDefault());
+    }
     if (View.CAST.is(probe.step)) {
       return Optional.of(new Expected.Present(type.getName()));
     }

@@ -95,6 +95,7 @@ public final class Observers {
             : reached(observer).flatMap(each -> each.read().stream()).collect(Collectors.toSet());
     // A call on a field may be a query, so it counts only in a method without a result.
     return reached(changing)
+        .filter(each -> !each.name().equals("<init>") || changing.name().equals("<init>"))
         .flatMap(each -> (changing.result() == void.class ? each.modified() : each.assigned()).stream())
         .anyMatch(read::contains);
   }
@@ -151,10 +152,20 @@ public final class Observers {
     }
     boolean pure =
         reached(operation).findAny().isPresent()
-            && reached(operation).allMatch(each -> each.assigned().isEmpty());
+            && reached(operation).allMatch(each -> each.assigned().isEmpty() || each.name().equals("<init>"));
     return QUERY.matcher(operation.name()).matches()
-        || (pure && JdkTypes.isAtomic(operation.result()))
+        || (pure && showsState(operation))
         || (operation.hasReceiver() && isNamedAfterField(member));
+  }
+
+  /** Other results, such as iterators and copies, lead to more objects but show nothing new. */
+  private static boolean showsState(Operation operation) {
+    Class<?> result = operation.result();
+    return JdkTypes.isAtomic(result)
+        || (operation.hasReceiver()
+            && !result.isAssignableFrom(operation.owner())
+            && !operation.name().matches("(new|create|build|to|as)([A-Z].*)?")
+            && (!Visibility.isJdk(result) || result == Optional.class || JdkTypes.container(result).isPresent()));
   }
 
   private static boolean isNamedAfterField(Member method) {

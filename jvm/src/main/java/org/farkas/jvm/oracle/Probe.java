@@ -22,6 +22,10 @@ final class Probe {
   final Step step;
   final Source source;
   final int depth;
+
+  /** Its position among the children of its parent. */
+  private int rank;
+
   final List<Probe> children = new ArrayList<>();
   Expected after = Expected.MISSING;
 
@@ -39,8 +43,13 @@ final class Probe {
 
   Probe add(Step child, Source childSource) {
     Probe probe = new Probe(child, childSource, depth + 1);
+    probe.rank = children.size();
     children.add(probe);
     return probe;
+  }
+
+  int rank() {
+    return rank;
   }
 
   /** Itself and all that it leads to, each before its children. */

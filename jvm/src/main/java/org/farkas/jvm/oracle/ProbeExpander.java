@@ -84,6 +84,9 @@ final class ProbeExpander {
     if (step.operation().kind() == Messages.Kind.FAKE) {
       recordCalls(probe);
     }
+    if (probe.depth == 0 && last.operation().name().equals("hashCode") && last.arguments().equals(List.of(step.result()))) {
+      compareWithTwin(probe);
+    }
     switch (probe.after) {
       case Expected.Parts parts when parts.shape() == Shape.RECORD -> {
         if (!writable.test(parts)) {
@@ -95,6 +98,16 @@ final class ProbeExpander {
       case Expected.Present present -> object(probe, present.type());
       case Expected.Constant _ when probe.depth == 0 && probe.source == Source.STATE -> members(probe);
       default -> {}
+    }
+  }
+
+  /** A hash code may change, but an equal object must have the same one. */
+  private void compareWithTwin(Probe object) {
+    Step step = object.step;
+    if (step.operation().kind() == Messages.Kind.CONSTRUCTOR || (step.operation().kind() == Messages.Kind.METHOD && !step.operation().hasReceiver())) {
+      Probe twin = object.add(new Step(nextId++, step.operation(), step.type(), step.parameters(), step.arguments()), Source.RESULT);
+      twin.delegates = true;
+      view(twin, View.EQUAL_HASHES, JavaType.of(boolean.class), step.result());
     }
   }
 

@@ -62,13 +62,14 @@ final class ProbeSelection {
     return chosen;
   }
 
-  /** The nearest values come first. */
+  /** The nearest values come first, and the elements of a list take turns. */
   private void take(Predicate<Probe> wanted, int limit) {
     values.keySet().stream()
         .filter(each -> !chosen.contains(each) && wanted.test(each))
         .sorted(
             Comparator.<Probe>comparingInt(each -> each.depth)
-                .thenComparing(each -> !observers.watches(each.step.operation(), last.operation())))
+                .thenComparing(each -> !observers.watches(each.step.operation(), last.operation()))
+.thenComparingInt(Probe::rank))
         .limit(limit)
         .toList()
         .forEach(chosen::add);

@@ -30,6 +30,8 @@ public enum View {
   SET_OF("setOf", HashSet.class, "new %3$s<>(%1$s)"),
   MAP_OF("mapOf", HashMap.class, "new %3$s<>(%1$s)"),
   COLLECTED("collected", Collectors.class, "%1$s.collect(%3$s.toList())"),
+  /** The arguments of {@code assertEquals}, for the contract of {@code hashCode}. */
+  EQUAL_HASHES("equalHashes", null, "%2$s.hashCode(), %1$s.hashCode()"),
   CAST("cast", null, "(%3$s) %1$s");
 
   private final String method;

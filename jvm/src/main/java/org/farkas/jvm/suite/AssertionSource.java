@@ -18,13 +18,15 @@ final class AssertionSource {
   private final TypeNames types;
   private final LiteralSource literals;
   private final ValueSource values;
+  private final List<Step> inputs;
   private final IntFunction<String> earlier;
 
   /** With {@code earlier}, it gets the expression of a step by its index. */
-  AssertionSource(SourceContext context, IntFunction<String> earlier) {
+  AssertionSource(SourceContext context, List<Step> inputs, IntFunction<String> earlier) {
     this.types = context.types();
     this.literals = context.literals();
     this.values = new ValueSource(context.catalog(), types, earlier);
+    this.inputs = inputs;
     this.earlier = earlier;
   }
 
@@ -39,6 +41,9 @@ final class AssertionSource {
    * @param actual the expression of the step's result
    */
   String of(Expected expected, Step step, String actual) {
+    if (View.EQUAL_HASHES.is(step)) {
+      return call("assertEquals", actual);
+    }
     Class<?> type = step.type().raw();
     return switch (expected) {
       case Expected.Literal(Object value, double tolerance) ->
@@ -47,13 +52,14 @@ final class AssertionSource {
               : type == boolean.class
                   ? call(value.equals(true) ? "assertTrue" : "assertFalse", actual)
                   : tolerance == 0
-                      ? call("assertEquals", literals.result(step, value), actual)
+                      ? call("assertEquals", literals.result(step, value, inputs), actual)
                       : call(
                           "assertEquals",
                           JavaLiterals.of(value),
                           as(JdkTypes.boxed(type), value.getClass(), actual),
                           delta(tolerance, value instanceof Float));
-      case Expected.Same(int index) -> call("assertSame", earlier.apply(index), actual);
+      case Expected.Same(int index) ->
+          call(isValueOfJdk(inputs.get(index).type().raw()) ? "assertEquals" : "assertSame", earlier.apply(index), actual);
       case Expected.Text text when values.of(text).isEmpty() ->
           call("assertEquals", JavaLiterals.of(text.text()), CallSource.receiver(actual) + ".toString()");
       case Expected.Text _, Expected.Constant _ -> call("assertEquals", value(expected), actual);
@@ -103,6 +109,10 @@ final class AssertionSource {
     }
     return Optional.of(call(expected.size() == 0 ? "assertFalse" : "assertTrue", object + ".isPresent()"))
         .filter(_ -> type.getName().startsWith(Optional.class.getName()));
+  }
+
+  private static boolean isValueOfJdk(Class<?> type) {
+    return Visibility.isJdk(type) && Comparable.class.isAssignableFrom(type);
   }
 
   private String value(Expected expected) {

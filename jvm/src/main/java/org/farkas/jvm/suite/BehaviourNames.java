@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** Says what the last call of a test does, such as {@code ReturnsEmptyList} or {@code SetsName}. */
 @NullMarked
 final class BehaviourNames {
-  private static final List<String> COUNTS = List.of("No", "One", "Two", "Three", "Four");
+  private static final List<String> COUNTS = List.of("One", "Two", "Three", "Four");
 
   private final ParameterNames parameters;
   private final NamedConstants constants;
@@ -40,6 +40,12 @@ final class BehaviourNames {
     Step last = test.last();
     if (last.operation().kind() != Messages.Kind.METHOD) {
       return last.arguments().isEmpty() ? "CreatesDefaultInstance" : "CreatesInstance";
+    }
+    if (test.written().steps().stream().anyMatch(View.EQUAL_HASHES::is)) {
+      return "AgreesWithEquals";
+    }
+    if (test.assertsNothing()) {
+      return "DoesNotThrow";
     }
     Optional<Expected> result =
         test.checks().stream().filter(each -> each.step() == test.regular() - 1).map(Check::expected).findFirst();
@@ -131,10 +137,13 @@ final class BehaviourNames {
     if (size.shape() == Snapshots.Shape.OPTIONAL) {
       return Optional.of(size.size() == 0 ? "Empty" : "Value");
     }
+    if (size.size() == 0) {
+      return Optional.of("Empty" + (size.shape() == Snapshots.Shape.BAG || size.shape() == Snapshots.Shape.ORDERED ? "Collection" : Words.capital(size.shape().name())));
+    }
     boolean map = size.shape() == Snapshots.Shape.MAP;
     return Optional.of(size.size())
-        .filter(each -> each < COUNTS.size())
-        .map(each -> COUNTS.get(each) + (each == 1 ? map ? "Entry" : "Element" : map ? "Entries" : "Elements"));
+        .filter(each -> each <= COUNTS.size())
+        .map(each -> COUNTS.get(each - 1) + (each == 1 ? map ? "Entry" : "Element" : map ? "Entries" : "Elements"));
   }
 
   /** What a getter gets, or the kind of the result. */

@@ -119,12 +119,12 @@ final class CallSource {
         .toList();
   }
 
-  private static boolean isInitialised(Step step) {
+  private boolean isInitialised(Step step) {
     return step.elementWidth() == 1
         && !step.arguments().isEmpty()
         && step.operation().owner() != Stack.class
-        && step.arguments().stream()
-            .allMatch(each -> each instanceof Value.Literal(Object value) && value != null);
+        && !step.arguments().contains(Value.NULL)
+        && step.uses().noneMatch(id -> test.sequence().step(new Value.Reference(id)).type().raw().isArray());
   }
 
   private String target(Step step) {

@@ -12,8 +12,6 @@ import org.jspecify.annotations.NullMarked;
 /** Writes a literal as its author would: as the subject's constant, or as a character. */
 @NullMarked
 final class LiteralSource {
-  private static final Pattern CHARACTER_PARAMETER =
-      Pattern.compile("ch|chr|cp|character|code[pP]oint|.*(Char|Character|CodePoint)");
   private static final Pattern CHARACTER_RESULT =
       Pattern.compile("read|peek|(.*C|c)(har|haracter|odePoint)(At)?");
 
@@ -36,7 +34,7 @@ final class LiteralSource {
     }
     boolean character =
         step.parameters().get(position).raw() == int.class
-            && (CHARACTER_PARAMETER.matcher(name.get()).matches()
+            && (Words.isCharacter(name.get())
                 || (name.get().equals("c") && Collections.frequency(step.operation().parameters(), int.class) == 1));
     return constants
         .forArgument(step.operation(), name.get(), value)
@@ -45,15 +43,24 @@ final class LiteralSource {
         .orElse(JavaLiterals.of(value));
   }
 
-  /** The expected result of a step. */
-  String result(Step step, Object value) {
+  /** The expected result of a step; if the test passes in that value, it is written alike. */
+  String result(Step step, Object value, List<Step> test) {
     boolean character =
         step.type().raw() == int.class && CHARACTER_RESULT.matcher(step.operation().name()).matches();
     return constants
         .forResult(step.operation(), value)
         .map(this::of)
         .or(() -> character(value).filter(_ -> character))
+        .or(() -> asArgument(value, test))
         .orElse(JavaLiterals.of(value));
+  }
+
+  private Optional<String> asArgument(Object value, List<Step> test) {
+    Value literal = new Value.Literal(value);
+    return test.stream()
+        .filter(each -> each.arguments().contains(literal) && !String.valueOf(value).matches("-?[012]"))
+        .map(each -> argument(each, each.arguments().indexOf(literal), false))
+        .findFirst();
   }
 
   private String of(NamedConstants.Constant constant) {

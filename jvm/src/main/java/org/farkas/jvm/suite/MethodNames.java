@@ -27,13 +27,16 @@ import org.jspecify.annotations.NullMarked;
  * Names tests after the method, its behaviour and the circumstances, such as {@code
  * withdrawThrowsIllegalArgumentExceptionWhenAmountIsZero}. A cause follows {@code When}: a branch
  * that the call takes, or an argument without which it does not throw. Mere facts about the input
- * follow {@code For} and {@code After}.
+ * follow {@code For}, {@code After} and {@code With}.
  */
 @NullMarked
 final class MethodNames {
   private static final int MAX_TRAITS = 2;
   private static final String WHEN = "When";
   private static final String FOR = "For";
+  private static final String WITH = "With";
+  private static final Pattern NULL_CAUSE =
+      Pattern.compile("because (?:\"(?:[\\w$]+\\.)*(\\w{2,})|the return value of \"[\\w.$]*\\.(\\w+)\\(.*\\))\" is null");
 
   private final Catalog catalog;
   private final ParameterNames parameters;
@@ -56,15 +59,21 @@ final class MethodNames {
   List<String> of(List<TestCase> tests) {
     List<Named> all = tests.stream().map(this::named).toList();
     Variables unique = new Variables(Sequence.EMPTY, parameters);
+    List<String> names = new ArrayList<>();
+    for (int i = 0; i < all.size(); i++) {
+      List<Named> siblings = new ArrayList<>(all);
+      Named own = siblings.remove(i);
+      siblings.removeIf(each -> !each.subject.equals(own.subject));
+      names.add(own.subject + own.behaviour + joined(chosen(own, siblings)));
+    }
     return IntStream.range(0, all.size())
         .mapToObj(
             i -> {
-              List<Named> siblings = new ArrayList<>(all);
-              Named own = siblings.remove(i);
-              siblings.removeIf(each -> !each.subject.equals(own.subject));
-              return own.subject + own.behaviour + joined(chosen(own, siblings));
+              List<Named> namesakes =
+                  IntStream.range(0, all.size()).filter(j -> j != i && names.get(j).equals(names.get(i))).mapToObj(all::get).toList();
+              Stream<String> details = all.get(i).traits.stream().filter(each -> !names.get(i).contains(each.replaceFirst("^(When|For)", "")));
+              return unique.fresh(names.get(i) + rarest(details, namesakes).orElse(""));
             })
-        .map(unique::fresh)
         .toList();
   }
 
@@ -79,7 +88,7 @@ final class MethodNames {
     List<Named> rivals = new ArrayList<>(siblings);
     rivals.removeIf(each -> !each.behaviour.equals(own.behaviour) || !each.traits.containsAll(chosen));
     while (!rivals.isEmpty() && chosen.size() < MAX_TRAITS) {
-      Optional<String> trait = rarest(own.traits.stream(), rivals);
+      Optional<String> trait = rarest(own.traits.stream().filter(each -> !each.startsWith(WITH)), rivals);
       if (trait.isEmpty()) {
         break;
       }
@@ -117,10 +126,20 @@ final class MethodNames {
         .forEach(i -> special(test, i).ifPresent(each -> traits.add(WHEN + parameter(test.last(), i) + "Is" + each)));
     Set<Integer> guards = guardsOfThrow(test);
     words(branches.stream().filter(each -> !Collections.disjoint(each.edges(), guards))).forEach(traits::add);
+    test.run().thrown().flatMap(MethodNames::nullCause).ifPresent(each -> traits.add(WHEN + each));
     int causes = traits.size();
-    words(branches.stream()).forEach(traits::add);
+    // The other branches before an exception would read as its cause.
+    words(branches.stream().filter(_ -> causes > 0 || test.run().thrown().isEmpty())).forEach(traits::add);
     traits.addAll(facts(test));
     return new Named(subject(test.last().operation()), behaviours.of(test), traits, causes);
+  }
+
+  /** What the JVM names as null in the message of an exception. */
+  private static Optional<String> nullCause(Messages.Thrown thrown) {
+    Matcher cause = NULL_CAUSE.matcher(thrown.message());
+    return cause.find()
+        ? Optional.of(cause.group(1) != null ? Words.capital(cause.group(1)) + "IsNull" : Words.capital(cause.group(2)) + "ReturnsNull")
+        : Optional.empty();
   }
 
   private Stream<String> words(Stream<Goal> branches) {
@@ -172,7 +191,7 @@ final class MethodNames {
       for (int i = 0; i < step.arguments().size(); i++) {
         Optional<String> name = parameters.of(step.operation(), i).map(Words::capital);
         if (name.isPresent() && step.arguments().get(i) instanceof Value.Literal(Object value)) {
-          Words.exact(value).ifPresent(each -> facts.add("With" + name.get() + each));
+          Words.exact(value).ifPresent(each -> facts.add(WITH + name.get() + each));
         }
       }
     }
@@ -223,7 +242,7 @@ final class MethodNames {
   }
 
   private String parameter(Step call, int position) {
-    return parameters.of(call.operation(), position).map(Words::capital).orElse(Words.type(call.parameters().get(position).raw()));
+    return parameters.of(call.operation(), position).map(Words::variable).orElse(Words.type(call.parameters().get(position).raw()));
   }
 
   private String subject(Operation operation) {

@@ -57,10 +57,10 @@ final class SharedSetUp {
   private @Nullable Use field;
 
   /** With {@code withField}, the class may get a field. */
-  SharedSetUp(List<TestCase> tests, boolean withField) {
+  SharedSetUp(Catalog catalog, List<TestCase> tests, boolean withField) {
     List<Use> all = tests.stream().filter(each -> !each.erased()).flatMap(SharedSetUp::creations).toList();
     if (withField) {
-      groups(all.stream().filter(SharedSetUp::isClosed).toList(), true).stream()
+      groups(all.stream().filter(SharedSetUp::isClosed).filter(each -> lines(each) > 1 || catalog.isUnderTest(each.root().type().raw())).toList(), true).stream()
           .map(group -> List.copyOf(group.stream().collect(Collectors.toMap(Use::test, each -> each, (a, _) -> a, LinkedHashMap::new)).values()))
           .filter(group -> group.size() >= Math.max(MIN_FIELD_USES, (tests.size() + 1) / 2))
           .max(Comparator.comparingInt(group -> group.size() * lines(group.getFirst())))
@@ -132,7 +132,7 @@ final class SharedSetUp {
     return use.steps().stream()
         .mapToInt(
             each ->
-                TestBodySource.isShortArray(each)
+                !each.equals(use.root()) && TestBodySource.isShort(each, use.test().sequence())
                     ? 0
                     : CallSource.isLambda(each) ? 1 : 1 + 4 * each.operation().fakedMethods().size())
         .sum();

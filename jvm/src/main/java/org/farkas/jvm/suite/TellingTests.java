@@ -9,7 +9,7 @@ import org.farkas.jvm.search.Goals;
 import org.farkas.jvm.sequence.Catalog;
 import org.jspecify.annotations.NullMarked;
 
-/** Drops the tests that assert nothing, and those of members that the compiler has generated. */
+/** Drops tests that assert nothing, of generated members, and of getters that other tests assert. */
 @NullMarked
 final class TellingTests {
   private TellingTests() {}
@@ -19,7 +19,7 @@ final class TellingTests {
     Function<TestCase, BitSet> covered = test -> goals.coveredBy(Objects.requireNonNull(test.run().result()));
     List<TestCase> kept = new ArrayList<>(tests);
     for (TestCase test : tests) {
-      if (!test.fault() && (test.assertsNothing() || catalog.generated().contains(test.last().operation()))) {
+      if (!test.fault() && (test.assertsNothing() || catalog.generated().contains(test.last().operation()) || repeatsObserver(catalog, test, kept))) {
         BitSet own = covered.apply(test);
         own.and(goals.targets());
         kept.stream()
@@ -31,5 +31,18 @@ final class TellingTests {
       }
     }
     return kept;
+  }
+
+  /** Whether it only creates an object and calls a getter, which another test asserts as well. */
+  private static boolean repeatsObserver(Catalog catalog, TestCase test, List<TestCase> all) {
+    Operation getter = test.last().operation();
+    return test.sequence().prefix(test.regular() - 1).steps().stream()
+            .noneMatch(each -> each.operation().kind() == Messages.Kind.METHOD && catalog.isUnderTest(each.operation().owner()))
+        && test.run().thrown().isEmpty()
+        && all.stream()
+            .filter(other -> !other.equals(test))
+            .anyMatch(
+                other ->
+                    other.written().steps().stream().skip(other.regular()).anyMatch(each -> each.operation().equals(getter)));
   }
 }

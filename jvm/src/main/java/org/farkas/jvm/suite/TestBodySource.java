@@ -32,6 +32,7 @@ final class TestBodySource {
   record Statement(String text, @Nullable Check check) {}
 
   private static final int MAX_INLINE_ELEMENTS = 6;
+  private static final int MAX_INLINE_ARGUMENTS = 2;
   private static final String NO_ASSERTION =
       "// No assertion: the call has no stable, visible effect. No other test reaches this code.";
 
@@ -56,7 +57,7 @@ final class TestBodySource {
     this.calls = new CallSource(test, context, variables);
     this.steps = test.sequence().steps();
     this.written = test.written().steps();
-    this.assertions = new AssertionSource(context, index -> calls.reference(steps.get(index)));
+    this.assertions = new AssertionSource(context, steps.subList(0, test.regular()), index -> calls.reference(steps.get(index)));
     this.checks = test.checks().stream().filter(each -> !isImplied(each)).toList();
     shared.field().ifPresent(each -> variables.fresh(each.name()));
   }
@@ -159,6 +160,9 @@ final class TestBodySource {
     Kind kind = step.operation().kind();
     Optional<Check> check =
         checks.stream().filter(each -> each.step() == index && each.moment() == Check.Moment.RESULT).findFirst();
+    if (index == test.regular() - 1 && written.stream().anyMatch(View.EQUAL_HASHES::is)) {
+      return; // the assertion makes the call
+    }
     if (View.CALLS.is(step)) {
       check.ifPresent(each -> check(each, calls.reference(step)));
       return;
@@ -220,10 +224,15 @@ final class TestBodySource {
             && Modifier.isFinal(Objects.requireNonNull(operation.member()).getModifiers()));
   }
 
-  static boolean isShortArray(Step step) {
-    return step.operation().kind() == Kind.ARRAY
-        && step.arguments().size() <= MAX_INLINE_ELEMENTS
-        && step.uses().findAny().isEmpty();
+  /** Whether a step is short enough to be written as an argument. */
+  static boolean isShort(Step step, Sequence sequence) {
+    boolean plain = step.uses().allMatch(id -> isConstant(sequence.step(new Value.Reference(id))));
+    return plain
+        && switch (step.operation().kind()) {
+          case ARRAY -> step.arguments().size() <= MAX_INLINE_ELEMENTS;
+          case CONSTRUCTOR -> step.arguments().size() <= MAX_INLINE_ARGUMENTS && step.type().arguments().isEmpty();
+          default -> false;
+        };
   }
 
   private boolean isInlined(Step step, long uses) {
@@ -231,15 +240,22 @@ final class TestBodySource {
       return isConstant(step);
     }
     if (isObserver(step)) {
-      return !isInferred(step) && !step.operation().name().equals("next");
+      return step.operation().kind() != Kind.CONSTRUCTOR && !isInferred(step) && !step.operation().name().equals("next");
     }
-    return isShortArray(step)
+    return isShort(step, test.sequence())
         && !test.isChecked(step)
         && written.stream()
-            .noneMatch(
-                user ->
-                    (user.operation().kind() == Kind.FAKE || isObserver(user))
-                        && user.arguments().contains(step.result()));
+            .filter(user -> user.arguments().contains(step.result()))
+            .allMatch(user -> takesInline(user, step));
+  }
+
+  /** A receiver has a name, and the call in {@code assertThrows} is the only one that can throw. */
+  private boolean takesInline(Step user, Step argument) {
+    boolean array = argument.operation().kind() == Kind.ARRAY;
+    return user.operation().kind() != Kind.FAKE
+        && !isObserver(user)
+        && (array || !user.operation().needsObject() || !user.arguments().getFirst().equals(argument.result()))
+        && (array || user.id() != test.last().id() || test.run().thrown().isEmpty());
   }
 
   private void check(Check check, String actual) {

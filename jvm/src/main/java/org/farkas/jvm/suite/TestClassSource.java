@@ -63,7 +63,7 @@ final class TestClassSource {
     NamedConstants constants = new NamedConstants(catalog);
     this.context = new SourceContext(catalog, types, parameters, new LiteralSource(types, parameters, constants));
     // A finding is shown on its own, and JUnit does not order two methods that run before a test.
-    this.shared = new SharedSetUp(faults ? List.of() : tests, staticWrites.isEmpty());
+    this.shared = new SharedSetUp(catalog, faults ? List.of() : tests, staticWrites.isEmpty());
     shared.field().ifPresent(this::field);
     List<String> names = new MethodNames(catalog, parameters, constants).of(tests);
     for (int i = 0; i < tests.size(); i++) {

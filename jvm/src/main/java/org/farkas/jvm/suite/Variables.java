@@ -54,7 +54,7 @@ final class Variables {
       return View.calledMethod(step).replaceFirst("\\(.*", "Calls");
     }
     String property = operation.name().replaceFirst("^get(?=[A-Z][a-z])", "");
-    boolean getter = operation.hasReceiver() && operation.parameters().isEmpty() && !property.equals(operation.name());
+    boolean getter = operation.hasReceiver() && operation.parameters().isEmpty() && (!property.equals(operation.name()) || Stream.of(operation.owner().getDeclaredFields()).anyMatch(each -> each.getName().equals(property)));
     return parameters
         .ofResult(sequence, step)
         .or(() -> Optional.of("result").filter(_ -> last && operation.kind() == Messages.Kind.METHOD))
