@@ -1,4 +1,7 @@
 package org.farkas.source;
+import java.util.stream.Stream;
+import java.util.Comparator;
+import java.util.Optional;
 
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -14,6 +17,7 @@ import org.jspecify.annotations.NullMarked;
  * @param head of its definition; the parameters are {@code a0}, {@code a1} and so on
  * @param parameters how many it has
  * @param passed the arguments of the stub of C
+ * @param parts what a suite records of the other arguments
  * @param resultType of the stub of C, in C++
  * @param ending the last statement, in which {@code @} stands for the result of the stub of C
  * @param exceptions expressions that it may throw
@@ -28,6 +32,7 @@ public record CppStub(
     String head,
     int parameters,
     List<Passed> passed,
+    List<Part> parts,
     String resultType,
     String ending,
     List<String> exceptions,
@@ -48,6 +53,42 @@ public record CppStub(
     public String expression() {
       return (reference ? "&a" : "a") + position;
     }
+  }
+
+  /**
+   * A plain argument, or a number, string or sequence of integers in another one.
+   *
+   * @param position of the parameter
+   * @param number its type, if it is a number
+   */
+  public record Part(int position, String expression, Optional<CType> number) {}
+
+  /** What the stub of a suite records of a call, in the order of the parameters. */
+  public List<Part> recorded() {
+    Stream<Part> plain =
+        passed.stream()
+            .map(it -> new Part(it.position(), it.expression(), Optional.of(it.type()).filter(type -> !(type instanceof CType.Pointer))));
+    return Stream.concat(plain, parts.stream()).sorted(Comparator.comparingInt(Part::position)).toList();
+  }
+
+  /** The place among those of an argument of the stub of C. */
+  public int recordedIndex(int argument) {
+    return recorded().stream().map(Part::position).toList().indexOf(passed.get(argument).position());
+  }
+
+  /** The name of its function; of a fake's method, that of the method that it overrides. */
+  public String qualifiedName() {
+    return signature.replaceFirst("\\(.*", "");
+  }
+
+  /** Whether it returns nothing, and is neither a constructor nor a destructor. */
+  public boolean procedure() {
+    return ending.equals("@;") && !isSpecialMember();
+  }
+
+  /** Whether it is a constructor or a destructor. */
+  public boolean isSpecialMember() {
+    return qualifiedName().matches("(.*::)?(\\w+)::~?\\2");
   }
 
   public String symbol() {

@@ -39,7 +39,7 @@ record StrongerSuite(UnitEngine.Outcome outcome, Optional<SuitePlan> plan) {
         engine.strengthen(
             task,
             outcome.result(),
-            new SuiteStrengthener.Request(suite, stored, time.triesPerMutant()),
+            new SuiteStrengthener.Request(suite, stored, Set.of(), time.triesPerMutant()),
             () -> work.withBudget(time.millis()).budget(unit.whole()));
     // The tests that were not chosen have kept their raw values.
     Set<Integer> raw =
@@ -51,6 +51,7 @@ record StrongerSuite(UnitEngine.Outcome outcome, Optional<SuitePlan> plan) {
     SuitePlan stronger =
         SearchResults.of(result, stored, Optional.empty())
             .plan(unit.ledger(), unit.decisions(), raw, work.coverBudget(unit.whole()));
-    return new StrongerSuite(new UnitEngine.Outcome(result, outcome.paths()), Optional.of(stronger));
+    return new StrongerSuite(
+        new UnitEngine.Outcome(result, outcome.paths()), Optional.of(stronger));
   }
 }

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.farkas.base.Category;
 import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
@@ -12,7 +13,7 @@ import org.farkas.base.SourceSpan;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.emit.request.OracleCheck;
-import org.farkas.emit.request.SkippedBytes;
+import org.farkas.emit.stubs.CallChecks;
 import org.farkas.emit.stubs.StubRows;
 import org.farkas.emit.stubs.Stubs;
 import org.farkas.emit.syntax.CharacterText;
@@ -21,7 +22,6 @@ import org.farkas.emit.syntax.FloatingLiterals;
 import org.farkas.emit.syntax.Names;
 import org.farkas.emit.syntax.OwnNames;
 import org.farkas.emit.values.Addresses;
-import org.farkas.emit.values.Comparisons;
 import org.farkas.emit.values.FlexibleArrays;
 import org.farkas.emit.values.LargeValues;
 import org.farkas.emit.values.ObjectDeclaration;
@@ -42,6 +42,10 @@ import org.farkas.testcase.PointerTarget;
  * their kind of function and define the {@code expect_...} and {@code farkas_...} that it uses.
  */
 public final class TestBody {
+  /** Any check but the one that no stub was called. */
+  private static final Pattern ASSERTION =
+      Pattern.compile(OwnNames.mark("expect_") + "(?!int\\(.?\\w+_calls(\\(\\))?, 0\\))");
+
   private final EmissionRequest request;
   private final EmissionTest test;
   private final Stubs stubs;
@@ -83,7 +87,8 @@ public final class TestBody {
     TestBody body = new TestBody(request, test, stubs, fileNames.nested(), out);
     body.declareLocals();
     body.setVariables();
-    StubRows rows = StubRows.of(test.inputs(), stubs, body.addresses, body.names, out.indent());
+    StubRows rows =
+        StubRows.of(body.objects.spellings(), stubs, body.addresses, body.names, out.indent());
     out.lines(rows.declarations());
     body.statements.addAll(rows.statements());
     body.failAllocations();
@@ -107,7 +112,11 @@ public final class TestBody {
         out.line(StreamDeclaration.of(object, objects, test.inputs()));
         continue;
       }
-      if (request.replacesAllocations() && object.origin() instanceof InputObject.Pointee) {
+      boolean mayBeFreed =
+          test.skipped().observed().map(end -> end.freed().contains(id)).orElse(true);
+      if (request.replacesAllocations()
+          && mayBeFreed
+          && object.origin() instanceof InputObject.Pointee) {
         Place place = objects.places().get(id);
         statements.add(
             FlexibleArrays.in(place.element())
@@ -188,7 +197,7 @@ public final class TestBody {
                     : place.name() + "_before");
         declare(
             ObjectDeclaration.of(
-                new Place(name, place.element(), place.count(), place.array()),
+                place.named(name),
                 value,
                 Optional.of(place.elementAt(0)),
                 false,
@@ -252,11 +261,8 @@ public final class TestBody {
   private void failAllocations() {
     List<Integer> failing = test.inputs().failingAllocations();
     if (!failing.isEmpty()) {
-      String name = names.fresh("failing");
       List<String> numbers = failing.stream().map(String::valueOf).toList();
-      out.line("static const int %s[] = {%s};".formatted(name, String.join(", ", numbers)));
-      statements.add(OwnNames.mark("farkas_failing = ") + name + ";");
-      statements.add(OwnNames.mark("farkas_failing_count = ") + failing.size() + ";");
+      statements.add(OwnNames.mark("farkas_fail_allocations(") + String.join(", ", numbers) + ");");
     }
   }
 
@@ -283,6 +289,12 @@ public final class TestBody {
       out.blank();
     }
     prepared.ifPresent(each -> each.write(out, returns));
+    if (returns && CallChecks.forgetsSetUp(request, test)) {
+      out.line(OwnNames.mark("farkas_forget_calls();"));
+    }
+    if (compare && test.run().undefinedOperations() > 0) {
+      out.line("/* UBSan reports undefined behaviour in the source during this test. */");
+    }
     if (!test.inputs().stop().none()) {
       calls.writeUntil(test.inputs().stop(), out);
       if (stops) {
@@ -296,6 +308,7 @@ public final class TestBody {
             .filter(_ -> returns || test.finding().isPresent())
             .map(check -> oracle(check, calls));
     oracle.ifPresent(call -> out.lines(call.copies()));
+    state.capture().filter(_ -> returns).ifPresent(out::line);
     if (mayReturnImplicitZero()) {
       calls.writeWithImplicitZero(out);
     } else {
@@ -303,10 +316,17 @@ public final class TestBody {
     }
     if (returns) {
       out.blank();
-      compare(calls);
+      int start = out.toString().length();
+      state.output();
+      compare(calls, state);
       state.write(stubs);
       if (oracle.isPresent()) {
         out.line(oracle.get().statement(calls.lastResult()));
+      }
+      state.freeBlocks();
+      if (!ASSERTION.matcher(out.toString().substring(start)).find()) {
+        out.line(
+            "/* No result to check. The suite needs this test for the code that it covers. */");
       }
     } else {
       calls.results().forEach(each -> out.line("(void)" + each + ";"));
@@ -329,7 +349,7 @@ public final class TestBody {
   }
 
   /** Compares what the run has left. */
-  private void compare(UnitCalls calls) {
+  private void compare(UnitCalls calls, StateChecks state) {
     NativeRun run = test.run();
     CType type = function.type().result();
     for (String result : calls.results()) {
@@ -339,7 +359,12 @@ public final class TestBody {
           .filter(_ -> !mayReturnImplicitZero())
           .ifPresent(
               value ->
-                  comparisons(checks, value, test.skipped().ofReturned())
+                  state
+                      .comparisons(
+                          checks,
+                          value,
+                          test.skipped().ofReturned(),
+                          objects.spellings().ofResult(function))
                       .part(type, offset, result));
       String text = checks.toString();
       out.raw(text);
@@ -347,9 +372,5 @@ public final class TestBody {
         out.line("(void)" + result + ";");
       }
     }
-  }
-
-  private Comparisons comparisons(CodeText text, ObjectValue value, SkippedBytes.Mask skipped) {
-    return new Comparisons(addresses, names, text, value, skipped);
   }
 }

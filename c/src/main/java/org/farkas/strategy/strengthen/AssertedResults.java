@@ -32,7 +32,9 @@ final class AssertedResults {
     this.asserted = asserted;
     this.variables =
         source.variables().stream()
-            .filter(each -> each.enclosingFunction().isEmpty() && !each.hidden() && !each.leftToLibrary())
+            .filter(
+                each ->
+                    each.enclosingFunction().isEmpty() && !each.hidden() && !each.leftToLibrary())
             .map(VariableInfo::irName)
             .collect(Collectors.toSet());
   }
@@ -45,6 +47,15 @@ final class AssertedResults {
             .anyMatch(id -> differ(before.after().get(id), after.after().get(id)))
         || variables.stream()
             .anyMatch(name -> differ(before.variables().get(name), after.variables().get(name)));
+  }
+
+  /** Whether a mutant returns bytes without a value where the original returns a known one. */
+  static boolean losesResult(ConcreteRun before, ConcreteRun after) {
+    return unknownBytes(after) > unknownBytes(before);
+  }
+
+  private static int unknownBytes(ConcreteRun run) {
+    return run.returned().map(result -> result.unknownBytes().cardinality()).orElse(0);
   }
 
   boolean differInCalls(InputVector inputs, List<ObservedCall> before, List<ObservedCall> after) {

@@ -2,7 +2,6 @@ package org.farkas.strategy.strengthen;
 
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,14 +43,16 @@ public final class SuiteStrengthener {
    *
    * @param suite numbers of the chosen tests; the others are only starting points
    * @param fixed numbers of those whose inputs must stay, because the user has them already
+   * @param settled mutants that need no search, because the tests of other units kill them
    * @param triesPerMutant after which a mutant is given up
    */
-  public record Request(Set<Integer> suite, Set<Integer> fixed, int triesPerMutant) {}
+  public record Request(Set<Integer> suite, Set<Integer> fixed, Set<Mutant> settled, int triesPerMutant) {}
 
   private final UnitTask task;
   private final Function<Candidate, Optional<UnitTask>> taskOf;
   private final Map<String, Entry> entries = new LinkedHashMap<>();
   private final UsedInputs used = new UsedInputs();
+  private final Module mutated;
   private final Judge judge;
   private final Suite suite;
 
@@ -68,6 +69,7 @@ public final class SuiteStrengthener {
       AssertedCalls asserted) {
     this.task = task;
     this.taskOf = taskOf;
+    this.mutated = mutated;
     // A mutant's signed overflow wraps in the compiled test too.
     MachineOptions options = MachineOptions.DEFAULT.withWrap(true);
     this.judge =
@@ -88,7 +90,8 @@ public final class SuiteStrengthener {
   public StrategyResult run(StrategyResult found, Request request) {
     Budget budget = task.budget();
     // The tests of boundary targets were chosen for their values.
-    boolean exact = task.ledger().items().stream().anyMatch(it -> it.kind() == Target.Kind.BOUNDARY);
+    boolean exact =
+        task.ledger().items().stream().anyMatch(it -> it.kind() == Target.Kind.BOUNDARY);
     Map<InputVector, Entry> others = new LinkedHashMap<>();
     for (Candidate test : found.candidates()) {
       Optional<Entry> entry = entry(test);
@@ -109,19 +112,34 @@ public final class SuiteStrengthener {
         .forEach(test -> suite.measure(test, counted::exhausted));
     judge.spendFrom(budget);
     List<Suite.Test> own =
-        suite.tests().stream().filter(it -> !request.fixed().contains(it.candidate.number())).toList();
+        suite.tests().stream()
+            .filter(it -> !request.fixed().contains(it.candidate.number()))
+            .toList();
     own.stream().filter(test -> !test.fixed).forEach(this::spread);
     own.forEach(test -> suite.measure(test, budget::exhausted));
+    Set<Candidate> settled = suite.tests().stream().map(it -> it.candidate).collect(Collectors.toSet());
     Killers killers = new Killers(judge, used, suite, budget);
-    new SurvivorSearch(
-            judge,
-            used,
-            suite,
-            killers,
-            budget.slice(budget.remainingMillis() * 2 / 3),
-            new SurvivorSearch.Limits(request.triesPerMutant(), task.seed()))
-        .run(others);
+    List<Mutant> mutants = task.source().mutants();
+    suite.ignore(mutant -> request.settled().contains(mutants.get(mutant)));
+    try (SolvedInputs solver = new SolvedInputs(task, mutated)) {
+      new SurvivorSearch(
+              judge,
+              used,
+              suite,
+              killers,
+              budget.slice(budget.remainingMillis() * 3 / 4),
+              new SurvivorSearch.Limits(request.triesPerMutant(), task.seed()))
+          .run(others, solver);
+    }
     killers.addTests();
+    // A changed test may use inputs that it did not use before.
+    for (Suite.Test test : suite.tests()) {
+      if (!settled.contains(test.candidate)) {
+        spread(test);
+        suite.measure(test, budget::exhausted);
+      }
+    }
+    suite.dropSuperfluous();
     return result(found);
   }
 
@@ -141,12 +159,7 @@ public final class SuiteStrengthener {
     }
     InputVector inputs = test.candidate.inputs();
     InputVector distinct =
-        DistinctValues.of(
-            inputs,
-            judge,
-            used,
-            test.entry,
-            each -> test.entry.course(each).filter(test.course::equals).isPresent());
+        DistinctValues.of(inputs, judge, used, test.entry, each -> suite.keeps(test, each));
     if (distinct != inputs) {
       suite.replace(test, distinct);
     }

@@ -192,10 +192,16 @@ final class StubPlan {
     }
     List<CXType> declared = CppTypes.parameters(shape.type());
     List<CppStub.Passed> passed = new ArrayList<>();
+    List<CppStub.Part> parts = new ArrayList<>();
     List<FunctionInfo.Parameter> parameters = new ArrayList<>();
     boolean incomplete = clang_isFunctionTypeVariadic(shape.type()) != 0;
     for (int i = 0; i < declared.size(); i++) {
-      incomplete |= !pass(shape, i, passed, parameters) && !isInert(declared.get(i));
+      if (pass(shape, i, passed, parameters)) {
+        parts.addAll(StubArguments.pointedTo(passed.getLast()));
+      } else {
+        incomplete |= !isInert(declared.get(i));
+        parts.addAll(new StubArguments(types, classes).parts(declared.get(i), i));
+      }
     }
     CXType result = clang_getResultType(shape.type());
     StubResults.Outcome outcome = new StubResults(types).outcome(shape, result);
@@ -209,6 +215,7 @@ final class StubPlan {
             friendDeclaration(shape) + "inline " + head(shape) + initialisers(shape),
             declared.size(),
             passed,
+            parts,
             outcome.spelling(),
             returns ? outcome.ending() : StubResults.SKIPPED + "farkas_exit(0);",
             throwing ? caught.orElseThrow() : List.of(),
