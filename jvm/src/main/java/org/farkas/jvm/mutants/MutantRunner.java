@@ -27,6 +27,11 @@ public final class MutantRunner implements AutoCloseable {
 
   private static final long MIN_FUEL = 5_000;
 
+  private static final int MAX_RESTARTS = 2;
+
+  /** The budget is checked between batches. */
+  private static final long FUEL_PER_BATCH = 5_000_000;
+
   /** Counted work. */
   private static final long NANOS_PER_RUN = 350_000,
       NANOS_PER_TICK = 20,
@@ -39,6 +44,7 @@ public final class MutantRunner implements AutoCloseable {
   private BitSet wanted = new BitSet();
   private Budget budget = Budget.ofMillis(0);
   private long runs;
+  private int restarts;
 
   /** A run of the original code, and a mutant to repeat it with. */
   public record Attempt(Messages.Run run, Messages.Result original, int mutant) {}
@@ -54,12 +60,12 @@ public final class MutantRunner implements AutoCloseable {
    *
    * @throws IllegalStateException if the mutated build cannot be loaded
    */
-  public void start(Supplier<Budget> other) {
+  public void start(Supplier<Budget> timer) {
     Messages.Result result = jvm.initialisation();
     if (result.end() != Messages.End.RETURNED) {
       throw new IllegalStateException("the mutated class cannot be initialised: " + result.detail());
     }
-    budget = other.get();
+    budget = timer.get();
   }
 
   public ClassMutants mutants() {
@@ -110,11 +116,14 @@ public final class MutantRunner implements AutoCloseable {
   public List<Messages.Result> run(List<Attempt> attempts) {
     List<Messages.Result> results = new ArrayList<>(attempts.stream().map(Attempt::original).toList());
     for (int next = 0; next < attempts.size() && !budget.exhausted(); ) {
-      List<Integer> batch =
-          IntStream.range(next, attempts.size())
-              .filter(i -> !abandoned.get(attempts.get(i).mutant()))
-              .boxed()
-              .toList();
+      List<Integer> batch = new ArrayList<>();
+      long fuel = 0;
+      for (int i = next; i < attempts.size() && fuel < FUEL_PER_BATCH; i++) {
+        if (!abandoned.get(attempts.get(i).mutant())) {
+          batch.add(i);
+          fuel += fuel(attempts.get(i));
+        }
+      }
       if (batch.isEmpty()) {
         break;
       }
@@ -168,9 +177,12 @@ public final class MutantRunner implements AutoCloseable {
   }
 
   private static Messages.Mutated request(Attempt attempt) {
-    long fuel = MIN_FUEL + SLOWDOWN * attempt.original().ticks();
     return new Messages.Mutated(
-        attempt.mutant(), new Messages.Run(attempt.run().calls(), fuel, attempt.run().observers()));
+        attempt.mutant(), new Messages.Run(attempt.run().calls(), fuel(attempt), attempt.run().observers()));
+  }
+
+  private static long fuel(Attempt attempt) {
+    return MIN_FUEL + SLOWDOWN * attempt.original().ticks();
   }
 
   /** Says whether the run was costly or had an effect. */
@@ -183,10 +195,17 @@ public final class MutantRunner implements AutoCloseable {
     return lost || (result.end() == Messages.End.STOPPED && !result.detail().equals(StopReasons.ENDLESS));
   }
 
-  /** Replaces the JVM, after a mutant has changed state that is not restored. */
-  public void restart() {
+  /**
+   * Replaces the JVM, because a mutant may have changed state that is not restored. False if that
+   * has been done too often.
+   */
+  public boolean restart() {
+    if (++restarts > MAX_RESTARTS || budget.exhausted()) {
+      return false;
+    }
     jvm.restart();
     budget.spend(NANOS_PER_RESTART);
+    return true;
   }
 
   @Override

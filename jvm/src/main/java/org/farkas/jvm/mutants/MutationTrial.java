@@ -61,7 +61,7 @@ public final class MutationTrial {
     try (ChildJvm jvm = new ChildJvm(launcher, Environment.SEARCH, mutants.setup(classes))) {
       MutationTrial trial = new MutationTrial(jvm, budget);
       trial.runOriginal(tests, mutants.all().size());
-      return trial.runMutants(mutants.all().size(), tests.size());
+      return trial.confirmed(trial.runMutants(mutants.all().size(), tests.size()));
     }
   }
 
@@ -69,8 +69,7 @@ public final class MutationTrial {
     BitSet all = new BitSet();
     all.set(0, mutants);
     jvm.want(all);
-    List<Messages.Result> results =
-        jvm.runAll(tests.stream().map(each -> new Messages.Mutated(Messages.Mutated.ORIGINAL, each)).toList());
+    List<Messages.Result> results = onOriginal(tests);
     for (int i = 0; i < tests.size(); i++) {
       Messages.Result result = results.get(i);
       if (result.end() == Messages.End.RETURNED) {
@@ -105,6 +104,25 @@ public final class MutationTrial {
     OpenReason late = new OpenReason.OutOfBudget("the time ended before all tests had run on it");
     pending.keySet().forEach(each -> runs.put(each, new MutantRun.NotRun(late)));
     return runs;
+  }
+
+  /** A test that no longer passes on the original code depends on state in the JDK: it kills nothing. */
+  private Map<Integer, MutantRun> confirmed(Map<Integer, MutantRun> runs) {
+    List<Messages.RunTest> tests = passing.stream().map(Passing::test).toList();
+    List<Messages.Result> results = onOriginal(tests);
+    for (int i = 0; i < tests.size(); i++) {
+      if (results.get(i).end() != Messages.End.RETURNED) {
+        String name = tests.get(i).method();
+        MutantRun kill = new MutantRun.Killed(Set.of(name));
+        OpenReason reason = new OpenReason.NativeMismatch(name + " fails on it, but later also without it");
+        runs.replaceAll((_, run) -> run.equals(kill) ? new MutantRun.NotRun(reason) : run);
+      }
+    }
+    return runs;
+  }
+
+  private List<Messages.Result> onOriginal(List<Messages.RunTest> tests) {
+    return jvm.runAll(tests.stream().map(each -> new Messages.Mutated(Messages.Mutated.ORIGINAL, each)).toList());
   }
 
   private void runNext(List<Integer> mutants, Map<Integer, Deque<Passing>> pending, Map<Integer, MutantRun> runs) {

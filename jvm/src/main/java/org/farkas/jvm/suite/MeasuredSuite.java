@@ -15,15 +15,12 @@ import org.farkas.jvm.sequence.Operation;
 /** Tests with what they cover and kill. A test runs on a mutant only when that is asked. */
 @NullMarked
 final class MeasuredSuite {
-  private static final int MAX_RESTARTS = 2;
-
   private final MutantRunner runner;
   private final Goals goals;
   private final ChildJvm jvm;
   private final long fuel;
   private final BitSet all = new BitSet();
   private final List<Entry> entries = new ArrayList<>();
-  private int restarts;
 
   /** A test, the mutants that it infects, those of them that it was run on, and those it kills. */
   final class Entry {
@@ -39,7 +36,8 @@ final class MeasuredSuite {
       this.test = test;
       this.request = test.request(fuel);
       this.covered = goals.coveredBy(jvm.run(request));
-      this.original = runner.original(request, all);
+      Messages.Result first = runner.original(request, all);
+      this.original = !test.passesIn(first) && runner.restart() ? runner.original(request, all) : first;
       this.infected = test.passesIn(original) ? MutantRunner.infected(original) : new BitSet();
     }
 
@@ -56,7 +54,7 @@ final class MeasuredSuite {
       // A test that now fails without a mutant has met state that one of them left.
       if (failed.isEmpty() || test.passesIn(runner.original(request, all))) {
         killed.or(failed);
-      } else if (restarts++ < MAX_RESTARTS) {
+      } else {
         runner.restart();
       }
       BitSet asked = (BitSet) mutants.clone();

@@ -176,7 +176,7 @@ final class Strengthener implements MutantSearch.Client {
             .max(Comparator.comparingInt(each -> each.sequence().size() - each.regular()))
             .map(each -> observers.appendedLike(test, each))
             .orElse(test);
-    return new Messages.Run(observers.appendedTo(deep, test.size()).calls(), fuel, test.size());
+    return new Messages.Run(observers.appendedTo(deep, test.size()).calls(), fitness.fuel(), test.size());
   }
 
   @Override

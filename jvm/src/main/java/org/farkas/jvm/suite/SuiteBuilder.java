@@ -86,6 +86,7 @@ public final class SuiteBuilder {
       plain = TellingTests.of(catalog, goals, stable.apply(chosen));
       tests =
           strengthening
+              .filter(_ -> !budget.cancelled())
               .flatMap(
                   how ->
                       OptionalStep.get(
