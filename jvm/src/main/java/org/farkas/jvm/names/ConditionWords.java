@@ -1,5 +1,7 @@
 package org.farkas.jvm.names;
 
+import java.util.stream.Stream;
+import org.objectweb.asm.tree.MethodNode;
 import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.List;

@@ -1,5 +1,7 @@
 package org.farkas.jvm.suite;
 
+import java.util.List;
+import org.farkas.jvm.sequence.Visibility;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;

@@ -1,5 +1,13 @@
 package org.farkas.jvm.suite;
 
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
 import java.util.regex.MatchResult;
 
 /** Breaks long lines of Java source after an assignment, or between arguments. */

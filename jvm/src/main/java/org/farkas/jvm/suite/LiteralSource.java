@@ -1,5 +1,7 @@
 package org.farkas.jvm.suite;
 
+import java.util.List;
+import org.farkas.jvm.names.Words;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.regex.Pattern;

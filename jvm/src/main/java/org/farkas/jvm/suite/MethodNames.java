@@ -1,5 +1,7 @@
 package org.farkas.jvm.suite;
 
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

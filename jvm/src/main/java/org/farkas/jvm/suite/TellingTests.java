@@ -1,5 +1,7 @@
 package org.farkas.jvm.suite;
 
+import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.sequence.Operation;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;

@@ -1,5 +1,6 @@
 package org.farkas.jvm.suite;
 
+import org.farkas.jvm.sequence.Sequence;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.TypeVariable;

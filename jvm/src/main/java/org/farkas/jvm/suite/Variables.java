@@ -1,5 +1,6 @@
 package org.farkas.jvm.suite;
 
+import java.util.stream.Stream;
 import org.farkas.jvm.oracle.View;
 import org.farkas.jvm.sequence.Operation;
 import java.util.HashMap;
