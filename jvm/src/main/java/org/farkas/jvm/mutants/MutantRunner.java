@@ -1,5 +1,7 @@
 package org.farkas.jvm.mutants;
 
+import java.util.LinkedHashMap;
+import java.util.Objects;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -25,8 +27,13 @@ public final class MutantRunner implements AutoCloseable {
 
   private static final long MIN_FUEL = 5_000;
 
+  private static final int MAX_RESTARTS = 2;
+
+  /** The budget is checked between batches. */
+  private static final long FUEL_PER_BATCH = 5_000_000;
+
   /** Counted work. */
-  private static final long NANOS_PER_RUN = 250_000,
+  private static final long NANOS_PER_RUN = 350_000,
       NANOS_PER_TICK = 20,
       NANOS_PER_STALL = 100_000_000,
       NANOS_PER_RESTART = 1_200_000_000;
@@ -37,6 +44,7 @@ public final class MutantRunner implements AutoCloseable {
   private BitSet wanted = new BitSet();
   private Budget budget = Budget.ofMillis(0);
   private long runs;
+  private int restarts;
 
   /** A run of the original code, and a mutant to repeat it with. */
   public record Attempt(Messages.Run run, Messages.Result original, int mutant) {}
@@ -52,13 +60,13 @@ public final class MutantRunner implements AutoCloseable {
    *
    * @throws IllegalStateException if the mutated build cannot be loaded
    */
-  public void start(Supplier<Budget> other) {
+  public void start(Supplier<Budget> timer) {
     Messages.Result result = jvm.initialisation();
     if (result.end() != Messages.End.RETURNED) {
       throw new IllegalStateException(
           "the mutated class cannot be initialised: " + result.detail());
     }
-    budget = other.get();
+    budget = timer.get();
   }
 
   public ClassMutants mutants() {
@@ -88,7 +96,7 @@ public final class MutantRunner implements AutoCloseable {
       wanted = (BitSet) observed.clone();
       jvm.want(wanted);
     }
-    List<Messages.Result> results = new ArrayList<>(jvm.runSome(requests));
+    List<Messages.Result> results = new ArrayList<>(requests.isEmpty() ? List.of() : jvm.runSome(requests));
     results.forEach(this::charge);
     while (results.size() < requests.size()) {
       results.add(Messages.Result.lost(Messages.End.INVALID, "is not run"));
@@ -114,11 +122,14 @@ public final class MutantRunner implements AutoCloseable {
     List<Messages.Result> results =
         new ArrayList<>(attempts.stream().map(Attempt::original).toList());
     for (int next = 0; next < attempts.size() && !budget.exhausted(); ) {
-      List<Integer> batch =
-          IntStream.range(next, attempts.size())
-              .filter(i -> !abandoned.get(attempts.get(i).mutant()))
-              .boxed()
-              .toList();
+      List<Integer> batch = new ArrayList<>();
+      long fuel = 0;
+      for (int i = next; i < attempts.size() && fuel < FUEL_PER_BATCH; i++) {
+        if (!abandoned.get(attempts.get(i).mutant())) {
+          batch.add(i);
+          fuel += fuel(attempts.get(i));
+        }
+      }
       if (batch.isEmpty()) {
         break;
       }
@@ -135,10 +146,50 @@ public final class MutantRunner implements AutoCloseable {
     return results;
   }
 
+  /**
+   * The indices of the attempts in which the mutant changes something that a test may assert.
+   * Values that also differ between two runs of the original code do not count.
+   */
+  public BitSet differences(List<Attempt> attempts) {
+    List<Messages.Result> mutated = run(attempts);
+    Map<Messages.Run, Messages.Result> again = new LinkedHashMap<>();
+    List<Integer> suspects =
+        IntStream.range(0, attempts.size())
+            .filter(i -> !outputs(attempts.get(i).original()).equals(outputs(mutated.get(i))))
+            .boxed()
+            .toList();
+    List<Messages.Run> requests = suspects.stream().map(i -> attempts.get(i).run()).distinct().toList();
+    originals(requests, wanted).forEach(each -> again.put(requests.get(again.size()), each));
+    BitSet shown = new BitSet();
+    for (int i : suspects) {
+      List<Object> first = outputs(attempts.get(i).original());
+      List<Object> second = outputs(Objects.requireNonNull(again.get(attempts.get(i).run())));
+      List<Object> changed = outputs(mutated.get(i));
+      shown.set(
+          i,
+          first.size() == second.size()
+              && IntStream.range(0, Math.min(first.size(), changed.size()))
+                  .anyMatch(at -> first.get(at).equals(second.get(at)) && !first.get(at).equals(changed.get(at))));
+    }
+    return shown;
+  }
+
+  private static List<Object> outputs(Messages.Result result) {
+    Messages.Thrown thrown = result.thrown();
+    List<Object> outputs = new ArrayList<>(List.of(result.end(), result.completed()));
+    outputs.addAll(thrown == null ? List.of() : List.of(thrown.type(), thrown.message()));
+    outputs.addAll(result.results());
+    outputs.addAll(result.finalStates());
+    return outputs;
+  }
+
   private static Messages.Mutated request(Attempt attempt) {
-    long fuel = MIN_FUEL + SLOWDOWN * attempt.original().ticks();
     return new Messages.Mutated(
-        attempt.mutant(), new Messages.Run(attempt.run().calls(), fuel, attempt.run().observers()));
+        attempt.mutant(), new Messages.Run(attempt.run().calls(), fuel(attempt), attempt.run().observers()));
+  }
+
+  private static long fuel(Attempt attempt) {
+    return MIN_FUEL + SLOWDOWN * attempt.original().ticks();
   }
 
   /** Says whether the run was costly or had an effect. */
@@ -155,10 +206,17 @@ public final class MutantRunner implements AutoCloseable {
         || (result.end() == Messages.End.STOPPED && !result.detail().equals(StopReasons.ENDLESS));
   }
 
-  /** Replaces the JVM, after a mutant has changed state that is not restored. */
-  public void restart() {
+  /**
+   * Replaces the JVM, because a mutant may have changed state that is not restored. False if that
+   * has been done too often.
+   */
+  public boolean restart() {
+    if (++restarts > MAX_RESTARTS || budget.exhausted()) {
+      return false;
+    }
     jvm.restart();
     budget.spend(NANOS_PER_RESTART);
+    return true;
   }
 
   @Override

@@ -1,5 +1,7 @@
 package org.farkas.jvm.names;
 
+import java.util.stream.Stream;
+import org.objectweb.asm.tree.MethodNode;
 import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.List;
@@ -19,21 +21,21 @@ public final class ConditionWords {
   private static final String LITERAL = "'\\\\?.'|\"[^\"]*\"|-?\\d[\\d.]*[Lf]?|null";
   private static final String PATH = "[a-zA-Z_]\\w*(?:\\(\\))?(?:\\.\\w+(?:\\(\\))?)*";
   private static final String OPERAND = LITERAL + "|" + PATH;
-  private static final Pattern COMPARISON =
-      Pattern.compile("(" + OPERAND + ") ([<>=!]=?) (" + OPERAND + ")");
+  private static final Pattern COMPARISON = Pattern.compile("(" + OPERAND + ") ([<>=!]=?) (" + OPERAND + ")");
   private static final Pattern INSTANCE = Pattern.compile("(" + PATH + ") instanceof (\\w+)");
   private static final Pattern CALL =
-      Pattern.compile(
-          "(?:(" + OPERAND + ")\\.)?(\\w+)\\((" + OPERAND + ")?(?:, (" + OPERAND + "))?\\)");
+      Pattern.compile("(?:(" + OPERAND + ")\\.)?(\\w+)\\((" + OPERAND + ")?(?:, (" + OPERAND + "))?\\)");
 
   /** Loop counters, and what the compiler or the lack of debug information leaves unnamed. */
   private static final Pattern MEANINGLESS =
-      Pattern.compile(
-          "(?<![\\w'\".])([ijk]|this(?!\\.)|(var|arg)\\d+)\\b|\\$|hashCode|hasNext|ordinal");
+      Pattern.compile("(?<![\\w'\".])([ijk]|(var|arg)\\d+)\\b|\\$|hashCode|hasNext|ordinal");
+
+  /** Unboxing, and variables of one letter before a member. */
+  private static final Pattern NOISE =
+      Pattern.compile("\\.(int|long|double|float|char|boolean)Value\\(\\)|(?<![\\w.\"'])[a-z]\\.(?!(is[A-Z]\\w*|length|size)\\b)(?=\\w+(\\(\\))?( |$))");
 
   private static final List<String> OPERATORS = List.of("==", "!=", "<", ">=", ">", "<=");
-  private static final List<String> RELATIONS =
-      List.of("Is", "IsNot", "IsBelow", "IsAtLeast", "IsAbove", "IsAtMost");
+  private static final List<String> RELATIONS = List.of("Is", "IsNot", "IsBelow", "IsAtLeast", "IsAbove", "IsAtMost");
   private static final List<String> SIGNS =
       List.of("IsZero", "IsNotZero", "IsNegative", "IsNotNegative", "IsPositive", "IsNotPositive");
 
@@ -48,8 +50,19 @@ public final class ConditionWords {
     if (MEANINGLESS.matcher(branch.text()).find()) {
       return Optional.empty();
     }
-    String text = branch.text().replaceFirst("^!\\(?(.*? instanceof \\w+)\\)|^!", "$1");
+    String text = NOISE.matcher(branch.text().replaceFirst("^!\\(?(.*? instanceof \\w+)\\)|^!", "$1")).replaceAll("");
     boolean holds = branch.outcome().equals("true") != branch.text().startsWith("!");
+    boolean guardOfEquals =
+        branch.method().name().equals("equals") && text.matches(".* instanceof .*|.*getClass.*|this .= .*|.* .= this");
+    if (hasShortLocal(branch, text)) {
+      return Optional.empty();
+    }
+    if (guardOfEquals) {
+      boolean same = holds != text.contains("!=");
+      return text.contains("this")
+          ? Optional.of("OtherIsThis").filter(_ -> same)
+          : Optional.of("OtherHasAnotherClass").filter(_ -> !same);
+    }
     Optional<String> words =
         branch.kind() == Goal.Kind.JUMP
             ? condition(branch, text, holds)
@@ -57,11 +70,19 @@ public final class ConditionWords {
                 ? condition(branch, text + " == unknown", true)
                 : branch.outcome().startsWith("case at ")
                     ? Optional.empty()
-                    : condition(
-                        branch,
-                        text + " == " + branch.outcome().replaceFirst("^case (.+?)(, .+)?$", "$1"),
-                        true);
+                    : condition(branch, text + " == " + branch.outcome().replaceFirst("^case (.+?)(, .+)?$", "$1"), true);
     return words.filter(each -> each.length() <= MAX_LENGTH && !each.contains("?"));
+  }
+
+  /** A local variable of one letter says nothing, unless it is compared with a character. */
+  private static boolean hasShortLocal(Goal branch, String text) {
+    MethodNode method = branch.method().code().node();
+    return !text.contains("'")
+        && branch.kind() == Goal.Kind.JUMP
+        && Stream.ofNullable(method.localVariables)
+            .flatMap(List::stream)
+            .filter(each -> each.name.length() == 1 && method.instructions.indexOf(each.start) > 0)
+            .anyMatch(each -> List.of(text.split("\\W", -1)).contains(each.name));
   }
 
   private Optional<String> condition(Goal branch, String text, boolean holds) {
@@ -77,9 +98,7 @@ public final class ConditionWords {
     if (call.matches()) {
       return Optional.of(call(call, holds));
     }
-    return Optional.of(text)
-        .filter(_ -> text.matches(PATH))
-        .map(each -> operand(each) + (holds ? "IsTrue" : "IsFalse"));
+    return Optional.of(text).filter(_ -> text.matches(PATH)).map(each -> operand(each) + (holds ? "IsTrue" : "IsFalse"));
   }
 
   private String comparison(Goal branch, Matcher parts, boolean holds) {
@@ -90,6 +109,9 @@ public final class ConditionWords {
     int relation = reversed && operator >= 2 ? operator ^ 6 : operator;
     Optional<String> named =
         constants.inCondition(branch.method(), left, right).map(each -> Words.capital(each.name()));
+    if (named.isEmpty() && Words.isCharacter(left) && right.matches("\\d{2,3}")) {
+      named = Words.exact((char) Integer.parseInt(right));
+    }
     if (named.isEmpty() && right.matches("0(\\.0)?[Lf]?")) {
       String whole = left.replaceFirst("\\.(length|size)(\\(\\))?$", "");
       return !whole.equals(left) && relation != 2 && relation != 3
@@ -102,13 +124,11 @@ public final class ConditionWords {
   /** The subject is the receiver, or else the first argument. */
   private static String call(Matcher parts, boolean holds) {
     List<String> operands =
-        IntStream.of(1, 3, 4)
-            .mapToObj(parts::group)
-            .filter(Objects::nonNull)
+        IntStream.of(1, 3, 4).mapToObj(parts::group).filter(Objects::nonNull)
             .sorted(Comparator.comparing(each -> each.matches(LITERAL)))
             .map(ConditionWords::operand)
             .toList();
-    String name = Words.capital(parts.group(2)).replaceFirst("^Equals(IgnoreCase)?$", "Is");
+    String name = Words.capital(parts.group(2)).replaceFirst("^Equals(IgnoreCase)?$", "Is").replace("ContainsKey", "Contains");
     String verb =
         holds
             ? name
@@ -116,8 +136,7 @@ public final class ConditionWords {
                 ? name.replaceFirst("^(Is|Can)", "$1Not").replace("NotNot", "")
                 : name.matches("Has[A-Z].*")
                     ? name.replaceFirst("^Has", "HasNo")
-                    : name.matches(
-                            "(Contains|Starts|Ends|Exists|Supports|Accepts|Allows)([A-Z].*)?|Matches")
+                    : name.matches("(Contains|Starts|Ends|Exists|Supports|Accepts|Allows)([A-Z].*)?|Matches")
                         ? name.replaceFirst("^([A-Z][a-z]*?)(?<!Matche)e?s(?![a-z])", "DoesNot$1")
                         : "Not" + name;
     return operands.stream().limit(1).collect(Collectors.joining())
@@ -136,9 +155,6 @@ public final class ConditionWords {
       return Words.exact(value).orElse("?");
     }
     List<String> names = List.of(text.replace("()", "").split("\\.", -1));
-    return names.stream()
-        .skip(Math.max(0, names.size() - 2))
-        .map(Words::property)
-        .collect(Collectors.joining());
+    return names.stream().skip(Math.max(0, names.size() - 2)).map(Words::variable).collect(Collectors.joining());
   }
 }

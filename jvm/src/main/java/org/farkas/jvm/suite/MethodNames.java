@@ -1,5 +1,7 @@
 package org.farkas.jvm.suite;
 
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -27,13 +29,16 @@ import org.jspecify.annotations.NullMarked;
  * Names tests after the method, its behaviour and the circumstances, such as {@code
  * withdrawThrowsIllegalArgumentExceptionWhenAmountIsZero}. A cause follows {@code When}: a branch
  * that the call takes, or an argument without which it does not throw. Mere facts about the input
- * follow {@code For} and {@code After}.
+ * follow {@code For}, {@code After} and {@code With}.
  */
 @NullMarked
 final class MethodNames {
   private static final int MAX_TRAITS = 2;
   private static final String WHEN = "When";
   private static final String FOR = "For";
+  private static final String WITH = "With";
+  private static final Pattern NULL_CAUSE =
+      Pattern.compile("because (?:\"(?:[\\w$]+\\.)*(\\w{2,})|the return value of \"[\\w.$]*\\.(\\w+)\\(.*\\))\" is null");
 
   private final Catalog catalog;
   private final ParameterNames parameters;
@@ -56,15 +61,21 @@ final class MethodNames {
   List<String> of(List<TestCase> tests) {
     List<Named> all = tests.stream().map(this::named).toList();
     Variables unique = new Variables(Sequence.EMPTY, parameters);
+    List<String> names = new ArrayList<>();
+    for (int i = 0; i < all.size(); i++) {
+      List<Named> siblings = new ArrayList<>(all);
+      Named own = siblings.remove(i);
+      siblings.removeIf(each -> !each.subject.equals(own.subject));
+      names.add(own.subject + own.behaviour + joined(chosen(own, siblings)));
+    }
     return IntStream.range(0, all.size())
         .mapToObj(
             i -> {
-              List<Named> siblings = new ArrayList<>(all);
-              Named own = siblings.remove(i);
-              siblings.removeIf(each -> !each.subject.equals(own.subject));
-              return own.subject + own.behaviour + joined(chosen(own, siblings));
+              List<Named> namesakes =
+                  IntStream.range(0, all.size()).filter(j -> j != i && names.get(j).equals(names.get(i))).mapToObj(all::get).toList();
+              Stream<String> details = all.get(i).traits.stream().filter(each -> !names.get(i).contains(each.replaceFirst("^(When|For)", "")));
+              return unique.fresh(names.get(i) + rarest(details, namesakes).orElse(""));
             })
-        .map(unique::fresh)
         .toList();
   }
 
@@ -77,10 +88,9 @@ final class MethodNames {
           .ifPresent(chosen::add);
     }
     List<Named> rivals = new ArrayList<>(siblings);
-    rivals.removeIf(
-        each -> !each.behaviour.equals(own.behaviour) || !each.traits.containsAll(chosen));
+    rivals.removeIf(each -> !each.behaviour.equals(own.behaviour) || !each.traits.containsAll(chosen));
     while (!rivals.isEmpty() && chosen.size() < MAX_TRAITS) {
-      Optional<String> trait = rarest(own.traits.stream(), rivals);
+      Optional<String> trait = rarest(own.traits.stream().filter(each -> !each.startsWith(WITH)), rivals);
       if (trait.isEmpty()) {
         break;
       }
@@ -105,10 +115,7 @@ final class MethodNames {
     StringBuilder text = new StringBuilder();
     for (String each : traits) {
       String prefix = each.startsWith(WHEN) ? WHEN : FOR;
-      text.append(
-          each.startsWith(prefix) && text.indexOf(prefix) == 0
-              ? "And" + each.substring(prefix.length())
-              : each);
+      text.append(each.startsWith(prefix) && text.indexOf(prefix) == 0 ? "And" + each.substring(prefix.length()) : each);
     }
     return text.toString();
   }
@@ -118,17 +125,23 @@ final class MethodNames {
     List<String> traits = new ArrayList<>();
     test.causes().arguments().stream()
         .sorted()
-        .forEach(
-            i ->
-                special(test, i)
-                    .ifPresent(each -> traits.add(WHEN + parameter(test.last(), i) + "Is" + each)));
+        .forEach(i -> special(test, i).ifPresent(each -> traits.add(WHEN + parameter(test.last(), i) + "Is" + each)));
     Set<Integer> guards = guardsOfThrow(test);
-    words(branches.stream().filter(each -> !Collections.disjoint(each.edges(), guards)))
-        .forEach(traits::add);
+    words(branches.stream().filter(each -> !Collections.disjoint(each.edges(), guards))).forEach(traits::add);
+    test.run().thrown().flatMap(MethodNames::nullCause).ifPresent(each -> traits.add(WHEN + each));
     int causes = traits.size();
-    words(branches.stream()).forEach(traits::add);
+    // The other branches before an exception would read as its cause.
+    words(branches.stream().filter(_ -> causes > 0 || test.run().thrown().isEmpty())).forEach(traits::add);
     traits.addAll(facts(test));
     return new Named(subject(test.last().operation()), behaviours.of(test), traits, causes);
+  }
+
+  /** What the JVM names as null in the message of an exception. */
+  private static Optional<String> nullCause(Messages.Thrown thrown) {
+    Matcher cause = NULL_CAUSE.matcher(thrown.message());
+    return cause.find()
+        ? Optional.of(cause.group(1) != null ? Words.capital(cause.group(1)) + "IsNull" : Words.capital(cause.group(2)) + "ReturnsNull")
+        : Optional.empty();
   }
 
   private Stream<String> words(Stream<Goal> branches) {
@@ -141,12 +154,8 @@ final class MethodNames {
    */
   private List<Goal> branches(TestCase test) {
     EntryPoints entries = catalog.entryPoints();
-    List<MethodFacts> reached =
-        entries.body(test.last().operation()).map(entries::reachedFrom).orElse(List.of());
-    List<Goal> taken =
-        catalog.unit().goals().stream()
-            .filter(each -> each.isBranch() && each.probes().intersects(test.causes().probes()))
-            .toList();
+    List<MethodFacts> reached = entries.body(test.last().operation()).map(entries::reachedFrom).orElse(List.of());
+    List<Goal> taken = catalog.unit().goals().stream().filter(each -> each.isBranch() && each.probes().intersects(test.causes().probes())).toList();
     return taken.reversed().stream()
         .filter(each -> reached.contains(each.method()))
         .filter(each -> taken.stream().filter(other -> other.site() == each.site()).count() == 1)
@@ -166,10 +175,7 @@ final class MethodNames {
   /** Unusual arguments, the call before the last one, the other arguments, and the overload. */
   private List<String> facts(TestCase test) {
     Step last = test.last();
-    List<Integer> positions =
-        IntStream.range(last.operation().needsObject() ? 1 : 0, last.arguments().size())
-            .boxed()
-            .toList();
+    List<Integer> positions = IntStream.range(last.operation().needsObject() ? 1 : 0, last.arguments().size()).boxed().toList();
     List<String> facts = new ArrayList<>();
     for (int i : positions) {
       constant(test, i)
@@ -177,8 +183,7 @@ final class MethodNames {
           .ifPresent(each -> facts.add(FOR + each));
     }
     test.sequence().prefix(test.regular() - 1).steps().reversed().stream()
-        .filter(
-            each -> each.operation().hasReceiver() && catalog.isUnderTest(each.operation().owner()))
+        .filter(each -> each.operation().hasReceiver() && catalog.isUnderTest(each.operation().owner()))
         .limit(1)
         .forEach(each -> facts.add("After" + Words.capital(each.operation().name())));
     positions.forEach(i -> facts.add(FOR + Words.type(last.parameters().get(i).raw())));
@@ -188,7 +193,7 @@ final class MethodNames {
       for (int i = 0; i < step.arguments().size(); i++) {
         Optional<String> name = parameters.of(step.operation(), i).map(Words::capital);
         if (name.isPresent() && step.arguments().get(i) instanceof Value.Literal(Object value)) {
-          Words.exact(value).ifPresent(each -> facts.add("With" + name.get() + each));
+          Words.exact(value).ifPresent(each -> facts.add(WITH + name.get() + each));
         }
       }
     }
@@ -202,22 +207,12 @@ final class MethodNames {
           Optional.of(test.sequence().step(used))
               .filter(TestBodySource::isConstant)
               .map(Step::operation)
-              .map(
-                  each ->
-                      each.kind() == Messages.Kind.CLASS
-                          ? Words.type(each.owner()) + "Class"
-                          : Words.capital(each.name()));
+              .map(each -> each.kind() == Messages.Kind.CLASS ? Words.type(each.owner()) + "Class" : Words.capital(each.name()));
       case Value.Literal(Object value) ->
           parameters
               .of(last.operation(), position)
-              .flatMap(
-                  name ->
-                      Optional.ofNullable(value)
-                          .flatMap(each -> constants.forArgument(last.operation(), name, each)))
-              .map(
-                  each ->
-                      Words.capital(each.name())
-                          + List.of("MinusOne", "", "PlusOne").get(each.offset() + 1));
+              .flatMap(name -> Optional.ofNullable(value).flatMap(each -> constants.forArgument(last.operation(), name, each)))
+              .map(each -> Words.capital(each.name()) + List.of("MinusOne", "", "PlusOne").get(each.offset() + 1));
     };
   }
 
@@ -237,10 +232,7 @@ final class MethodNames {
       case Value.Literal(Object value) ->
           Words.exact(value)
               .map(each -> name + each)
-              .or(
-                  () ->
-                      Optional.of(name + "OfLength" + String.valueOf(value).length())
-                          .filter(_ -> value instanceof String));
+              .or(() -> Optional.of(name + "OfLength" + String.valueOf(value).length()).filter(_ -> value instanceof String));
       case Value.Reference used -> {
         Step step = test.sequence().step(used);
         yield Optional.of(
@@ -252,17 +244,11 @@ final class MethodNames {
   }
 
   private String parameter(Step call, int position) {
-    return parameters
-        .of(call.operation(), position)
-        .map(Words::capital)
-        .orElse(Words.type(call.parameters().get(position).raw()));
+    return parameters.of(call.operation(), position).map(Words::variable).orElse(Words.type(call.parameters().get(position).raw()));
   }
 
   private String subject(Operation operation) {
-    String name =
-        operation.name().equals("<init>")
-            ? "constructor"
-            : operation.name().replaceAll("[^a-zA-Z0-9]", "");
+    String name = operation.name().equals("<init>") ? "constructor" : operation.name().replaceAll("[^a-zA-Z0-9]", "");
     return operation.owner() == catalog.top() || !catalog.visibility().allows(operation.owner())
         ? name
         : Variables.after(operation.owner()) + Words.capital(name);
