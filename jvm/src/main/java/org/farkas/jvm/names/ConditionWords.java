@@ -30,9 +30,9 @@ public final class ConditionWords {
   private static final Pattern MEANINGLESS =
       Pattern.compile("(?<![\\w'\".])([ijk]|(var|arg)\\d+)\\b|\\$|hashCode|hasNext|ordinal");
 
-  /** Unboxing, and variables of one letter before a member. */
+  /** Lombok's prefix, unboxing, and variables of one letter before a member. */
   private static final Pattern NOISE =
-      Pattern.compile("\\.(int|long|double|float|char|boolean)Value\\(\\)|(?<![\\w.\"'])[a-z]\\.(?!(is[A-Z]\\w*|length|size)\\b)(?=\\w+(\\(\\))?( |$))");
+      Pattern.compile("this\\$(?=\\D)|\\.(int|long|double|float|char|boolean)Value\\(\\)|(?<![\\w.\"'])[a-z]\\.(?!(is[A-Z]\\w*|length|size)\\b)(?=\\w+(\\(\\))?( |$))");
 
   private static final List<String> OPERATORS = List.of("==", "!=", "<", ">=", ">", "<=");
   private static final List<String> RELATIONS = List.of("Is", "IsNot", "IsBelow", "IsAtLeast", "IsAbove", "IsAtMost");
@@ -47,19 +47,16 @@ public final class ConditionWords {
 
   /** Empty if the condition is too complex for a name. */
   public Optional<String> of(Goal branch) {
-    if (MEANINGLESS.matcher(branch.text()).find()) {
-      return Optional.empty();
-    }
-    String text = NOISE.matcher(branch.text().replaceFirst("^!\\(?(.*? instanceof \\w+)\\)|^!", "$1")).replaceAll("");
+    String text = NOISE.matcher(branch.text().replace("other$", "other.").replaceFirst("^!\\(?(.*? instanceof \\w+)\\)|^!", "$1")).replaceAll("");
     boolean holds = branch.outcome().equals("true") != branch.text().startsWith("!");
     boolean guardOfEquals =
-        branch.method().name().equals("equals") && text.matches(".* instanceof .*|.*getClass.*|this .= .*|.* .= this");
-    if (hasShortLocal(branch, text)) {
+        branch.method().name().equals("equals") && text.matches(".* instanceof .*|.*(getClass|canEqual).*|this .= .*|.* .= this");
+    if (MEANINGLESS.matcher(text).find() || hasShortLocal(branch, text)) {
       return Optional.empty();
     }
     if (guardOfEquals) {
       boolean same = holds != text.contains("!=");
-      return text.contains("this")
+      return text.matches("this .*|.* this")
           ? Optional.of("OtherIsThis").filter(_ -> same)
           : Optional.of("OtherHasAnotherClass").filter(_ -> !same);
     }

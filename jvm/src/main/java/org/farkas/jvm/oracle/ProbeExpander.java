@@ -95,7 +95,8 @@ final class ProbeExpander {
       }
       case Expected.Parts parts -> container(probe, parts.shape(), parts.parts(), parts.parts().size());
       case Expected.Size size -> container(probe, size.shape(), List.of(), size.size());
-      case Expected.Present present -> object(probe, present.type());
+      // An object that an earlier observer has returned is shown there.
+      case Expected.Present(String type) when !type.equals(Object.class.getName()) -> object(probe, type);
       case Expected.Constant _ when probe.depth == 0 && probe.source == Source.STATE -> members(probe);
       default -> {}
     }

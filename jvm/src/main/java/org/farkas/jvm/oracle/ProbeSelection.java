@@ -115,6 +115,11 @@ final class ProbeSelection {
         && observers.watches(probe.step.operation(), last.operation());
   }
 
+  private static boolean lists(String text, List<String> literals, int getters) {
+    long listed = literals.stream().filter(text::contains).count();
+    return (listed >= 2 && 2 * listed >= literals.size()) || (getters > 0 && text.matches("(?s)[\\w.]+ ?[{(\\[]\\w+=.*"));
+  }
+
   /** Drops a {@code toString()} that lists the getters, and the size of what is asserted whole. */
   private void dropRepetitions(Probe object) {
     List<String> literals =
@@ -131,11 +136,9 @@ final class ProbeSelection {
                         && values.get(each) instanceof Expected.Parts);
     for (Probe each : object.children) {
       String name = each.step.operation().name();
-      long listed =
-          name.equals("toString") && each.after instanceof Expected.Literal(String text, double _)
-              ? literals.stream().filter(text::contains).count()
-              : 0;
-      if ((listed >= 2 && 2 * listed >= literals.size()) || (copied && name.matches("size|isEmpty|toString"))) {
+      boolean lists =
+          name.equals("toString") && each.after instanceof Expected.Literal(String text, double _) && lists(text, literals, object.children.size() - 1);
+      if (lists || (copied && name.matches("size|isEmpty|toString"))) {
         values.remove(each);
       }
     }

@@ -1,5 +1,6 @@
 package org.farkas.jvm.suite;
 
+import java.util.stream.Collectors;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -61,7 +62,7 @@ final class BehaviourNames {
         .orElseGet(() -> "Returns" + kind(test));
   }
 
-  /** The first change or call that the test asserts, or else the first that it rules out. */
+  /** The calls or changes that the test asserts, or else the first that it rules out. */
   private static Optional<String> effect(TestCase test) {
     List<Check> checks =
         test.checks().stream().filter(each -> each.step() >= test.regular() || each.moment() == Check.Moment.END).toList();
@@ -73,11 +74,25 @@ final class BehaviourNames {
                 ? Words.capital(View.calledMethod(origin.apply(each)).replaceFirst("\\(.*", ""))
                 : property(test, origin.apply(each));
     String verb = test.last().operation().name().matches("set[A-Z].*") ? "Stores" : "Updates";
-    return checks.stream()
-        .filter(each -> each.changed() || (call.test(each) && !each.expected().isDefault()))
-        .findFirst()
-        .map(each -> (call.test(each) ? "Calls" : verb) + name.apply(each))
-        .or(() -> checks.stream().findFirst().map(each -> (call.test(each) ? "DoesNotCall" : "Keeps") + name.apply(each)));
+    Function<Predicate<Check>, List<String>> names = wanted -> checks.stream().filter(wanted).map(name).distinct().toList();
+    List<String> changed = names.apply(each -> each.changed() && !call.test(each));
+    List<String> kept = names.apply(each -> !each.changed() && !call.test(each));
+    List<String> called = names.apply(each -> call.test(each) && !each.expected().isDefault());
+    if (!called.isEmpty()) {
+      return Optional.of("Calls" + joined(called));
+    }
+    if (changed.size() > 2 && kept.size() == 1) {
+      return Optional.of("Keeps" + kept.getFirst());
+    }
+    if (!changed.isEmpty()) {
+      return Optional.of(verb + (changed.size() > 2 ? "State" : joined(changed)));
+    }
+    return kept.stream().map(each -> "Keeps" + each).findFirst()
+        .or(() -> names.apply(call).stream().map(each -> "DoesNotCall" + each).findFirst());
+  }
+
+  private static String joined(List<String> names) {
+    return names.stream().limit(2).collect(Collectors.joining("And"));
   }
 
   /** The first observer on the path to a value, or the regular step itself. */

@@ -96,8 +96,17 @@ final class CallSource {
     };
   }
 
+  /** Whether a step copies a value that is declared as a list, set or map, and so needs no copy. */
+  boolean isAlias(Step step) {
+    return (View.LIST_OF.is(step) || View.SET_OF.is(step) || View.MAP_OF.is(step))
+        && test.sequence().step((Value.Reference) step.arguments().getFirst()).type().raw() == step.type().raw();
+  }
+
   private String view(View view, Step step) {
     String object = reference(test.sequence().step((Value.Reference) step.arguments().getFirst()));
+    if (isAlias(step)) {
+      return object;
+    }
     return view.written(
         receiver(object),
         step.arguments().size() > 1 ? argument(step, 1, false) : "",

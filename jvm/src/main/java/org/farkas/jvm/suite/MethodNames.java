@@ -149,8 +149,8 @@ final class MethodNames {
   }
 
   /**
-   * The branches that the last call takes, and whose opposite it never takes. Those of its own
-   * method come first, and in a method the later ones.
+   * The branches that the last call takes, and whose opposite it never takes, except those that only
+   * lead to further conditions. Those of its own method come first, and in a method the later ones.
    */
   private List<Goal> branches(TestCase test) {
     EntryPoints entries = catalog.entryPoints();
@@ -159,6 +159,7 @@ final class MethodNames {
     return taken.reversed().stream()
         .filter(each -> reached.contains(each.method()))
         .filter(each -> taken.stream().filter(other -> other.site() == each.site()).count() == 1)
+        .filter(each -> taken.stream().allMatch(later -> Collections.disjoint(later.guards(), each.edges())))
         .sorted(Comparator.comparingInt(each -> reached.indexOf(each.method())))
         .toList();
   }

@@ -1,5 +1,6 @@
 package org.farkas.jvm.suite;
 
+import org.farkas.jvm.oracle.PlainInputs;
 import org.farkas.jvm.oracle.Check;
 import org.farkas.jvm.oracle.Accidents;
 import org.farkas.jvm.oracle.Causes;
@@ -57,13 +58,14 @@ final class RegressionOracle {
     return staticWrites;
   }
 
-  /** The test with assertions on what its runs show, and with the causes of its behaviour. */
-  TestCase assertions(TestCase test, ChildJvm jvm) {
-    if (test.run().crashes()) {
-      return test;
+  /** The test with plain inputs, assertions on what its runs show, and the causes of its behaviour. */
+  TestCase assertions(TestCase found, ChildJvm jvm) {
+    if (found.run().crashes()) {
+      return found;
     }
     Observation.Runs runs =
         (sequence, regular) -> jvm.run(new Messages.Run(sequence.calls(), fuel, regular));
+    TestCase test = TestCase.of(new PlainInputs(catalog, runs).of(found.run()), found.fault());
     Sequence plain = test.sequence();
     int last = plain.size() - 1;
     Messages.Result setUp =

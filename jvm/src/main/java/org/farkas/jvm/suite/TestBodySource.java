@@ -97,6 +97,9 @@ final class TestBodySource {
             .filter(each -> View.CALLS.is(each) && !each.arguments().getLast().equals(new Value.Literal(0)))
             .forEach(each -> add(calls.reference(each) + ".clear();", each));
       }
+      if (last && test.assertsNothing()) {
+        add(NO_ASSERTION, step);
+      }
       SharedSetUp.Use use = uses.get(step);
       if (last && test.run().thrown().isPresent()) {
         expectException(step, test.run().thrown().get());
@@ -177,7 +180,7 @@ final class TestBodySource {
       check(check.get(), expression);
     } else if (uses == 0 && check.isEmpty() && (kind == Kind.METHOD || kind == Kind.CONSTRUCTOR || kind == Kind.SET_FIELD)) {
       boolean onlyClaim = test.assertsNothing() && index == test.regular() - 1;
-      add(onlyClaim ? NO_ASSERTION + "\nassertDoesNotThrow(() -> " + expression + ");" : expression + ";", step);
+      add(onlyClaim ? "assertDoesNotThrow(() -> " + expression + ");" : expression + ";", step);
     } else {
       String name = declare(step, cast(step) + expression);
       calls.filling(step, name).forEach(each -> add(each, step));
@@ -237,8 +240,11 @@ final class TestBodySource {
   }
 
   private boolean isInlined(Step step, long uses) {
-    if (isConstant(step) || uses > 1) {
-      return isConstant(step);
+    if (isConstant(step) || calls.isAlias(step)) {
+      return true;
+    }
+    if (uses > 1) {
+      return false;
     }
     if (isObserver(step)) {
       return step.operation().kind() != Kind.CONSTRUCTOR && !isInferred(step) && !step.operation().name().equals("next");

@@ -58,6 +58,8 @@ final class Variables {
     boolean getter = operation.hasReceiver() && operation.parameters().isEmpty() && (!property.equals(operation.name()) || Stream.of(operation.owner().getDeclaredFields()).anyMatch(each -> each.getName().equals(property)));
     return parameters
         .ofResult(sequence, step)
+        .map(each -> each.matches("o|obj|that") ? "other" : each)
+        .filter(each -> each.length() > 1)
         .or(() -> Optional.of("result").filter(_ -> last && operation.kind() == Messages.Kind.METHOD))
         .or(() -> Optional.of(uncapitalised(property)).filter(each -> getter && SourceVersion.isName(each)))
         .orElse(after(step.type().raw()));
