@@ -20,7 +20,7 @@ final class FakeClasses {
 
   /**
    * A subclass whose constructor takes an array of answers and then the arguments of its super
-   * constructor. The n-th method with a result returns the n-th answer; the other methods
+   * constructor. The n-th method with a result returns the n-th answer. All methods
    * record their calls.
    */
   static byte[] generate(String name, Class<?> base, Messages.Call call) {
@@ -60,18 +60,17 @@ final class FakeClasses {
     for (String each : call.name().lines().toList()) {
       int split = each.indexOf('(');
       GeneratorAdapter method = method(writer, each.substring(0, split), each.substring(split));
+        method.loadThis();
+        method.getField(self, Views.CALLS_FIELD, CALLS);
+        method.push(each);
+        method.loadArgArray();
+        method.visitMethodInsn(Opcodes.INVOKESTATIC, Type.getInternalName(Views.class), "called", CALLED, false);
       if (method.getReturnType().getSort() != Type.VOID) {
         method.loadThis();
         method.getField(self, "answers", ANSWERS);
         method.push(answer++);
         method.visitInsn(Opcodes.AALOAD);
         method.unbox(method.getReturnType());
-      } else {
-        method.loadThis();
-        method.getField(self, Views.CALLS_FIELD, CALLS);
-        method.push(each);
-        method.loadArgArray();
-        method.visitMethodInsn(Opcodes.INVOKESTATIC, Type.getInternalName(Views.class), "called", CALLED, false);
       }
       method.returnValue();
       method.endMethod();

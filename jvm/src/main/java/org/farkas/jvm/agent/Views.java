@@ -20,19 +20,20 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public final class Views {
-  /** The field of a fake that lists the calls of its void methods. */
+  /** The field of a fake that lists the calls of its methods. */
   static final String CALLS_FIELD = "calls";
 
   private static final int MAX_ELEMENTS = 100;
+  private static final int MAX_CALLS = 1000;
 
   private Views() {}
 
   @SuppressWarnings("ArrayRecordComponent") // never compared
   private record Call(String method, @Nullable Object[] arguments) {}
 
-  /** Called by each void method of a fake, with its name and descriptor. */
+  /** Called by each method of a fake, with its name and descriptor. */
   public static void called(List<Object> calls, String method, @Nullable Object[] arguments) {
-    if (calls.size() <= MAX_ELEMENTS) {
+    if (calls.size() < MAX_CALLS) {
       calls.add(new Call(method, arguments));
     }
   }
@@ -44,7 +45,11 @@ public final class Views {
    */
   public static List<?> calls(Object fake, String method, int skipped)
       throws ReflectiveOperationException {
-    return listOf((List<?>) fake.getClass().getField(CALLS_FIELD).get(fake)).stream()
+    List<?> calls = (List<?>) fake.getClass().getField(CALLS_FIELD).get(fake);
+    if (calls.size() >= MAX_CALLS) {
+      throw new IllegalStateException("too many calls");
+    }
+    return calls.stream()
         .map(Call.class::cast)
         .filter(each -> each.method().equals(method))
         .skip(skipped)

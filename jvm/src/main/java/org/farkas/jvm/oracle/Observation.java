@@ -30,6 +30,7 @@ public final class Observation {
   private final Catalog catalog;
   private final Observers observers;
   private final Accidents accidents;
+  private final AssertedCalls calls;
   private final Predicate<Expected> writable;
 
   /** Runs a sequence whose steps from a position on are observers. */
@@ -45,10 +46,11 @@ public final class Observation {
   public record Result(Sequence sequence, List<Check> checks) {}
 
   /** With {@code writable}, it asks whether a test can write a value as one expression. */
-  public Observation(Catalog catalog, Accidents accidents, Predicate<Expected> writable) {
+  public Observation(Catalog catalog, Accidents accidents, AssertedCalls calls, Predicate<Expected> writable) {
     this.catalog = catalog;
     this.observers = new Observers(catalog);
     this.accidents = accidents;
+    this.calls = calls;
     this.writable = writable;
   }
 
@@ -63,7 +65,7 @@ public final class Observation {
       return new Result(test, List.of());
     }
     ProbeExpander expander =
-        new ProbeExpander(catalog, observers, writable, test);
+        new ProbeExpander(catalog, observers, calls, writable, test);
     List<Probe> roots = roots(test, first, setUp);
     List<Probe> open = List.copyOf(roots);
     roots.addAll(expander.staticState());

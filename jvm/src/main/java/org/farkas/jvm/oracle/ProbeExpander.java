@@ -39,6 +39,7 @@ final class ProbeExpander {
 
   private final Catalog catalog;
   private final Observers observers;
+  private final AssertedCalls calls;
   private final Predicate<Expected> writable;
   private final Signatures signatures;
   private final Sequence test;
@@ -46,9 +47,10 @@ final class ProbeExpander {
   private int nextId;
 
   /** With {@code writable}, it asks whether a test can write a value as one expression. */
-  ProbeExpander(Catalog catalog, Observers observers, Predicate<Expected> writable, Sequence test) {
+  ProbeExpander(Catalog catalog, Observers observers, AssertedCalls calls, Predicate<Expected> writable, Sequence test) {
     this.catalog = catalog;
     this.observers = observers;
+    this.calls = calls;
     this.writable = writable;
     this.signatures = new Signatures(catalog, new SplittableRandom(0));
     this.test = test;
@@ -73,7 +75,7 @@ final class ProbeExpander {
   void expand(Probe probe) {
     Step step = probe.step;
     if (View.CALLS.is(step) && probe.source == Source.STATE) {
-      int skipped = probe.before.asSize().map(Expected.Size::size).orElse(0);
+      int skipped = calls.includesSetUp() ? 0 : probe.before.asSize().map(Expected.Size::size).orElse(0);
       probe.delegates = true;
       probe.add(
           new Step(nextId++, step.operation(), step.type(), step.parameters(), step.arguments())
@@ -114,8 +116,7 @@ final class ProbeExpander {
 
   private void recordCalls(Probe fake) {
     for (Method method : fake.step.operation().fakedMethods()) {
-      if (method.getReturnType() == void.class
-          && !fake.step.type().raw().getSimpleName().matches(".*Log(ger)?")) {
+      if (calls.includes(fake.step.type().raw(), method)) {
         List<JavaType> types = Signatures.parametersOfFake(fake.step.type(), method);
         JavaType element =
             switch (types.size()) {

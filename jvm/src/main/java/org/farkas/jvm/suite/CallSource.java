@@ -234,17 +234,24 @@ final class CallSource {
     int answer = step.operation().parameters().size();
     if (isLambda(step)) {
       List<String> names = parameterNames(type, methods.getFirst(), variables.nested()::fresh);
+      Optional<String> recording = recording(step, methods.getFirst(), names);
       return (names.size() == 1 ? names.getFirst() : "(" + String.join(", ", names) + ")")
           + " -> "
-          + (step.arguments().isEmpty() ? recording(step, methods.getFirst(), names).orElse("{}") : argument(step, 0, false));
+          + (step.arguments().isEmpty()
+              ? recording.orElse("{}")
+              : recording.map(each -> "{\n  %s;\n  return %s;\n}".formatted(each, argument(step, 0, false))).orElse(argument(step, 0, false)));
     }
     List<String> bodies = new ArrayList<>();
     for (Method method : methods) {
       String value = method.getReturnType() == void.class ? null : argument(step, answer++, false);
       Variables local = new Variables(Sequence.EMPTY, parameters);
-      local.fresh(Objects.requireNonNullElse(value, recorder(step, method).orElse("")));
+      Stream.concat(Stream.ofNullable(value), recorder(step, method).stream()).forEach(local::fresh);
       List<String> names = parameterNames(type, method, local::fresh);
       List<JavaType> kinds = Signatures.parametersOfFake(type, method);
+      String code =
+          Stream.concat(recording(step, method, names).stream(), Stream.ofNullable(value).map(each -> "return " + each))
+              .map(each -> "\n    " + each + ";")
+              .collect(Collectors.joining());
       bodies.add(
           "  @Override\n  public %s %s(%s) {%s}\n"
               .formatted(
@@ -253,9 +260,7 @@ final class CallSource {
                   IntStream.range(0, names.size())
                       .mapToObj(i -> types.of(kinds.get(i)) + " " + names.get(i))
                       .collect(Collectors.joining(", ")),
-                  (value == null ? recording(step, method, names) : Optional.of("return " + value))
-                      .map(each -> "\n    " + each + ";\n  ")
-                      .orElse("")));
+                  code.isEmpty() ? "" : code + "\n  "));
     }
     return "new "
         + types.of(type)
@@ -287,7 +292,7 @@ final class CallSource {
         .map(this::reference);
   }
 
-  /** The expression with which a void method records its arguments, if the test asserts them. */
+  /** The expression with which a method records its arguments, if the test asserts them. */
   private Optional<String> recording(Step fake, Method method, List<String> names) {
     return recorder(fake, method)
         .map(

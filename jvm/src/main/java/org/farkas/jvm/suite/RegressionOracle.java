@@ -46,10 +46,15 @@ final class RegressionOracle {
   private final SortedSet<String> staticWrites = new TreeSet<>();
 
   RegressionOracle(Catalog catalog, long fuel) {
+    this(catalog, fuel, false);
+  }
+
+  /** With {@code allCalls}, the tests assert every call of a fake. */
+  RegressionOracle(Catalog catalog, long fuel, boolean allCalls) {
     this.catalog = catalog;
     this.accidents = new Accidents(catalog);
     ValueSource values = new ValueSource(catalog, new TypeNames(catalog), _ -> "earlier");
-    this.observation = new Observation(catalog, accidents, each -> values.of(each).isPresent());
+    this.observation = new Observation(catalog, accidents, new AssertedCalls(catalog.unit(), allCalls), each -> values.of(each).isPresent());
     this.fuel = fuel;
   }
 

@@ -1,0 +1,191 @@
+package org.farkas.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
+import org.junit.jupiter.api.Test;
+
+/** What Java suites assert, what they leave alone, and how they read. */
+@InTier(Tier.ALL)
+class JavaAssertionsTest extends JavaFixture {
+  private String name;
+  private String source;
+  private int release;
+
+  private String suiteFor(String className, int javaRelease, String text, String... options) throws Exception {
+    name = className;
+    source = text;
+    release = javaRelease;
+    assertThat(generateFor(java(className, text), options)).as(said()).isZero();
+    assertThat(errors.toString()).isEmpty();
+    assertThat(underJunit(name, source, release)).endsWith(0L);
+    return tests(className, "Test");
+  }
+
+  /** The number of tests that fail after a change to the subject. */
+  private long failuresWith(String old, String changed) throws Exception {
+    assertThat(source).contains(old);
+    return underJunit(name, source.replace(old, changed), release).getLast();
+  }
+
+  @Test
+  @InTier(Tier.GATE)
+  void theElementsOfCollectionsAndRecordsAreAsserted() throws Exception {
+    String suite =
+        suiteFor(
+            "Sales",
+            17,
+            """
+            import java.util.*;
+            public class Sales {
+              public enum Region { NORTH, SOUTH }
+              public record Total(String seller, int cents) {}
+              public static List<Total> totals(String seller, int cents) {
+                return List.of(new Total(seller, cents + 1));
+              }
+              public static Map<Region, Integer> byRegion(int cents) {
+                return new HashMap<>(Map.of(Region.NORTH, cents + 2, Region.SOUTH, 7));
+              }
+            }
+            """);
+    assertThat(suite)
+        .contains("assertEquals(List.of(new Sales.Total(\"alice\", ", "Map.of(Sales.Region.NORTH, ")
+        .doesNotContain("new Sales()", "values()", "valueOf", "hashCode", "toString", ".seller()");
+    assertThat(failuresWith("cents + 1", "cents - 1")).isPositive();
+    assertThat(failuresWith("SOUTH, 7", "SOUTH, 8")).isPositive();
+  }
+
+  @Test
+  void objectsInsideResultsAndTheStateBehindLookUpsAreAsserted() throws Exception {
+    suiteFor(
+        "Stock",
+        8,
+        """
+        import java.util.*;
+        import java.util.stream.*;
+        public class Stock {
+          public interface Shape {}
+          public static class Item implements Shape {
+            int count;
+            private Item(int count) { this.count = count; }
+            public int getCount() { return count; }
+          }
+          private final Map<String, Integer> counts = new HashMap<>();
+          public void put(String key, int count) { counts.put(key, count + 1); }
+          public Integer get(String key) { return counts.get(key); }
+          public static List<Optional<Item>> wrap(int n) { return Arrays.asList(Optional.of(new Item(n + 2))); }
+          public static Map<String, Item> index(int n) { return Collections.singletonMap("a", new Item(n + 3)); }
+          public static Shape shape(int n) { return new Item(n + 4); }
+          public static Stream<Integer> stream(int n) { return Stream.of(n, n + 5); }
+          public static Iterator<Integer> iterator(int n) { return Arrays.asList(n, n + 6).iterator(); }
+          public static Item[] array(int n) { return new Item[] {null, new Item(n + 7)}; }
+          public static void fill(Item item) { item.count += 8; }
+        }
+        """,
+        "--strengthen",
+        "off");
+    for (String each : new String[] {"+ 1", "+ 2", "+ 3", "+ 4", "+ 5", "+ 6", "+ 7", "+= 8"}) {
+      assertThat(failuresWith(each, each + "0")).as(each).isPositive();
+    }
+    assertThat(tests("Stock", "Test")).doesNotContain(".count");
+  }
+
+  @Test
+  void commandsOfFakesAreAssertedButNeitherQueriesNorTheCallsOfTheSetUp() throws Exception {
+    String suite =
+        suiteFor(
+            "Alarm",
+            8,
+            """
+            public class Alarm {
+              public interface Mailer { void send(String to, String text); int limit(); }
+              private final Mailer mailer;
+              public Alarm(Mailer mailer) { this.mailer = mailer; mailer.send("root", "started"); }
+              public void raise(String email, int level) {
+                if (level > mailer.limit()) mailer.send(email, "level " + level);
+              }
+            }
+            """);
+    assertThat(suite)
+        .contains("void raiseCallsSend", "void raiseDoesNotCallSend", "sendCalls.clear();", "alice@example.com")
+        .containsOnlyOnce("new Alarm.Mailer() {");
+    assertThat(failuresWith("email, \"level \" + level", "\"level \" + level, email")).isPositive();
+    assertThat(failuresWith("if (level >", "mailer.limit(); if (level >")).isZero();
+    assertThat(failuresWith("\"started\"", "\"ready\"")).as("only the constructor's test").isLessThan(2);
+  }
+
+  @Test
+  void accidentsAreNotAsserted() throws Exception {
+    String suite =
+        suiteFor(
+            "Tags",
+            8,
+            """
+            import java.util.*;
+            public class Tags {
+              private final int size;
+              private final long start = System.currentTimeMillis();
+              public Tags(int size) { this.size = size; }
+              public long getElapsedSeconds() { return (System.currentTimeMillis() - start) / 1000; }
+              @Override public boolean equals(Object o) { return o instanceof Tags && ((Tags) o).size == size; }
+              @Override public int hashCode() { return 31 * size + 5; }
+              public static List<String> names() { return new ArrayList<>(new HashSet<>(Arrays.asList("a", "b"))); }
+              public static double wave(int n) { return Math.sin(n + 0.5); }
+              public static int parse(String text) {
+                if (text.isEmpty()) throw new IllegalArgumentException("no digits");
+                try { return Integer.parseInt(text); }
+                catch (NumberFormatException e) { throw new IllegalStateException(e.getMessage()); }
+              }
+              public static void log(int level) { if (level > 3) System.out.println(level); }
+              public static void idle() {}
+            }
+            """);
+    assertThat(suite)
+        .contains("hashCodeAgreesWithEquals", "// No assertion:")
+        .doesNotContain("For input string", "getElapsedSeconds", "idle");
+    assertThat(failuresWith("31 * size + 5", "17 * size")).isZero();
+    assertThat(failuresWith("31 * size + 5", "super.hashCode()")).isPositive();
+    assertThat(failuresWith("new HashSet<>(Arrays.asList(\"a\", \"b\"))", "Arrays.asList(\"b\", \"a\")")).isZero();
+    assertThat(failuresWith("\"b\"", "\"c\"")).isPositive();
+    assertThat(failuresWith("Math.sin(n + 0.5)", "Math.nextUp(Math.sin(n + 0.5))")).isZero();
+    assertThat(failuresWith("Math.sin", "Math.cos")).isPositive();
+    assertThat(failuresWith("no digits", "empty")).isPositive();
+  }
+
+  @Test
+  void testsUseTheSubjectsConstantsAndNameTheRealCause() throws Exception {
+    String suite =
+        suiteFor(
+            "Gate",
+            8,
+            """
+            public class Gate {
+              public static final int MAX_LOAD = 50;
+              public static final int NOT_FOUND = -1;
+              public static final int RETRIES = 1;
+              public int admit(int load) { return load == MAX_LOAD ? NOT_FOUND : 1; }
+              public boolean isSign(int ch) { return ch == '+'; }
+              public void check(String note, String name) { java.util.Objects.requireNonNull(name); }
+              public static void main(String[] args) { int[] none = {}; none[0] = 1; }
+            }
+            """);
+    assertThat(suite)
+        .contains(
+            "void admitReturnsNotFoundWhenLoadIsMaxLoad()",
+            "assertEquals(Gate.NOT_FOUND, gate.admit(Gate.MAX_LOAD));",
+            "gate.isSign('+')",
+            "@BeforeEach")
+        .containsOnlyOnce("new Gate()")
+        .doesNotContain("RETRIES", "WhenNoteIsNull");
+    assertThat(tests("Gate", "FindingsTest")).contains("void mainThrowsArrayIndexOutOfBoundsException()");
+  }
+
+  @Test
+  void aClassWithOnlyGeneratedMembersGetsNoTests() throws Exception {
+    assertThat(generateFor(java("Pair", "public record Pair(int left, String right) { enum Side { LEFT } }")))
+        .as(said())
+        .isZero();
+    assertThat(results().resolve("Pair/tests/PairTest.java")).doesNotExist();
+  }
+}

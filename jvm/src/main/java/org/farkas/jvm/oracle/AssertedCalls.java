@@ -1,0 +1,41 @@
+package org.farkas.jvm.oracle;
+
+/**
+ * Decides which calls of fakes the tests assert: those of commands, and not those of queries, which
+ * correct code may repeat, move or leave out.
+ */
+@NullMarked
+public final class AssertedCalls {
+  private static final Pattern COMMAND =
+      Pattern.compile("(save|store|persist|insert|update|delete|remove|add|put|send|publish|write|submit)([A-Z].*)?");
+
+  private final boolean all;
+
+  /** The names and descriptors of the methods whose result the class under test ignores. */
+  private final Set<String> ignored = new HashSet<>();
+
+  /** With {@code all}, every call is asserted, also those of the set-up. */
+  public AssertedCalls(ClassUnit unit, boolean all) {
+    this.all = all;
+    for (MethodFacts method : unit.methods()) {
+      for (AbstractInsnNode each : method.code().node().instructions) {
+        if ((each.getOpcode() == Opcodes.POP || each.getOpcode() == Opcodes.POP2)
+            && each.getPrevious() instanceof MethodInsnNode call) {
+          ignored.add(call.name + call.desc);
+        }
+      }
+    }
+  }
+
+  boolean includes(Class<?> fake, Method method) {
+    return all
+        || (!fake.getSimpleName().matches(".*Log(ger)?")
+            && (method.getReturnType() == void.class
+                || ignored.contains(View.key(method))
+                || COMMAND.matcher(method.getName()).matches()));
+  }
+
+  boolean includesSetUp() {
+    return all;
+  }
+}
