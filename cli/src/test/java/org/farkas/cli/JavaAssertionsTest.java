@@ -137,7 +137,7 @@ class JavaAssertionsTest extends JavaFixture {
                 try { return Integer.parseInt(text); }
                 catch (NumberFormatException e) { throw new IllegalStateException(e.getMessage()); }
               }
-              public static void log(int level) { if (level > 3) System.out.println(level); }
+              public static void log(int level) { if (level > 3) System.out.flush(); }
               public static void idle() {}
             }
             """);

@@ -1,5 +1,16 @@
 package org.farkas.jvm.oracle;
 
+import java.lang.reflect.Method;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.farkas.jvm.classes.ClassUnit;
+import org.farkas.jvm.classes.MethodFacts;
+import org.jspecify.annotations.NullMarked;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+
 /**
  * Decides which calls of fakes the tests assert: those of commands, and not those of queries, which
  * correct code may repeat, move or leave out.

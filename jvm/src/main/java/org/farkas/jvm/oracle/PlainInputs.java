@@ -1,5 +1,6 @@
 package org.farkas.jvm.oracle;
 
+import org.farkas.jvm.sequence.Visibility;
 import java.lang.reflect.Array;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -21,6 +22,14 @@ import org.jspecify.annotations.NullMarked;
 /** Rewrites parts of a test that would puzzle a reader, if the test then runs the same code. */
 @NullMarked
 public final class PlainInputs {
+  /** For classes of {@code java.time}, what stands for {@code MIN} and for {@code MAX}. */
+  private static final Map<String, List<String>> DATES =
+      Map.of(
+          "java.time.LocalDate", List.of("2001-02-03", "2099-11-12"),
+          "java.time.LocalDateTime", List.of("2001-02-03T04:05", "2099-11-12T13:14"),
+          "java.time.OffsetDateTime", List.of("2001-02-03T04:05Z", "2099-11-12T13:14Z"),
+          "java.time.Instant", List.of("2001-02-03T04:05:06Z", "2099-11-12T13:14:15Z"));
+
   private final Catalog catalog;
   private final Observation.Runs runs;
   private final Set<String> called;
@@ -37,18 +46,35 @@ public final class PlainInputs {
 
   /** The plainer test with its run. */
   public Candidate of(Candidate test) {
-    Candidate best = withDirectHashCall(test);
-    List<Step> fakes =
-        best.sequence().steps().stream().filter(each -> each.operation().fakedMethods().size() > 1).toList();
-    for (Step fake : fakes) {
-      List<Integer> unused = unusedAnswers(fake);
-      Optional<Candidate> atOnce = withoutAnswers(best, fake, unused);
+    Candidate best = withOrdinaryDates(withDirectHashCall(test));
+    for (Step step : best.sequence().prefix(best.sequence().size() - 1).steps().reversed()) {
+      List<Integer> idle =
+          step.operation().kind() == Messages.Kind.CONSTRUCTOR ? hollowArguments(step, test.sequence()) : unusedAnswers(step);
+      Optional<Candidate> atOnce = without(best, step, idle);
       best = atOnce.orElse(best);
-      for (int position : atOnce.isPresent() || unused.size() == 1 ? List.<Integer>of() : unused) {
-        best = withoutAnswers(best, fake, List.of(position)).orElse(best);
+      for (int position : atOnce.isPresent() || idle.size() == 1 ? List.<Integer>of() : idle) {
+        best = without(best, step, List.of(position)).orElse(best);
       }
     }
     return best;
+  }
+
+  private Candidate withOrdinaryDates(Candidate test) {
+    Sequence ordinary = new Sequence(test.sequence().steps().stream().map(this::ordinaryDate).toList());
+    return ordinary.equals(test.sequence()) ? test : alike(test, ordinary).orElse(test);
+  }
+
+  private Step ordinaryDate(Step step) {
+    Class<?> owner = step.operation().owner();
+    List<String> texts = DATES.get(owner.getName());
+    int index = List.of("MIN", "MAX").indexOf(step.operation().name());
+    return texts == null || index < 0
+        ? step
+        : catalog.operations().of(owner).stream()
+            .filter(each -> each.name().equals("parse") && each.parameters().size() == 1)
+            .map(each -> new Step(step.id(), each, step.type(), List.of(JavaType.of(CharSequence.class)), List.of(new Value.Literal(texts.get(index)))))
+            .findFirst()
+            .orElse(step);
   }
 
   /** A test that ends by filling a hash table is a test of {@code hashCode}. */
@@ -70,12 +96,29 @@ public final class PlainInputs {
         .orElse(test);
   }
 
+  /** The positions of the collaborators that hold no data, and that no method of the unit returns. */
+  private List<Integer> hollowArguments(Step constructor, Sequence test) {
+    return IntStream.range(constructor.operation().needsObject() ? 1 : 0, constructor.arguments().size())
+        .filter(i -> constructor.arguments().get(i) instanceof Value.Reference used && isHollow(test.step(used), test))
+        .filter(i -> catalog.entryPoints().all().stream().noneMatch(each -> each.hasReceiver() && each.result().isAssignableFrom(constructor.parameters().get(i).raw())))
+        .boxed()
+        .toList();
+  }
+
+  private static boolean isHollow(Step step, Sequence test) {
+    return step.operation().kind() == Messages.Kind.CONSTRUCTOR
+        && !Visibility.isJdk(step.type().raw())
+        && test.steps().stream().noneMatch(user -> user.operation().kind() != Messages.Kind.CONSTRUCTOR && user.arguments().contains(step.result()))
+        && step.arguments().stream()
+            .allMatch(each -> each instanceof Value.Reference used ? isHollow(test.step(used), test) : each.equals(Value.NULL));
+  }
+
   /** The positions of the answers to methods that the class under test never calls itself. */
   private List<Integer> unusedAnswers(Step fake) {
     List<Method> answering =
         fake.operation().fakedMethods().stream().filter(each -> each.getReturnType() != void.class).toList();
     int first = fake.operation().parameters().size();
-    return IntStream.range(first, fake.arguments().size())
+    return IntStream.range(first, fake.operation().fakedMethods().size() > 1 ? fake.arguments().size() : first)
         .filter(i -> !called.contains(answering.get(i - first).getName()))
         .filter(i -> !fake.arguments().get(i).equals(defaultOf(fake.parameters().get(i).raw())))
         .boxed()
@@ -86,19 +129,19 @@ public final class PlainInputs {
     return new Value.Literal(type.isPrimitive() ? Array.get(Array.newInstance(type, 1), 0) : null);
   }
 
-  /** The steps that only made those answers go too. */
-  private Optional<Candidate> withoutAnswers(Candidate test, Step fake, List<Integer> positions) {
+  /** The test with null, zero or false for some arguments, and without the steps that made them. */
+  private Optional<Candidate> without(Candidate test, Step step, List<Integer> positions) {
     Sequence sequence = test.sequence();
-    if (positions.isEmpty() || sequence.steps().stream().noneMatch(each -> each.id() == fake.id())) {
+    if (positions.isEmpty() || sequence.steps().stream().noneMatch(each -> each.id() == step.id())) {
       return Optional.empty();
     }
-    Step plain = sequence.step(fake.result());
+    Step plain = sequence.step(step.result());
     for (int position : positions) {
-      plain = plain.with(position, defaultOf(fake.parameters().get(position).raw()));
+      plain = plain.with(position, defaultOf(step.parameters().get(position).raw()));
     }
     Set<Integer> arguments = sequence.steps().stream().flatMapToInt(Step::uses).boxed().collect(Collectors.toSet());
     return alike(
-        test, sequence.with(sequence.indexOf(fake.id()), plain).retaining(each -> !arguments.contains(each.id())));
+        test, sequence.with(sequence.indexOf(step.id()), plain).retaining(each -> !arguments.contains(each.id())));
   }
 
   private Optional<Candidate> alike(Candidate test, Sequence other) {

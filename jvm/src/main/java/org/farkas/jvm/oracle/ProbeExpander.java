@@ -191,7 +191,7 @@ final class ProbeExpander {
             .filter(each -> !Visibility.isJdk(each) && each.getTypeParameters().length == 0)
             .filter(each -> !Visibility.isJdk(declared) || declared == Object.class)
             .filter(catalog.visibility()::allows);
-    if (subclass.isPresent() && (probe.source != Source.STATE || probe.depth > 0)) {
+    if (subclass.isPresent() && (probe.source != Source.STATE || probe.depth > 0 || catalog.isUnderTest(subclass.get()))) {
       Probe cast = view(probe, View.CAST, JavaType.of(subclass.get()), className);
       probe.delegates = true;
       members(cast);

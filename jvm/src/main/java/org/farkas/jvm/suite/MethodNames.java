@@ -179,7 +179,7 @@ final class MethodNames {
     List<Integer> positions = IntStream.range(last.operation().needsObject() ? 1 : 0, last.arguments().size()).boxed().toList();
     List<String> facts = new ArrayList<>();
     for (int i : positions) {
-      constant(test, i)
+      constant(test, last, i)
           .or(() -> special(test, i).map(each -> each + parameter(last, i)))
           .ifPresent(each -> facts.add(FOR + each));
     }
@@ -193,6 +193,7 @@ final class MethodNames {
     for (Step step : test.sequence().prefix(test.regular() - 1).steps().reversed()) {
       for (int i = 0; i < step.arguments().size(); i++) {
         Optional<String> name = parameters.of(step.operation(), i).map(Words::capital);
+        constant(test, step, i).ifPresent(each -> facts.add(WITH + each));
         if (name.isPresent() && step.arguments().get(i) instanceof Value.Literal(Object value)) {
           Words.exact(value).ifPresent(each -> facts.add(WITH + name.get() + each));
         }
@@ -201,9 +202,8 @@ final class MethodNames {
     return facts;
   }
 
-  private Optional<String> constant(TestCase test, int position) {
-    Step last = test.last();
-    return switch (last.arguments().get(position)) {
+  private Optional<String> constant(TestCase test, Step call, int position) {
+    return switch (call.arguments().get(position)) {
       case Value.Reference used ->
           Optional.of(test.sequence().step(used))
               .filter(TestBodySource::isConstant)
@@ -211,8 +211,8 @@ final class MethodNames {
               .map(each -> each.kind() == Messages.Kind.CLASS ? Words.type(each.owner()) + "Class" : Words.capital(each.name()));
       case Value.Literal(Object value) ->
           parameters
-              .of(last.operation(), position)
-              .flatMap(name -> Optional.ofNullable(value).flatMap(each -> constants.forArgument(last.operation(), name, each)))
+              .of(call.operation(), position)
+              .flatMap(name -> Optional.ofNullable(value).flatMap(each -> constants.forArgument(call.operation(), name, each)))
               .map(each -> Words.capital(each.name()) + List.of("MinusOne", "", "PlusOne").get(each.offset() + 1));
     };
   }

@@ -1,5 +1,6 @@
 package org.farkas.jvm.suite;
 
+import org.farkas.jvm.oracle.AssertedCalls;
 import org.farkas.jvm.oracle.PlainInputs;
 import org.farkas.jvm.oracle.Check;
 import org.farkas.jvm.oracle.Accidents;

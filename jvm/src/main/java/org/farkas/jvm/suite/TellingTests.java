@@ -21,7 +21,7 @@ final class TellingTests {
     Function<TestCase, BitSet> covered = test -> goals.coveredBy(Objects.requireNonNull(test.run().result()));
     List<TestCase> kept = new ArrayList<>(tests);
     for (TestCase test : tests) {
-      if (!test.fault() && (test.assertsNothing() || catalog.generated().contains(test.last().operation()) || repeatsObserver(catalog, test, kept))) {
+      if (!test.fault() && (test.assertsNothing() || catalog.generated().contains(test.last().operation()) || getsNull(test) || repeatsObserver(catalog, test, kept))) {
         BitSet own = covered.apply(test);
         own.and(goals.targets());
         kept.stream()
@@ -33,6 +33,16 @@ final class TellingTests {
       }
     }
     return kept;
+  }
+
+  /** Whether it only shows that a getter of a new object returns null. */
+  private static boolean getsNull(TestCase test) {
+    Expected none = new Expected.Literal(null, 0);
+    return test.regular() == 2
+        && test.last().operation().hasReceiver()
+        && test.last().arguments().size() == 1
+        && test.run().thrown().isEmpty()
+        && test.checks().stream().allMatch(each -> each.expected().equals(none));
   }
 
   /** Whether it only creates an object and calls a getter, which another test asserts as well. */

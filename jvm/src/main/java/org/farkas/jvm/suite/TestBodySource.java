@@ -235,6 +235,7 @@ final class TestBodySource {
         && switch (step.operation().kind()) {
           case ARRAY -> step.arguments().size() <= MAX_INLINE_ELEMENTS;
           case CONSTRUCTOR -> step.arguments().size() <= MAX_INLINE_ARGUMENTS && step.type().arguments().isEmpty();
+          case METHOD -> step.operation().owner().getPackageName().equals("java.time") && step.operation().name().equals("parse");
           default -> false;
         };
   }
