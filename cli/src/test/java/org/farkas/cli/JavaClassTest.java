@@ -124,7 +124,7 @@ class JavaClassTest extends JavaFixture {
     assertThat(errors.toString()).isEmpty();
     assertThat(result("shop.Cart").at("/targets/covered").asInt()).isGreaterThan(40);
     assertThat(tests("shop.Cart", "Test"))
-        .contains("label.text());", ".isPresent());", "\"deprecation\"");
+        .contains("assertEquals(new Cart.Label(", "assertEquals(Optional.of(", "\"deprecation\"");
     assertThat(underJunit("shop.Cart", source, 21)).endsWith(0L);
   }
 
@@ -139,11 +139,12 @@ class JavaClassTest extends JavaFixture {
               public static final class Key { private Key() {} boolean fits(int a) { return a > 0; } }
               private static int unused(int a) { return a > 0 ? 1 : 0; }
               public static int open(int a) {
-                if (a > 5 && a < 3) {
-                  return a == 4 ? 1 : 2;
+                if (a > 5 && a < limit) {
+                  return a == 7 ? 1 : 2;
                 }
                 return 0;
               }
+              private static int limit = 3;
             }
             """);
     assertThat(generateFor(file, "--budget", "300ms")).isEqualTo(1);
@@ -158,7 +159,7 @@ class JavaClassTest extends JavaFixture {
                 3, "not tried: Vault.unused(int) is private and never called from accessible code"),
             Map.entry(
                 5, "budget: the condition is reached, but no input was found for this outcome"),
-            Map.entry(6, "budget: guarded by `a < 3` true at line 5"));
+            Map.entry(6, "budget: guarded by `a < limit` true at line 5"));
   }
 
   @Test
@@ -212,7 +213,7 @@ class JavaClassTest extends JavaFixture {
 
     assertThat(
             generateFor(
-                file, "--strategy", "jtexpert", "--budget", "1s", "--without", "sequences,seeding"))
+                file, "--strategy", "jtexpert", "--budget", "1s", "--without", "sequences,seeding", "--strengthen", "off"))
         .isEqualTo(1);
     assertThat(reasons(result("Gate"))).containsOnlyKeys(6, 7);
   }

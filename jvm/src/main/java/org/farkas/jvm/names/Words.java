@@ -80,7 +80,7 @@ public final class Words {
     String text = String.valueOf(literal);
     if (literal instanceof Number) {
       String plain = text.replaceFirst("\\.0$", "");
-      return Optional.of(plain.equals("0") ? "Zero" : plain.replace("-", "Minus").replace(".", "Point"))
+      return Optional.of(plain.replace("-", "Minus").replace(".", "Point").replaceFirst("^0$", "Zero").replaceFirst("(?<=^|Minus)1$", "One"))
           .filter(_ -> plain.matches("-?\\d{1,7}(\\.\\d{1,2})?"));
     }
     if (text.length() == 1 && SIGNS.contains(text)) {

@@ -1,5 +1,6 @@
 package org.farkas.jvm.oracle;
 
+import java.util.Map;
 import org.farkas.jvm.sequence.Visibility;
 import java.lang.reflect.Array;
 import java.lang.reflect.Method;

@@ -1,5 +1,6 @@
 package org.farkas.jvm.suite;
 
+import org.farkas.jvm.oracle.Expected;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.sequence.Operation;
 import java.util.ArrayList;
