@@ -13,7 +13,8 @@ class JavaAssertionsTest extends JavaFixture {
   private String source;
   private int release;
 
-  private String suiteFor(String className, int javaRelease, String text, String... options) throws Exception {
+  private String suiteFor(String className, int javaRelease, String text, String... options)
+      throws Exception {
     name = className;
     source = text;
     release = javaRelease;
@@ -108,11 +109,17 @@ class JavaAssertionsTest extends JavaFixture {
             }
             """);
     assertThat(suite)
-        .contains("void raiseCallsSend", "void raiseDoesNotCallSend", "sendCalls.clear();", "alice@example.com")
+        .contains(
+            "void raiseCallsSend",
+            "void raiseDoesNotCallSend",
+            "sendCalls.clear();",
+            "alice@example.com")
         .containsOnlyOnce("new Alarm.Mailer() {");
     assertThat(failuresWith("email, \"level \" + level", "\"level \" + level, email")).isPositive();
     assertThat(failuresWith("if (level >", "mailer.limit(); if (level >")).isZero();
-    assertThat(failuresWith("\"started\"", "\"ready\"")).as("only the constructor's test").isLessThan(2);
+    assertThat(failuresWith("\"started\"", "\"ready\""))
+        .as("only the constructor's test")
+        .isLessThan(2);
   }
 
   @Test
@@ -146,7 +153,10 @@ class JavaAssertionsTest extends JavaFixture {
         .doesNotContain("For input string", "getElapsedSeconds", "idle");
     assertThat(failuresWith("31 * size + 5", "17 * size")).isZero();
     assertThat(failuresWith("31 * size + 5", "super.hashCode()")).isPositive();
-    assertThat(failuresWith("new HashSet<>(Arrays.asList(\"a\", \"b\"))", "Arrays.asList(\"b\", \"a\")")).isZero();
+    assertThat(
+            failuresWith(
+                "new HashSet<>(Arrays.asList(\"a\", \"b\"))", "Arrays.asList(\"b\", \"a\")"))
+        .isZero();
     assertThat(failuresWith("\"b\"", "\"c\"")).isPositive();
     assertThat(failuresWith("Math.sin(n + 0.5)", "Math.nextUp(Math.sin(n + 0.5))")).isZero();
     assertThat(failuresWith("Math.sin", "Math.cos")).isPositive();
@@ -178,12 +188,15 @@ class JavaAssertionsTest extends JavaFixture {
             "@BeforeEach")
         .containsOnlyOnce("new Gate()")
         .doesNotContain("RETRIES", "WhenNoteIsNull");
-    assertThat(tests("Gate", "FindingsTest")).contains("void mainThrowsArrayIndexOutOfBoundsException()");
+    assertThat(tests("Gate", "FindingsTest"))
+        .contains("void mainThrowsArrayIndexOutOfBoundsException()");
   }
 
   @Test
   void aClassWithOnlyGeneratedMembersGetsNoTests() throws Exception {
-    assertThat(generateFor(java("Pair", "public record Pair(int left, String right) { enum Side { LEFT } }")))
+    assertThat(
+            generateFor(
+                java("Pair", "public record Pair(int left, String right) { enum Side { LEFT } }")))
         .as(said())
         .isZero();
     assertThat(results().resolve("Pair/tests/PairTest.java")).doesNotExist();

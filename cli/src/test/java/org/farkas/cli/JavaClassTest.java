@@ -213,7 +213,15 @@ class JavaClassTest extends JavaFixture {
 
     assertThat(
             generateFor(
-                file, "--strategy", "jtexpert", "--budget", "1s", "--without", "sequences,seeding", "--strengthen", "off"))
+                file,
+                "--strategy",
+                "jtexpert",
+                "--budget",
+                "1s",
+                "--without",
+                "sequences,seeding",
+                "--strengthen",
+                "off"))
         .isEqualTo(1);
     assertThat(reasons(result("Gate"))).containsOnlyKeys(6, 7);
   }

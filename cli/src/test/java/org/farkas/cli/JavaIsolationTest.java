@@ -106,9 +106,7 @@ class JavaIsolationTest extends JavaFixture {
             "field(\"Tickets\", \"next\")",
             "field(\"Tickets\", \"NAMES\")");
     for (String method : List.of("year", "offset", "amount", "coin", "identity")) {
-      assertThat(suite)
-          .containsOnlyOnce("Tickets." + method + "()")
-          .contains("assertDoesNotThrow(() -> Tickets." + method + "())");
+      assertThat(suite).doesNotContainPattern("assert(Equals|True|False)\\(.*Tickets\\." + method);
     }
     assertThat(underJunit("Tickets", source, 8)).endsWith(0L);
   }

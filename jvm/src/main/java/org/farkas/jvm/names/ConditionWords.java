@@ -1,7 +1,5 @@
 package org.farkas.jvm.names;
 
-import java.util.stream.Stream;
-import org.objectweb.asm.tree.MethodNode;
 import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.List;
@@ -11,8 +9,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.farkas.jvm.classes.Goal;
 import org.jspecify.annotations.NullMarked;
+import org.objectweb.asm.tree.MethodNode;
 
 /** Says in words what holds on a branch, such as {@code AmountIsAboveMaxAmount}. */
 @NullMarked
@@ -21,10 +21,12 @@ public final class ConditionWords {
   private static final String LITERAL = "'\\\\?.'|\"[^\"]*\"|-?\\d[\\d.]*[Lf]?|null";
   private static final String PATH = "[a-zA-Z_]\\w*(?:\\(\\))?(?:\\.\\w+(?:\\(\\))?)*";
   private static final String OPERAND = LITERAL + "|" + PATH;
-  private static final Pattern COMPARISON = Pattern.compile("(" + OPERAND + ") ([<>=!]=?) (" + OPERAND + ")");
+  private static final Pattern COMPARISON =
+      Pattern.compile("(" + OPERAND + ") ([<>=!]=?) (" + OPERAND + ")");
   private static final Pattern INSTANCE = Pattern.compile("(" + PATH + ") instanceof (\\w+)");
   private static final Pattern CALL =
-      Pattern.compile("(?:(" + OPERAND + ")\\.)?(\\w+)\\((" + OPERAND + ")?(?:, (" + OPERAND + "))?\\)");
+      Pattern.compile(
+          "(?:(" + OPERAND + ")\\.)?(\\w+)\\((" + OPERAND + ")?(?:, (" + OPERAND + "))?\\)");
 
   /** Loop counters, and what the compiler or the lack of debug information leaves unnamed. */
   private static final Pattern MEANINGLESS =
@@ -32,10 +34,13 @@ public final class ConditionWords {
 
   /** Lombok's prefix, unboxing, and variables of one letter before a member. */
   private static final Pattern NOISE =
-      Pattern.compile("this\\$(?=\\D)|\\.(int|long|double|float|char|boolean)Value\\(\\)|(?<![\\w.\"'])[a-z]\\.(?!(is[A-Z]\\w*|length|size)\\b)(?=\\w+(\\(\\))?( |$))");
+      Pattern.compile(
+          "this\\$(?=\\D)|\\.(int|long|double|float|char|boolean)Value\\(\\)|(?<![\\w.\"'])[a-z]\\.(?!(is[A-Z]\\w*|length|size)\\b)(?=\\w+(\\(\\))?("
+              + " |$))");
 
   private static final List<String> OPERATORS = List.of("==", "!=", "<", ">=", ">", "<=");
-  private static final List<String> RELATIONS = List.of("Is", "IsNot", "IsBelow", "IsAtLeast", "IsAbove", "IsAtMost");
+  private static final List<String> RELATIONS =
+      List.of("Is", "IsNot", "IsBelow", "IsAtLeast", "IsAbove", "IsAtMost");
   private static final List<String> SIGNS =
       List.of("IsZero", "IsNotZero", "IsNegative", "IsNotNegative", "IsPositive", "IsNotPositive");
 
@@ -47,10 +52,18 @@ public final class ConditionWords {
 
   /** Empty if the condition is too complex for a name. */
   public Optional<String> of(Goal branch) {
-    String text = NOISE.matcher(branch.text().replace("other$", "other.").replaceFirst("^!\\(?(.*? instanceof \\w+)\\)|^!", "$1")).replaceAll("");
+    String text =
+        NOISE
+            .matcher(
+                branch
+                    .text()
+                    .replace("other$", "other.")
+                    .replaceFirst("^!\\(?(.*? instanceof \\w+)\\)|^!", "$1"))
+            .replaceAll("");
     boolean holds = branch.outcome().equals("true") != branch.text().startsWith("!");
     boolean guardOfEquals =
-        branch.method().name().equals("equals") && text.matches(".* instanceof .*|.*(getClass|canEqual).*|this .= .*|.* .= this");
+        branch.method().name().equals("equals")
+            && text.matches(".* instanceof .*|.*(getClass|canEqual).*|this .= .*|.* .= this");
     if (MEANINGLESS.matcher(text).find() || hasShortLocal(branch, text)) {
       return Optional.empty();
     }
@@ -67,7 +80,10 @@ public final class ConditionWords {
                 ? condition(branch, text + " == unknown", true)
                 : branch.outcome().startsWith("case at ")
                     ? Optional.empty()
-                    : condition(branch, text + " == " + branch.outcome().replaceFirst("^case (.+?)(, .+)?$", "$1"), true);
+                    : condition(
+                        branch,
+                        text + " == " + branch.outcome().replaceFirst("^case (.+?)(, .+)?$", "$1"),
+                        true);
     return words.filter(each -> each.length() <= MAX_LENGTH && !each.contains("?"));
   }
 
@@ -95,7 +111,9 @@ public final class ConditionWords {
     if (call.matches()) {
       return Optional.of(call(call, holds));
     }
-    return Optional.of(text).filter(_ -> text.matches(PATH)).map(each -> operand(each) + (holds ? "IsTrue" : "IsFalse"));
+    return Optional.of(text)
+        .filter(_ -> text.matches(PATH))
+        .map(each -> operand(each) + (holds ? "IsTrue" : "IsFalse"));
   }
 
   private String comparison(Goal branch, Matcher parts, boolean holds) {
@@ -121,11 +139,16 @@ public final class ConditionWords {
   /** The subject is the receiver, or else the first argument. */
   private static String call(Matcher parts, boolean holds) {
     List<String> operands =
-        IntStream.of(1, 3, 4).mapToObj(parts::group).filter(Objects::nonNull)
+        IntStream.of(1, 3, 4)
+            .mapToObj(parts::group)
+            .filter(Objects::nonNull)
             .sorted(Comparator.comparing(each -> each.matches(LITERAL)))
             .map(ConditionWords::operand)
             .toList();
-    String name = Words.capital(parts.group(2)).replaceFirst("^Equals(IgnoreCase)?$", "Is").replace("ContainsKey", "Contains");
+    String name =
+        Words.capital(parts.group(2))
+            .replaceFirst("^Equals(IgnoreCase)?$", "Is")
+            .replace("ContainsKey", "Contains");
     String verb =
         holds
             ? name
@@ -133,7 +156,8 @@ public final class ConditionWords {
                 ? name.replaceFirst("^(Is|Can)", "$1Not").replace("NotNot", "")
                 : name.matches("Has[A-Z].*")
                     ? name.replaceFirst("^Has", "HasNo")
-                    : name.matches("(Contains|Starts|Ends|Exists|Supports|Accepts|Allows)([A-Z].*)?|Matches")
+                    : name.matches(
+                            "(Contains|Starts|Ends|Exists|Supports|Accepts|Allows)([A-Z].*)?|Matches")
                         ? name.replaceFirst("^([A-Z][a-z]*?)(?<!Matche)e?s(?![a-z])", "DoesNot$1")
                         : "Not" + name;
     return operands.stream().limit(1).collect(Collectors.joining())
@@ -152,6 +176,9 @@ public final class ConditionWords {
       return Words.exact(value).orElse("?");
     }
     List<String> names = List.of(text.replace("()", "").split("\\.", -1));
-    return names.stream().skip(Math.max(0, names.size() - 2)).map(Words::variable).collect(Collectors.joining());
+    return names.stream()
+        .skip(Math.max(0, names.size() - 2))
+        .map(Words::variable)
+        .collect(Collectors.joining());
   }
 }

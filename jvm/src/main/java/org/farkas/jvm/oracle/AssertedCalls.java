@@ -18,7 +18,8 @@ import org.objectweb.asm.tree.MethodInsnNode;
 @NullMarked
 public final class AssertedCalls {
   private static final Pattern COMMAND =
-      Pattern.compile("(save|store|persist|insert|update|delete|remove|add|put|send|publish|write|submit)([A-Z].*)?");
+      Pattern.compile(
+          "(save|store|persist|insert|update|delete|remove|add|put|send|publish|write|submit)([A-Z].*)?");
 
   private final boolean all;
 

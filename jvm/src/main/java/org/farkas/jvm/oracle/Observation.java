@@ -12,11 +12,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.Snapshots;
+import org.farkas.jvm.oracle.Probe.Source;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Step;
 import org.jspecify.annotations.NullMarked;
-import org.farkas.jvm.oracle.Probe.Source;
 
 /**
  * Finds the assertions for a test that returns. It looks ever deeper into the objects of the test,
@@ -46,7 +46,8 @@ public final class Observation {
   public record Result(Sequence sequence, List<Check> checks) {}
 
   /** With {@code writable}, it asks whether a test can write a value as one expression. */
-  public Observation(Catalog catalog, Accidents accidents, AssertedCalls calls, Predicate<Expected> writable) {
+  public Observation(
+      Catalog catalog, Accidents accidents, AssertedCalls calls, Predicate<Expected> writable) {
     this.catalog = catalog;
     this.observers = new Observers(catalog);
     this.accidents = accidents;
@@ -64,8 +65,7 @@ public final class Observation {
     if (first.end() != Messages.End.RETURNED || setUp.end() != Messages.End.RETURNED) {
       return new Result(test, List.of());
     }
-    ProbeExpander expander =
-        new ProbeExpander(catalog, observers, calls, writable, test);
+    ProbeExpander expander = new ProbeExpander(catalog, observers, calls, writable, test);
     List<Probe> roots = roots(test, first, setUp);
     List<Probe> open = List.copyOf(roots);
     roots.addAll(expander.staticState());
@@ -77,14 +77,16 @@ public final class Observation {
         }
       }
       List<Probe> all = roots.stream().flatMap(Probe::all).filter(each -> each.depth > 0).toList();
-      open = all.stream().filter(each -> !known.contains(each) && !View.CAST.is(each.step)).toList();
+      open =
+          all.stream().filter(each -> !known.contains(each) && !View.CAST.is(each.step)).toList();
       if (all.size() == known.size() || !measure(test, all, runs)) {
         break;
       }
       known.clear();
       known.addAll(all);
     }
-    List<Probe> chosen = new ProbeSelection(observers, test, roots, each -> asserted(each, test)).chosen();
+    List<Probe> chosen =
+        new ProbeSelection(observers, test, roots, each -> asserted(each, test)).chosen();
     return checked(test, first, roots, chosen, runs);
   }
 
@@ -97,7 +99,11 @@ public final class Observation {
       roots.getFirst().after = value(run.results(), test.size() - 1, test.size());
     }
     IntStream.concat(last.uses().map(test::indexOf), IntStream.range(0, test.size() - 1))
-        .map(i -> value(run.finalStates(), i, test.size()) instanceof Expected.Same(int same) ? same : i)
+        .map(
+            i ->
+                value(run.finalStates(), i, test.size()) instanceof Expected.Same(int same)
+                    ? same
+                    : i)
         .distinct()
         .forEach(
             index -> {
@@ -151,7 +157,8 @@ public final class Observation {
     boolean whole =
         switch (value) {
           case Expected.Literal _, Expected.Same _ -> true;
-          case Expected.Text text -> !text.type().equals(Class.class.getName()) || writable.test(text);
+          case Expected.Text text ->
+              !text.type().equals(Class.class.getName()) || writable.test(text);
           case Expected.Parts parts ->
               writable.test(parts) && (hasSize(type) || parts.shape() != Snapshots.Shape.BAG);
           default -> writable.test(value);
@@ -163,7 +170,11 @@ public final class Observation {
       return Optional.empty();
     }
     return Optional.of(
-        value.asSize().filter(_ -> hasSize(type)).<Expected>map(each -> each).orElse(new Expected.Present(type.getName())));
+        value
+            .asSize()
+            .filter(_ -> hasSize(type))
+            .<Expected>map(each -> each)
+            .orElse(new Expected.Present(type.getName())));
   }
 
   /** The checks, with the values of a run that has only the chosen observers. */
@@ -215,7 +226,8 @@ public final class Observation {
   public Optional<Check> ofObserver(Sequence test, int regular, Messages.Snapshot value) {
     Probe probe = new Probe(test.steps().getLast(), Source.STATE, 1);
     probe.after = value(List.of(value), 0, regular);
-    return asserted(probe, test).map(each -> new Check(test.size() - 1, each, Check.Moment.RESULT, false));
+    return asserted(probe, test)
+        .map(each -> new Check(test.size() - 1, each, Check.Moment.RESULT, false));
   }
 
   /** A check or a weaker one, if it also holds in another run. */

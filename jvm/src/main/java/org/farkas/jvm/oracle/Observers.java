@@ -96,7 +96,8 @@ public final class Observers {
     // A call on a field may be a query, so it counts only in a method without a result.
     return reached(changing)
         .filter(each -> !each.name().equals("<init>") || changing.name().equals("<init>"))
-        .flatMap(each -> (changing.result() == void.class ? each.modified() : each.assigned()).stream())
+        .flatMap(
+            each -> (changing.result() == void.class ? each.modified() : each.assigned()).stream())
         .anyMatch(read::contains);
   }
 
@@ -142,7 +143,9 @@ public final class Observers {
     }
     Member member = Objects.requireNonNull(operation.member());
     if (isOfJdk(operation)) {
-      return OF_JDK.matcher(member.getDeclaringClass().getSimpleName() + "." + member.getName()).matches();
+      return OF_JDK
+          .matcher(member.getDeclaringClass().getSimpleName() + "." + member.getName())
+          .matches();
     }
     if (operation.kind() == Messages.Kind.GET_FIELD) {
       return operation.hasReceiver() || !Modifier.isFinal(member.getModifiers());
@@ -152,7 +155,8 @@ public final class Observers {
     }
     boolean pure =
         reached(operation).findAny().isPresent()
-            && reached(operation).allMatch(each -> each.assigned().isEmpty() || each.name().equals("<init>"));
+            && reached(operation)
+                .allMatch(each -> each.assigned().isEmpty() || each.name().equals("<init>"));
     return QUERY.matcher(operation.name()).matches()
         || (pure && showsState(operation))
         || (operation.hasReceiver() && isNamedAfterField(member));
@@ -165,7 +169,9 @@ public final class Observers {
         || (operation.hasReceiver()
             && !result.isAssignableFrom(operation.owner())
             && !operation.name().matches("(new|create|build|to|as)([A-Z].*)?")
-            && (!Visibility.isJdk(result) || result == Optional.class || JdkTypes.container(result).isPresent()));
+            && (!Visibility.isJdk(result)
+                || result == Optional.class
+                || JdkTypes.container(result).isPresent()));
   }
 
   private static boolean isNamedAfterField(Member method) {

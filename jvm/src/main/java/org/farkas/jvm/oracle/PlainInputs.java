@@ -1,10 +1,9 @@
 package org.farkas.jvm.oracle;
 
-import java.util.Map;
-import org.farkas.jvm.sequence.Visibility;
 import java.lang.reflect.Array;
 import java.lang.reflect.Method;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -18,6 +17,7 @@ import org.farkas.jvm.sequence.JavaType;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Step;
 import org.farkas.jvm.sequence.Value;
+import org.farkas.jvm.sequence.Visibility;
 import org.jspecify.annotations.NullMarked;
 
 /** Rewrites parts of a test that would puzzle a reader, if the test then runs the same code. */
@@ -50,7 +50,9 @@ public final class PlainInputs {
     Candidate best = withOrdinaryDates(withDirectHashCall(test));
     for (Step step : best.sequence().prefix(best.sequence().size() - 1).steps().reversed()) {
       List<Integer> idle =
-          step.operation().kind() == Messages.Kind.CONSTRUCTOR ? hollowArguments(step, test.sequence()) : unusedAnswers(step);
+          step.operation().kind() == Messages.Kind.CONSTRUCTOR
+              ? hollowArguments(step, test.sequence())
+              : unusedAnswers(step);
       Optional<Candidate> atOnce = without(best, step, idle);
       best = atOnce.orElse(best);
       for (int position : atOnce.isPresent() || idle.size() == 1 ? List.<Integer>of() : idle) {
@@ -61,7 +63,8 @@ public final class PlainInputs {
   }
 
   private Candidate withOrdinaryDates(Candidate test) {
-    Sequence ordinary = new Sequence(test.sequence().steps().stream().map(this::ordinaryDate).toList());
+    Sequence ordinary =
+        new Sequence(test.sequence().steps().stream().map(this::ordinaryDate).toList());
     return ordinary.equals(test.sequence()) ? test : alike(test, ordinary).orElse(test);
   }
 
@@ -73,7 +76,14 @@ public final class PlainInputs {
         ? step
         : catalog.operations().of(owner).stream()
             .filter(each -> each.name().equals("parse") && each.parameters().size() == 1)
-            .map(each -> new Step(step.id(), each, step.type(), List.of(JavaType.of(CharSequence.class)), List.of(new Value.Literal(texts.get(index)))))
+            .map(
+                each ->
+                    new Step(
+                        step.id(),
+                        each,
+                        step.type(),
+                        List.of(JavaType.of(CharSequence.class)),
+                        List.of(new Value.Literal(texts.get(index)))))
             .findFirst()
             .orElse(step);
   }
@@ -90,18 +100,42 @@ public final class PlainInputs {
         .flatMap(
             element ->
                 catalog.entryPoints().all().stream()
-                    .filter(each -> each.name().equals("hashCode") && each.parameters().isEmpty() && each.owner() == element.type().raw())
-                    .map(each -> new Step(last.id(), each, JavaType.of(int.class), List.of(element.type()), List.of(element.result()))))
+                    .filter(
+                        each ->
+                            each.name().equals("hashCode")
+                                && each.parameters().isEmpty()
+                                && each.owner() == element.type().raw())
+                    .map(
+                        each ->
+                            new Step(
+                                last.id(),
+                                each,
+                                JavaType.of(int.class),
+                                List.of(element.type()),
+                                List.of(element.result()))))
         .flatMap(call -> alike(test, sequence.with(sequence.size() - 1, call)).stream())
         .findFirst()
         .orElse(test);
   }
 
-  /** The positions of the collaborators that hold no data, and that no method of the unit returns. */
+  /**
+   * The positions of the collaborators that hold no data, and that no method of the unit returns.
+   */
   private List<Integer> hollowArguments(Step constructor, Sequence test) {
-    return IntStream.range(constructor.operation().needsObject() ? 1 : 0, constructor.arguments().size())
-        .filter(i -> constructor.arguments().get(i) instanceof Value.Reference used && isHollow(test.step(used), test))
-        .filter(i -> catalog.entryPoints().all().stream().noneMatch(each -> each.hasReceiver() && each.result().isAssignableFrom(constructor.parameters().get(i).raw())))
+    return IntStream.range(
+            constructor.operation().needsObject() ? 1 : 0, constructor.arguments().size())
+        .filter(
+            i ->
+                constructor.arguments().get(i) instanceof Value.Reference used
+                    && isHollow(test.step(used), test))
+        .filter(
+            i ->
+                catalog.entryPoints().all().stream()
+                    .noneMatch(
+                        each ->
+                            each.hasReceiver()
+                                && each.result()
+                                    .isAssignableFrom(constructor.parameters().get(i).raw())))
         .boxed()
         .toList();
   }
@@ -109,17 +143,28 @@ public final class PlainInputs {
   private static boolean isHollow(Step step, Sequence test) {
     return step.operation().kind() == Messages.Kind.CONSTRUCTOR
         && !Visibility.isJdk(step.type().raw())
-        && test.steps().stream().noneMatch(user -> user.operation().kind() != Messages.Kind.CONSTRUCTOR && user.arguments().contains(step.result()))
+        && test.steps().stream()
+            .noneMatch(
+                user ->
+                    user.operation().kind() != Messages.Kind.CONSTRUCTOR
+                        && user.arguments().contains(step.result()))
         && step.arguments().stream()
-            .allMatch(each -> each instanceof Value.Reference used ? isHollow(test.step(used), test) : each.equals(Value.NULL));
+            .allMatch(
+                each ->
+                    each instanceof Value.Reference used
+                        ? isHollow(test.step(used), test)
+                        : each.equals(Value.NULL));
   }
 
   /** The positions of the answers to methods that the class under test never calls itself. */
   private List<Integer> unusedAnswers(Step fake) {
     List<Method> answering =
-        fake.operation().fakedMethods().stream().filter(each -> each.getReturnType() != void.class).toList();
+        fake.operation().fakedMethods().stream()
+            .filter(each -> each.getReturnType() != void.class)
+            .toList();
     int first = fake.operation().parameters().size();
-    return IntStream.range(first, fake.operation().fakedMethods().size() > 1 ? fake.arguments().size() : first)
+    return IntStream.range(
+            first, fake.operation().fakedMethods().size() > 1 ? fake.arguments().size() : first)
         .filter(i -> !called.contains(answering.get(i - first).getName()))
         .filter(i -> !fake.arguments().get(i).equals(defaultOf(fake.parameters().get(i).raw())))
         .boxed()
@@ -133,16 +178,21 @@ public final class PlainInputs {
   /** The test with null, zero or false for some arguments, and without the steps that made them. */
   private Optional<Candidate> without(Candidate test, Step step, List<Integer> positions) {
     Sequence sequence = test.sequence();
-    if (positions.isEmpty() || sequence.steps().stream().noneMatch(each -> each.id() == step.id())) {
+    if (positions.isEmpty()
+        || sequence.steps().stream().noneMatch(each -> each.id() == step.id())) {
       return Optional.empty();
     }
     Step plain = sequence.step(step.result());
     for (int position : positions) {
       plain = plain.with(position, defaultOf(step.parameters().get(position).raw()));
     }
-    Set<Integer> arguments = sequence.steps().stream().flatMapToInt(Step::uses).boxed().collect(Collectors.toSet());
+    Set<Integer> arguments =
+        sequence.steps().stream().flatMapToInt(Step::uses).boxed().collect(Collectors.toSet());
     return alike(
-        test, sequence.with(sequence.indexOf(step.id()), plain).retaining(each -> !arguments.contains(each.id())));
+        test,
+        sequence
+            .with(sequence.indexOf(step.id()), plain)
+            .retaining(each -> !arguments.contains(each.id())));
   }
 
   private Optional<Candidate> alike(Candidate test, Sequence other) {
@@ -152,7 +202,8 @@ public final class PlainInputs {
         .filter(
             _ ->
                 after.end() == before.end()
-                    && other.size() - after.completed() == test.sequence().size() - before.completed()
+                    && other.size() - after.completed()
+                        == test.sequence().size() - before.completed()
                     && Objects.equals(after.thrown(), before.thrown())
                     && after.probes().equals(before.probes())
                     && after.faults().equals(before.faults()));

@@ -17,6 +17,8 @@ import java.util.stream.BaseStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.agent.Snapshots.Shape;
+import org.farkas.jvm.oracle.Probe.Source;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.JavaType;
 import org.farkas.jvm.sequence.JdkTypes;
@@ -28,8 +30,6 @@ import org.farkas.jvm.sequence.Value;
 import org.farkas.jvm.sequence.Visibility;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import org.farkas.jvm.agent.Snapshots.Shape;
-import org.farkas.jvm.oracle.Probe.Source;
 
 /** Adds the steps that look into a value: getters, look-ups, elements and the calls of fakes. */
 @NullMarked
@@ -47,7 +47,12 @@ final class ProbeExpander {
   private int nextId;
 
   /** With {@code writable}, it asks whether a test can write a value as one expression. */
-  ProbeExpander(Catalog catalog, Observers observers, AssertedCalls calls, Predicate<Expected> writable, Sequence test) {
+  ProbeExpander(
+      Catalog catalog,
+      Observers observers,
+      AssertedCalls calls,
+      Predicate<Expected> writable,
+      Sequence test) {
     this.catalog = catalog;
     this.observers = observers;
     this.calls = calls;
@@ -75,7 +80,8 @@ final class ProbeExpander {
   void expand(Probe probe) {
     Step step = probe.step;
     if (View.CALLS.is(step) && probe.source == Source.STATE) {
-      int skipped = calls.includesSetUp() ? 0 : probe.before.asSize().map(Expected.Size::size).orElse(0);
+      int skipped =
+          calls.includesSetUp() ? 0 : probe.before.asSize().map(Expected.Size::size).orElse(0);
       probe.delegates = true;
       probe.add(
           new Step(nextId++, step.operation(), step.type(), step.parameters(), step.arguments())
@@ -86,7 +92,9 @@ final class ProbeExpander {
     if (step.operation().kind() == Messages.Kind.FAKE) {
       recordCalls(probe);
     }
-    if (probe.depth == 0 && last.operation().name().equals("hashCode") && last.arguments().equals(List.of(step.result()))) {
+    if (probe.depth == 0
+        && last.operation().name().equals("hashCode")
+        && last.arguments().equals(List.of(step.result()))) {
       compareWithTwin(probe);
     }
     switch (probe.after) {
@@ -95,11 +103,14 @@ final class ProbeExpander {
           object(probe, parts.type());
         }
       }
-      case Expected.Parts parts -> container(probe, parts.shape(), parts.parts(), parts.parts().size());
+      case Expected.Parts parts ->
+          container(probe, parts.shape(), parts.parts(), parts.parts().size());
       case Expected.Size size -> container(probe, size.shape(), List.of(), size.size());
       // An object that an earlier observer has returned is shown there.
-      case Expected.Present(String type) when !type.equals(Object.class.getName()) -> object(probe, type);
-      case Expected.Constant _ when probe.depth == 0 && probe.source == Source.STATE -> members(probe);
+      case Expected.Present(String type) when !type.equals(Object.class.getName()) ->
+          object(probe, type);
+      case Expected.Constant _ when probe.depth == 0 && probe.source == Source.STATE ->
+          members(probe);
       default -> {}
     }
   }
@@ -107,8 +118,13 @@ final class ProbeExpander {
   /** A hash code may change, but an equal object must have the same one. */
   private void compareWithTwin(Probe object) {
     Step step = object.step;
-    if (step.operation().kind() == Messages.Kind.CONSTRUCTOR || (step.operation().kind() == Messages.Kind.METHOD && !step.operation().hasReceiver())) {
-      Probe twin = object.add(new Step(nextId++, step.operation(), step.type(), step.parameters(), step.arguments()), Source.RESULT);
+    if (step.operation().kind() == Messages.Kind.CONSTRUCTOR
+        || (step.operation().kind() == Messages.Kind.METHOD && !step.operation().hasReceiver())) {
+      Probe twin =
+          object.add(
+              new Step(
+                  nextId++, step.operation(), step.type(), step.parameters(), step.arguments()),
+              Source.RESULT);
       twin.delegates = true;
       view(twin, View.EQUAL_HASHES, JavaType.of(boolean.class), step.result());
     }
@@ -135,7 +151,10 @@ final class ProbeExpander {
     boolean ordered = shape == Shape.LIST || shape == Shape.ORDERED;
     boolean sorted = SortedSet.class.isAssignableFrom(raw) || raw == LinkedHashSet.class;
     if (size > 0
-        && (sorted || (ordered && Collection.class.isAssignableFrom(raw) && !List.class.isAssignableFrom(raw)))) {
+        && (sorted
+            || (ordered
+                && Collection.class.isAssignableFrom(raw)
+                && !List.class.isAssignableFrom(raw)))) {
       copy(probe, View.LIST_OF, generic(List.class, argument(type, Iterable.class, 0)));
       return;
     }
@@ -143,7 +162,10 @@ final class ProbeExpander {
       return;
     }
     List<Integer> indices =
-        IntStream.range(0, size).filter(i -> i < MAX_ELEMENTS - 1 || i == size - 1).boxed().toList();
+        IntStream.range(0, size)
+            .filter(i -> i < MAX_ELEMENTS - 1 || i == size - 1)
+            .boxed()
+            .toList();
     if (type instanceof JavaType.ArrayOf array) {
       indices.forEach(i -> view(probe, View.ARRAY_ELEMENT, array.element(), i));
     } else if (List.class.isAssignableFrom(raw)) {
@@ -162,7 +184,8 @@ final class ProbeExpander {
   private void mapValue(Probe map, Expected key) {
     JavaType type = argument(map.step.type(), Map.class, 1);
     switch (key) {
-      case Expected.Literal literal -> view(map, View.MAP_VALUE, type, new Value.Literal(literal.value()));
+      case Expected.Literal literal ->
+          view(map, View.MAP_VALUE, type, new Value.Literal(literal.value()));
       case Expected.Same(int index) when map.source != Source.STATE || index < test.size() - 1 ->
           view(map, View.MAP_VALUE, type, test.steps().get(index).result());
       case Expected.Constant(String owner, String name) ->
@@ -191,11 +214,15 @@ final class ProbeExpander {
             .filter(each -> !Visibility.isJdk(each) && each.getTypeParameters().length == 0)
             .filter(each -> !Visibility.isJdk(declared) || declared == Object.class)
             .filter(catalog.visibility()::allows);
-    if (subclass.isPresent() && (probe.source != Source.STATE || probe.depth > 0 || catalog.isUnderTest(subclass.get()))) {
+    if (subclass.isPresent()
+        && (probe.source != Source.STATE
+            || probe.depth > 0
+            || catalog.isUnderTest(subclass.get()))) {
       Probe cast = view(probe, View.CAST, JavaType.of(subclass.get()), className);
       probe.delegates = true;
       members(cast);
-    } else if (probe.step.operation().kind() != Messages.Kind.FAKE || catalog.isUnderTest(declared)) {
+    } else if (probe.step.operation().kind() != Messages.Kind.FAKE
+        || catalog.isUnderTest(declared)) {
       members(probe);
     }
   }
@@ -219,12 +246,17 @@ final class ProbeExpander {
     } else if (Collection.class.isAssignableFrom(raw)) {
       view(probe, View.LIST_OF, generic(List.class, element));
     } else if (Map.class.isAssignableFrom(raw)) {
-      view(probe, View.MAP_OF, generic(Map.class, argument(type, Map.class, 0), argument(type, Map.class, 1)));
+      view(
+          probe,
+          View.MAP_OF,
+          generic(Map.class, argument(type, Map.class, 0), argument(type, Map.class, 1)));
     } else if (Iterable.class.isAssignableFrom(raw)) {
       view(probe, View.ITERATED, generic(Iterable.class, element));
     }
-    boolean receiver = last.operation().hasReceiver() && last.arguments().getFirst().equals(step.result());
-    Stream.concat(observers.of(raw).stream(), observers.productOf(raw).stream().filter(_ -> receiver))
+    boolean receiver =
+        last.operation().hasReceiver() && last.arguments().getFirst().equals(step.result());
+    Stream.concat(
+            observers.of(raw).stream(), observers.productOf(raw).stream().filter(_ -> receiver))
         .filter(each -> !receiver || each != last.operation())
         .flatMap(each -> call(step, each, null).stream())
         .forEach(each -> probe.add(each, probe.source));
@@ -252,12 +284,15 @@ final class ProbeExpander {
         .limit(1);
   }
 
-  private Optional<Step> call(@Nullable Step receiver, Operation operation, @Nullable Value argument) {
+  private Optional<Step> call(
+      @Nullable Step receiver, Operation operation, @Nullable Value argument) {
     if (operation.hasReceiver() != (receiver != null)) {
       return Optional.empty();
     }
     List<Value> arguments =
-        Stream.<Value>concat(Stream.ofNullable(receiver).map(Step::result), Stream.ofNullable(argument)).toList();
+        Stream.<Value>concat(
+                Stream.ofNullable(receiver).map(Step::result), Stream.ofNullable(argument))
+            .toList();
     return signatures
         .of(operation, receiver == null ? null : receiver.type(), null)
         .filter(each -> argument == null || fits(argument, each.parameters().getLast()))
@@ -280,15 +315,19 @@ final class ProbeExpander {
   private Probe view(Probe probe, View view, JavaType type, Object... further) {
     List<Value> arguments = new ArrayList<>(List.of(probe.step.result()));
     Stream.of(further)
-        .forEach(each -> arguments.add(each instanceof Value value ? value : new Value.Literal(each)));
+        .forEach(
+            each -> arguments.add(each instanceof Value value ? value : new Value.Literal(each)));
     List<JavaType> parameters = Collections.nCopies(arguments.size(), JavaType.OBJECT);
-    return probe.add(new Step(nextId++, view.operation(catalog), type, parameters, arguments), probe.source);
+    return probe.add(
+        new Step(nextId++, view.operation(catalog), type, parameters, arguments), probe.source);
   }
 
   private JavaType argument(JavaType type, Class<?> parent, int index) {
     List<JavaType> arguments =
         parent.isAssignableFrom(type.raw()) ? type.as(parent).arguments() : List.of();
-    return arguments.isEmpty() ? JavaType.OBJECT : catalog.visibility().denotable(arguments.get(index));
+    return arguments.isEmpty()
+        ? JavaType.OBJECT
+        : catalog.visibility().denotable(arguments.get(index));
   }
 
   private JavaType boxed(JavaType type) {

@@ -10,10 +10,10 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.oracle.Probe.Source;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Step;
 import org.jspecify.annotations.NullMarked;
-import org.farkas.jvm.oracle.Probe.Source;
 
 /** Chooses the values that a test asserts, so that it stays short. */
 @NullMarked
@@ -32,7 +32,10 @@ final class ProbeSelection {
 
   /** With {@code asserted}, it asks what an assertion can say of a probe. */
   ProbeSelection(
-      Observers observers, Sequence test, List<Probe> roots, Function<Probe, Optional<Expected>> asserted) {
+      Observers observers,
+      Sequence test,
+      List<Probe> roots,
+      Function<Probe, Optional<Expected>> asserted) {
     this.observers = observers;
     this.last = test.steps().getLast();
     this.roots = roots;
@@ -44,17 +47,25 @@ final class ProbeSelection {
 
   List<Probe> chosen() {
     take(each -> each.source == Source.RESULT && each.depth == 0 && !isNew(each), 1);
-    take(each -> each.consumes() || (each.source == Source.RESULT && View.CAST.is(each.step)), MAX_OF_RESULT);
+    take(
+        each -> each.consumes() || (each.source == Source.RESULT && View.CAST.is(each.step)),
+        MAX_OF_RESULT);
     take(each -> each.source == Source.RESULT && tells(each), MAX_OF_RESULT);
     take(each -> each.source == Source.RESULT && isPlainDefault(each), MAX_DEFAULTS);
-    take(each -> each.changed() && (each.depth > 0 || !isOpaque(each)) && !View.CAST.is(each.step), MAX_CHANGED);
+    take(
+        each -> each.changed() && (each.depth > 0 || !isOpaque(each)) && !View.CAST.is(each.step),
+        MAX_CHANGED);
     take(each -> each.source == Source.CALL && tells(each), MAX_PASSED);
     take(this::mayHaveChanged, MAX_UNCHANGED);
     if (chosen.isEmpty()) {
       roots.stream()
-          .filter(each -> each.source == Source.STATE && last.arguments().contains(each.step.result()))
-          .flatMap(each -> Stream.concat(each.children.stream(), Stream.of(each).filter(this::isOutput)))
-          .filter(each -> values.containsKey(each) && !isOpaque(each) && last.type().raw() == void.class)
+          .filter(
+              each -> each.source == Source.STATE && last.arguments().contains(each.step.result()))
+          .flatMap(
+              each -> Stream.concat(each.children.stream(), Stream.of(each).filter(this::isOutput)))
+          .filter(
+              each ->
+                  values.containsKey(each) && !isOpaque(each) && last.type().raw() == void.class)
           .sorted(Comparator.comparing(each -> each.after.isDefault()))
           .limit(MAX_UNCHANGED)
           .forEach(chosen::add);
@@ -69,7 +80,7 @@ final class ProbeSelection {
         .sorted(
             Comparator.<Probe>comparingInt(each -> each.depth)
                 .thenComparing(each -> !observers.watches(each.step.operation(), last.operation()))
-.thenComparingInt(Probe::rank))
+                .thenComparingInt(Probe::rank))
         .limit(limit)
         .toList()
         .forEach(chosen::add);
@@ -111,13 +122,15 @@ final class ProbeSelection {
         && (!probe.step.operation().hasReceiver()
             || (last.operation().hasReceiver()
                 && probe.step.arguments().getFirst().equals(last.arguments().getFirst())))
-        && chosen.stream().noneMatch(each -> each.changed() && probe.step.operation().name().equals("toString"))
+        && chosen.stream()
+            .noneMatch(each -> each.changed() && probe.step.operation().name().equals("toString"))
         && observers.watches(probe.step.operation(), last.operation());
   }
 
   private static boolean lists(String text, List<String> literals, int getters) {
     long listed = literals.stream().filter(text::contains).count();
-    return (listed >= 2 && 2 * listed >= literals.size()) || (getters > 0 && text.matches("(?s)[\\w.]+ ?[{(\\[]\\w+=.*"));
+    return (listed >= 2 && 2 * listed >= literals.size())
+        || (getters > 0 && text.matches("(?s)[\\w.]+ ?[{(\\[]\\w+=.*"));
   }
 
   /** Drops a {@code toString()} that lists the getters, and the size of what is asserted whole. */
@@ -125,7 +138,11 @@ final class ProbeSelection {
     List<String> literals =
         object.children.stream()
             .filter(each -> !each.step.operation().name().equals("toString"))
-            .flatMap(each -> values.get(each) instanceof Expected.Literal literal ? Stream.ofNullable(literal.value()) : Stream.empty())
+            .flatMap(
+                each ->
+                    values.get(each) instanceof Expected.Literal literal
+                        ? Stream.ofNullable(literal.value())
+                        : Stream.empty())
             .map(String::valueOf)
             .toList();
     boolean copied =
@@ -137,7 +154,9 @@ final class ProbeSelection {
     for (Probe each : object.children) {
       String name = each.step.operation().name();
       boolean lists =
-          name.equals("toString") && each.after instanceof Expected.Literal(String text, double _) && lists(text, literals, object.children.size() - 1);
+          name.equals("toString")
+              && each.after instanceof Expected.Literal(String text, double _)
+              && lists(text, literals, object.children.size() - 1);
       if (lists || (copied && name.matches("size|isEmpty|toString"))) {
         values.remove(each);
       }

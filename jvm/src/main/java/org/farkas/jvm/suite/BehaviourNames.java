@@ -1,10 +1,10 @@
 package org.farkas.jvm.suite;
 
-import java.util.stream.Collectors;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.Snapshots;
 import org.farkas.jvm.names.NamedConstants;
@@ -49,10 +49,16 @@ final class BehaviourNames {
       return "DoesNotThrow";
     }
     Optional<Expected> result =
-        test.checks().stream().filter(each -> each.step() == test.regular() - 1).map(Check::expected).findFirst();
+        test.checks().stream()
+            .filter(each -> each.step() == test.regular() - 1)
+            .map(Check::expected)
+            .findFirst();
     boolean fluent =
         last.operation().hasReceiver()
-            && result.equals(Optional.of(new Expected.Same(test.sequence().indexOf(last.uses().findFirst().orElseThrow()))));
+            && result.equals(
+                Optional.of(
+                    new Expected.Same(
+                        test.sequence().indexOf(last.uses().findFirst().orElseThrow()))));
     if (last.type().raw() == void.class || fluent) {
       return effect(test).orElse(fluent ? "ReturnsItself" : "DoesNotThrow");
     }
@@ -65,7 +71,9 @@ final class BehaviourNames {
   /** The calls or changes that the test asserts, or else the first that it rules out. */
   private static Optional<String> effect(TestCase test) {
     List<Check> checks =
-        test.checks().stream().filter(each -> each.step() >= test.regular() || each.moment() == Check.Moment.END).toList();
+        test.checks().stream()
+            .filter(each -> each.step() >= test.regular() || each.moment() == Check.Moment.END)
+            .toList();
     Function<Check, Step> origin = each -> origin(test, test.sequence().steps().get(each.step()));
     Predicate<Check> call = each -> View.CALLS.is(origin.apply(each));
     Function<Check, String> name =
@@ -74,7 +82,8 @@ final class BehaviourNames {
                 ? Words.capital(View.calledMethod(origin.apply(each)).replaceFirst("\\(.*", ""))
                 : property(test, origin.apply(each));
     String verb = test.last().operation().name().matches("set[A-Z].*") ? "Stores" : "Updates";
-    Function<Predicate<Check>, List<String>> names = wanted -> checks.stream().filter(wanted).map(name).distinct().toList();
+    Function<Predicate<Check>, List<String>> names =
+        wanted -> checks.stream().filter(wanted).map(name).distinct().toList();
     List<String> changed = names.apply(each -> each.changed() && !call.test(each));
     List<String> kept = names.apply(each -> !each.changed() && !call.test(each));
     List<String> called = names.apply(each -> call.test(each) && !each.expected().isDefault());
@@ -87,7 +96,9 @@ final class BehaviourNames {
     if (!changed.isEmpty()) {
       return Optional.of(verb + (changed.size() > 2 ? "State" : joined(changed)));
     }
-    return kept.stream().map(each -> "Keeps" + each).findFirst()
+    return kept.stream()
+        .map(each -> "Keeps" + each)
+        .findFirst()
         .or(() -> names.apply(call).stream().map(each -> "DoesNotCall" + each).findFirst());
   }
 
@@ -122,13 +133,18 @@ final class BehaviourNames {
           Optional.ofNullable(value)
               .flatMap(each -> constants.forResult(last.operation(), each))
               .map(each -> Words.capital(each.name()))
-              .or(() -> result.isDefault() || value instanceof Boolean ? Words.special(value) : parameter(last, new Value.Literal(value)))
+              .or(
+                  () ->
+                      result.isDefault() || value instanceof Boolean
+                          ? Words.special(value)
+                          : parameter(last, new Value.Literal(value)))
               .or(() -> Words.exact(value).filter(_ -> isInCode(test, value)))
               .or(() -> Words.special(value));
       case Expected.Constant constant -> Optional.of(Words.capital(constant.name()));
       case Expected.Same(int index) -> {
         Step same = test.sequence().steps().get(index);
-        yield parameter(last, same.result()).or(() -> Optional.of("Same" + Words.type(last.type().raw())));
+        yield parameter(last, same.result())
+            .or(() -> Optional.of("Same" + Words.type(last.type().raw())));
       }
       default -> result.asSize().flatMap(BehaviourNames::count);
     };
@@ -136,8 +152,11 @@ final class BehaviourNames {
 
   /** A value that the test supplies is a poor name; one that the code produces is a good one. */
   private static boolean isInCode(TestCase test, @Nullable Object value) {
-    return test.sequence().steps().stream().noneMatch(each -> each.arguments().contains(new Value.Literal(value)))
-        && (value instanceof String text ? text.matches("[a-zA-Z]{3,}") : value instanceof Integer number && Math.abs(number) <= 1);
+    return test.sequence().steps().stream()
+            .noneMatch(each -> each.arguments().contains(new Value.Literal(value)))
+        && (value instanceof String text
+            ? text.matches("[a-zA-Z]{3,}")
+            : value instanceof Integer number && Math.abs(number) <= 1);
   }
 
   private Optional<String> parameter(Step call, Value argument) {
@@ -153,12 +172,19 @@ final class BehaviourNames {
       return Optional.of(size.size() == 0 ? "Empty" : "Value");
     }
     if (size.size() == 0) {
-      return Optional.of("Empty" + (size.shape() == Snapshots.Shape.BAG || size.shape() == Snapshots.Shape.ORDERED ? "Collection" : Words.capital(size.shape().name())));
+      return Optional.of(
+          "Empty"
+              + (size.shape() == Snapshots.Shape.BAG || size.shape() == Snapshots.Shape.ORDERED
+                  ? "Collection"
+                  : Words.capital(size.shape().name())));
     }
     boolean map = size.shape() == Snapshots.Shape.MAP;
     return Optional.of(size.size())
         .filter(each -> each <= COUNTS.size())
-        .map(each -> COUNTS.get(each - 1) + (each == 1 ? map ? "Entry" : "Element" : map ? "Entries" : "Elements"));
+        .map(
+            each ->
+                COUNTS.get(each - 1)
+                    + (each == 1 ? map ? "Entry" : "Element" : map ? "Entries" : "Elements"));
   }
 
   /** What a getter gets, or the kind of the result. */
@@ -176,6 +202,8 @@ final class BehaviourNames {
     }
     return type == String.class
         ? "Text"
-        : type == Object.class || (JdkTypes.isAtomic(type) && type != char.class) ? "Value" : Words.type(type);
+        : type == Object.class || (JdkTypes.isAtomic(type) && type != char.class)
+            ? "Value"
+            : Words.type(type);
   }
 }

@@ -1,17 +1,16 @@
 package org.farkas.jvm.suite;
 
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Optional;
-import org.farkas.jvm.oracle.View;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Stack;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -20,6 +19,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages.Kind;
 import org.farkas.jvm.classes.JavaLiterals;
+import org.farkas.jvm.oracle.View;
 import org.farkas.jvm.sequence.JavaType;
 import org.farkas.jvm.sequence.Operation;
 import org.farkas.jvm.sequence.Sequence;
@@ -99,7 +99,8 @@ final class CallSource {
   /** Whether a step copies a value that is declared as a list, set or map, and so needs no copy. */
   boolean isAlias(Step step) {
     return (View.LIST_OF.is(step) || View.SET_OF.is(step) || View.MAP_OF.is(step))
-        && test.sequence().step((Value.Reference) step.arguments().getFirst()).type().raw() == step.type().raw();
+        && test.sequence().step((Value.Reference) step.arguments().getFirst()).type().raw()
+            == step.type().raw();
   }
 
   private String view(View view, Step step) {
@@ -133,7 +134,8 @@ final class CallSource {
         && !step.arguments().isEmpty()
         && step.operation().owner() != Stack.class
         && !step.arguments().contains(Value.NULL)
-        && step.uses().noneMatch(id -> test.sequence().step(new Value.Reference(id)).type().raw().isArray());
+        && step.uses()
+            .noneMatch(id -> test.sequence().step(new Value.Reference(id)).type().raw().isArray());
   }
 
   private String target(Step step) {
@@ -156,7 +158,9 @@ final class CallSource {
 
   /** An expression as it must stand before a dot. */
   static String receiver(String expression) {
-    return expression.startsWith("(") && !expression.startsWith("((") ? "(" + expression + ")" : expression;
+    return expression.startsWith("(") && !expression.startsWith("((")
+        ? "(" + expression + ")"
+        : expression;
   }
 
   private String arguments(Step step, int first) {
@@ -239,17 +243,23 @@ final class CallSource {
           + " -> "
           + (step.arguments().isEmpty()
               ? recording.orElse("{}")
-              : recording.map(each -> "{\n  %s;\n  return %s;\n}".formatted(each, argument(step, 0, false))).orElse(argument(step, 0, false)));
+              : recording
+                  .map(
+                      each -> "{\n  %s;\n  return %s;\n}".formatted(each, argument(step, 0, false)))
+                  .orElse(argument(step, 0, false)));
     }
     List<String> bodies = new ArrayList<>();
     for (Method method : methods) {
       String value = method.getReturnType() == void.class ? null : argument(step, answer++, false);
       Variables local = new Variables(Sequence.EMPTY, parameters);
-      Stream.concat(Stream.ofNullable(value), recorder(step, method).stream()).forEach(local::fresh);
+      Stream.concat(Stream.ofNullable(value), recorder(step, method).stream())
+          .forEach(local::fresh);
       List<String> names = parameterNames(type, method, local::fresh);
       List<JavaType> kinds = Signatures.parametersOfFake(type, method);
       String code =
-          Stream.concat(recording(step, method, names).stream(), Stream.ofNullable(value).map(each -> "return " + each))
+          Stream.concat(
+                  recording(step, method, names).stream(),
+                  Stream.ofNullable(value).map(each -> "return " + each))
               .map(each -> "\n    " + each + ";")
               .collect(Collectors.joining());
       bodies.add(
@@ -303,7 +313,8 @@ final class CallSource {
                         switch (names.size()) {
                           case 0 -> JavaLiterals.of(method.getName());
                           case 1 -> names.getFirst();
-                          default -> types.of(Arrays.class) + ".asList(" + String.join(", ", names) + ")";
+                          default ->
+                              types.of(Arrays.class) + ".asList(" + String.join(", ", names) + ")";
                         }));
   }
 

@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
-import java.util.regex.MatchResult;
 
 /** Breaks long lines of Java source after an assignment, or between arguments. */
 @NullMarked
@@ -23,7 +23,11 @@ final class LineBreaks {
 
   static String wrapped(String text) {
     return text.lines()
-        .map(line -> wrapped(line.substring(0, line.length() - line.stripLeading().length()), line.stripLeading()))
+        .map(
+            line ->
+                wrapped(
+                    line.substring(0, line.length() - line.stripLeading().length()),
+                    line.stripLeading()))
         .collect(Collectors.joining("\n"));
   }
 
@@ -35,10 +39,14 @@ final class LineBreaks {
     String outline = outline(code);
     int assignment = outline.indexOf(" = ");
     if (assignment >= 0 && !code.endsWith("{")) {
-      return indent + code.substring(0, assignment + 2) + "\n" + wrapped(inner, code.substring(assignment + 3));
+      return indent
+          + code.substring(0, assignment + 2)
+          + "\n"
+          + wrapped(inner, code.substring(assignment + 3));
     }
     Matcher longest = Pattern.compile("[({](_+)[)}]").matcher(outline);
-    Optional<MatchResult> list = longest.results().max(Comparator.comparingInt(each -> each.group().length()));
+    Optional<MatchResult> list =
+        longest.results().max(Comparator.comparingInt(each -> each.group().length()));
     if (list.isEmpty()) {
       return indent + code;
     }
@@ -47,10 +55,14 @@ final class LineBreaks {
     List<String> arguments = arguments(code.substring(start, end));
     arguments.add(arguments.removeLast() + code.substring(end));
     boolean fill =
-        inner.length() + code.length() - start <= WIDTH || arguments.stream().allMatch(each -> each.length() <= SHORT);
+        inner.length() + code.length() - start <= WIDTH
+            || arguments.stream().allMatch(each -> each.length() <= SHORT);
     List<String> lines = new ArrayList<>();
     for (String each : arguments) {
-      boolean joins = fill && !lines.isEmpty() && inner.length() + lines.getLast().length() + each.length() < WIDTH;
+      boolean joins =
+          fill
+              && !lines.isEmpty()
+              && inner.length() + lines.getLast().length() + each.length() < WIDTH;
       lines.add(joins ? lines.removeLast() + " " + each : each);
     }
     return lines.stream()
@@ -85,7 +97,9 @@ final class LineBreaks {
         escaped = letter == '\\' && !escaped;
       } else if (letter == '"' || letter == '\'') {
         quote = letter;
-      } else if (letter == ')' || letter == '}' || (letter == '>' && !code.startsWith("->", i - 1))) {
+      } else if (letter == ')'
+          || letter == '}'
+          || (letter == '>' && !code.startsWith("->", i - 1))) {
         depth--;
       }
       outline.append(quoted || depth > 0 ? '_' : letter);

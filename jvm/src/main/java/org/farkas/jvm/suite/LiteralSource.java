@@ -1,12 +1,12 @@
 package org.farkas.jvm.suite;
 
-import java.util.List;
-import org.farkas.jvm.names.Words;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.farkas.jvm.classes.JavaLiterals;
 import org.farkas.jvm.names.NamedConstants;
+import org.farkas.jvm.names.Words;
 import org.farkas.jvm.sequence.Step;
 import org.farkas.jvm.sequence.Value;
 import org.jspecify.annotations.NullMarked;
@@ -37,18 +37,24 @@ final class LiteralSource {
     boolean character =
         step.parameters().get(position).raw() == int.class
             && (Words.isCharacter(name.get())
-                || (name.get().equals("c") && Collections.frequency(step.operation().parameters(), int.class) == 1));
+                || (name.get().equals("c")
+                    && Collections.frequency(step.operation().parameters(), int.class) == 1));
     return constants
         .forArgument(step.operation(), name.get(), value)
         .map(this::of)
-        .or(() -> character(value).filter(_ -> character).map(each -> (overloaded ? "(int) " : "") + each))
+        .or(
+            () ->
+                character(value)
+                    .filter(_ -> character)
+                    .map(each -> (overloaded ? "(int) " : "") + each))
         .orElse(JavaLiterals.of(value));
   }
 
   /** The expected result of a step; if the test passes in that value, it is written alike. */
   String result(Step step, Object value, List<Step> test) {
     boolean character =
-        step.type().raw() == int.class && CHARACTER_RESULT.matcher(step.operation().name()).matches();
+        step.type().raw() == int.class
+            && CHARACTER_RESULT.matcher(step.operation().name()).matches();
     return constants
         .forResult(step.operation(), value)
         .map(this::of)
@@ -60,7 +66,8 @@ final class LiteralSource {
   private Optional<String> asArgument(Object value, List<Step> test) {
     Value literal = new Value.Literal(value);
     return test.stream()
-        .filter(each -> each.arguments().contains(literal) && !String.valueOf(value).matches("-?[012]"))
+        .filter(
+            each -> each.arguments().contains(literal) && !String.valueOf(value).matches("-?[012]"))
         .map(each -> argument(each, each.arguments().indexOf(literal), false))
         .findFirst();
   }
@@ -73,7 +80,8 @@ final class LiteralSource {
   }
 
   private static Optional<String> character(Object value) {
-    return value instanceof Integer code && ((code >= ' ' && code <= '~') || code == '\t' || code == '\n' || code == '\r')
+    return value instanceof Integer code
+            && ((code >= ' ' && code <= '~') || code == '\t' || code == '\n' || code == '\r')
         ? Optional.of(JavaLiterals.of((char) code.intValue()))
         : Optional.empty();
   }

@@ -1,13 +1,13 @@
 package org.farkas.jvm.suite;
 
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -38,7 +38,9 @@ final class MethodNames {
   private static final String FOR = "For";
   private static final String WITH = "With";
   private static final Pattern NULL_CAUSE =
-      Pattern.compile("because (?:\"(?:[\\w$]+\\.)*(\\w{2,})|the return value of \"[\\w.$]*\\.(\\w+)\\(.*\\))\" is null");
+      Pattern.compile(
+          "because (?:\"(?:[\\w$]+\\.)*(\\w{2,})|the return value of \"[\\w.$]*\\.(\\w+)\\(.*\\))\""
+              + " is null");
 
   private final Catalog catalog;
   private final ParameterNames parameters;
@@ -72,8 +74,13 @@ final class MethodNames {
         .mapToObj(
             i -> {
               List<Named> namesakes =
-                  IntStream.range(0, all.size()).filter(j -> j != i && names.get(j).equals(names.get(i))).mapToObj(all::get).toList();
-              Stream<String> details = all.get(i).traits.stream().filter(each -> !names.get(i).contains(each.replaceFirst("^(When|For)", "")));
+                  IntStream.range(0, all.size())
+                      .filter(j -> j != i && names.get(j).equals(names.get(i)))
+                      .mapToObj(all::get)
+                      .toList();
+              Stream<String> details =
+                  all.get(i).traits.stream()
+                      .filter(each -> !names.get(i).contains(each.replaceFirst("^(When|For)", "")));
               return unique.fresh(names.get(i) + rarest(details, namesakes).orElse(""));
             })
         .toList();
@@ -88,9 +95,11 @@ final class MethodNames {
           .ifPresent(chosen::add);
     }
     List<Named> rivals = new ArrayList<>(siblings);
-    rivals.removeIf(each -> !each.behaviour.equals(own.behaviour) || !each.traits.containsAll(chosen));
+    rivals.removeIf(
+        each -> !each.behaviour.equals(own.behaviour) || !each.traits.containsAll(chosen));
     while (!rivals.isEmpty() && chosen.size() < MAX_TRAITS) {
-      Optional<String> trait = rarest(own.traits.stream().filter(each -> !each.startsWith(WITH)), rivals);
+      Optional<String> trait =
+          rarest(own.traits.stream().filter(each -> !each.startsWith(WITH)), rivals);
       if (trait.isEmpty()) {
         break;
       }
@@ -115,7 +124,10 @@ final class MethodNames {
     StringBuilder text = new StringBuilder();
     for (String each : traits) {
       String prefix = each.startsWith(WHEN) ? WHEN : FOR;
-      text.append(each.startsWith(prefix) && text.indexOf(prefix) == 0 ? "And" + each.substring(prefix.length()) : each);
+      text.append(
+          each.startsWith(prefix) && text.indexOf(prefix) == 0
+              ? "And" + each.substring(prefix.length())
+              : each);
     }
     return text.toString();
   }
@@ -125,13 +137,18 @@ final class MethodNames {
     List<String> traits = new ArrayList<>();
     test.causes().arguments().stream()
         .sorted()
-        .forEach(i -> special(test, i).ifPresent(each -> traits.add(WHEN + parameter(test.last(), i) + "Is" + each)));
+        .forEach(
+            i ->
+                special(test, i)
+                    .ifPresent(each -> traits.add(WHEN + parameter(test.last(), i) + "Is" + each)));
     Set<Integer> guards = guardsOfThrow(test);
-    words(branches.stream().filter(each -> !Collections.disjoint(each.edges(), guards))).forEach(traits::add);
+    words(branches.stream().filter(each -> !Collections.disjoint(each.edges(), guards)))
+        .forEach(traits::add);
     test.run().thrown().flatMap(MethodNames::nullCause).ifPresent(each -> traits.add(WHEN + each));
     int causes = traits.size();
     // The other branches before an exception would read as its cause.
-    words(branches.stream().filter(_ -> causes > 0 || test.run().thrown().isEmpty())).forEach(traits::add);
+    words(branches.stream().filter(_ -> causes > 0 || test.run().thrown().isEmpty()))
+        .forEach(traits::add);
     traits.addAll(facts(test));
     return new Named(subject(test.last().operation()), behaviours.of(test), traits, causes);
   }
@@ -140,7 +157,10 @@ final class MethodNames {
   private static Optional<String> nullCause(Messages.Thrown thrown) {
     Matcher cause = NULL_CAUSE.matcher(thrown.message());
     return cause.find()
-        ? Optional.of(cause.group(1) != null ? Words.capital(cause.group(1)) + "IsNull" : Words.capital(cause.group(2)) + "ReturnsNull")
+        ? Optional.of(
+            cause.group(1) != null
+                ? Words.capital(cause.group(1)) + "IsNull"
+                : Words.capital(cause.group(2)) + "ReturnsNull")
         : Optional.empty();
   }
 
@@ -149,17 +169,25 @@ final class MethodNames {
   }
 
   /**
-   * The branches that the last call takes, and whose opposite it never takes, except those that only
-   * lead to further conditions. Those of its own method come first, and in a method the later ones.
+   * The branches that the last call takes, and whose opposite it never takes, except those that
+   * only lead to further conditions. Those of its own method come first, and in a method the later
+   * ones.
    */
   private List<Goal> branches(TestCase test) {
     EntryPoints entries = catalog.entryPoints();
-    List<MethodFacts> reached = entries.body(test.last().operation()).map(entries::reachedFrom).orElse(List.of());
-    List<Goal> taken = catalog.unit().goals().stream().filter(each -> each.isBranch() && each.probes().intersects(test.causes().probes())).toList();
+    List<MethodFacts> reached =
+        entries.body(test.last().operation()).map(entries::reachedFrom).orElse(List.of());
+    List<Goal> taken =
+        catalog.unit().goals().stream()
+            .filter(each -> each.isBranch() && each.probes().intersects(test.causes().probes()))
+            .toList();
     return taken.reversed().stream()
         .filter(each -> reached.contains(each.method()))
         .filter(each -> taken.stream().filter(other -> other.site() == each.site()).count() == 1)
-        .filter(each -> taken.stream().allMatch(later -> Collections.disjoint(later.guards(), each.edges())))
+        .filter(
+            each ->
+                taken.stream()
+                    .allMatch(later -> Collections.disjoint(later.guards(), each.edges())))
         .sorted(Comparator.comparingInt(each -> reached.indexOf(each.method())))
         .toList();
   }
@@ -176,7 +204,10 @@ final class MethodNames {
   /** Unusual arguments, the call before the last one, the other arguments, and the overload. */
   private List<String> facts(TestCase test) {
     Step last = test.last();
-    List<Integer> positions = IntStream.range(last.operation().needsObject() ? 1 : 0, last.arguments().size()).boxed().toList();
+    List<Integer> positions =
+        IntStream.range(last.operation().needsObject() ? 1 : 0, last.arguments().size())
+            .boxed()
+            .toList();
     List<String> facts = new ArrayList<>();
     for (int i : positions) {
       constant(test, last, i)
@@ -184,7 +215,8 @@ final class MethodNames {
           .ifPresent(each -> facts.add(FOR + each));
     }
     test.sequence().prefix(test.regular() - 1).steps().reversed().stream()
-        .filter(each -> each.operation().hasReceiver() && catalog.isUnderTest(each.operation().owner()))
+        .filter(
+            each -> each.operation().hasReceiver() && catalog.isUnderTest(each.operation().owner()))
         .limit(1)
         .forEach(each -> facts.add("After" + Words.capital(each.operation().name())));
     positions.forEach(i -> facts.add(FOR + Words.type(last.parameters().get(i).raw())));
@@ -208,12 +240,22 @@ final class MethodNames {
           Optional.of(test.sequence().step(used))
               .filter(TestBodySource::isConstant)
               .map(Step::operation)
-              .map(each -> each.kind() == Messages.Kind.CLASS ? Words.type(each.owner()) + "Class" : Words.capital(each.name()));
+              .map(
+                  each ->
+                      each.kind() == Messages.Kind.CLASS
+                          ? Words.type(each.owner()) + "Class"
+                          : Words.capital(each.name()));
       case Value.Literal(Object value) ->
           parameters
               .of(call.operation(), position)
-              .flatMap(name -> Optional.ofNullable(value).flatMap(each -> constants.forArgument(call.operation(), name, each)))
-              .map(each -> Words.capital(each.name()) + List.of("MinusOne", "", "PlusOne").get(each.offset() + 1));
+              .flatMap(
+                  name ->
+                      Optional.ofNullable(value)
+                          .flatMap(each -> constants.forArgument(call.operation(), name, each)))
+              .map(
+                  each ->
+                      Words.capital(each.name())
+                          + List.of("MinusOne", "", "PlusOne").get(each.offset() + 1));
     };
   }
 
@@ -233,7 +275,10 @@ final class MethodNames {
       case Value.Literal(Object value) ->
           Words.exact(value)
               .map(each -> name + each)
-              .or(() -> Optional.of(name + "OfLength" + String.valueOf(value).length()).filter(_ -> value instanceof String));
+              .or(
+                  () ->
+                      Optional.of(name + "OfLength" + String.valueOf(value).length())
+                          .filter(_ -> value instanceof String));
       case Value.Reference used -> {
         Step step = test.sequence().step(used);
         yield Optional.of(
@@ -245,11 +290,17 @@ final class MethodNames {
   }
 
   private String parameter(Step call, int position) {
-    return parameters.of(call.operation(), position).map(Words::variable).orElse(Words.type(call.parameters().get(position).raw()));
+    return parameters
+        .of(call.operation(), position)
+        .map(Words::variable)
+        .orElse(Words.type(call.parameters().get(position).raw()));
   }
 
   private String subject(Operation operation) {
-    String name = operation.name().equals("<init>") ? "constructor" : operation.name().replaceAll("[^a-zA-Z0-9]", "");
+    String name =
+        operation.name().equals("<init>")
+            ? "constructor"
+            : operation.name().replaceAll("[^a-zA-Z0-9]", "");
     return operation.owner() == catalog.top() || !catalog.visibility().allows(operation.owner())
         ? name
         : Variables.after(operation.owner()) + Words.capital(name);

@@ -1,28 +1,35 @@
 package org.farkas.jvm.suite;
 
-import org.farkas.jvm.oracle.Expected;
-import org.farkas.jvm.agent.Messages;
-import org.farkas.jvm.sequence.Operation;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.oracle.Expected;
 import org.farkas.jvm.search.Goals;
 import org.farkas.jvm.sequence.Catalog;
+import org.farkas.jvm.sequence.Operation;
 import org.jspecify.annotations.NullMarked;
 
-/** Drops tests that assert nothing, of generated members, and of getters that other tests assert. */
+/**
+ * Drops tests that assert nothing, of generated members, and of getters that other tests assert.
+ */
 @NullMarked
 final class TellingTests {
   private TellingTests() {}
 
   /** The telling tests, and those of the others that alone cover a target. */
   static List<TestCase> of(Catalog catalog, Goals goals, List<TestCase> tests) {
-    Function<TestCase, BitSet> covered = test -> goals.coveredBy(Objects.requireNonNull(test.run().result()));
+    Function<TestCase, BitSet> covered =
+        test -> goals.coveredBy(Objects.requireNonNull(test.run().result()));
     List<TestCase> kept = new ArrayList<>(tests);
     for (TestCase test : tests) {
-      if (!test.fault() && (test.assertsNothing() || catalog.generated().contains(test.last().operation()) || getsNull(test) || repeatsObserver(catalog, test, kept))) {
+      if (!test.fault()
+          && (test.assertsNothing()
+              || catalog.generated().contains(test.last().operation())
+              || getsNull(test)
+              || repeatsObserver(catalog, test, kept))) {
         BitSet own = covered.apply(test);
         own.and(goals.targets());
         kept.stream()
@@ -50,12 +57,17 @@ final class TellingTests {
   private static boolean repeatsObserver(Catalog catalog, TestCase test, List<TestCase> all) {
     Operation getter = test.last().operation();
     return test.sequence().prefix(test.regular() - 1).steps().stream()
-            .noneMatch(each -> each.operation().kind() == Messages.Kind.METHOD && catalog.isUnderTest(each.operation().owner()))
+            .noneMatch(
+                each ->
+                    each.operation().kind() == Messages.Kind.METHOD
+                        && catalog.isUnderTest(each.operation().owner()))
         && test.run().thrown().isEmpty()
         && all.stream()
             .filter(other -> !other.equals(test))
             .anyMatch(
                 other ->
-                    other.written().steps().stream().skip(other.regular()).anyMatch(each -> each.operation().equals(getter)));
+                    other.written().steps().stream()
+                        .skip(other.regular())
+                        .anyMatch(each -> each.operation().equals(getter)));
   }
 }

@@ -1,6 +1,5 @@
 package org.farkas.jvm.suite;
 
-import org.farkas.jvm.sequence.Sequence;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.TypeVariable;
@@ -12,6 +11,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.agent.Messages.Kind;
 import org.farkas.jvm.agent.Snapshots;
 import org.farkas.jvm.classes.JavaLiterals;
 import org.farkas.jvm.oracle.Check;
@@ -20,11 +20,11 @@ import org.farkas.jvm.oracle.View;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.JavaType;
 import org.farkas.jvm.sequence.Operation;
+import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Step;
 import org.farkas.jvm.sequence.Value;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import org.farkas.jvm.agent.Messages.Kind;
 
 /** Writes the statements of one test, or of the set-up that it shares with others. */
 @NullMarked
@@ -58,7 +58,9 @@ final class TestBodySource {
     this.calls = new CallSource(test, context, variables);
     this.steps = test.sequence().steps();
     this.written = test.written().steps();
-    this.assertions = new AssertionSource(context, steps.subList(0, test.regular()), index -> calls.reference(steps.get(index)));
+    this.assertions =
+        new AssertionSource(
+            context, steps.subList(0, test.regular()), index -> calls.reference(steps.get(index)));
     this.checks = test.checks().stream().filter(each -> !isImplied(each)).toList();
     shared.field().ifPresent(each -> variables.fresh(each.name()));
   }
@@ -68,8 +70,11 @@ final class TestBodySource {
     Step step = steps.get(check.step());
     boolean present =
         check.expected() instanceof Expected.Present
-            || (check.expected() instanceof Expected.Size size && size.shape() == Snapshots.Shape.OPTIONAL);
-    return present && written.stream().anyMatch(each -> isObserver(each) && each.arguments().contains(step.result()));
+            || (check.expected() instanceof Expected.Size size
+                && size.shape() == Snapshots.Shape.OPTIONAL);
+    return present
+        && written.stream()
+            .anyMatch(each -> isObserver(each) && each.arguments().contains(step.result()));
   }
 
   private boolean isObserver(Step step) {
@@ -78,13 +83,17 @@ final class TestBodySource {
 
   private long uses(Step step) {
     int index = test.sequence().indexOf(step.id());
-    return written.stream().flatMap(each -> each.arguments().stream()).filter(step.result()::equals).count()
+    return written.stream()
+            .flatMap(each -> each.arguments().stream())
+            .filter(step.result()::equals)
+            .count()
         + checks.stream()
             .filter(
                 each ->
                     each.mentions(index)
                         || (each.step() == index
-                            && (each.moment() == Check.Moment.END || AssertionSource.needsVariable(each.expected()))))
+                            && (each.moment() == Check.Moment.END
+                                || AssertionSource.needsVariable(each.expected()))))
             .count();
   }
 
@@ -94,7 +103,9 @@ final class TestBodySource {
       boolean last = step.id() == test.last().id();
       if (last) {
         written.stream()
-            .filter(each -> View.CALLS.is(each) && !each.arguments().getLast().equals(new Value.Literal(0)))
+            .filter(
+                each ->
+                    View.CALLS.is(each) && !each.arguments().getLast().equals(new Value.Literal(0)))
             .forEach(each -> add(calls.reference(each) + ".clear();", each));
       }
       if (last && test.assertsNothing()) {
@@ -143,12 +154,17 @@ final class TestBodySource {
     for (SharedSetUp.Hole hole : use.holes()) {
       JavaType type = hole.step().parameters().get(hole.position());
       String name =
-          variables.fresh(context.parameters().of(hole.step().operation(), hole.position()).orElse(Variables.after(type.raw())));
+          variables.fresh(
+              context
+                  .parameters()
+                  .of(hole.step().operation(), hole.position())
+                  .orElse(Variables.after(type.raw())));
       calls.fill(hole, name);
       declarations.add(types.of(type) + " " + name);
     }
     CallSource.recorders(test, use.root())
-        .forEach(each -> declarations.add(types.of(each.type()) + " " + variables.declare(each, false)));
+        .forEach(
+            each -> declarations.add(types.of(each.type()) + " " + variables.declare(each, false)));
     return String.join(", ", declarations);
   }
 
@@ -163,7 +179,9 @@ final class TestBodySource {
     int index = test.sequence().indexOf(step.id());
     Kind kind = step.operation().kind();
     Optional<Check> check =
-        checks.stream().filter(each -> each.step() == index && each.moment() == Check.Moment.RESULT).findFirst();
+        checks.stream()
+            .filter(each -> each.step() == index && each.moment() == Check.Moment.RESULT)
+            .findFirst();
     if (index == test.regular() - 1 && written.stream().anyMatch(View.EQUAL_HASHES::is)) {
       return; // the assertion makes the call
     }
@@ -178,7 +196,9 @@ final class TestBodySource {
     String expression = calls.expression(step);
     if (uses == 0 && check.isPresent() && !isInferred(step)) {
       check(check.get(), expression);
-    } else if (uses == 0 && check.isEmpty() && (kind == Kind.METHOD || kind == Kind.CONSTRUCTOR || kind == Kind.SET_FIELD)) {
+    } else if (uses == 0
+        && check.isEmpty()
+        && (kind == Kind.METHOD || kind == Kind.CONSTRUCTOR || kind == Kind.SET_FIELD)) {
       boolean onlyClaim = test.assertsNothing() && index == test.regular() - 1;
       add(onlyClaim ? "assertDoesNotThrow(() -> " + expression + ");" : expression + ";", step);
     } else {
@@ -199,14 +219,21 @@ final class TestBodySource {
     Optional<Check> needing =
         checks.stream()
             .filter(_ -> isObserver(step))
-            .filter(each -> test.sequence().retaining(steps.get(each.step())::equals).steps().contains(step))
+            .filter(
+                each ->
+                    test.sequence()
+                        .retaining(steps.get(each.step())::equals)
+                        .steps()
+                        .contains(step))
             .findFirst();
     statements.add(new Statement(text, needing.orElse(null)));
   }
 
   /** With raw types, a generic method returns only the erasure of its result. */
   private String cast(Step step) {
-    return test.erased() && !View.CAST.is(step) && !step.type().raw().isAssignableFrom(step.operation().result())
+    return test.erased()
+            && !View.CAST.is(step)
+            && !step.type().raw().isAssignableFrom(step.operation().result())
         ? "(" + types.of(step.type().raw()) + ") "
         : "";
   }
@@ -234,8 +261,11 @@ final class TestBodySource {
     return plain
         && switch (step.operation().kind()) {
           case ARRAY -> step.arguments().size() <= MAX_INLINE_ELEMENTS;
-          case CONSTRUCTOR -> step.arguments().size() <= MAX_INLINE_ARGUMENTS && step.type().arguments().isEmpty();
-          case METHOD -> step.operation().owner().getPackageName().equals("java.time") && step.operation().name().equals("parse");
+          case CONSTRUCTOR ->
+              step.arguments().size() <= MAX_INLINE_ARGUMENTS && step.type().arguments().isEmpty();
+          case METHOD ->
+              step.operation().owner().getPackageName().equals("java.time")
+                  && step.operation().name().equals("parse");
           default -> false;
         };
   }
@@ -248,7 +278,9 @@ final class TestBodySource {
       return false;
     }
     if (isObserver(step)) {
-      return step.operation().kind() != Kind.CONSTRUCTOR && !isInferred(step) && !step.operation().name().equals("next");
+      return step.operation().kind() != Kind.CONSTRUCTOR
+          && !isInferred(step)
+          && !step.operation().name().equals("next");
     }
     return isShort(step, test.sequence())
         && !test.isChecked(step)
@@ -262,12 +294,15 @@ final class TestBodySource {
     boolean array = argument.operation().kind() == Kind.ARRAY;
     return user.operation().kind() != Kind.FAKE
         && !isObserver(user)
-        && (array || !user.operation().needsObject() || !user.arguments().getFirst().equals(argument.result()))
+        && (array
+            || !user.operation().needsObject()
+            || !user.arguments().getFirst().equals(argument.result()))
         && (array || user.id() != test.last().id() || test.run().thrown().isEmpty());
   }
 
   private void check(Check check, String actual) {
-    statements.add(new Statement(assertions.of(check.expected(), steps.get(check.step()), actual), check));
+    statements.add(
+        new Statement(assertions.of(check.expected(), steps.get(check.step()), actual), check));
   }
 
   private void expectException(Step step, Messages.Thrown thrown) {
@@ -284,9 +319,18 @@ final class TestBodySource {
         step.operation().kind() == Kind.GET_FIELD
             ? "assertNull(" + calls.expression(step) + ")"
             : calls.expression(step);
-    Optional<Check> message = checks.stream().filter(each -> each.moment() == Check.Moment.MESSAGE).findFirst();
-    add((message.isPresent() ? type + " thrown = " : "") + "assertThrows(%s.class, () -> %s);".formatted(type, call), step);
+    Optional<Check> message =
+        checks.stream().filter(each -> each.moment() == Check.Moment.MESSAGE).findFirst();
+    add(
+        (message.isPresent() ? type + " thrown = " : "")
+            + "assertThrows(%s.class, () -> %s);".formatted(type, call),
+        step);
     message.ifPresent(
-        each -> statements.add(new Statement("assertEquals(%s, thrown.getMessage());".formatted(JavaLiterals.of(thrown.message())), each)));
+        each ->
+            statements.add(
+                new Statement(
+                    "assertEquals(%s, thrown.getMessage());"
+                        .formatted(JavaLiterals.of(thrown.message())),
+                    each)));
   }
 }

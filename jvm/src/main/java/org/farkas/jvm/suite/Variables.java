@@ -1,16 +1,16 @@
 package org.farkas.jvm.suite;
 
-import java.util.stream.Stream;
-import org.farkas.jvm.oracle.View;
-import org.farkas.jvm.sequence.Operation;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import javax.lang.model.SourceVersion;
 import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.oracle.View;
+import org.farkas.jvm.sequence.Operation;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Step;
 import org.jspecify.annotations.NullMarked;
@@ -20,7 +20,8 @@ import org.jspecify.annotations.NullMarked;
 final class Variables {
   /** These would hide a package or a field of the test class. */
   private final Set<String> used =
-      new HashSet<>(Set.of("java", "javax", "org", "com", "net", "io", "thrown", StaticStateSource.FIELD));
+      new HashSet<>(
+          Set.of("java", "javax", "org", "com", "net", "io", "thrown", StaticStateSource.FIELD));
 
   private final Sequence sequence;
   private final ParameterNames parameters;
@@ -55,13 +56,23 @@ final class Variables {
       return View.calledMethod(step).replaceFirst("\\(.*", "Calls");
     }
     String property = operation.name().replaceFirst("^get(?=[A-Z][a-z])", "");
-    boolean getter = operation.hasReceiver() && operation.parameters().isEmpty() && (!property.equals(operation.name()) || Stream.of(operation.owner().getDeclaredFields()).anyMatch(each -> each.getName().equals(property)));
+    boolean getter =
+        operation.hasReceiver()
+            && operation.parameters().isEmpty()
+            && (!property.equals(operation.name())
+                || Stream.of(operation.owner().getDeclaredFields())
+                    .anyMatch(each -> each.getName().equals(property)));
     return parameters
         .ofResult(sequence, step)
         .map(each -> each.matches("o|obj|that") ? "other" : each)
         .filter(each -> each.length() > 1)
-        .or(() -> Optional.of("result").filter(_ -> last && operation.kind() == Messages.Kind.METHOD))
-        .or(() -> Optional.of(uncapitalised(property)).filter(each -> getter && SourceVersion.isName(each)))
+        .or(
+            () ->
+                Optional.of("result").filter(_ -> last && operation.kind() == Messages.Kind.METHOD))
+        .or(
+            () ->
+                Optional.of(uncapitalised(property))
+                    .filter(each -> getter && SourceVersion.isName(each)))
         .orElse(after(step.type().raw()));
   }
 

@@ -10,8 +10,10 @@ import org.junit.jupiter.api.Test;
 
 class ExpectedTest {
   private static Expected of(Shape shape, Object... elements) {
-    List<Snapshot> parts = Stream.of(elements).map(each -> new Snapshot(Snapshot.Form.LITERAL, each)).toList();
-    return Expected.of(new Snapshot(Snapshot.Form.ELEMENTS, List.of(shape.name(), "Any", parts)), 0);
+    List<Snapshot> parts =
+        Stream.of(elements).map(each -> new Snapshot(Snapshot.Form.LITERAL, each)).toList();
+    return Expected.of(
+        new Snapshot(Snapshot.Form.ELEMENTS, List.of(shape.name(), "Any", parts)), 0);
   }
 
   @Test
@@ -25,7 +27,8 @@ class ExpectedTest {
   void aListThatVariesIsWeakenedToItsElementsAndThenToItsSize() {
     Expected list = of(Shape.LIST, "b", "a");
     assertThat(list.weakenedFor(of(Shape.LIST, "a", "b"))).contains(of(Shape.BAG, "a", "b"));
-    assertThat(list.weakenedFor(of(Shape.LIST, "a", "c"))).contains(new Expected.Size(Shape.LIST, "Any", 2));
+    assertThat(list.weakenedFor(of(Shape.LIST, "a", "c")))
+        .contains(new Expected.Size(Shape.LIST, "Any", 2));
     assertThat(list.weakenedFor(of(Shape.LIST, "a"))).isEmpty();
   }
 

@@ -9,7 +9,8 @@ class LineBreaksTest {
   void aLongCallIsBrokenBetweenItsArgumentsAndNeverInsideALiteral() {
     String text = "\"a, b = (c), \\\", " + "x, ".repeat(20) + "\"";
     assertThat(LineBreaks.wrapped("    assertEquals(" + text + ", parser.parse(',', '(', '\\''));"))
-        .isEqualTo("    assertEquals(\n        " + text + ",\n        parser.parse(',', '(', '\\''));");
+        .isEqualTo(
+            "    assertEquals(\n        " + text + ",\n        parser.parse(',', '(', '\\''));");
   }
 
   @Test
