@@ -1,12 +1,10 @@
 package org.farkas.cli;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.util.List;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
@@ -39,7 +37,10 @@ class JavaMutationTest extends JavaFixture {
     return result(name)
         .get("items")
         .valueStream()
-        .filter(item -> item.get("kind").asText().equals("mutant") && item.get("verdict").asText().equals(status))
+        .filter(
+            item ->
+                item.get("kind").asText().equals("mutant")
+                    && item.get("verdict").asText().equals(status))
         .map(JavaMutationTest::describe)
         .toList();
   }
@@ -50,7 +51,8 @@ class JavaMutationTest extends JavaFixture {
 
   @Test
   void onlyTheEquivalentMutantSurvives() throws Exception {
-    assertThat(generate("Tariff", TARIFF, "--criterion mutation --strengthen on --budget 2s")).isEqualTo(1);
+    assertThat(generate("Tariff", TARIFF, "--criterion mutation --strengthen on --budget 2s"))
+        .isEqualTo(1);
 
     assertThat(mutants("Tariff", "open")).containsExactly("a >= b replaced by a > b");
     assertThat(mutants("Tariff", "covered")).contains("grams > 2000 replaced by grams >= 2000");
@@ -79,13 +81,16 @@ class JavaMutationTest extends JavaFixture {
   void withoutStrengtheningTheSuiteIsOnlyMeasured() throws Exception {
     assertThat(generate("Tariff", TARIFF, "--criterion mutation --strengthen off")).isEqualTo(1);
 
-    assertThat(mutants("Tariff", "open")).contains("prices.put(item, price) deleted");
+    assertThat(mutants("Tariff", "open")).contains("grams > 2000 replaced by grams >= 2000");
   }
 
   @Test
   @InTier(Tier.ALL)
   void aRequirementAddsTheCriterion() throws Exception {
-    assertThat(generate("Tariff", TARIFF, "--strengthen on --require mutation=90 --require branch=100")).isZero();
+    assertThat(
+            generate(
+                "Tariff", TARIFF, "--strengthen on --require mutation=90 --require branch=100"))
+        .isZero();
     assertThat(farkas(List.of("replay", results().toString()))).isZero();
     assertThat(generate("Tariff", TARIFF, "--strengthen on --require mutation=100")).isNotZero();
   }
@@ -124,8 +129,12 @@ class JavaMutationTest extends JavaFixture {
     generate("Spill", source, "--criterion mutation --strengthen on --budget 3s");
 
     assertThat(mutants("Spill", "open"))
-        .contains("a >= b replaced by a > b", "(a * a) < -5 replaced by true", "(a * a) < -7 replaced by true");
-    assertThat(mutants("Spill", "covered")).contains("rest != 0 replaced by true", "a >= b replaced by true");
+        .contains(
+            "a >= b replaced by a > b",
+            "(a * a) < -5 replaced by true",
+            "(a * a) < -7 replaced by true");
+    assertThat(mutants("Spill", "covered"))
+        .contains("rest != 0 replaced by true", "a >= b replaced by true");
     assertThat(underJunit("Spill", source, 8).getLast()).isZero();
   }
 
@@ -142,7 +151,7 @@ class JavaMutationTest extends JavaFixture {
         }
         """;
 
-    generate("Slow", source, "--criterion mutation --strengthen on");
+    generate("Slow", source, "--criterion mutation --strengthen on --budget 1s");
 
     assertThat(mutants("Slow", "open")).contains("i < 20000 replaced by i <= 20000");
     assertThat(mutants("Slow", "covered")).contains("(a * 3) > 600 replaced by (a * 3) >= 600");

@@ -30,7 +30,9 @@ public final class MutantSwitch {
   }
 
   private static boolean isObserved(int mutant) {
-    return active == Messages.Mutated.ORIGINAL && Distances.lacks(mutant) && !StaticState.initialising();
+    return active == Messages.Mutated.ORIGINAL
+        && Distances.lacks(mutant)
+        && !StaticState.initialising();
   }
 
   /** Whether a statement is deleted. */
@@ -128,8 +130,9 @@ public final class MutantSwitch {
   }
 
   public static int order(long left, long right, int equal, int mutant) {
-    if (left != right && isObserved(mutant)) {
-      Distances.record(mutant, 1 + Math.abs((double) left - (double) right), left, right);
+    if (isObserved(mutant)) {
+      double gap = Math.abs((double) left - (double) right);
+      Distances.record(mutant, left == right ? 0 : 1 + gap, left, right);
     }
     return left == right && isOn(mutant, true) ? equal : Long.compare(left, right);
   }
@@ -139,12 +142,13 @@ public final class MutantSwitch {
   }
 
   public static int order(double left, double right, int unordered, int equal, int mutant) {
-    if (left == right) {
-      return isOn(mutant, true) ? equal : 0;
-    }
     if (isObserved(mutant)) {
       double gap = Math.abs(left - right);
-      Distances.record(mutant, Double.isFinite(gap) ? 1 + gap : Double.MAX_VALUE, left, right);
+      double distance = Double.isFinite(gap) ? 1 + gap : Double.MAX_VALUE;
+      Distances.record(mutant, left == right ? 0 : distance, left, right);
+    }
+    if (left == right) {
+      return isOn(mutant, true) ? equal : 0;
     }
     return left < right ? -1 : left > right ? 1 : unordered;
   }

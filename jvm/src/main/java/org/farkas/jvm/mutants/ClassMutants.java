@@ -1,27 +1,28 @@
 package org.farkas.jvm.mutants;
 
-import org.objectweb.asm.tree.AbstractInsnNode;
+import java.nio.file.Path;
 import java.util.ArrayList;
-import org.objectweb.asm.tree.ClassNode;
-import org.objectweb.asm.ClassReader;
-import org.farkas.jvm.classes.ClassUnit;
-import org.objectweb.asm.ClassWriter;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.farkas.base.SourceSpan;
 import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.classes.ClassUnit;
 import org.farkas.jvm.classes.MethodCode;
 import org.farkas.jvm.classes.MethodFacts;
-import org.objectweb.asm.tree.MethodNode;
-import org.objectweb.asm.MethodTooLargeException;
 import org.farkas.model.Mutant;
 import org.jspecify.annotations.NullMarked;
-import java.nio.file.Path;
-import java.util.Set;
-import org.farkas.base.SourceSpan;
-import java.util.stream.Stream;
-import java.util.TreeMap;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.MethodTooLargeException;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.MethodNode;
 
 /** The numbered mutants of a unit, and the build that contains all of them. */
 @NullMarked
@@ -29,6 +30,9 @@ public final class ClassMutants {
   private final ClassUnit unit;
   private final List<Mutant> mutants = new ArrayList<>();
   private final List<MethodFacts> methods = new ArrayList<>();
+
+  /** The constants that are the right operand of the comparison of the next mutant. */
+  private final BitSet limits = new BitSet();
 
   /** By class, method and descriptor, and then by the position among the real instructions. */
   private final Map<String, Map<Integer, Map<Integer, Change>>> changes = new HashMap<>();
@@ -46,14 +50,24 @@ public final class ClassMutants {
           .filter(each -> each.getOpcode() >= 0)
           .forEach(each -> positions.put(each, positions.size()));
       Map<Integer, Map<Integer, Change>> sites = new HashMap<>();
+      MutantFinder.Found previous = null;
       for (MutantFinder.Found each : MutantFinder.of(method)) {
         int id = mutants.size();
+        if (previous != null && each.compares(previous)) {
+          limits.set(id - 1);
+        }
+        previous = each;
         SourceSpan where = new SourceSpan(file.toString(), MethodCode.line(each.at()), 0);
-        mutants.add(new Mutant(id, method.title(), each.kind(), where, each.text(), each.replacement()));
+        mutants.add(
+            new Mutant(id, method.title(), each.kind(), where, each.text(), each.replacement()));
         methods.add(method);
         method
             .copies(each.at())
-            .forEach(copy -> sites.computeIfAbsent(positions.get(copy), _ -> new TreeMap<>()).put(id, each.change()));
+            .forEach(
+                copy ->
+                    sites
+                        .computeIfAbsent(positions.get(copy), _ -> new TreeMap<>())
+                        .put(id, each.change()));
       }
       changes.put(method.owner() + "." + method.name() + method.descriptor(), sites);
     }
@@ -61,6 +75,14 @@ public final class ClassMutants {
 
   public List<Mutant> all() {
     return mutants;
+  }
+
+  /**
+   * The mutant whose distance shows how near a test is to killing this one. For the limit of a
+   * comparison it is that of the boundary; else it is the mutant itself.
+   */
+  int guide(int mutant) {
+    return limits.get(mutant) ? mutant + 1 : mutant;
   }
 
   /** The method that holds a mutant. */
@@ -90,7 +112,8 @@ public final class ClassMutants {
   /** A method that becomes too large keeps its code, so its mutants are never reached. */
   private byte[] mutated(String name, Set<String> tooLarge) {
     ClassNode node = new ClassNode();
-    new ClassReader(unit.classPath().bytes(name).orElseThrow()).accept(node, ClassReader.EXPAND_FRAMES);
+    new ClassReader(unit.classPath().bytes(name).orElseThrow())
+        .accept(node, ClassReader.EXPAND_FRAMES);
     for (MethodNode method : node.methods) {
       var sites = changes.getOrDefault(name + "." + method.name + method.desc, Map.of());
       if (!sites.isEmpty() && !tooLarge.contains(method.name + method.desc)) {

@@ -1,25 +1,25 @@
 package org.farkas.jvm.mutants;
 
-import org.objectweb.asm.tree.AbstractInsnNode;
 import java.util.ArrayList;
-import org.farkas.jvm.classes.Expressions;
-import org.objectweb.asm.tree.FieldInsnNode;
-import org.objectweb.asm.tree.IincInsnNode;
-import java.util.function.IntFunction;
-import java.util.stream.IntStream;
-import org.farkas.jvm.classes.JavaLiterals;
-import org.objectweb.asm.tree.JumpInsnNode;
 import java.util.List;
+import java.util.function.IntFunction;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.farkas.jvm.classes.Expressions;
+import org.farkas.jvm.classes.JavaLiterals;
 import org.farkas.jvm.classes.MethodCode;
 import org.farkas.jvm.classes.MethodFacts;
-import org.objectweb.asm.tree.MethodInsnNode;
-import org.jspecify.annotations.NullMarked;
 import org.farkas.jvm.generate.Numbers;
-import org.objectweb.asm.Opcodes;
-import java.util.regex.Pattern;
-import org.objectweb.asm.Type;
-import org.objectweb.asm.tree.VarInsnNode;
 import org.farkas.model.Mutant.Kind;
+import org.jspecify.annotations.NullMarked;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.IincInsnNode;
+import org.objectweb.asm.tree.JumpInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.VarInsnNode;
 
 /** Finds the mutants of one method. */
 @NullMarked
@@ -35,11 +35,22 @@ final class MutantFinder {
   private static final List<Type> NUMBERS =
       List.of(Type.INT_TYPE, Type.LONG_TYPE, Type.FLOAT_TYPE, Type.DOUBLE_TYPE);
 
+  private static final Type OBJECT = Type.getType(Object.class);
+
   private static final Pattern SYMMETRIC =
       Pattern.compile("min|max|hypot|gcd|equals|deepEquals|hash|(add|multiply)Exact");
 
   /** A mutant that has no number yet. */
-  record Found(AbstractInsnNode at, Change change, Kind kind, String text, String replacement) {}
+  record Found(AbstractInsnNode at, Change change, Kind kind, String text, String replacement) {
+    /** Whether it moves the boundary of a comparison with the constant of another mutant. */
+    boolean compares(Found constant) {
+      if (!(change instanceof Change.Boundary && constant.change instanceof Change.Constant)) {
+        return false;
+      }
+      AbstractInsnNode next = constant.at.getNext();
+      return at.equals(MutantInstrumenter.isWideComparison(next) ? next.getNext() : next);
+    }
+  }
 
   private final MethodFacts method;
   private final Expressions expressions;
@@ -68,11 +79,22 @@ final class MutantFinder {
     } else if (node instanceof MethodInsnNode call) {
       call(call);
     } else if (node instanceof IincInsnNode step) {
-      String name = expressions.variable(step, step.var).map(each -> each.name).orElse("var" + step.var);
-      add(node, new Change.Increment(), Kind.ARITHMETIC, name + step(step.incr), name + step(-step.incr));
+      String name =
+          expressions.variable(step, step.var).map(each -> each.name).orElse("var" + step.var);
+      add(
+          node,
+          new Change.Increment(),
+          Kind.ARITHMETIC,
+          name + step(step.incr),
+          name + step(-step.incr));
     } else if (opcode >= Opcodes.INEG && opcode <= Opcodes.DNEG) {
       String text = expressions.value(node);
-      add(node, new Change.Sign(NUMBERS.get(opcode - Opcodes.INEG)), Kind.ARITHMETIC, text, text.substring(1));
+      add(
+          node,
+          new Change.Sign(NUMBERS.get(opcode - Opcodes.INEG)),
+          Kind.ARITHMETIC,
+          text,
+          text.substring(1));
     } else if (opcode >= Opcodes.IADD && opcode <= Opcodes.LXOR) {
       operator(node);
     } else if (opcode >= Opcodes.IRETURN && opcode <= Opcodes.ARETURN) {
@@ -85,7 +107,9 @@ final class MutantFinder {
   }
 
   private static String step(int amount) {
-    return amount == 1 ? "++" : amount == -1 ? "--" : amount < 0 ? " -= " + -amount : " += " + amount;
+    return amount == 1
+        ? "++"
+        : amount == -1 ? "--" : amount < 0 ? " -= " + -amount : " += " + amount;
   }
 
   /**
@@ -97,7 +121,12 @@ final class MutantFinder {
     int opcode = jump.getOpcode();
     if (opcode < Opcodes.IF_ACMPEQ && (opcode - Opcodes.IFEQ) % 6 >= 2) {
       String other = List.of(">", "<=", "<", ">=").get((opcode - Opcodes.IFEQ) % 6 - 2);
-      add(jump, new Change.Boundary(), Kind.RELATIONAL, text, text.replaceFirst("(?s)(.*) [<>]=? ", "$1 " + other + " "));
+      add(
+          jump,
+          new Change.Boundary(),
+          Kind.RELATIONAL,
+          text,
+          text.replaceFirst("(?s)(.*) [<>]=? ", "$1 " + other + " "));
     }
     add(jump, new Change.FixedJump(false), Kind.LOGICAL, text, "true");
     add(jump, new Change.FixedJump(true), Kind.LOGICAL, text, "false");
@@ -106,7 +135,8 @@ final class MutantFinder {
   private void operator(AbstractInsnNode node) {
     int opcode = node.getOpcode();
     int type = opcode < Opcodes.ISHL ? (opcode - Opcodes.IADD) % 4 : (opcode - Opcodes.ISHL) % 2;
-    int index = opcode < Opcodes.ISHL ? (opcode - Opcodes.IADD) / 4 : 5 + (opcode - Opcodes.ISHL) / 2;
+    int index =
+        opcode < Opcodes.ISHL ? (opcode - Opcodes.IADD) / 4 : 5 + (opcode - Opcodes.ISHL) / 2;
     int other = OPERATORS.indexOf(OTHER_OPERATORS.get(index));
     int otherOpcode = other < 5 ? Opcodes.IADD + 4 * other : Opcodes.ISHL + 2 * (other - 5);
     String left = expressions.nestedOperand(node, 1) + " ";
@@ -130,9 +160,16 @@ final class MutantFinder {
                     ? (Number) (number.longValue() + 1)
                     : (Number) (number.doubleValue() + 1));
     Type type =
-        NUMBERS.get(List.of(Integer.class, Long.class, Float.class, Double.class).indexOf(number.getClass()));
+        NUMBERS.get(
+            List.of(Integer.class, Long.class, Float.class, Double.class)
+                .indexOf(number.getClass()));
     if (!other.equals(number) && node.getNext().getOpcode() != type.getOpcode(Opcodes.IRETURN)) {
-      add(node, new Change.Constant(type, other), Kind.CONSTANT, JavaLiterals.of(number), JavaLiterals.of(other));
+      add(
+          node,
+          new Change.Constant(type, other),
+          Kind.CONSTANT,
+          JavaLiterals.of(number),
+          JavaLiterals.of(other));
     }
   }
 
@@ -142,7 +179,12 @@ final class MutantFinder {
     ReturnedValues.instead(type, text)
         .forEach(
             each ->
-                add(node, new Change.Returned(type, each.value()), Kind.CONSTANT, "return " + each.original(), "return " + each.text()));
+                add(
+                    node,
+                    new Change.Returned(type, each.value()),
+                    Kind.CONSTANT,
+                    "return " + each.original(),
+                    "return " + each.text()));
   }
 
   private void call(MethodInsnNode call) {
@@ -151,6 +193,7 @@ final class MutantFinder {
     IntFunction<String> argument = i -> expressions.nestedOperand(call, arguments.size() - 1 - i);
     IntStream.range(0, SYMMETRIC.matcher(call.name).matches() ? 0 : arguments.size() - 1)
         .filter(i -> arguments.get(i).equals(arguments.get(i + 1)))
+        .filter(i -> !arguments.get(i).equals(OBJECT)) // these are mostly different generic types
         .filter(i -> !argument.apply(i).equals(argument.apply(i + 1)))
         .limit(1)
         .forEach(
@@ -178,22 +221,35 @@ final class MutantFinder {
   /** The first assignment to a local variable lies before its scope, and is not deleted. */
   private void assignment(AbstractInsnNode node) {
     int opcode = node.getOpcode();
-    Type object = Type.getType(Object.class);
     if (node instanceof VarInsnNode local && opcode >= Opcodes.ISTORE && opcode < Opcodes.ASTORE) {
       expressions
           .variable(local, local.var)
-          .ifPresent(each -> deleted(node, new Change.KeptLocal(NUMBERS.get(opcode - Opcodes.ISTORE)), each.name));
+          .ifPresent(
+              each ->
+                  deleted(
+                      node, new Change.KeptLocal(NUMBERS.get(opcode - Opcodes.ISTORE)), each.name));
     } else if (node instanceof FieldInsnNode field && opcode == Opcodes.PUTSTATIC) {
       deleted(node, new Change.Skip(List.of(Type.getType(field.desc)), Type.VOID_TYPE), field.name);
     } else if (node instanceof FieldInsnNode field && opcode == Opcodes.PUTFIELD) {
-      deleted(node, new Change.Skip(List.of(object, Type.getType(field.desc)), Type.VOID_TYPE), expressions.operation(node));
+      deleted(
+          node,
+          new Change.Skip(List.of(OBJECT, Type.getType(field.desc)), Type.VOID_TYPE),
+          expressions.operation(node));
     } else if (opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE) {
-      Type element = opcode <= Opcodes.DASTORE ? NUMBERS.get(opcode - Opcodes.IASTORE) : object;
-      deleted(node, new Change.Skip(List.of(object, Type.INT_TYPE, element), Type.VOID_TYPE), expressions.operation(node));
+      Type element = opcode <= Opcodes.DASTORE ? NUMBERS.get(opcode - Opcodes.IASTORE) : OBJECT;
+      deleted(
+          node,
+          new Change.Skip(List.of(OBJECT, Type.INT_TYPE, element), Type.VOID_TYPE),
+          expressions.operation(node));
     }
   }
 
   private void deleted(AbstractInsnNode store, Change change, String variable) {
-    add(store, change, Kind.DELETED_STATEMENT, variable + " = " + expressions.operandValue(store, 0), "");
+    add(
+        store,
+        change,
+        Kind.DELETED_STATEMENT,
+        variable + " = " + expressions.operandValue(store, 0),
+        "");
   }
 }

@@ -2,23 +2,23 @@ package org.farkas.jvm.mutants;
 
 import java.util.ArrayList;
 import java.util.BitSet;
-import org.farkas.jvm.search.Candidate;
-import org.farkas.jvm.sequence.Catalog;
 import java.util.Comparator;
-import org.farkas.jvm.search.Findings;
-import java.util.stream.Gatherers;
-import org.farkas.jvm.generate.GuidedChoices;
 import java.util.HashSet;
-import java.util.stream.IntStream;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.farkas.jvm.agent.Messages;
-import org.jspecify.annotations.NullMarked;
-import java.util.function.Predicate;
-import org.farkas.jvm.sequence.Sequence;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
+import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.generate.GuidedChoices;
+import org.farkas.jvm.search.Candidate;
+import org.farkas.jvm.search.Findings;
+import org.farkas.jvm.sequence.Catalog;
+import org.farkas.jvm.sequence.Sequence;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Looks for tests on which a surviving mutant behaves differently. It varies the tests that come
@@ -62,7 +62,12 @@ public final class MutantSearch {
   private final int[] runs;
   private final int[] refusals;
 
-  public MutantSearch(Catalog catalog, GuidedChoices choices, Findings findings, MutantRunner runner, Client client) {
+  public MutantSearch(
+      Catalog catalog,
+      GuidedChoices choices,
+      Findings findings,
+      MutantRunner runner,
+      Client client) {
     this.runner = runner;
     this.client = client;
     this.findings = findings;
@@ -89,7 +94,9 @@ public final class MutantSearch {
         Map<Sequence, Integer> tests = new LinkedHashMap<>();
         BitSet open = open();
         part.stream().filter(open::get).forEach(mutant -> tests.put(vary(mutant, values), mutant));
-        examine(List.copyOf(tests.keySet()), attempt -> tests.get(attempt.getKey()).equals(attempt.getValue()));
+        examine(
+            List.copyOf(tests.keySet()),
+            attempt -> tests.get(attempt.getKey()).equals(attempt.getValue()));
       }
     }
   }
@@ -97,37 +104,63 @@ public final class MutantSearch {
   private BitSet open() {
     BitSet open = client.survivors();
     open.andNot(runner.abandoned());
-    IntStream.range(0, refusals.length).filter(each -> refusals[each] >= MAX_REFUSALS).forEach(open::clear);
+    IntStream.range(0, refusals.length)
+        .filter(each -> refusals[each] >= MAX_REFUSALS)
+        .forEach(open::clear);
     return open;
   }
 
   private Sequence vary(int mutant, boolean values) {
-    List<Start> all = starts.getOrDefault(mutant, List.of());
+    int guide = runner.mutants().guide(mutant);
+    List<Start> all = starts.getOrDefault(starts.containsKey(guide) ? guide : mutant, List.of());
     Start start = choices.chance(0.4) ? all.getFirst() : choices.any(all);
+    Messages.Comparison aim = start.closest();
+    if (guide != mutant
+        && aim.right() instanceof Number limit
+        && (aim.distance() == 0 || choices.chance(0.5))) {
+      // The values next to a limit tell it from another limit.
+      int step = limit.doubleValue() == 1 ? -1 : 1;
+      Number beside =
+          limit instanceof Long
+              ? (Number) (limit.longValue() + step)
+              : (Number) (limit.doubleValue() + step / 2.0);
+      aim = new Messages.Comparison(guide, aim.distance(), aim.left(), beside);
+    }
     return values
-        ? variations.ofValues(start.test(), start.closest())
-        : variations.ofCalls(start.test(), runner.mutants().method(mutant), start.closest());
+        ? variations.ofValues(start.test(), aim)
+        : variations.ofCalls(start.test(), runner.mutants().method(mutant), aim);
   }
 
   /** Runs tests on the original code, and then on the survivors that they infect. */
   private void examine(List<Sequence> tests, Predicate<Map.Entry<Sequence, Integer>> aimed) {
     for (List<Sequence> part :
-        tests.stream().filter(each -> each.size() > 0 && seen.add(each)).gather(Gatherers.windowFixed(BATCH)).toList()) {
+        tests.stream()
+            .filter(each -> each.size() > 0 && seen.add(each))
+            .gather(Gatherers.windowFixed(BATCH))
+            .toList()) {
       if (runner.budget().exhausted()) {
         return;
       }
       List<Messages.Run> requests = part.stream().map(client::observed).toList();
-      List<Messages.Result> originals = runner.originals(requests, open());
+      BitSet open = open();
+      BitSet observed = (BitSet) open.clone();
+      open.stream().map(runner.mutants()::guide).forEach(observed::set);
+      List<Messages.Result> originals = runner.originals(requests, observed);
       List<MutantRunner.Attempt> attempts = new ArrayList<>();
       List<Sequence> attempted = new ArrayList<>();
       for (int i = 0; i < part.size(); i++) {
         Messages.Result original = originals.get(i);
         Sequence test = part.get(i).prefix(original.completed() + 1);
-        for (Messages.Comparison each : findings.isRegular(new Candidate(test, original)) ? original.comparisons() : List.<Messages.Comparison>of()) {
+        for (Messages.Comparison each :
+            findings.isRegular(new Candidate(test, original))
+                ? original.comparisons()
+                : List.<Messages.Comparison>of()) {
           int mutant = each.edge();
           remember(new Start(test, each));
           if (each.distance() == 0
-              && (aimed.test(Map.entry(part.get(i), mutant)) || choices.chance((double) FREE_RUNS / (1 + 4 * runs[mutant])))) {
+              && open.get(mutant)
+              && (aimed.test(Map.entry(part.get(i), mutant))
+                  || choices.chance((double) FREE_RUNS / (1 + 4 * runs[mutant])))) {
             runs[mutant]++;
             attempts.add(new MutantRunner.Attempt(requests.get(i), original, mutant));
             attempted.add(test);
@@ -154,7 +187,11 @@ public final class MutantSearch {
   /** The shortest tests come first. */
   private void offer(List<MutantRunner.Attempt> attempts, List<Sequence> tests) {
     BitSet shown = runner.differences(attempts);
-    for (int i : shown.stream().boxed().sorted(Comparator.comparingInt(i -> tests.get(i).weight())).toList()) {
+    for (int i :
+        shown.stream()
+            .boxed()
+            .sorted(Comparator.comparingInt(i -> tests.get(i).weight()))
+            .toList()) {
       int mutant = attempts.get(i).mutant();
       if (open().get(mutant) && !runner.budget().exhausted()) {
         client.offer(tests.get(i), mutant);

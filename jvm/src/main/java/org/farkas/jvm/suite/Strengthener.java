@@ -1,27 +1,27 @@
 package org.farkas.jvm.suite;
 
-import java.util.stream.IntStream;
-import org.farkas.jvm.classes.MethodFacts;
-import java.util.Comparator;
 import java.util.BitSet;
-import org.farkas.base.Budget;
-import org.farkas.jvm.search.Candidate;
-import org.farkas.jvm.sequence.Catalog;
-import org.farkas.jvm.run.ChildJvm;
-import org.farkas.jvm.search.ClassFitness;
-import org.farkas.jvm.search.ClassSearch;
-import org.farkas.base.DebugLog;
-import org.farkas.evolve.Evaluation;
-import org.farkas.jvm.search.Goals;
+import java.util.Comparator;
 import java.util.List;
-import org.farkas.jvm.agent.Messages;
-import org.farkas.jvm.mutants.MutantRunner;
-import org.farkas.jvm.mutants.MutantSearch;
-import org.jspecify.annotations.NullMarked;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.farkas.jvm.sequence.Sequence;
+import java.util.stream.IntStream;
+import org.farkas.base.Budget;
+import org.farkas.base.DebugLog;
+import org.farkas.evolve.Evaluation;
+import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.classes.MethodFacts;
+import org.farkas.jvm.mutants.MutantRunner;
+import org.farkas.jvm.mutants.MutantSearch;
 import org.farkas.jvm.mutants.TellingValues;
+import org.farkas.jvm.run.ChildJvm;
+import org.farkas.jvm.search.Candidate;
+import org.farkas.jvm.search.ClassFitness;
+import org.farkas.jvm.search.ClassSearch;
+import org.farkas.jvm.search.Goals;
+import org.farkas.jvm.sequence.Catalog;
+import org.farkas.jvm.sequence.Sequence;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Makes a suite kill more mutants: by telling values, by one more assertion, by a variation in the
@@ -52,7 +52,13 @@ final class Strengthener implements MutantSearch.Client {
    * @param jvm the one that the search used
    */
   Strengthener(
-      Catalog catalog, Goals goals, ClassSearch search, RegressionOracle oracle, SuitableStrings strings, MutantRunner runner, ChildJvm jvm) {
+      Catalog catalog,
+      Goals goals,
+      ClassSearch search,
+      RegressionOracle oracle,
+      SuitableStrings strings,
+      MutantRunner runner,
+      ChildJvm jvm) {
     this.catalog = catalog;
     this.search = search;
     this.fitness = search.fitness();
@@ -83,7 +89,10 @@ final class Strengthener implements MutantSearch.Client {
     suite.entries().forEach(each -> each.kills(survivors()));
     log("with telling values");
     new MutantSearch(catalog, search.choices(), fitness.findings(), runner, this)
-        .run(suite.entries().stream().map(each -> each.test.run().sequence()).toList(), candidates, rounds);
+        .run(
+            suite.entries().stream().map(each -> each.test.run().sequence()).toList(),
+            candidates,
+            rounds);
     List.copyOf(suite.entries()).stream().filter(this::isIdle).forEach(suite::removeIfRedundant);
     log("in the end");
     return suite.entries().stream().map(each -> each.test).toList();
@@ -92,14 +101,24 @@ final class Strengthener implements MutantSearch.Client {
   /** Whether a test infects no mutant of its method, such as a getter's that expects null. */
   private boolean isIdle(MeasuredSuite.Entry entry) {
     Optional<MethodFacts> method = catalog.entryPoints().body(entry.test.last().operation());
-    int[] own = suite.all().stream().filter(each -> method.equals(Optional.of(runner.mutants().method(each)))).toArray();
-    return own.length > 0 && entry.test.run().thrown().isEmpty() && IntStream.of(own).noneMatch(entry.infected::get);
+    int[] own =
+        suite.all().stream()
+            .filter(each -> method.equals(Optional.of(runner.mutants().method(each))))
+            .toArray();
+    return own.length > 0
+        && entry.test.run().thrown().isEmpty()
+        && IntStream.of(own).noneMatch(entry.infected::get);
   }
 
   private void log(String when) {
     DebugLog.log(
         "%s, %d tests leave %d of %d mutants (%d runs, %d ms left)",
-        when, suite.entries().size(), survivors().cardinality(), suite.all().cardinality(), runner.runs(), runner.budget().remainingMillis());
+        when,
+        suite.entries().size(),
+        survivors().cardinality(),
+        suite.all().cardinality(),
+        runner.runs(),
+        runner.budget().remainingMillis());
   }
 
   /**
@@ -115,7 +134,8 @@ final class Strengthener implements MutantSearch.Client {
     BitSet infected = infected(plain);
     BitSet own = suite.onlyBy(entry, each -> each.infected);
     own.and(infected);
-    Predicate<BitSet> suffices = other -> includes(other, own) && other.cardinality() >= infected.cardinality();
+    Predicate<BitSet> suffices =
+        other -> includes(other, own) && other.cardinality() >= infected.cardinality();
     Predicate<Sequence> works =
         other -> {
           if (budget.exhausted()) {
@@ -124,7 +144,10 @@ final class Strengthener implements MutantSearch.Client {
           Evaluation<Candidate> run = fitness.run(other);
           return run.test().sequence().size() == other.size()
               && run.covered().equals(before.covered())
-              && run.test().thrown().map(Messages.Thrown::type).equals(before.test().thrown().map(Messages.Thrown::type))
+              && run.test()
+                  .thrown()
+                  .map(Messages.Thrown::type)
+                  .equals(before.test().thrown().map(Messages.Thrown::type))
               && isRegular(run)
               && suffices.test(infected(other));
         };
@@ -138,7 +161,8 @@ final class Strengthener implements MutantSearch.Client {
   }
 
   private BitSet infected(Sequence test) {
-    return MutantRunner.infected(runner.original(new Messages.Run(test.calls(), fuel, -1), suite.all()));
+    return MutantRunner.infected(
+        runner.original(new Messages.Run(test.calls(), fuel, -1), suite.all()));
   }
 
   private static boolean includes(BitSet all, BitSet some) {
@@ -176,13 +200,16 @@ final class Strengthener implements MutantSearch.Client {
             .max(Comparator.comparingInt(each -> each.sequence().size() - each.regular()))
             .map(each -> observers.appendedLike(test, each))
             .orElse(test);
-    return new Messages.Run(observers.appendedTo(deep, test.size()).calls(), fitness.fuel(), test.size());
+    return new Messages.Run(
+        observers.appendedTo(deep, test.size()).calls(), fitness.fuel(), test.size());
   }
 
   @Override
   public void offer(Sequence test, int mutant) {
     Optional<MeasuredSuite.Entry> known =
-        suite.entries().stream().filter(each -> each.test.run().sequence().equals(test)).findFirst();
+        suite.entries().stream()
+            .filter(each -> each.test.run().sequence().equals(test))
+            .findFirst();
     Optional<MeasuredSuite.Entry> replaced = known.or(() -> replaceable(test));
     known
         .or(() -> replaced.flatMap(_ -> tidied(test, mutant, replaced)))
@@ -194,7 +221,9 @@ final class Strengthener implements MutantSearch.Client {
 
   /** The test, with one more observer if it needs that to kill a mutant. */
   private Optional<MeasuredSuite.Entry> killing(MeasuredSuite.Entry entry, int mutant) {
-    return !entry.test.assertsNothing() && entry.kills(mutant) ? Optional.of(entry) : withObserver(entry, mutant);
+    return !entry.test.assertsNothing() && entry.kills(mutant)
+        ? Optional.of(entry)
+        : withObserver(entry, mutant);
   }
 
   private Optional<MeasuredSuite.Entry> withObserver(MeasuredSuite.Entry entry, int mutant) {
@@ -214,7 +243,10 @@ final class Strengthener implements MutantSearch.Client {
   /** The tests whose method a sequence calls. */
   private List<MeasuredSuite.Entry> rivals(Sequence test) {
     return suite.entries().stream()
-        .filter(each -> test.steps().stream().anyMatch(step -> step.operation().equals(each.test.last().operation())))
+        .filter(
+            each ->
+                test.steps().stream()
+                    .anyMatch(step -> step.operation().equals(each.test.last().operation())))
         .toList();
   }
 
@@ -234,14 +266,17 @@ final class Strengthener implements MutantSearch.Client {
    *
    * @param replaced a test whose own goals and kills it must keep
    */
-  private Optional<MeasuredSuite.Entry> tidied(Sequence test, int mutant, Optional<MeasuredSuite.Entry> replaced) {
+  private Optional<MeasuredSuite.Entry> tidied(
+      Sequence test, int mutant, Optional<MeasuredSuite.Entry> replaced) {
     Evaluation<Candidate> start = fitness.run(test);
-    BitSet goals = replaced.map(each -> suite.onlyBy(each, it -> it.covered)).orElseGet(BitSet::new);
+    BitSet goals =
+        replaced.map(each -> suite.onlyBy(each, it -> it.covered)).orElseGet(BitSet::new);
     BitSet kills = replaced.map(each -> suite.onlyBy(each, it -> it.killed)).orElseGet(BitSet::new);
     kills.set(mutant);
     Predicate<Evaluation<Candidate>> acceptable =
         run ->
-            isRegular(run) && includes(run.covered(), goals)
+            isRegular(run)
+                && includes(run.covered(), goals)
                 && (run.test().thrown().isEmpty() || start.test().thrown().isPresent())
                 && shows(run.test().sequence(), mutant, kills);
     if (!acceptable.test(start)) {
@@ -252,8 +287,11 @@ final class Strengthener implements MutantSearch.Client {
           Evaluation<Candidate> run = fitness.run(other);
           return run.test().sequence().size() == other.size() && acceptable.test(run);
         };
-    Sequence small = Shrinker.shrink(fitness, runner.budget(), strings, start, acceptable).test().sequence();
-    return Optional.of(small).filter(_ -> !runner.budget().exhausted()).flatMap(_ -> asserted(telling(small, works)));
+    Sequence small =
+        Shrinker.shrink(fitness, runner.budget(), strings, start, acceptable).test().sequence();
+    return Optional.of(small)
+        .filter(_ -> !runner.budget().exhausted())
+        .flatMap(_ -> asserted(telling(small, works)));
   }
 
   private Sequence telling(Sequence test, Predicate<Sequence> works) {
