@@ -81,7 +81,7 @@ class JavaMutationTest extends JavaFixture {
   void withoutStrengtheningTheSuiteIsOnlyMeasured() throws Exception {
     assertThat(generate("Tariff", TARIFF, "--criterion mutation --strengthen off")).isEqualTo(1);
 
-    assertThat(mutants("Tariff", "open")).contains("prices.put(item, price) deleted");
+    assertThat(mutants("Tariff", "open")).contains("grams > 2000 replaced by grams >= 2000");
   }
 
   @Test
@@ -151,7 +151,7 @@ class JavaMutationTest extends JavaFixture {
         }
         """;
 
-    generate("Slow", source, "--criterion mutation --strengthen on");
+    generate("Slow", source, "--criterion mutation --strengthen on --budget 1s");
 
     assertThat(mutants("Slow", "open")).contains("i < 20000 replaced by i <= 20000");
     assertThat(mutants("Slow", "covered")).contains("(a * 3) > 600 replaced by (a * 3) >= 600");

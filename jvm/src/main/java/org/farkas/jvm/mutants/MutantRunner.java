@@ -1,11 +1,11 @@
 package org.farkas.jvm.mutants;
 
-import java.util.LinkedHashMap;
-import java.util.Objects;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.farkas.base.Budget;
@@ -96,7 +96,8 @@ public final class MutantRunner implements AutoCloseable {
       wanted = (BitSet) observed.clone();
       jvm.want(wanted);
     }
-    List<Messages.Result> results = new ArrayList<>(requests.isEmpty() ? List.of() : jvm.runSome(requests));
+    List<Messages.Result> results =
+        new ArrayList<>(requests.isEmpty() ? List.of() : jvm.runSome(requests));
     results.forEach(this::charge);
     while (results.size() < requests.size()) {
       results.add(Messages.Result.lost(Messages.End.INVALID, "is not run"));
@@ -158,7 +159,8 @@ public final class MutantRunner implements AutoCloseable {
             .filter(i -> !outputs(attempts.get(i).original()).equals(outputs(mutated.get(i))))
             .boxed()
             .toList();
-    List<Messages.Run> requests = suspects.stream().map(i -> attempts.get(i).run()).distinct().toList();
+    List<Messages.Run> requests =
+        suspects.stream().map(i -> attempts.get(i).run()).distinct().toList();
     originals(requests, wanted).forEach(each -> again.put(requests.get(again.size()), each));
     BitSet shown = new BitSet();
     for (int i : suspects) {
@@ -169,7 +171,10 @@ public final class MutantRunner implements AutoCloseable {
           i,
           first.size() == second.size()
               && IntStream.range(0, Math.min(first.size(), changed.size()))
-                  .anyMatch(at -> first.get(at).equals(second.get(at)) && !first.get(at).equals(changed.get(at))));
+                  .anyMatch(
+                      at ->
+                          first.get(at).equals(second.get(at))
+                              && !first.get(at).equals(changed.get(at))));
     }
     return shown;
   }
@@ -185,7 +190,8 @@ public final class MutantRunner implements AutoCloseable {
 
   private static Messages.Mutated request(Attempt attempt) {
     return new Messages.Mutated(
-        attempt.mutant(), new Messages.Run(attempt.run().calls(), fuel(attempt), attempt.run().observers()));
+        attempt.mutant(),
+        new Messages.Run(attempt.run().calls(), fuel(attempt), attempt.run().observers()));
   }
 
   private static long fuel(Attempt attempt) {

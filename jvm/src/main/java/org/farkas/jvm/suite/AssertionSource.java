@@ -1,8 +1,7 @@
 package org.farkas.jvm.suite;
 
-import java.util.List;
-import org.farkas.jvm.sequence.Visibility;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntFunction;
@@ -12,6 +11,7 @@ import org.farkas.jvm.oracle.Expected;
 import org.farkas.jvm.oracle.View;
 import org.farkas.jvm.sequence.JdkTypes;
 import org.farkas.jvm.sequence.Step;
+import org.farkas.jvm.sequence.Visibility;
 import org.jspecify.annotations.NullMarked;
 
 /** Writes the JUnit assertions for an expected value. */
@@ -63,7 +63,10 @@ final class AssertionSource {
                           as(JdkTypes.boxed(type), value.getClass(), actual),
                           delta(tolerance, value instanceof Float));
       case Expected.Same(int index) ->
-          call(isValueOfJdk(inputs.get(index).type().raw()) ? "assertEquals" : "assertSame", earlier.apply(index), actual);
+          call(
+              isValueOfJdk(inputs.get(index).type().raw()) ? "assertEquals" : "assertSame",
+              earlier.apply(index),
+              actual);
       case Expected.Text text when values.of(text).isEmpty() ->
           call(
               "assertEquals",
