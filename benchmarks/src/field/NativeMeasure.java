@@ -38,7 +38,13 @@ record NativeMeasure(Generator generator, OwnTests ownTests) implements Measure 
     for (Path path : paths) {
       CompileEntry entry = CompileEntry.of(path, entries);
       LlvmCoverage source = LlvmCoverage.ofSource(entry, !entry.file().equals(path), scratch);
-      files.put(MeasuredFile.of(path, source), entry);
+      MeasuredFile file = MeasuredFile.of(path, source);
+      if (file.functions().isEmpty()) {
+        throw new IOException(
+            "clang finds no function in %s; check its flags in compile_commands.json"
+                .formatted(path));
+      }
+      files.put(file, entry);
       otherFiles.addAll(source.files());
     }
     List<Path> modules = files.values().stream().map(CompileEntry::file).distinct().toList();
