@@ -68,8 +68,8 @@ record NativeMeasure(Generator generator, OwnTests ownTests) implements Measure 
 
     Results results = new Results(project, out, json(out.resolve("project.json")));
     Score sum = Score.ofRun(results.topFindings(paths), run.seconds(), remarks);
+    List<NativeFileCheck> checks = new ArrayList<>();
     try (Workers workers = new Workers()) {
-      List<NativeFileCheck> checks = new ArrayList<>();
       files.forEach(
           (file, entry) -> {
             int mutants = MUTANTS_PER_CODE_BASE / files.size();
@@ -77,12 +77,13 @@ record NativeMeasure(Generator generator, OwnTests ownTests) implements Measure 
                 workers.start(() -> new MutantSchema(file, entry, mutants, scratch));
             checks.add(NativeFileCheck.start(file, schema, results.suite(entry), workers));
           });
-      for (NativeFileCheck check : checks) {
-        Score score = check.score(results.targets(check.source(), check.passes()), scratch);
-        String file = project.relativize(check.source().path()).toString();
-        ownTests.compare(project, file, check.schema().get(), score.mutants().part(), scratch);
-        sum = sum.plus(score);
-      }
+    }
+    // Mutants run after all builds have ended, because a timeout counts as a kill.
+    for (NativeFileCheck check : checks) {
+      Score score = check.score(results.targets(check.source(), check.passes()), scratch);
+      String file = project.relativize(check.source().path()).toString();
+      ownTests.compare(project, file, check.schema().get(), score.mutants().part(), scratch);
+      sum = sum.plus(score);
     }
     return sum;
   }
