@@ -1,4 +1,6 @@
 package org.farkas.strategy.simplify;
+import org.farkas.exec.machine.MutantRuns;
+import java.util.BitSet;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -201,7 +203,8 @@ public final class SuiteSimplifier {
         before.kind(), before.where(), ofCheck ? before.message() : message, simpler, confirmed);
   }
 
-  private InputVector shrink(InputVector inputs, Essence essence) {
+  private InputVector shrink(InputVector given, Essence essence) {
+    InputVector inputs = UnusedInputs.isBulky(given) ? withoutUnused(given, essence) : given;
     long bytes = inputs.values().stream().mapToLong(value -> value.sizeBytes()).sum();
     Predicate<InputVector> holds = candidate -> !budget.exhausted() && holds(candidate, essence);
     InputVector simpler =
@@ -226,6 +229,12 @@ public final class SuiteSimplifier {
     return new VectorShrinker(test.inputs(), plain, holds, trialsPerTest).shrink();
   }
 
+  private InputVector withoutUnused(InputVector inputs, Essence essence) {
+    List<BitSet> accessed = new MutantRuns(machine).original(inputs, MAX_INSTRUCTIONS).accessed();
+    InputVector cleared = UnusedInputs.cleared(inputs, accessed, plain);
+    return !budget.cancelled() && holds(cleared, essence) ? cleared : inputs;
+  }
+
   private InputVector thinned(InputVector inputs, Essence essence) {
     long limit = tracedWords + MAX_THINNING_WORDS;
     Predicate<InputVector> holds =
@@ -236,7 +245,7 @@ public final class SuiteSimplifier {
   }
 
   private boolean isOver(InputVector inputs) {
-    return budget.exhausted() && !isDense(inputs);
+    return budget.exhausted() && !isDense(inputs) && !UnusedInputs.isBulky(inputs);
   }
 
   private static boolean isDense(InputVector inputs) {
