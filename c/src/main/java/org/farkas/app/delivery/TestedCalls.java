@@ -137,8 +137,7 @@ public final class TestedCalls {
     }
     if (type instanceof CType.Pointer) {
       PointerTarget target = returned.pointers().getOrDefault(offset, new PointerTarget.Null());
-      return Optional.of(
-          target instanceof PointerTarget.Null ? "returns NULL" : "returns non-NULL");
+      return Optional.of(target instanceof PointerTarget.Null ? "returns NULL" : "returns pointer");
     }
     return spelled(type, returned, offset * Byte.SIZE, bitsOf(type), spelling)
         .map(value -> "returns " + value);

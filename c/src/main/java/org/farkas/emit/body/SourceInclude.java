@@ -43,6 +43,9 @@ public final class SourceInclude {
   /** The source's constants that are still defined where the tests stand. */
   public static NamedConstants constants(EmissionRequest request) {
     Workarounds workarounds = request.workarounds();
+    if (workarounds.omitted().contains(Workarounds.CONSTANTS)) {
+      return NamedConstants.NONE;
+    }
     return request
         .source()
         .constants()

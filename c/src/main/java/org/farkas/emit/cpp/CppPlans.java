@@ -18,8 +18,6 @@ import org.jspecify.annotations.NullMarked;
 /** What the stubs of one test do. */
 @NullMarked
 final class CppPlans {
-  private static final String ZERO = "0u?|0\\.0f?|false|nullptr";
-
   private final EmissionTest test;
   private final CppObjects objects;
   private final Map<CppStub, String> names = new HashMap<>();
@@ -83,7 +81,7 @@ final class CppPlans {
             .filter(i -> recorded.stream().noneMatch(each -> each.position() == i))
             .mapToObj("(void)a%d; "::formatted)
             .collect(Collectors.joining());
-    return "farkas_stub<%s> *%s;\n%s {\n  %s%s\n}\n"
+    return "farkas_stub<%s> *%s;\n%s { %s%s }\n"
         .formatted(resultType(stub), current(stub), stub.head(), unused, stub.ending(call));
   }
 
@@ -105,7 +103,8 @@ final class CppPlans {
     ids.forEach(id -> objects.passedAs(id, ValueSlot.result(stub.qualifiedName())));
     List<String> values = ids.stream().map(objects::expression).toList();
     results.put(
-        stub, values.reversed().stream().dropWhile(it -> it.matches(ZERO)).toList().reversed());
+        stub,
+        values.reversed().stream().dropWhile(it -> it.matches(CppValues.ZERO)).toList().reversed());
     List<String> lines = new ArrayList<>();
     for (StubCall call : calls) {
       call.outputs()

@@ -2,6 +2,7 @@ package org.farkas.jvm.mutants;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -30,6 +31,9 @@ public final class ClassMutants {
   private final List<Mutant> mutants = new ArrayList<>();
   private final List<MethodFacts> methods = new ArrayList<>();
 
+  /** The constants that are the right operand of the comparison of the next mutant. */
+  private final BitSet limits = new BitSet();
+
   /** By class, method and descriptor, and then by the position among the real instructions. */
   private final Map<String, Map<Integer, Map<Integer, Change>>> changes = new HashMap<>();
 
@@ -46,8 +50,13 @@ public final class ClassMutants {
           .filter(each -> each.getOpcode() >= 0)
           .forEach(each -> positions.put(each, positions.size()));
       Map<Integer, Map<Integer, Change>> sites = new HashMap<>();
+      MutantFinder.Found previous = null;
       for (MutantFinder.Found each : MutantFinder.of(method)) {
         int id = mutants.size();
+        if (previous != null && each.compares(previous)) {
+          limits.set(id - 1);
+        }
+        previous = each;
         SourceSpan where = new SourceSpan(file.toString(), MethodCode.line(each.at()), 0);
         mutants.add(
             new Mutant(id, method.title(), each.kind(), where, each.text(), each.replacement()));
@@ -66,6 +75,14 @@ public final class ClassMutants {
 
   public List<Mutant> all() {
     return mutants;
+  }
+
+  /**
+   * The mutant whose distance shows how near a test is to killing this one. For the limit of a
+   * comparison it is that of the boundary; else it is the mutant itself.
+   */
+  int guide(int mutant) {
+    return limits.get(mutant) ? mutant + 1 : mutant;
   }
 
   /** The method that holds a mutant. */

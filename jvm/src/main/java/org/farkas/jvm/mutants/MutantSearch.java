@@ -32,7 +32,7 @@ public final class MutantSearch {
   private static final int MAX_EXTRA_STEPS = 6;
 
   /** A mutant is given up after this many differences that no assertion could show. */
-  private static final int MAX_REFUSALS = 3;
+  private static final int MAX_REFUSALS = 5;
 
   /** A mutant that many tests infect in vain may be equivalent, so it is run ever more rarely. */
   private static final int FREE_RUNS = 8;
@@ -111,11 +111,24 @@ public final class MutantSearch {
   }
 
   private Sequence vary(int mutant, boolean values) {
-    List<Start> all = starts.getOrDefault(mutant, List.of());
+    int guide = runner.mutants().guide(mutant);
+    List<Start> all = starts.getOrDefault(starts.containsKey(guide) ? guide : mutant, List.of());
     Start start = choices.chance(0.4) ? all.getFirst() : choices.any(all);
+    Messages.Comparison aim = start.closest();
+    if (guide != mutant
+        && aim.right() instanceof Number limit
+        && (aim.distance() == 0 || choices.chance(0.5))) {
+      // The values next to a limit tell it from another limit.
+      int step = limit.doubleValue() == 1 ? -1 : 1;
+      Number beside =
+          limit instanceof Long
+              ? (Number) (limit.longValue() + step)
+              : (Number) (limit.doubleValue() + step / 2.0);
+      aim = new Messages.Comparison(guide, aim.distance(), aim.left(), beside);
+    }
     return values
-        ? variations.ofValues(start.test(), start.closest())
-        : variations.ofCalls(start.test(), runner.mutants().method(mutant), start.closest());
+        ? variations.ofValues(start.test(), aim)
+        : variations.ofCalls(start.test(), runner.mutants().method(mutant), aim);
   }
 
   /** Runs tests on the original code, and then on the survivors that they infect. */
@@ -129,17 +142,23 @@ public final class MutantSearch {
         return;
       }
       List<Messages.Run> requests = part.stream().map(client::observed).toList();
-      List<Messages.Result> originals = runner.originals(requests, open());
+      BitSet open = open();
+      BitSet observed = (BitSet) open.clone();
+      open.stream().map(runner.mutants()::guide).forEach(observed::set);
+      List<Messages.Result> originals = runner.originals(requests, observed);
       List<MutantRunner.Attempt> attempts = new ArrayList<>();
       List<Sequence> attempted = new ArrayList<>();
       for (int i = 0; i < part.size(); i++) {
         Messages.Result original = originals.get(i);
         Sequence test = part.get(i).prefix(original.completed() + 1);
         for (Messages.Comparison each :
-            isUsable(test, original) ? original.comparisons() : List.<Messages.Comparison>of()) {
+            findings.isRegular(new Candidate(test, original))
+                ? original.comparisons()
+                : List.<Messages.Comparison>of()) {
           int mutant = each.edge();
           remember(new Start(test, each));
           if (each.distance() == 0
+              && open.get(mutant)
               && (aimed.test(Map.entry(part.get(i), mutant))
                   || choices.chance((double) FREE_RUNS / (1 + 4 * runs[mutant])))) {
             runs[mutant]++;
@@ -150,13 +169,6 @@ public final class MutantSearch {
       }
       offer(attempts, attempted);
     }
-  }
-
-  private boolean isUsable(Sequence test, Messages.Result result) {
-    return result.end() == Messages.End.RETURNED
-        || (result.end() == Messages.End.THREW
-            && !test.steps().getLast().operation().hasElements()
-            && !findings.isFault(new Candidate(test, result)));
   }
 
   /** The closest starts are kept. Among equals, the first stays and the others change. */
@@ -174,10 +186,9 @@ public final class MutantSearch {
 
   /** The shortest tests come first. */
   private void offer(List<MutantRunner.Attempt> attempts, List<Sequence> tests) {
-    List<Messages.Result> results = runner.run(attempts);
+    BitSet shown = runner.differences(attempts);
     for (int i :
-        IntStream.range(0, attempts.size())
-            .filter(i -> differ(attempts.get(i).original(), results.get(i)))
+        shown.stream()
             .boxed()
             .sorted(Comparator.comparingInt(i -> tests.get(i).weight()))
             .toList()) {
@@ -187,19 +198,5 @@ public final class MutantSearch {
         refusals[mutant]++;
       }
     }
-  }
-
-  /** Whether two runs differ in anything that a test may assert. */
-  public static boolean differ(Messages.Result first, Messages.Result second) {
-    return first.end() != second.end()
-        || first.completed() != second.completed()
-        || !first.results().equals(second.results())
-        || !first.finalStates().equals(second.finalStates())
-        || !thrown(first).equals(thrown(second));
-  }
-
-  private static String thrown(Messages.Result result) {
-    Messages.Thrown thrown = result.thrown();
-    return thrown == null ? "" : thrown.type() + ": " + thrown.message();
   }
 }

@@ -12,10 +12,12 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.oracle.Accidents;
+import org.farkas.jvm.oracle.AssertedCalls;
 import org.farkas.jvm.oracle.Causes;
 import org.farkas.jvm.oracle.Check;
 import org.farkas.jvm.oracle.Expected;
 import org.farkas.jvm.oracle.Observation;
+import org.farkas.jvm.oracle.PlainInputs;
 import org.farkas.jvm.run.ChildJvm;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.Sequence;
@@ -38,10 +40,20 @@ final class RegressionOracle {
   private final SortedSet<String> staticWrites = new TreeSet<>();
 
   RegressionOracle(Catalog catalog, long fuel) {
+    this(catalog, fuel, false);
+  }
+
+  /** With {@code allCalls}, the tests assert every call of a fake. */
+  RegressionOracle(Catalog catalog, long fuel, boolean allCalls) {
     this.catalog = catalog;
     this.accidents = new Accidents(catalog);
     ValueSource values = new ValueSource(catalog, new TypeNames(catalog), _ -> "earlier");
-    this.observation = new Observation(catalog, accidents, each -> values.of(each).isPresent());
+    this.observation =
+        new Observation(
+            catalog,
+            accidents,
+            new AssertedCalls(catalog.unit(), allCalls),
+            each -> values.of(each).isPresent());
     this.fuel = fuel;
   }
 
@@ -50,13 +62,16 @@ final class RegressionOracle {
     return staticWrites;
   }
 
-  /** The test with assertions on what its runs show, and with the causes of its behaviour. */
-  TestCase assertions(TestCase test, ChildJvm jvm) {
-    if (test.run().crashes()) {
-      return test;
+  /**
+   * The test with plain inputs, assertions on what its runs show, and the causes of its behaviour.
+   */
+  TestCase assertions(TestCase found, ChildJvm jvm) {
+    if (found.run().crashes()) {
+      return found;
     }
     Observation.Runs runs =
         (sequence, regular) -> jvm.run(new Messages.Run(sequence.calls(), fuel, regular));
+    TestCase test = TestCase.of(new PlainInputs(catalog, runs).of(found.run()), found.fault());
     Sequence plain = test.sequence();
     int last = plain.size() - 1;
     Messages.Result setUp =

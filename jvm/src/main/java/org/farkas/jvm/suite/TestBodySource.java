@@ -20,6 +20,7 @@ import org.farkas.jvm.oracle.View;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.JavaType;
 import org.farkas.jvm.sequence.Operation;
+import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Step;
 import org.farkas.jvm.sequence.Value;
 import org.jspecify.annotations.NullMarked;
@@ -32,6 +33,7 @@ final class TestBodySource {
   record Statement(String text, @Nullable Check check) {}
 
   private static final int MAX_INLINE_ELEMENTS = 6;
+  private static final int MAX_INLINE_ARGUMENTS = 2;
   private static final String NO_ASSERTION =
       "// No assertion: the call has no stable, visible effect. No other test reaches this code.";
 
@@ -56,7 +58,9 @@ final class TestBodySource {
     this.calls = new CallSource(test, context, variables);
     this.steps = test.sequence().steps();
     this.written = test.written().steps();
-    this.assertions = new AssertionSource(context, index -> calls.reference(steps.get(index)));
+    this.assertions =
+        new AssertionSource(
+            context, steps.subList(0, test.regular()), index -> calls.reference(steps.get(index)));
     this.checks = test.checks().stream().filter(each -> !isImplied(each)).toList();
     shared.field().ifPresent(each -> variables.fresh(each.name()));
   }
@@ -103,6 +107,9 @@ final class TestBodySource {
                 each ->
                     View.CALLS.is(each) && !each.arguments().getLast().equals(new Value.Literal(0)))
             .forEach(each -> add(calls.reference(each) + ".clear();", each));
+      }
+      if (last && test.assertsNothing()) {
+        add(NO_ASSERTION, step);
       }
       SharedSetUp.Use use = uses.get(step);
       if (last && test.run().thrown().isPresent()) {
@@ -175,6 +182,9 @@ final class TestBodySource {
         checks.stream()
             .filter(each -> each.step() == index && each.moment() == Check.Moment.RESULT)
             .findFirst();
+    if (index == test.regular() - 1 && written.stream().anyMatch(View.EQUAL_HASHES::is)) {
+      return; // the assertion makes the call
+    }
     if (View.CALLS.is(step)) {
       check.ifPresent(each -> check(each, calls.reference(step)));
       return;
@@ -190,11 +200,7 @@ final class TestBodySource {
         && check.isEmpty()
         && (kind == Kind.METHOD || kind == Kind.CONSTRUCTOR || kind == Kind.SET_FIELD)) {
       boolean onlyClaim = test.assertsNothing() && index == test.regular() - 1;
-      add(
-          onlyClaim
-              ? NO_ASSERTION + "\nassertDoesNotThrow(() -> " + expression + ");"
-              : expression + ";",
-          step);
+      add(onlyClaim ? "assertDoesNotThrow(() -> " + expression + ");" : expression + ";", step);
     } else {
       String name = declare(step, cast(step) + expression);
       calls.filling(step, name).forEach(each -> add(each, step));
@@ -249,26 +255,49 @@ final class TestBodySource {
             && Modifier.isFinal(Objects.requireNonNull(operation.member()).getModifiers()));
   }
 
-  static boolean isShortArray(Step step) {
-    return step.operation().kind() == Kind.ARRAY
-        && step.arguments().size() <= MAX_INLINE_ELEMENTS
-        && step.uses().findAny().isEmpty();
+  /** Whether a step is short enough to be written as an argument. */
+  static boolean isShort(Step step, Sequence sequence) {
+    boolean plain = step.uses().allMatch(id -> isConstant(sequence.step(new Value.Reference(id))));
+    return plain
+        && switch (step.operation().kind()) {
+          case ARRAY -> step.arguments().size() <= MAX_INLINE_ELEMENTS;
+          case CONSTRUCTOR ->
+              step.arguments().size() <= MAX_INLINE_ARGUMENTS && step.type().arguments().isEmpty();
+          case METHOD ->
+              step.operation().owner().getPackageName().equals("java.time")
+                  && step.operation().name().equals("parse");
+          default -> false;
+        };
   }
 
   private boolean isInlined(Step step, long uses) {
-    if (isConstant(step) || uses > 1) {
-      return isConstant(step);
+    if (isConstant(step) || calls.isAlias(step)) {
+      return true;
+    }
+    if (uses > 1) {
+      return false;
     }
     if (isObserver(step)) {
-      return !isInferred(step) && !step.operation().name().equals("next");
+      return step.operation().kind() != Kind.CONSTRUCTOR
+          && !isInferred(step)
+          && !step.operation().name().equals("next");
     }
-    return isShortArray(step)
+    return isShort(step, test.sequence())
         && !test.isChecked(step)
         && written.stream()
-            .noneMatch(
-                user ->
-                    (user.operation().kind() == Kind.FAKE || isObserver(user))
-                        && user.arguments().contains(step.result()));
+            .filter(user -> user.arguments().contains(step.result()))
+            .allMatch(user -> takesInline(user, step));
+  }
+
+  /** A receiver has a name, and the call in {@code assertThrows} is the only one that can throw. */
+  private boolean takesInline(Step user, Step argument) {
+    boolean array = argument.operation().kind() == Kind.ARRAY;
+    return user.operation().kind() != Kind.FAKE
+        && !isObserver(user)
+        && (array
+            || !user.operation().needsObject()
+            || !user.arguments().getFirst().equals(argument.result()))
+        && (array || user.id() != test.last().id() || test.run().thrown().isEmpty());
   }
 
   private void check(Check check, String actual) {
