@@ -1,4 +1,5 @@
 package org.farkas.emit.stubs;
+import org.farkas.source.CallSequence;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -75,9 +76,17 @@ public record CallChecks(
         }
       }
     }
-    if (request.ofModule() && stubs.all().stream().anyMatch(Stub::command)) {
+    if (request.ofModule() && callsCommands(stubs)) {
       out.line(OwnNames.markAll("expect_int(farkas_stub_calls(), %d);").formatted(allCalls));
     }
+  }
+
+  /** Whether some test of the same function calls a command. */
+  private boolean callsCommands(Stubs stubs) {
+    String unit = CallSequence.unitOf(test.inputs().layout().function());
+    return request.tests().stream()
+        .filter(each -> CallSequence.unitOf(each.inputs().layout().function()).equals(unit))
+        .anyMatch(each -> stubs.all().stream().anyMatch(it -> it.command() && callsIn(each, it) > 0));
   }
 
   private static int callsIn(EmissionTest test, Stub stub) {
