@@ -37,7 +37,8 @@ public final class SharedRuntimeStyle implements SuiteStyle {
           .toList();
 
   private static final String TEXT = text();
-  private static final String WRAPPERS = AllocationWrappers.of(ReplacedFunctions.ALLOCATORS) + Helper.FREED.text();
+  private static final String WRAPPERS =
+      AllocationWrappers.of(ReplacedFunctions.ALLOCATORS) + Helper.FREED.text();
   private static final String WANTS_WRAPPERS = "FARKAS_WRAP_ALLOCATIONS";
 
   private final PlainStyle plain = new PlainStyle();

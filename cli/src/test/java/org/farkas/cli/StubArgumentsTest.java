@@ -51,7 +51,9 @@ class StubArgumentsTest extends CommandLineFixture {
 
   @Test
   void theArgumentsOfEachCallAreExpectedAndAChangeOfAnyOneIsNoticed() throws Exception {
-    assertThat(generate(UNIT, "--function", "deliver", "--assert-calls", "all")).as(said()).isZero();
+    assertThat(generate(UNIT, "--function", "deliver", "--assert-calls", "all"))
+        .as(said())
+        .isZero();
     assertThat(suite("deliver"))
         .contains("expect_chars(send_arguments[0].text_text, \"nothing\");")
         .contains("expect_chars(send_arguments[0].text_text, \"six\\n\");")

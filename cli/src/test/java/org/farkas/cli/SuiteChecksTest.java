@@ -164,8 +164,7 @@ class SuiteChecksTest extends CommandLineFixture {
   @Test
   @InTier(Tier.ALL)
   void testsSayIfTheyCheckNothingOrCannotAvoidUndefinedBehaviour() throws Exception {
-    String source =
-        "void idle(void) {}\nint sign(void) { int one = -1; return one << 3; }\n";
+    String source = "void idle(void) {}\nint sign(void) { int one = -1; return one << 3; }\n";
     assertThat(generate(source)).as(said()).isZero();
     assertThat(suite())
         .containsOnlyOnce("No result to check")

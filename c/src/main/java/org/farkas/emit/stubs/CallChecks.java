@@ -1,5 +1,4 @@
 package org.farkas.emit.stubs;
-import org.farkas.source.CallSequence;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -21,6 +20,7 @@ import org.farkas.emit.values.InputSpellings;
 import org.farkas.emit.values.PointeeChecks;
 import org.farkas.emit.values.ValueChecks;
 import org.farkas.source.CType;
+import org.farkas.source.CallSequence;
 import org.farkas.testcase.ObservedCall;
 import org.farkas.testcase.ObservedCall.Contents;
 import org.jspecify.annotations.NullMarked;
@@ -86,7 +86,8 @@ public record CallChecks(
     String unit = CallSequence.unitOf(test.inputs().layout().function());
     return request.tests().stream()
         .filter(each -> CallSequence.unitOf(each.inputs().layout().function()).equals(unit))
-        .anyMatch(each -> stubs.all().stream().anyMatch(it -> it.command() && callsIn(each, it) > 0));
+        .anyMatch(
+            each -> stubs.all().stream().anyMatch(it -> it.command() && callsIn(each, it) > 0));
   }
 
   private static int callsIn(EmissionTest test, Stub stub) {

@@ -291,7 +291,8 @@ public final class Comparisons implements ValueChecks {
     byte[] expected = Arrays.copyOfRange(value.bytes(), from, to);
     List<String> pieces = isText(expected) ? CharacterText.strings(expected) : new ArrayList<>();
     for (int at = 0; !isText(expected) && at < expected.length; at += LINE_BYTES) {
-      pieces.add(literal(Arrays.copyOfRange(expected, at, Math.min(at + LINE_BYTES, expected.length))));
+      pieces.add(
+          literal(Arrays.copyOfRange(expected, at, Math.min(at + LINE_BYTES, expected.length))));
     }
     out.call(
         OwnNames.mark("expect_bytes"),

@@ -85,7 +85,8 @@ public final class PointeeChecks {
       if (namesSource(bytes, sourcePath)) {
         return false;
       }
-      String expected = Comparisons.joined(CharacterText.strings(Arrays.copyOf(bytes, length.get())), out);
+      String expected =
+          Comparisons.joined(CharacterText.strings(Arrays.copyOf(bytes, length.get())), out);
       out.call(OwnNames.mark("expect_text"), List.of(checked, expected), ";");
       return true;
     }

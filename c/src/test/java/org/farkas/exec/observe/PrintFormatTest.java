@@ -11,7 +11,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PrintFormatTest {
   private static Optional<String> printed(String format, long bits, int widthBits) {
     return PrintFormat.of(
-        format, List.of(new PrintFormat.Argument(Optional.of(bits), widthBits, Optional.of("abc"))));
+        format,
+        List.of(new PrintFormat.Argument(Optional.of(bits), widthBits, Optional.of("abc"))));
   }
 
   @ParameterizedTest

@@ -1,8 +1,4 @@
 package org.farkas.app.project.module;
-import org.farkas.exec.observe.AssertedCalls;
-import java.util.stream.Stream;
-import java.util.function.Predicate;
-import java.util.Set;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -10,10 +6,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.farkas.app.c.ClangEngine;
 import org.farkas.app.rerun.ChangedBehaviour;
 import org.farkas.emit.syntax.CharacterText;
+import org.farkas.exec.observe.AssertedCalls;
 import org.farkas.replay.store.StoredSuite;
 import org.farkas.replay.store.StoredTest;
 import org.farkas.report.ModuleReport;
@@ -37,11 +37,15 @@ final class StoredBehaviour {
    */
   static List<ModuleReport.Change> changes(
       ClangEngine engine, StoredSuite suite, Map<String, List<String>> calls) {
-    return changes(engine, suite, calls, AssertedCalls.commandsOf(engine.program().module(), engine.source()));
+    return changes(
+        engine, suite, calls, AssertedCalls.commandsOf(engine.program().module(), engine.source()));
   }
 
   static List<ModuleReport.Change> changes(
-      ClangEngine engine, StoredSuite suite, Map<String, List<String>> calls, AssertedCalls asserted) {
+      ClangEngine engine,
+      StoredSuite suite,
+      Map<String, List<String>> calls,
+      AssertedCalls asserted) {
     List<ModuleReport.Change> changes = new ArrayList<>();
     try (NativeRunner runner = engine.runner()) {
       for (StoredTest test : suite.tests()) {
@@ -54,7 +58,11 @@ final class StoredBehaviour {
   }
 
   private static List<String> differences(
-      ClangEngine engine, StoredTest test, Optional<List<String>> calls, AssertedCalls asserted, NativeRunner runner) {
+      ClangEngine engine,
+      StoredTest test,
+      Optional<List<String>> calls,
+      AssertedCalls asserted,
+      NativeRunner runner) {
     SeedFit.Fitted fitted = ChangedBehaviour.fitted(test, engine.source());
     if (fitted.inputs().isEmpty()) {
       return fitted.changed() && test.results().isPresent()
