@@ -140,10 +140,10 @@ class SuiteChecksTest extends CommandLineFixture {
         void init(void) { note(1); base = next(); }
         int f(void) { note(2); if (base == 5 && next() == 9) return 1; return 0; }
         """;
-    assertThat(generate(source, "--setup", "init")).as(said()).isZero();
+    assertThat(generate(source, "--setup", "init", "--strengthen", "on")).as(said()).isZero();
     assertThat(suite()).contains("farkas_forget_calls();");
     assertThat(passes(source.replace("note(1);", "note(1); note(3);"))).isFalse();
-    assertThat(made).contains("not ok").doesNotContainPattern("not ok \\d+ - f\\b");
+    assertThat(made).contains("not ok").doesNotContainPattern("not ok \\d+ - test_f_");
     assertNoticed(source, "note(2)=>note(4)");
   }
 
