@@ -1,4 +1,5 @@
 package org.farkas.app.delivery;
+import java.util.stream.Collectors;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -110,24 +111,22 @@ final class EmissionTests {
 
   /** What would be missing without the test. */
   private static List<String> justification(SuitePlan.PlannedTest planned) {
-    if (planned.mutant().isPresent()) {
-      Mutant mutant = planned.mutant().get();
-      return List.of(failsIf(mutant, " on line " + mutant.where().line()));
-    }
-    if (planned.reasons().isEmpty() && planned.kept()) {
-      return List.of("Kept from an earlier run (--seeds).");
-    }
-    if (planned.reasons().isEmpty()) {
-      return List.of("Completes a unique-cause pair.");
-    }
-    List<String> lines = new ArrayList<>(List.of("First test to cover:"));
     // Several criteria may want the same.
-    planned.reasons().stream()
-        .filter(target -> target.kind() != Target.Kind.MUTANT)
-        .map(target -> "  " + target.where() + ": " + phrase(target))
-        .distinct()
-        .forEach(lines::add);
-    return lines.size() > 1 ? lines : List.of();
+    List<String> lines =
+        planned.reasons().stream()
+            .filter(target -> target.kind() != Target.Kind.MUTANT)
+            .map(target -> "  " + target.where() + ": " + phrase(target))
+            .distinct()
+            .collect(Collectors.toCollection(ArrayList::new));
+    if (!lines.isEmpty()) {
+      lines.addFirst("First test to cover:");
+    }
+    planned.mutant().ifPresent(it -> lines.add(failsIf(it, " on line " + it.where().line())));
+    if (lines.isEmpty() && planned.reasons().isEmpty()) {
+      lines.add(
+          planned.kept() ? "Kept from an earlier run (--seeds)." : "Completes a unique-cause pair.");
+    }
+    return lines;
   }
 
   private static String phrase(Target target) {

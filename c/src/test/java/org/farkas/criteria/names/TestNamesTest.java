@@ -132,6 +132,7 @@ class TestNamesTest {
           ready(a < b);                 ready_a_lt_b;           not_ready_a_lt_b
           static_cast<int>(n) >= -1;    n_ge_minus_1;           n_lt_minus_1
           a.b->name.empty();            name_empty;             not_name_empty
+          x < 2.0f;                     x_lt_2;                 x_ge_2
           größe > 0;                    gr_e_gt_0;              gr_e_le_0
           """)
   void conditionsAndTheirNegationsBecomeWords(String condition, String holds, String fails) {

@@ -108,7 +108,7 @@ final class Wording {
   }
 
   private static String words(List<String> conditions) {
-    return conditions.stream().map(Wording::condition).collect(Collectors.joining("_and_"));
+    return conditions.stream().map(Wording::condition).distinct().collect(Collectors.joining("_and_"));
   }
 
   /** Each operand is shortened by itself, so that the operator stays. */
@@ -198,8 +198,8 @@ final class Wording {
     if (token.length() > 2 && token.startsWith("'")) {
       return character(token.substring(1, token.length() - 1));
     }
-    if (token.matches("\\d+[uUlL]+")) {
-      return token.replaceAll("\\D", "");
+    if (token.matches("[\\d.]+[uUlLfF]*")) {
+      return token.replaceAll("(\\.0*)?[uUlLfF]*$", "");
     }
     return token.contains("_cast<") ? "" : OPERATORS.getOrDefault(token, token);
   }
