@@ -38,6 +38,7 @@ public final class PlainStyle implements SuiteStyle {
     // In a module the name of a test says what its title does.
     boolean named = suite.request().ofModule();
     if (named) {
+      out.line(OwnNames.markAll("#define FARKAS_TEST_THAT(test, end, code) {#test, test, end, code}"));
       out.line(OwnNames.markAll("#define FARKAS_TEST(test) {#test, test, FARKAS_RETURNS, 0}"));
     }
     out.open(OwnNames.markAll("static const struct farkas_test farkas_tests[] = {"));
@@ -50,7 +51,7 @@ public final class PlainStyle implements SuiteStyle {
       } else if (ending.equals(OwnNames.markAll("FARKAS_RETURNS, 0"))) {
         out.line(OwnNames.mark("FARKAS_TEST(") + each.function() + "),");
       } else {
-        out.line("{\"%1$s\", %1$s, %2$s},".formatted(each.function(), ending));
+        out.line(OwnNames.mark("FARKAS_TEST_THAT(%s, %s),").formatted(each.function(), ending));
       }
     }
     out.close("};");
