@@ -9,8 +9,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.farkas.jvm.classes.Goal;
 import org.jspecify.annotations.NullMarked;
+import org.objectweb.asm.tree.MethodNode;
 
 /** Says in words what holds on a branch, such as {@code AmountIsAboveMaxAmount}. */
 @NullMarked
@@ -28,8 +30,13 @@ public final class ConditionWords {
 
   /** Loop counters, and what the compiler or the lack of debug information leaves unnamed. */
   private static final Pattern MEANINGLESS =
+      Pattern.compile("(?<![\\w'\".])([ijk]|(var|arg)\\d+)\\b|\\$|hashCode|hasNext|ordinal");
+
+  /** Lombok's prefix, unboxing, and variables of one letter before a member. */
+  private static final Pattern NOISE =
       Pattern.compile(
-          "(?<![\\w'\".])([ijk]|this(?!\\.)|(var|arg)\\d+)\\b|\\$|hashCode|hasNext|ordinal");
+          "this\\$(?=\\D)|\\.(int|long|double|float|char|boolean)Value\\(\\)|(?<![\\w.\"'])[a-z]\\.(?!(is[A-Z]\\w*|length|size)\\b)(?=\\w+(\\(\\))?("
+              + " |$))");
 
   private static final List<String> OPERATORS = List.of("==", "!=", "<", ">=", ">", "<=");
   private static final List<String> RELATIONS =
@@ -45,11 +52,27 @@ public final class ConditionWords {
 
   /** Empty if the condition is too complex for a name. */
   public Optional<String> of(Goal branch) {
-    if (MEANINGLESS.matcher(branch.text()).find()) {
+    String text =
+        NOISE
+            .matcher(
+                branch
+                    .text()
+                    .replace("other$", "other.")
+                    .replaceFirst("^!\\(?(.*? instanceof \\w+)\\)|^!", "$1"))
+            .replaceAll("");
+    boolean holds = branch.outcome().equals("true") != branch.text().startsWith("!");
+    boolean guardOfEquals =
+        branch.method().name().equals("equals")
+            && text.matches(".* instanceof .*|.*(getClass|canEqual).*|this .= .*|.* .= this");
+    if (MEANINGLESS.matcher(text).find() || hasShortLocal(branch, text)) {
       return Optional.empty();
     }
-    String text = branch.text().replaceFirst("^!\\(?(.*? instanceof \\w+)\\)|^!", "$1");
-    boolean holds = branch.outcome().equals("true") != branch.text().startsWith("!");
+    if (guardOfEquals) {
+      boolean same = holds != text.contains("!=");
+      return text.matches("this .*|.* this")
+          ? Optional.of("OtherIsThis").filter(_ -> same)
+          : Optional.of("OtherHasAnotherClass").filter(_ -> !same);
+    }
     Optional<String> words =
         branch.kind() == Goal.Kind.JUMP
             ? condition(branch, text, holds)
@@ -62,6 +85,17 @@ public final class ConditionWords {
                         text + " == " + branch.outcome().replaceFirst("^case (.+?)(, .+)?$", "$1"),
                         true);
     return words.filter(each -> each.length() <= MAX_LENGTH && !each.contains("?"));
+  }
+
+  /** A local variable of one letter says nothing, unless it is compared with a character. */
+  private static boolean hasShortLocal(Goal branch, String text) {
+    MethodNode method = branch.method().code().node();
+    return !text.contains("'")
+        && branch.kind() == Goal.Kind.JUMP
+        && Stream.ofNullable(method.localVariables)
+            .flatMap(List::stream)
+            .filter(each -> each.name.length() == 1 && method.instructions.indexOf(each.start) > 0)
+            .anyMatch(each -> List.of(text.split("\\W", -1)).contains(each.name));
   }
 
   private Optional<String> condition(Goal branch, String text, boolean holds) {
@@ -90,6 +124,9 @@ public final class ConditionWords {
     int relation = reversed && operator >= 2 ? operator ^ 6 : operator;
     Optional<String> named =
         constants.inCondition(branch.method(), left, right).map(each -> Words.capital(each.name()));
+    if (named.isEmpty() && Words.isCharacter(left) && right.matches("\\d{2,3}")) {
+      named = Words.exact((char) Integer.parseInt(right));
+    }
     if (named.isEmpty() && right.matches("0(\\.0)?[Lf]?")) {
       String whole = left.replaceFirst("\\.(length|size)(\\(\\))?$", "");
       return !whole.equals(left) && relation != 2 && relation != 3
@@ -108,7 +145,10 @@ public final class ConditionWords {
             .sorted(Comparator.comparing(each -> each.matches(LITERAL)))
             .map(ConditionWords::operand)
             .toList();
-    String name = Words.capital(parts.group(2)).replaceFirst("^Equals(IgnoreCase)?$", "Is");
+    String name =
+        Words.capital(parts.group(2))
+            .replaceFirst("^Equals(IgnoreCase)?$", "Is")
+            .replace("ContainsKey", "Contains");
     String verb =
         holds
             ? name
@@ -138,7 +178,7 @@ public final class ConditionWords {
     List<String> names = List.of(text.replace("()", "").split("\\.", -1));
     return names.stream()
         .skip(Math.max(0, names.size() - 2))
-        .map(Words::property)
+        .map(Words::variable)
         .collect(Collectors.joining());
   }
 }

@@ -73,13 +73,14 @@ final class ProbeSelection {
     return chosen;
   }
 
-  /** The nearest values come first. */
+  /** The nearest values come first, and the elements of a list take turns. */
   private void take(Predicate<Probe> wanted, int limit) {
     values.keySet().stream()
         .filter(each -> !chosen.contains(each) && wanted.test(each))
         .sorted(
             Comparator.<Probe>comparingInt(each -> each.depth)
-                .thenComparing(each -> !observers.watches(each.step.operation(), last.operation())))
+                .thenComparing(each -> !observers.watches(each.step.operation(), last.operation()))
+                .thenComparingInt(Probe::rank))
         .limit(limit)
         .toList()
         .forEach(chosen::add);
@@ -126,6 +127,12 @@ final class ProbeSelection {
         && observers.watches(probe.step.operation(), last.operation());
   }
 
+  private static boolean lists(String text, List<String> literals, int getters) {
+    long listed = literals.stream().filter(text::contains).count();
+    return (listed >= 2 && 2 * listed >= literals.size())
+        || (getters > 0 && text.matches("(?s)[\\w.]+ ?[{(\\[]\\w+=.*"));
+  }
+
   /** Drops a {@code toString()} that lists the getters, and the size of what is asserted whole. */
   private void dropRepetitions(Probe object) {
     List<String> literals =
@@ -146,12 +153,11 @@ final class ProbeSelection {
                         && values.get(each) instanceof Expected.Parts);
     for (Probe each : object.children) {
       String name = each.step.operation().name();
-      long listed =
-          name.equals("toString") && each.after instanceof Expected.Literal(String text, double _)
-              ? literals.stream().filter(text::contains).count()
-              : 0;
-      if ((listed >= 2 && 2 * listed >= literals.size())
-          || (copied && name.matches("size|isEmpty|toString"))) {
+      boolean lists =
+          name.equals("toString")
+              && each.after instanceof Expected.Literal(String text, double _)
+              && lists(text, literals, object.children.size() - 1);
+      if (lists || (copied && name.matches("size|isEmpty|toString"))) {
         values.remove(each);
       }
     }

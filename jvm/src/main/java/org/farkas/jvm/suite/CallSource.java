@@ -96,8 +96,18 @@ final class CallSource {
     };
   }
 
+  /** Whether a step copies a value that is declared as a list, set or map, and so needs no copy. */
+  boolean isAlias(Step step) {
+    return (View.LIST_OF.is(step) || View.SET_OF.is(step) || View.MAP_OF.is(step))
+        && test.sequence().step((Value.Reference) step.arguments().getFirst()).type().raw()
+            == step.type().raw();
+  }
+
   private String view(View view, Step step) {
     String object = reference(test.sequence().step((Value.Reference) step.arguments().getFirst()));
+    if (isAlias(step)) {
+      return object;
+    }
     return view.written(
         receiver(object),
         step.arguments().size() > 1 ? argument(step, 1, false) : "",
@@ -119,12 +129,13 @@ final class CallSource {
         .toList();
   }
 
-  private static boolean isInitialised(Step step) {
+  private boolean isInitialised(Step step) {
     return step.elementWidth() == 1
         && !step.arguments().isEmpty()
         && step.operation().owner() != Stack.class
-        && step.arguments().stream()
-            .allMatch(each -> each instanceof Value.Literal(Object value) && value != null);
+        && !step.arguments().contains(Value.NULL)
+        && step.uses()
+            .noneMatch(id -> test.sequence().step(new Value.Reference(id)).type().raw().isArray());
   }
 
   private String target(Step step) {
@@ -227,19 +238,30 @@ final class CallSource {
     int answer = step.operation().parameters().size();
     if (isLambda(step)) {
       List<String> names = parameterNames(type, methods.getFirst(), variables.nested()::fresh);
+      Optional<String> recording = recording(step, methods.getFirst(), names);
       return (names.size() == 1 ? names.getFirst() : "(" + String.join(", ", names) + ")")
           + " -> "
           + (step.arguments().isEmpty()
-              ? recording(step, methods.getFirst(), names).orElse("{}")
-              : argument(step, 0, false));
+              ? recording.orElse("{}")
+              : recording
+                  .map(
+                      each -> "{\n  %s;\n  return %s;\n}".formatted(each, argument(step, 0, false)))
+                  .orElse(argument(step, 0, false)));
     }
     List<String> bodies = new ArrayList<>();
     for (Method method : methods) {
       String value = method.getReturnType() == void.class ? null : argument(step, answer++, false);
       Variables local = new Variables(Sequence.EMPTY, parameters);
-      local.fresh(Objects.requireNonNullElse(value, recorder(step, method).orElse("")));
+      Stream.concat(Stream.ofNullable(value), recorder(step, method).stream())
+          .forEach(local::fresh);
       List<String> names = parameterNames(type, method, local::fresh);
       List<JavaType> kinds = Signatures.parametersOfFake(type, method);
+      String code =
+          Stream.concat(
+                  recording(step, method, names).stream(),
+                  Stream.ofNullable(value).map(each -> "return " + each))
+              .map(each -> "\n    " + each + ";")
+              .collect(Collectors.joining());
       bodies.add(
           "  @Override\n  public %s %s(%s) {%s}\n"
               .formatted(
@@ -248,9 +270,7 @@ final class CallSource {
                   IntStream.range(0, names.size())
                       .mapToObj(i -> types.of(kinds.get(i)) + " " + names.get(i))
                       .collect(Collectors.joining(", ")),
-                  (value == null ? recording(step, method, names) : Optional.of("return " + value))
-                      .map(each -> "\n    " + each + ";\n  ")
-                      .orElse("")));
+                  code.isEmpty() ? "" : code + "\n  "));
     }
     return "new "
         + types.of(type)
@@ -282,7 +302,7 @@ final class CallSource {
         .map(this::reference);
   }
 
-  /** The expression with which a void method records its arguments, if the test asserts them. */
+  /** The expression with which a method records its arguments, if the test asserts them. */
   private Optional<String> recording(Step fake, Method method, List<String> names) {
     return recorder(fake, method)
         .map(

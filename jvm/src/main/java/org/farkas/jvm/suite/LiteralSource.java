@@ -1,10 +1,12 @@
 package org.farkas.jvm.suite;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.farkas.jvm.classes.JavaLiterals;
 import org.farkas.jvm.names.NamedConstants;
+import org.farkas.jvm.names.Words;
 import org.farkas.jvm.sequence.Step;
 import org.farkas.jvm.sequence.Value;
 import org.jspecify.annotations.NullMarked;
@@ -12,8 +14,6 @@ import org.jspecify.annotations.NullMarked;
 /** Writes a literal as its author would: as the subject's constant, or as a character. */
 @NullMarked
 final class LiteralSource {
-  private static final Pattern CHARACTER_PARAMETER =
-      Pattern.compile("ch|chr|cp|character|code[pP]oint|.*(Char|Character|CodePoint)");
   private static final Pattern CHARACTER_RESULT =
       Pattern.compile("read|peek|(.*C|c)(har|haracter|odePoint)(At)?");
 
@@ -36,7 +36,7 @@ final class LiteralSource {
     }
     boolean character =
         step.parameters().get(position).raw() == int.class
-            && (CHARACTER_PARAMETER.matcher(name.get()).matches()
+            && (Words.isCharacter(name.get())
                 || (name.get().equals("c")
                     && Collections.frequency(step.operation().parameters(), int.class) == 1));
     return constants
@@ -50,8 +50,8 @@ final class LiteralSource {
         .orElse(JavaLiterals.of(value));
   }
 
-  /** The expected result of a step. */
-  String result(Step step, Object value) {
+  /** The expected result of a step; if the test passes in that value, it is written alike. */
+  String result(Step step, Object value, List<Step> test) {
     boolean character =
         step.type().raw() == int.class
             && CHARACTER_RESULT.matcher(step.operation().name()).matches();
@@ -59,7 +59,17 @@ final class LiteralSource {
         .forResult(step.operation(), value)
         .map(this::of)
         .or(() -> character(value).filter(_ -> character))
+        .or(() -> asArgument(value, test))
         .orElse(JavaLiterals.of(value));
+  }
+
+  private Optional<String> asArgument(Object value, List<Step> test) {
+    Value literal = new Value.Literal(value);
+    return test.stream()
+        .filter(
+            each -> each.arguments().contains(literal) && !String.valueOf(value).matches("-?[012]"))
+        .map(each -> argument(each, each.arguments().indexOf(literal), false))
+        .findFirst();
   }
 
   private String of(NamedConstants.Constant constant) {

@@ -5,11 +5,16 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.oracle.Expected;
 import org.farkas.jvm.search.Goals;
 import org.farkas.jvm.sequence.Catalog;
+import org.farkas.jvm.sequence.Operation;
 import org.jspecify.annotations.NullMarked;
 
-/** Drops the tests that assert nothing, and those of members that the compiler has generated. */
+/**
+ * Drops tests that assert nothing, of generated members, and of getters that other tests assert.
+ */
 @NullMarked
 final class TellingTests {
   private TellingTests() {}
@@ -21,7 +26,10 @@ final class TellingTests {
     List<TestCase> kept = new ArrayList<>(tests);
     for (TestCase test : tests) {
       if (!test.fault()
-          && (test.assertsNothing() || catalog.generated().contains(test.last().operation()))) {
+          && (test.assertsNothing()
+              || catalog.generated().contains(test.last().operation())
+              || getsNull(test)
+              || repeatsObserver(catalog, test, kept))) {
         BitSet own = covered.apply(test);
         own.and(goals.targets());
         kept.stream()
@@ -33,5 +41,33 @@ final class TellingTests {
       }
     }
     return kept;
+  }
+
+  /** Whether it only shows that a getter of a new object returns null. */
+  private static boolean getsNull(TestCase test) {
+    Expected none = new Expected.Literal(null, 0);
+    return test.regular() == 2
+        && test.last().operation().hasReceiver()
+        && test.last().arguments().size() == 1
+        && test.run().thrown().isEmpty()
+        && test.checks().stream().allMatch(each -> each.expected().equals(none));
+  }
+
+  /** Whether it only creates an object and calls a getter, which another test asserts as well. */
+  private static boolean repeatsObserver(Catalog catalog, TestCase test, List<TestCase> all) {
+    Operation getter = test.last().operation();
+    return test.sequence().prefix(test.regular() - 1).steps().stream()
+            .noneMatch(
+                each ->
+                    each.operation().kind() == Messages.Kind.METHOD
+                        && catalog.isUnderTest(each.operation().owner()))
+        && test.run().thrown().isEmpty()
+        && all.stream()
+            .filter(other -> !other.equals(test))
+            .anyMatch(
+                other ->
+                    other.written().steps().stream()
+                        .skip(other.regular())
+                        .anyMatch(each -> each.operation().equals(getter)));
   }
 }

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import javax.lang.model.SourceVersion;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.oracle.View;
@@ -58,9 +59,13 @@ final class Variables {
     boolean getter =
         operation.hasReceiver()
             && operation.parameters().isEmpty()
-            && !property.equals(operation.name());
+            && (!property.equals(operation.name())
+                || Stream.of(operation.owner().getDeclaredFields())
+                    .anyMatch(each -> each.getName().equals(property)));
     return parameters
         .ofResult(sequence, step)
+        .map(each -> each.matches("o|obj|that") ? "other" : each)
+        .filter(each -> each.length() > 1)
         .or(
             () ->
                 Optional.of("result").filter(_ -> last && operation.kind() == Messages.Kind.METHOD))
