@@ -19,8 +19,8 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class UnusedInputs {
-  /** An input with more values that are not zero takes more than a screen to set up. */
-  private static final int MANY_VALUES = 48;
+  /** An input with more values that are not zero takes dozens of lines to set up and watch. */
+  private static final int MANY_VALUES = 12;
 
   private UnusedInputs() {}
 
