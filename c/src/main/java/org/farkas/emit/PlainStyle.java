@@ -38,7 +38,8 @@ public final class PlainStyle implements SuiteStyle {
     // In a module the name of a test says what its title does.
     boolean named = suite.request().ofModule();
     if (named) {
-      out.line(OwnNames.markAll("#define FARKAS_TEST_THAT(test, end, code) {#test, test, end, code}"));
+      out.line(
+          OwnNames.markAll("#define FARKAS_TEST_THAT(test, end, code) {#test, test, end, code}"));
       out.line(OwnNames.markAll("#define FARKAS_TEST(test) {#test, test, FARKAS_RETURNS, 0}"));
     }
     out.open(OwnNames.markAll("static const struct farkas_test farkas_tests[] = {"));

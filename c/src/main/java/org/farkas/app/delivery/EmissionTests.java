@@ -1,5 +1,4 @@
 package org.farkas.app.delivery;
-import java.util.stream.Collectors;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -8,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.farkas.app.UnitEngine;
 import org.farkas.criteria.SuitePlan;
 import org.farkas.criteria.Target;
@@ -124,7 +124,9 @@ final class EmissionTests {
     planned.mutant().ifPresent(it -> lines.add(failsIf(it, " on line " + it.where().line())));
     if (lines.isEmpty() && planned.reasons().isEmpty()) {
       lines.add(
-          planned.kept() ? "Kept from an earlier run (--seeds)." : "Completes a unique-cause pair.");
+          planned.kept()
+              ? "Kept from an earlier run (--seeds)."
+              : "Completes a unique-cause pair.");
     }
     return lines;
   }

@@ -1,7 +1,7 @@
 package org.farkas.emit.syntax;
-import java.util.List;
 
 import java.math.BigInteger;
+import java.util.List;
 import java.util.Optional;
 import org.farkas.source.CType;
 import org.farkas.source.constants.NamedConstants;
@@ -97,7 +97,9 @@ public record ValueSpelling(NamedConstants constants, ValueSlot slot, CType elem
     List<ValueSlot> found =
         record.fields().stream()
             .filter(field -> holds(field, offset))
-            .map(field -> slotAt(slotOf(record, field), field.type(), offset - field.offsetBits(), leaf))
+            .map(
+                field ->
+                    slotAt(slotOf(record, field), field.type(), offset - field.offsetBits(), leaf))
             .filter(each -> !each.equals(ValueSlot.NONE))
             .toList();
     return found.size() == 1 ? found.getFirst() : ValueSlot.NONE;

@@ -40,8 +40,7 @@ public record InputSpellings(SourceModel source, NamedConstants constants, Input
           inputs.object(id).slots().stream()
               .filter(pointer -> pointer.offsetBytes() == offset)
               .findFirst()
-              .map(
-                  pointer -> of(id).ofPart(pointer.type(), offset * Byte.SIZE).slot())
+              .map(pointer -> of(id).ofPart(pointer.type(), offset * Byte.SIZE).slot())
               .orElse(ValueSlot.NONE);
       case InputObject.Global _, InputObject.InitialVariable _ ->
           source.variables().stream()

@@ -47,7 +47,8 @@ public record ValueSlot(Kind kind, String owner, String name) {
   }
 
   /** A member of a record. */
-  public static ValueSlot member(org.farkas.source.CType.Record record, org.farkas.source.CType.Field field) {
+  public static ValueSlot member(
+      org.farkas.source.CType.Record record, org.farkas.source.CType.Field field) {
     return member(
         record.fields().stream().map(each -> each.name()).filter(name -> !name.isEmpty()).toList(),
         field.name());

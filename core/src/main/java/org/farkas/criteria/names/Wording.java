@@ -108,7 +108,10 @@ final class Wording {
   }
 
   private static String words(List<String> conditions) {
-    return conditions.stream().map(Wording::condition).distinct().collect(Collectors.joining("_and_"));
+    return conditions.stream()
+        .map(Wording::condition)
+        .distinct()
+        .collect(Collectors.joining("_and_"));
   }
 
   /** Each operand is shortened by itself, so that the operator stays. */
