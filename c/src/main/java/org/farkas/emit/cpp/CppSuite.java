@@ -156,7 +156,7 @@ public record CppSuite(
                 Collectors.groupingBy(
                     each -> each.function().name(),
                     Collectors.flatMapping(CppTestBody::effects, Collectors.toSet())));
-    List<CppScenario.Text> texts =
+    List<SuiteStatements.Text> texts =
         tests.stream()
             .map(each -> each.forSuite(watched.getOrDefault(each.function().name(), Set.of())))
             .toList();

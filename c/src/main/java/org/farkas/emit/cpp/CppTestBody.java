@@ -117,13 +117,13 @@ public final class CppTestBody {
   }
 
   List<String> forRecording() {
-    return withInputs(scenario.orElseThrow().forRecording());
+    return withInputs(new RecordingStatements(scenario.orElseThrow()).lines());
   }
 
   /** Its text in a suite, given the {@link #effects} of all tests of its function. */
-  CppScenario.Text forSuite(Set<String> watched) {
-    CppScenario.Text text = scenario.orElseThrow().forSuite(watched);
-    return new CppScenario.Text(
+  SuiteStatements.Text forSuite(Set<String> watched) {
+    SuiteStatements.Text text = new SuiteStatements(scenario.orElseThrow()).text(watched);
+    return new SuiteStatements.Text(
         withInputs(text.lines()),
         Stream.concat(test.comments().stream(), text.comments().stream()).toList());
   }

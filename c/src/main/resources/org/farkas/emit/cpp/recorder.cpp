@@ -335,10 +335,24 @@ static void record(int number, void (*body)()) {
 }
 }
 
-#define FARKAS_SEE(...) farkas_recorder::say("root", #__VA_ARGS__, ""); FARKAS_GUARDED(farkas_recorder::see(__VA_ARGS__, {#__VA_ARGS__, 0}))
-#define FARKAS_MESSAGE(text) farkas_recorder::say("root", #text, ""); FARKAS_GUARDED(farkas_recorder::see(std::string(text), {#text, 0}))
-#define FARKAS_MEMBER(...) FARKAS_GUARDED(farkas_recorder::see(farkas_object->__VA_ARGS__, farkas_place.then("." #__VA_ARGS__)))
-#define FARKAS_VARIABLE(name) farkas_recorder::track((void *)__builtin_addressof(name), sizeof name, farkas_recorder::variable, false);
+#define FARKAS_SEE_AS(path, ...) \
+  farkas_recorder::say("root", path, ""); FARKAS_GUARDED(farkas_recorder::see(__VA_ARGS__, {path, 0}))
+#define FARKAS_SEE(value) FARKAS_SEE_AS(#value, value)
+#define FARKAS_SEE_RESULT(value, object) \
+  if (farkas_recorder::same(value, object)) { FARKAS_SEE_AS("&" #value " == &" #object, true) } \
+  else { FARKAS_SEE(value) }
+#define FARKAS_MEMBER(member) \
+  FARKAS_GUARDED(farkas_recorder::see(farkas_object->member, farkas_place.then("." #member)))
+#define FARKAS_THROWING(...) \
+  try { __VA_ARGS__; } \
+  catch (const std::exception &farkas_thrown) { FARKAS_SEE_AS("what()", std::string(farkas_thrown.what())) } \
+  catch (...) {}
+#define FARKAS_BEFORE(...) if (farkas_recorder::run == farkas_recorder::before) { __VA_ARGS__ _exit(0); }
+#define FARKAS_EARLIER_CALLS(stub) farkas_recorder::say("earlier", #stub, std::to_string(stub.calls()));
+#define FARKAS_CALLS(stub) farkas_recorder::see_calls(stub, #stub);
+#define FARKAS_OWN(pointer, number) farkas_recorder::own(pointer, number, #pointer);
+#define FARKAS_VARIABLE(name) \
+  farkas_recorder::track((void *)__builtin_addressof(name), sizeof name, farkas_recorder::variable, false);
 
 /* The linker sends the program's own allocations here. Freed memory is not used again. */
 extern "C" {

@@ -1,0 +1,89 @@
+package org.farkas.emit.cpp;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** A test as recorder.cpp runs it: with the same calls, and observations in place of checks. */
+@NullMarked
+record RecordingStatements(CppScenario test) {
+  private static final String RESULT = CppObjects.RESULT;
+
+  /** The recorder has one bit of an exit code for each. */
+  private static final int MOST_OWNED = 7;
+
+  List<String> lines() {
+    List<String> lines = new ArrayList<>();
+    List<String> roots = test.objectChecks.names();
+    List<String> inputs =
+        test.objects.declared().stream().map(each -> test.objects.variable(each.id())).toList();
+    List<String> stubs = test.plans.called().stream().map(test.plans::name).toList();
+    List<String> outputs = test.changes.pointers();
+    List<String> owned = owned();
+    lines.addAll(each("FARKAS_VARIABLE", inputs));
+    test.plans.called().forEach(each -> lines.addAll(test.plan(each, true)));
+    lines.add("{");
+    lines.addAll(test.setUp(beforeUnit(roots, stubs)));
+    lines.add(call());
+    lines.addAll(each("FARKAS_CALLS", test.checksCallsLast() ? List.of() : stubs));
+    lines.addAll(each("FARKAS_VARIABLE", roots));
+    // The machine knows all about a number, and about a pointer into an input.
+    if (test.hasResult() && test.resultViews.stream().noneMatch(it -> it.path().equals(RESULT))) {
+      lines.add(
+          test.receiver()
+              .map(name -> "FARKAS_SEE_RESULT(%s, %s)".formatted(RESULT, name))
+              .orElse("FARKAS_SEE(%s)".formatted(RESULT)));
+    }
+    lines.addAll(each("FARKAS_SEE", roots));
+    owned.stream().filter(it -> !outputs.contains(it)).forEach(it -> lines.add(own(it, owned)));
+    lines.add("}");
+    lines.addAll(each("FARKAS_CALLS", test.checksCallsLast() ? stubs : List.of()));
+    lines.addAll(each("FARKAS_SEE", outputs));
+    owned.stream().filter(outputs::contains).forEach(it -> lines.add(own(it, owned)));
+    return lines;
+  }
+
+  private List<String> beforeUnit(List<String> roots, List<String> stubs) {
+    List<String> existing =
+        roots.stream().filter(it -> !test.constructs || !it.equals(test.call)).toList();
+    List<String> lines = new ArrayList<>();
+    lines.add("FARKAS_BEFORE(%s)".formatted(String.join(" ", each("FARKAS_SEE", existing))));
+    if (!test.context.allCalls() && !stubs.isEmpty()) {
+      lines.addAll(each("FARKAS_EARLIER_CALLS", stubs));
+      lines.add(CppScenario.END_OF_SET_UP);
+    }
+    return lines;
+  }
+
+  private String call() {
+    return test.calls
+        .throwing()
+        .map("FARKAS_THROWING(%s)"::formatted)
+        .orElse((test.hasResult() ? "auto &&" + RESULT + " = " : "(void)") + test.call + ";");
+  }
+
+  private static List<String> each(String macro, List<String> arguments) {
+    return arguments.stream().map(each -> "%s(%s)".formatted(macro, each)).toList();
+  }
+
+  /** The pointers to memory that the unit may have allocated for its caller. */
+  private List<String> owned() {
+    Stream<String> members =
+        test.resultViews.stream()
+            .filter(it -> !it.subject().equals(it.path()) && !it.subject().contains("("))
+            .map(CppCheck::subject);
+    return Stream.of(
+            members,
+            Stream.of(RESULT).filter(_ -> test.hasResult()),
+            test.changes.pointers().stream())
+        .flatMap(each -> each)
+        .distinct()
+        .limit(MOST_OWNED)
+        .toList();
+  }
+
+  private static String own(String path, List<String> all) {
+    return "FARKAS_OWN(%s, %d)".formatted(path, all.indexOf(path));
+  }
+}
