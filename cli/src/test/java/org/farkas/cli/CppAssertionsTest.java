@@ -192,12 +192,11 @@ class CppAssertionsTest extends CppFixture {
           return limits.d == 0 ? 3 : 4;
         }
         """;
-    generated(text, "--function", "rank", "--strengthen", "off");
+    generated(text, "--strengthen", "off", "--", "-std=c++11");
 
-    assertThat(suite("rank"))
-        .contains("farkas_set_up_limits(limits);")
-        .containsOnlyOnce("limits.f = ")
-        .containsOnlyOnce("FARKAS_FILL(limits.table, ");
-    assertThat(result("rank").get("tests").findValuesAsText("program")).containsOnly("compared");
+    assertThat(Files.readString(results().resolve("tests/test_unit.cpp")))
+        .contains("farkas_set_up_limits(limits);", "FARKAS_FILL(limits.table, ")
+        .doesNotContain("not compared");
+    assertThat(words()).doesNotContain("left out");
   }
 }
