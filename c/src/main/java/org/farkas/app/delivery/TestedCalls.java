@@ -43,6 +43,9 @@ public final class TestedCalls {
   /** Longer numbers say nothing in a name. */
   private static final String TELLING = "-?\\d{1,5}(\\.\\d{1,2})?f?|-?[A-Za-z'].*";
 
+  /** What a stub writes is known by its parameter, as in the conditions that test it. */
+  private static final String OF_STUB = "(?<!\\d) of .*";
+
   private final SourceModel source;
   private final Candidate test;
   private final FunctionInfo unit;
@@ -200,7 +203,7 @@ public final class TestedCalls {
     for (InputObject object : smallObjects().toList()) {
       ObjectValue value = test.inputs().values().get(object.id());
       for (ScalarCell cell : ScalarCell.of(object)) {
-        spelled(cell, value, object).ifPresent(it -> facts.add(label(cell.path()) + " == " + it));
+        spelled(cell, value, object).ifPresent(it -> facts.add(label(cell.path()).replaceFirst(OF_STUB, "") + " == " + it));
       }
       for (PointerSlot slot : object.slots()) {
         boolean none = slot.in(value) instanceof PointerTarget.Null;

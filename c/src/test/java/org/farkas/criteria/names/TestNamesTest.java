@@ -102,6 +102,15 @@ class TestNamesTest {
   }
 
   @Test
+  void anInputOfTheCauseIsPreferredToOneThatDiffersByChance() {
+    source(new SourceSketch().decision("raw"));
+    test("c0+", "returns 0", "*out == 3", "*raw == 9");
+    test("c0+", "returns 0", "*out == 7", "*raw == 16");
+
+    assertThat(names().getLast()).isEqualTo("test_f_returns_0_when_raw_is_16_and_raw");
+  }
+
+  @Test
   void onlyATestThatCoversNothingElseIsThereForItsMutant() {
     source(new SourceSketch().decision("a"));
     test("c0+", "returns 1");

@@ -91,6 +91,14 @@ final class Wording {
         .toList();
   }
 
+  /** Whether some conditions contain the variable with which a fact about an input begins. */
+  static boolean mentions(List<String> conditions, String input) {
+    String name = plain(input).replaceAll("(?s)^\\W*|\\W.*", "");
+    return conditions.stream()
+        .flatMap(each -> TOKEN.matcher(each).results())
+        .anyMatch(token -> token.group().equals(name));
+  }
+
   private static boolean areOpposite(String one, String other) {
     return negation(one).equals(other) || negation(other).equals(one);
   }
