@@ -102,6 +102,15 @@ class TestNamesTest {
   }
 
   @Test
+  void anInputOfTheCauseIsPreferredToOneThatDiffersByChance() {
+    source(new SourceSketch().decision("raw"));
+    test("c0+", "returns 0", "*out == 3", "*raw == 9");
+    test("c0+", "returns 0", "*out == 7", "*raw == 16");
+
+    assertThat(names().getLast()).isEqualTo("test_f_returns_0_when_raw_is_16_and_raw");
+  }
+
+  @Test
   void onlyATestThatCoversNothingElseIsThereForItsMutant() {
     source(new SourceSketch().decision("a"));
     test("c0+", "returns 1");
@@ -132,6 +141,7 @@ class TestNamesTest {
           ready(a < b);                 ready_a_lt_b;           not_ready_a_lt_b
           static_cast<int>(n) >= -1;    n_ge_minus_1;           n_lt_minus_1
           a.b->name.empty();            name_empty;             not_name_empty
+          x < 2.0f;                     x_lt_2;                 x_ge_2
           größe > 0;                    gr_e_gt_0;              gr_e_le_0
           """)
   void conditionsAndTheirNegationsBecomeWords(String condition, String holds, String fails) {
