@@ -1,9 +1,9 @@
 package org.farkas.source;
-import java.util.stream.Stream;
-import java.util.Comparator;
-import java.util.Optional;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -67,13 +67,23 @@ public record CppStub(
   public List<Part> recorded() {
     Stream<Part> plain =
         passed.stream()
-            .map(it -> new Part(it.position(), it.expression(), Optional.of(it.type()).filter(type -> !(type instanceof CType.Pointer))));
-    return Stream.concat(plain, parts.stream()).sorted(Comparator.comparingInt(Part::position)).toList();
+            .map(
+                it ->
+                    new Part(
+                        it.position(),
+                        it.expression(),
+                        Optional.of(it.type()).filter(type -> !(type instanceof CType.Pointer))));
+    return Stream.concat(plain, parts.stream())
+        .sorted(Comparator.comparingInt(Part::position))
+        .toList();
   }
 
   /** The place among those of an argument of the stub of C. */
   public int recordedIndex(int argument) {
-    return recorded().stream().map(Part::position).toList().indexOf(passed.get(argument).position());
+    return recorded().stream()
+        .map(Part::position)
+        .toList()
+        .indexOf(passed.get(argument).position());
   }
 
   /** The name of its function; of a fake's method, that of the method that it overrides. */

@@ -1,5 +1,4 @@
 package org.farkas.source;
-import org.farkas.source.constants.NamedConstants;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,6 +17,7 @@ import org.farkas.model.EdgeModel;
 import org.farkas.model.Mutant;
 import org.farkas.model.SwitchInfo;
 import org.farkas.source.Language.Trait;
+import org.farkas.source.constants.NamedConstants;
 
 /**
  * Everything that the strategies, reports and emitters know of one source file.
@@ -105,8 +105,8 @@ public record SourceModel(
         List.of(),
         Imports.NONE,
         EdgeModel.NONE,
-List.of(),
-NamedConstants.NONE);
+        List.of(),
+        NamedConstants.NONE);
   }
 
   public Language language() {

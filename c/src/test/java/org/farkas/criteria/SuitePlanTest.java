@@ -35,9 +35,7 @@ class SuitePlanTest {
     ledger.credit(3, trace("c0+ c1+"));
     ledger.credit(4, trace("c0+"));
     SuitePlan plan = plan(ledger);
-    assertThat(plan.tests())
-        .extracting(PlannedTest::name)
-        .containsExactly("test_01", "test_02");
+    assertThat(plan.tests()).extracting(PlannedTest::name).containsExactly("test_01", "test_02");
     assertThat(plan.tests()).extracting(PlannedTest::test).containsExactly(3, 1);
     assertThat(plan.tests().getLast().reasons())
         .extracting(Target::id)

@@ -1,6 +1,4 @@
 package org.farkas.report;
-import org.farkas.criteria.names.TestedCall;
-import org.farkas.criteria.names.TestNames;
 
 import static org.farkas.trace.TraceSketch.trace;
 
@@ -20,6 +18,8 @@ import org.farkas.criteria.MaskingMcdcCriterion;
 import org.farkas.criteria.MissingRowExplanation;
 import org.farkas.criteria.SuitePlan;
 import org.farkas.criteria.Target;
+import org.farkas.criteria.names.TestNames;
+import org.farkas.criteria.names.TestedCall;
 import org.farkas.model.Assumption;
 import org.farkas.model.OpenReason;
 import org.farkas.model.PreconditionKind;

@@ -1,6 +1,5 @@
 package org.farkas.cli;
 
-import org.farkas.criteria.MutationCriterion;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -14,6 +13,7 @@ import org.farkas.app.rerun.LastEngine;
 import org.farkas.app.rerun.ReplayJob;
 import org.farkas.app.rerun.ReplayResult;
 import org.farkas.base.DiagnosticException;
+import org.farkas.criteria.MutationCriterion;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.UserInterface;
 import org.farkas.job.options.Options;
@@ -142,7 +142,13 @@ final class ReplayCommand implements Callable<ExitStatus> {
                 result.deviations().isEmpty()
                     ? (result.lost().isEmpty() ? "all unchanged" : "with the same results")
                     : result.deviations().size() + " changed",
-                result.criterion().equals(MutationCriterion.NAME) ? "mutants are not run again" : "%d of %d targets covered (%s)".formatted(result.targets().size() - result.notCovered().size(), result.targets().size(), result.criterion().replaceAll("mutation,|,mutation", ""))));
+                result.criterion().equals(MutationCriterion.NAME)
+                    ? "mutants are not run again"
+                    : "%d of %d targets covered (%s)"
+                        .formatted(
+                            result.targets().size() - result.notCovered().size(),
+                            result.targets().size(),
+                            result.criterion().replaceAll("mutation,|,mutation", ""))));
     for (ReplayResult.Deviation each : result.deviations()) {
       if (!each.before().equals(each.now())) {
         text.append(

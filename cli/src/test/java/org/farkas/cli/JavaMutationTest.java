@@ -1,12 +1,10 @@
 package org.farkas.cli;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.util.List;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
@@ -40,7 +38,10 @@ class JavaMutationTest extends JavaFixture {
         .readTree(results().resolve(name + "/result.json").toFile())
         .get("items")
         .valueStream()
-        .filter(item -> item.get("kind").asText().equals("mutant") && item.get("verdict").asText().equals(status))
+        .filter(
+            item ->
+                item.get("kind").asText().equals("mutant")
+                    && item.get("verdict").asText().equals(status))
         .map(JavaMutationTest::describe)
         .toList();
   }
@@ -51,7 +52,8 @@ class JavaMutationTest extends JavaFixture {
 
   @Test
   void onlyTheEquivalentMutantSurvives() throws Exception {
-    assertThat(generate("Tariff", TARIFF, "--criterion mutation --strengthen on --budget 2s")).isEqualTo(1);
+    assertThat(generate("Tariff", TARIFF, "--criterion mutation --strengthen on --budget 2s"))
+        .isEqualTo(1);
 
     assertThat(mutants("Tariff", "open")).containsExactly("a >= b replaced by a > b");
     assertThat(mutants("Tariff", "covered")).contains("grams > 2000 replaced by grams >= 2000");
@@ -86,7 +88,10 @@ class JavaMutationTest extends JavaFixture {
   @Test
   @InTier(Tier.ALL)
   void aRequirementAddsTheCriterion() throws Exception {
-    assertThat(generate("Tariff", TARIFF, "--strengthen on --require mutation=90 --require branch=100")).isZero();
+    assertThat(
+            generate(
+                "Tariff", TARIFF, "--strengthen on --require mutation=90 --require branch=100"))
+        .isZero();
     assertThat(farkas(List.of("replay", results().toString()))).isZero();
     assertThat(generate("Tariff", TARIFF, "--strengthen on --require mutation=100")).isNotZero();
   }
@@ -125,8 +130,12 @@ class JavaMutationTest extends JavaFixture {
     generate("Spill", source, "--criterion mutation --strengthen on --budget 3s");
 
     assertThat(mutants("Spill", "open"))
-        .contains("a >= b replaced by a > b", "(a * a) < -5 replaced by true", "(a * a) < -7 replaced by true");
-    assertThat(mutants("Spill", "covered")).contains("rest != 0 replaced by true", "a >= b replaced by true");
+        .contains(
+            "a >= b replaced by a > b",
+            "(a * a) < -5 replaced by true",
+            "(a * a) < -7 replaced by true");
+    assertThat(mutants("Spill", "covered"))
+        .contains("rest != 0 replaced by true", "a >= b replaced by true");
     assertThat(underJunit("Spill", source, 8).getLast()).isZero();
   }
 

@@ -1,19 +1,19 @@
 package org.farkas.criteria;
-import java.util.stream.IntStream;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.Locale;
-import org.farkas.model.Mutant;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntToLongFunction;
+import java.util.stream.IntStream;
 import org.farkas.base.Budget;
 import org.farkas.model.Decision;
+import org.farkas.model.Mutant;
 
 /**
  * The suite that is delivered: which tests, in which order, under which names. The clean tests
@@ -45,7 +45,13 @@ public record SuitePlan(List<PlannedTest> tests, List<String> findings, boolean 
    * @param kept whether it is there because the user had it already
    */
   public record PlannedTest(
-      int test, String name, List<Target> reasons, boolean clean, boolean kept, String title, Optional<Mutant> mutant) {
+      int test,
+      String name,
+      List<Target> reasons,
+      boolean clean,
+      boolean kept,
+      String title,
+      Optional<Mutant> mutant) {
     public PlannedTest {
       reasons = List.copyOf(reasons);
     }
@@ -182,7 +188,9 @@ public record SuitePlan(List<PlannedTest> tests, List<String> findings, boolean 
     reasons.forEach(
         (test, targets) -> {
           String name = numbered(prefix, tests.size(), chosen.size());
-          tests.add(new PlannedTest(test, name, targets, clean, kept.contains(test), "", Optional.empty()));
+          tests.add(
+              new PlannedTest(
+                  test, name, targets, clean, kept.contains(test), "", Optional.empty()));
         });
     return tests;
   }

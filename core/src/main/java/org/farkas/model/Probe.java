@@ -22,7 +22,8 @@ public record Probe(
   }
 
   public static Probe of(Mutant mutant, Optional<String> obstacle) {
-    return new Probe("differs when " + mutant.change(), Optional.empty(), obstacle, OptionalInt.of(mutant.id()));
+    return new Probe(
+        "differs when " + mutant.change(), Optional.empty(), obstacle, OptionalInt.of(mutant.id()));
   }
 
   public static Probe of(String outcome) {

@@ -166,7 +166,11 @@ public final class MutationReport {
         report.paths(),
         report.findings(),
         report.requiredPreconditions(),
-Stream.concat(report.replayMismatches().stream(), withdrawn.stream().map(each -> new Report.MismatchEntry(each, new LinkedHashMap<>()))).toList(),
+        Stream.concat(
+                report.replayMismatches().stream(),
+                withdrawn.stream()
+                    .map(each -> new Report.MismatchEntry(each, new LinkedHashMap<>())))
+            .toList(),
         report.arguments(),
         report.minimalSuite(),
         Stream.concat(report.hints().stream(), withdrawn.stream()).toList(),

@@ -1,11 +1,4 @@
 package org.farkas.app.c;
-import org.farkas.testcase.InputVector;
-import org.farkas.frontend.clang.Program;
-import org.farkas.expr.simplify.Simplifications;
-import org.farkas.exec.machine.MachineOptions;
-import org.farkas.exec.machine.Machine;
-import org.farkas.exec.observe.Observation;
-import org.farkas.replay.trial.CppTrial;
 
 import java.nio.file.Path;
 import java.util.Optional;
@@ -15,7 +8,14 @@ import org.farkas.app.delivery.SuiteOrder;
 import org.farkas.app.delivery.TriedSuite;
 import org.farkas.emit.frameworks.PlainCpp;
 import org.farkas.emit.frameworks.SuiteFormat;
+import org.farkas.exec.machine.Machine;
+import org.farkas.exec.machine.MachineOptions;
+import org.farkas.exec.observe.Observation;
+import org.farkas.expr.simplify.Simplifications;
+import org.farkas.frontend.clang.Program;
 import org.farkas.frontend.clang.driver.ClangFlags;
+import org.farkas.replay.trial.CppTrial;
+import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
 
 /** The suites of a C++ file: for GoogleTest, or plain programs. */
@@ -34,7 +34,8 @@ record CppSuiteWriter(ClangEngine engine, CppTrial.Builds builds) implements Sui
             .anyMatch(each -> !engine.unit(each, options.shapes()).variables().isEmpty());
     Optional<SuiteFormat> format = options.format().filter(CppSuiteWriter::supports);
     CppDelivery.Form form = new CppDelivery.Form(format, stateful, options.assertsAllCalls());
-    return new CppDelivery(engine.program(), order, form, inputs -> observe(inputs, options), builds)
+    return new CppDelivery(
+            engine.program(), order, form, inputs -> observe(inputs, options), builds)
         .deliver();
   }
 

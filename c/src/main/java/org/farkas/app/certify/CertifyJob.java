@@ -331,9 +331,13 @@ public final class CertifyJob {
       return new CertifyResult.Refused("it was edited: its digest does not match its contents");
     }
 
-    Optional<StoredResult.Item> killed = ResultReader.read(stored.folder()).flatMap(result -> StoredVerdicts.killed(result, certificate));
+    Optional<StoredResult.Item> killed =
+        ResultReader.read(stored.folder())
+            .flatMap(result -> StoredVerdicts.killed(result, certificate));
     if (killed.isPresent()) {
-      return new CertifyResult.Refused("it claims that the mutant %s is equivalent, but %s kills it".formatted(killed.get().id(), killed.get().tests().getFirst()));
+      return new CertifyResult.Refused(
+          "it claims that the mutant %s is equivalent, but %s kills it"
+              .formatted(killed.get().id(), killed.get().tests().getFirst()));
     }
     CheckingSolver solver = CheckingSolver.of(options.solver(), basis.foundWithZ3(), scratch);
     Outcome outcome =

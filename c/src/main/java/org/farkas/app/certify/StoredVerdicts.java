@@ -1,7 +1,7 @@
 package org.farkas.app.certify;
 
-import java.util.Optional;
 import java.util.List;
+import java.util.Optional;
 import org.farkas.certificate.Certificate;
 import org.farkas.criteria.PairTarget;
 import org.farkas.report.json.StoredResult;
@@ -21,7 +21,9 @@ final class StoredVerdicts {
         .toList();
   }
 
-  /** A mutant that the certificate claims to be equivalent, although a test of its unit kills it. */
+  /**
+   * A mutant that the certificate claims to be equivalent, although a test of its unit kills it.
+   */
   static Optional<StoredResult.Item> killed(StoredResult result, Certificate certificate) {
     return result.items().stream()
         .filter(item -> isMutant(item) && !item.tests().isEmpty())
@@ -32,7 +34,9 @@ final class StoredVerdicts {
   /** The claim about a mutant is about its probe, whose outcome names the change. */
   private static boolean isAbout(Certificate.Claim claim, StoredResult.Item item) {
     return claim.target().equals(item.id())
-        && (!isMutant(item) || (claim.text().equals(item.text()) && claim.outcome().endsWith(" " + item.outcome())));
+        && (!isMutant(item)
+            || (claim.text().equals(item.text())
+                && claim.outcome().endsWith(" " + item.outcome())));
   }
 
   private static boolean isMutant(StoredResult.Item item) {

@@ -1,6 +1,4 @@
 package org.farkas.app.delivery;
-import org.farkas.exec.observe.Observation;
-import org.farkas.source.constants.NamedConstants;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,6 +20,7 @@ import org.farkas.emit.request.EmissionTest;
 import org.farkas.emit.request.EmittedFile;
 import org.farkas.emit.request.SuiteParts;
 import org.farkas.emit.request.Workarounds;
+import org.farkas.exec.observe.Observation;
 import org.farkas.frontend.clang.Program;
 import org.farkas.frontend.clang.driver.BuildSettings;
 import org.farkas.job.Delivered;
@@ -29,6 +28,7 @@ import org.farkas.job.output.OutputFile;
 import org.farkas.replay.trial.CppTrial;
 import org.farkas.source.CppDoubles;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.constants.NamedConstants;
 import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
 
@@ -90,7 +90,11 @@ public final class CppDelivery {
     this.recordings = new CppRecordings(trial);
     this.allCalls = form.allCalls();
     Set<String> undefined = program.words().undefined();
-    this.constants = program.source().constants().without(CppSuite.OWN_MACRO.asMatchPredicate().or(undefined::contains));
+    this.constants =
+        program
+            .source()
+            .constants()
+            .without(CppSuite.OWN_MACRO.asMatchPredicate().or(undefined::contains));
     this.tests =
         new TestStates(
             order.tests().stream()
@@ -181,7 +185,9 @@ public final class CppDelivery {
       if (result.problem().isEmpty()) {
         List<EmissionTest> numbered = tests.among(chosen);
         result.failed().forEach((number, why) -> weaken(numbered.get(number - 1), why));
-      } else if (!quiet.addAll(result.warnings()) && !adaptsToSource(suite) && !blamesRecording(tried, result, chosen)) {
+      } else if (!quiet.addAll(result.warnings())
+          && !adaptsToSource(suite)
+          && !blamesRecording(tried, result, chosen)) {
         return Attempt.refused(tried, result.problem().get());
       }
     }
@@ -189,8 +195,8 @@ public final class CppDelivery {
   }
 
   /**
-   * Records the tests if that is due, and leaves out those with undefined behaviour. Returns whether
-   * the suite may have changed.
+   * Records the tests if that is due, and leaves out those with undefined behaviour. Returns
+   * whether the suite may have changed.
    *
    * @param builds whether the suite has just been built
    */
@@ -199,7 +205,9 @@ public final class CppDelivery {
     while (recordings.isDue(all, builds)) {
       if (recordings.record(suite(chosen, omitted, false), all)) {
         for (EmissionTest test : all) {
-          recordings.of(test).undefinedBehaviour()
+          recordings
+              .of(test)
+              .undefinedBehaviour()
               .map(what -> "it has undefined behaviour that UBSan reports: " + what)
               .ifPresent(reason -> tests.leaveOut(SuiteParts.test(test), reason));
         }
@@ -217,7 +225,8 @@ public final class CppDelivery {
 
   /** Takes the recorded checks from the tests that do not compile; returns whether any had some. */
   private boolean blamesRecording(EmittedFile file, CppTrial.Result result, Set<String> chosen) {
-    Map<String, String> parts = result.problem().map(it -> file.partsAt(it.lines())).orElse(Map.of());
+    Map<String, String> parts =
+        result.problem().map(it -> file.partsAt(it.lines())).orElse(Map.of());
     boolean weakened = false;
     for (EmissionTest test : tests.among(chosen)) {
       String reason = parts.get(SuiteParts.test(test));
@@ -284,7 +293,8 @@ public final class CppDelivery {
   }
 
   private CppTestBody body(EmissionTest test) {
-    CppTestBody.Context context = new CppTestBody.Context(program.source(), doubles.stubs(), constants, allCalls);
+    CppTestBody.Context context =
+        new CppTestBody.Context(program.source(), doubles.stubs(), constants, allCalls);
     return new CppTestBody(test, context, recordings.of(test));
   }
 

@@ -1,5 +1,4 @@
 package org.farkas.app.delivery;
-import org.farkas.model.Mutant;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,6 +11,7 @@ import org.farkas.app.UnitEngine;
 import org.farkas.criteria.SuitePlan;
 import org.farkas.criteria.Target;
 import org.farkas.emit.request.EmissionTest;
+import org.farkas.model.Mutant;
 import org.farkas.model.RunFault;
 import org.farkas.search.Candidate;
 import org.farkas.search.Finding;
@@ -36,7 +36,12 @@ final class EmissionTests {
       Candidate candidate = result.candidates().get(planned.test());
       List<String> comments = planned.mutant().map(each -> failsIf(each, "")).stream().toList();
       EmissionTest test =
-          EmissionTest.of(id(planned.name()), planned.title(), candidate.inputs(), candidate.run(), comments)
+          EmissionTest.of(
+                  id(planned.name()),
+                  planned.title(),
+                  candidate.inputs(),
+                  candidate.run(),
+                  comments)
               .skipping(Masks.of(candidate.unknown()));
       tests.add(
           candidate.fault().map(fault -> test.showing(withoutPlaces(fault.text()))).orElse(test));

@@ -1,5 +1,4 @@
 package org.farkas.app.delivery;
-import java.util.function.Predicate;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.criteria.Ledger;
@@ -52,7 +52,8 @@ public final class TestedCalls {
   private TestedCalls(SourceModel source, Candidate test) {
     this.source = source;
     this.test = test;
-    this.unit = source.function(CallSequence.unitOf(test.inputs().layout().function())).orElseThrow();
+    this.unit =
+        source.function(CallSequence.unitOf(test.inputs().layout().function())).orElseThrow();
     this.spellings = new InputSpellings(source, source.constants(), test.inputs());
     this.skipped = Masks.of(test.unknown());
   }
@@ -136,7 +137,8 @@ public final class TestedCalls {
     }
     if (type instanceof CType.Pointer) {
       PointerTarget target = returned.pointers().getOrDefault(offset, new PointerTarget.Null());
-      return Optional.of(target instanceof PointerTarget.Null ? "returns NULL" : "returns non-NULL");
+      return Optional.of(
+          target instanceof PointerTarget.Null ? "returns NULL" : "returns non-NULL");
     }
     return spelled(type, returned, offset * Byte.SIZE, bitsOf(type), spelling)
         .map(value -> "returns " + value);

@@ -1,5 +1,4 @@
 package org.farkas.app.generate;
-import org.farkas.app.delivery.TestedCalls;
 
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -13,6 +12,7 @@ import org.farkas.app.StoredPaths;
 import org.farkas.app.UnitEngine;
 import org.farkas.app.delivery.CertificateFiles;
 import org.farkas.app.delivery.StoredSeeds;
+import org.farkas.app.delivery.TestedCalls;
 import org.farkas.app.rerun.ChangedBehaviour;
 import org.farkas.app.search.ReplacementSearch;
 import org.farkas.base.Budget;
@@ -189,13 +189,14 @@ final class TargetsUnit implements UnitOutcome {
 
   @Override
   public SuitePlan plan() {
-    SuitePlan chosen = planned.orElseGet(
-        () ->
-            found.plan(
-                unit.ledger(),
-                unit.decisions(),
-                leftOut,
-                options.work().coverBudget(unit.whole())));
+    SuitePlan chosen =
+        planned.orElseGet(
+            () ->
+                found.plan(
+                    unit.ledger(),
+                    unit.decisions(),
+                    leftOut,
+                    options.work().coverBudget(unit.whole())));
     return TestedCalls.described(chosen, unit.ledger(), engine.source(), result.candidates());
   }
 

@@ -47,7 +47,8 @@ public final class SharedSetUp {
     return call(
         "clear_variables_of_" + request.functionInfo(test).name(),
         statements,
-        (name, out) -> out.line("static void " + name + "(void)").open("{").lines(statements).close("}"));
+        (name, out) ->
+            out.line("static void " + name + "(void)").open("{").lines(statements).close("}"));
   }
 
   /** The use of a macro that watches them. It is no function, since the copies are on the stack. */

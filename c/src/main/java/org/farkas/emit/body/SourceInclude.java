@@ -1,6 +1,4 @@
 package org.farkas.emit.body;
-import org.farkas.emit.request.Workarounds;
-import org.farkas.source.constants.NamedConstants;
 
 import java.util.List;
 import java.util.Set;
@@ -9,11 +7,13 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.farkas.base.DiagnosticException;
 import org.farkas.emit.request.EmissionRequest;
+import org.farkas.emit.request.Workarounds;
 import org.farkas.emit.stubs.ReplacedFunctions;
 import org.farkas.emit.syntax.CodeText;
 import org.farkas.emit.syntax.OwnNames;
 import org.farkas.emit.syntax.WordsOfText;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.constants.NamedConstants;
 
 /**
  * Takes the pristine source into the emitted file, so that its static functions can be called. The
@@ -43,8 +43,12 @@ public final class SourceInclude {
   /** The source's constants that are still defined where the tests stand. */
   public static NamedConstants constants(EmissionRequest request) {
     Workarounds workarounds = request.workarounds();
-    return request.source().constants()
-        .without(name -> request.words().undefined().contains(name) || workarounds.macros().contains(name));
+    return request
+        .source()
+        .constants()
+        .without(
+            name ->
+                request.words().undefined().contains(name) || workarounds.macros().contains(name));
   }
 
   /**

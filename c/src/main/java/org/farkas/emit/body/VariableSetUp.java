@@ -39,7 +39,11 @@ final class VariableSetUp {
   private final List<String> statements = new ArrayList<>();
 
   VariableSetUp(
-      EmissionTest test, TestObjects objects, Addresses addresses, Names names, SharedSetUp shared) {
+      EmissionTest test,
+      TestObjects objects,
+      Addresses addresses,
+      Names names,
+      SharedSetUp shared) {
     this.test = test;
     this.objects = objects;
     this.addresses = addresses;
@@ -131,7 +135,8 @@ final class VariableSetUp {
 
   private List<String> assignment(Place place, ObjectValue value) {
     ObjectInitialisers writer = new ObjectInitialisers(addresses, _ -> true, false, value);
-    List<String> all = new ArrayList<>(List.of(place.name() + " = " + writer.of(place).flat() + ";"));
+    List<String> all =
+        new ArrayList<>(List.of(place.name() + " = " + writer.of(place).flat() + ";"));
     all.addAll(writer.late());
     return all;
   }

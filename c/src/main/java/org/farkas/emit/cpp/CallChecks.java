@@ -30,7 +30,8 @@ record CallChecks(
     return all
         || stub.procedure()
         || plans.writes(stub)
-        || (!stub.isSpecialMember() && discarded.contains(stub.qualifiedName().replaceFirst(".*::", "")));
+        || (!stub.isSpecialMember()
+            && discarded.contains(stub.qualifiedName().replaceFirst(".*::", "")));
   }
 
   private Optional<Integer> calls(CppStub stub) {
@@ -49,21 +50,29 @@ record CallChecks(
    * The checks of each stub that has some.
    *
    * @param watched has the commands that other tests of the function call
-   * @param onlyRun whether all calls are the unit's, so that the run's counts do without a recording
+   * @param onlyRun whether all calls are the unit's, so that the run's counts do without a
+   *     recording
    */
   Map<CppStub, List<String>> of(List<CppStub> stubs, Set<String> watched, boolean onlyRun) {
     Map<CppStub, List<String>> lines = new LinkedHashMap<>();
     List<CppStub> absent = new ArrayList<>();
     for (CppStub stub : stubs) {
-      Optional<Integer> calls = calls(stub).or(() -> Optional.of(plans.made(stub)).filter(_ -> onlyRun));
+      Optional<Integer> calls =
+          calls(stub).or(() -> Optional.of(plans.made(stub)).filter(_ -> onlyRun));
       if (calls.orElse(0) > 0) {
         StubChecks own = checks.apply(stub);
-        lines.put(stub, isCommand(stub) ? own.ofCommand(recording, calls.orElseThrow()) : own.ofQuery(recording));
+        lines.put(
+            stub,
+            isCommand(stub)
+                ? own.ofCommand(recording, calls.orElseThrow())
+                : own.ofQuery(recording));
       } else if (calls.isPresent() && watched.contains(stub.symbol())) {
         absent.add(stub);
       }
     }
-    absent.stream().limit(MOST_ABSENT).forEach(it -> lines.put(it, checks.apply(it).ofCommand(CppRecording.NONE, 0)));
+    absent.stream()
+        .limit(MOST_ABSENT)
+        .forEach(it -> lines.put(it, checks.apply(it).ofCommand(CppRecording.NONE, 0)));
     lines.values().removeIf(List::isEmpty);
     return lines;
   }
@@ -74,7 +83,10 @@ record CallChecks(
     plans.called().stream()
         .filter(each -> !each.isSpecialMember() && calls(each).orElse(0) > 0)
         .limit(MOST_ABSENT)
-        .forEach(each -> lines.put(each, List.of("EXPECT_TRUE(%s.calls() > 0);".formatted(plans.name(each)))));
+        .forEach(
+            each ->
+                lines.put(
+                    each, List.of("EXPECT_TRUE(%s.calls() > 0);".formatted(plans.name(each)))));
     return lines;
   }
 

@@ -1,6 +1,4 @@
 package org.farkas.emit.cpp;
-import org.farkas.source.CppFunction;
-import org.farkas.source.constants.ValueSlot;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,6 +16,8 @@ import org.farkas.source.CppArgument.Recipe;
 import org.farkas.source.CppArgument.Step;
 import org.farkas.source.CppCall;
 import org.farkas.source.CppEntry;
+import org.farkas.source.CppFunction;
+import org.farkas.source.constants.ValueSlot;
 import org.jspecify.annotations.NullMarked;
 
 /** The statements that build the objects of one test, in the order of its entry. */

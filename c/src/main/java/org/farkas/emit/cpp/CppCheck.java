@@ -78,12 +78,16 @@ record CppCheck(String path, Kind kind, String expected) {
       List<CppCheck> rest = checks.subList(next, checks.size());
       Optional<String> array = check.arrayAt(0);
       int count = 0;
-      while (array.isPresent() && count < rest.size() && rest.get(count).arrayAt(count).equals(array)) {
+      while (array.isPresent()
+          && count < rest.size()
+          && rest.get(count).arrayAt(count).equals(array)) {
         count++;
       }
       if (count >= LEAST_ELEMENTS) {
         List<String> values = rest.stream().limit(count).map(CppCheck::expected).toList();
-        lines.add(CppValues.wrapped("EXPECT_ELEMENTS(%s, ".formatted(readable(array.orElseThrow())), values, ");"));
+        lines.add(
+            CppValues.wrapped(
+                "EXPECT_ELEMENTS(%s, ".formatted(readable(array.orElseThrow())), values, ");"));
         next += count;
       } else {
         lines.add((rest.stream().anyMatch(check::guards) ? "ASSERT_" : "EXPECT_") + check.call());

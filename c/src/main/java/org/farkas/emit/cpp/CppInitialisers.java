@@ -23,9 +23,12 @@ record CppInitialisers(
   /** The initialiser of a number, or of an array of numbers. */
   Optional<String> whole(CType type, List<CppValues.Leaf> leaves) {
     if (type instanceof CType.Array array && isNumber(array.element())) {
-      return Optional.of(text(leaves).orElseGet(() -> CppValues.wrapped("{", elements(leaves), "}")));
+      return Optional.of(
+          text(leaves).orElseGet(() -> CppValues.wrapped("{", elements(leaves), "}")));
     }
-    return Optional.of(type).filter(CppInitialisers::isNumber).map(_ -> spelling.apply(leaves.getFirst()));
+    return Optional.of(type)
+        .filter(CppInitialisers::isNumber)
+        .map(_ -> spelling.apply(leaves.getFirst()));
   }
 
   /**
@@ -72,7 +75,11 @@ record CppInitialisers(
 
   /** A string literal, if the characters are readable and end with zeros. */
   private Optional<String> text(List<CppValues.Leaf> leaves) {
-    long length = leaves.stream().map(each -> each.bits(value)).takeWhile(it -> it >= ' ' && it <= '~').count();
+    long length =
+        leaves.stream()
+            .map(each -> each.bits(value))
+            .takeWhile(it -> it >= ' ' && it <= '~')
+            .count();
     boolean text =
         leaves.getFirst().type() instanceof CType.Int it
             && it.kind() == CType.IntKind.CHAR
@@ -98,6 +105,8 @@ record CppInitialisers(
   }
 
   private static boolean isNumber(CType type) {
-    return type instanceof CType.Int || type instanceof CType.Enumeration || type instanceof CType.Floating;
+    return type instanceof CType.Int
+        || type instanceof CType.Enumeration
+        || type instanceof CType.Floating;
   }
 }

@@ -1,8 +1,4 @@
 package org.farkas.emit.cpp;
-import org.farkas.emit.request.SkippedBytes;
-import java.util.OptionalDouble;
-import org.farkas.emit.values.InputSpellings;
-import org.farkas.source.constants.ValueSlot;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -11,13 +7,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.farkas.emit.request.SkippedBytes;
+import org.farkas.emit.values.InputSpellings;
 import org.farkas.source.CType;
 import org.farkas.source.ConsoleInput;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppStub;
 import org.farkas.source.SourceModel;
+import org.farkas.source.constants.ValueSlot;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObjectValue;
@@ -42,7 +42,8 @@ final class CppObjects {
   private final List<String> assignments = new ArrayList<>();
   private boolean complete = true;
 
-  CppObjects(InputVector inputs, SourceModel source, CppValues values, Set<String> withInitialisers) {
+  CppObjects(
+      InputVector inputs, SourceModel source, CppValues values, Set<String> withInitialisers) {
     this.values = values;
     this.withInitialisers = withInitialisers;
     this.inputs = inputs;
@@ -87,7 +88,8 @@ final class CppObjects {
     passedAs(object.id(), slot);
     String text = expression(object.id());
     boolean typed =
-        (argument.type().matches("int|double|float") && text.matches("-?\\d[\\w.-]*")) || object.elementType() instanceof CType.Record;
+        (argument.type().matches("int|double|float") && text.matches("-?\\d[\\w.-]*"))
+            || object.elementType() instanceof CType.Record;
     return exact && !typed ? "static_cast<%s>(%s)".formatted(argument.type(), text) : text;
   }
 
@@ -120,7 +122,8 @@ final class CppObjects {
     InputObject object = inputs.object(id);
     return object.elementType() instanceof CType.Record
         ? variable(object)
-        : initialiser(CppValues.leaves("", object.elementType(), 0, slot(object)).getFirst(), value(object));
+        : initialiser(
+            CppValues.leaves("", object.elementType(), 0, slot(object)).getFirst(), value(object));
   }
 
   String variable(int id) {
@@ -153,9 +156,12 @@ final class CppObjects {
         new CppInitialisers(leaf -> initialiser(leaf, value), value, withInitialisers);
     List<CppValues.Leaf> leaves = leaves(object);
     Optional<String> whole =
-        global || !object.slots().isEmpty() ? Optional.empty() : initialisers.whole(type(object), leaves);
+        global || !object.slots().isEmpty()
+            ? Optional.empty()
+            : initialisers.whole(type(object), leaves);
     if (!global) {
-      declarations.add("%s = %s;".formatted(CppValues.declaration(type(object), name), whole.orElse("{}")));
+      declarations.add(
+          "%s = %s;".formatted(CppValues.declaration(type(object), name), whole.orElse("{}")));
     }
     if (whole.isEmpty()) {
       assignments.addAll(initialisers.assignments(type(object), leaves, !global));

@@ -75,7 +75,8 @@ final class CppPlans {
   /** The definition of a stub in a suite. */
   static String definition(CppStub stub) {
     List<CppStub.Part> recorded = stub.recorded();
-    String arguments = recorded.stream().map(CppStub.Part::expression).collect(Collectors.joining(", "));
+    String arguments =
+        recorded.stream().map(CppStub.Part::expression).collect(Collectors.joining(", "));
     String call = "farkas_call(%s, {%s})".formatted(current(stub), arguments);
     String unused =
         IntStream.range(0, stub.parameters())
@@ -103,7 +104,8 @@ final class CppPlans {
     List<Integer> ids = calls.stream().flatMap(each -> each.result().stream()).toList();
     ids.forEach(id -> objects.passedAs(id, ValueSlot.result(stub.qualifiedName())));
     List<String> values = ids.stream().map(objects::expression).toList();
-    results.put(stub, values.reversed().stream().dropWhile(it -> it.matches(ZERO)).toList().reversed());
+    results.put(
+        stub, values.reversed().stream().dropWhile(it -> it.matches(ZERO)).toList().reversed());
     List<String> lines = new ArrayList<>();
     for (StubCall call : calls) {
       call.outputs()
@@ -111,7 +113,11 @@ final class CppPlans {
               (parameter, id) ->
                   lines.add(
                       "%s.writes(%d, %d, %s);"
-                          .formatted(name, call.call(), stub.recordedIndex(parameter), objects.variable(id))));
+                          .formatted(
+                              name,
+                              call.call(),
+                              stub.recordedIndex(parameter),
+                              objects.variable(id))));
     }
     planned(stub.throwing()).forEach(call -> throwing(stub, call).ifPresent(lines::add));
     effects.put(stub, lines);
@@ -121,6 +127,9 @@ final class CppPlans {
     int choice = (int) test.inputs().values().get(call.result().orElseThrow()).bits(0, Byte.SIZE);
     return Optional.of(choice)
         .filter(_ -> choice >= 1 && choice <= stub.exceptions().size())
-        .map(_ -> "%s.throws(%d, [] { throw %s; });".formatted(name(stub), call.call(), stub.exceptions().get(choice - 1)));
+        .map(
+            _ ->
+                "%s.throws(%d, [] { throw %s; });"
+                    .formatted(name(stub), call.call(), stub.exceptions().get(choice - 1)));
   }
 }

@@ -87,7 +87,8 @@ public final class CppRecording {
     for (String line : output.lines().toList()) {
       String[] fields = line.split("\t", -1);
       if (fields.length == FIELDS && line.matches(MARK + "\t\\d{1,6}\t[0-3]\t.*")) {
-        CppRecording test = tests.computeIfAbsent(Integer.valueOf(fields[1]), _ -> new CppRecording());
+        CppRecording test =
+            tests.computeIfAbsent(Integer.valueOf(fields[1]), _ -> new CppRecording());
         List.of(test.first, test.second, test.before, test.releasing)
             .get(Integer.parseInt(fields[2]))
             .add(fields[3], fields[4], fields[5]);
@@ -147,7 +148,10 @@ public final class CppRecording {
         .mapToObj(
             call ->
                 IntStream.range(0, one.get(call).size())
-                    .mapToObj(i -> Optional.of(one.get(call).get(i)).filter(other.get(call).get(i)::equals))
+                    .mapToObj(
+                        i ->
+                            Optional.of(one.get(call).get(i))
+                                .filter(other.get(call).get(i)::equals))
                     .toList())
         .toList();
   }

@@ -34,7 +34,9 @@ final class CppScenario {
 
   /** Messages of the standard library, and those with a path or an address. */
   private static final Pattern UNSTABLE_MESSAGE =
-      Pattern.compile("std::|::_|(basic_string\\w*|vector|map|array|bitset)::|^sto[a-z]+$|^bad |0x\\p{XDigit}{6}|\\w\\.[ch](pp|c|xx)?\\b");
+      Pattern.compile(
+          "std::|::_|(basic_string\\w*|vector|map|array|bitset)::|^sto[a-z]+$|^bad"
+              + " |0x\\p{XDigit}{6}|\\w\\.[ch](pp|c|xx)?\\b");
 
   /**
    * The statements for a suite.
@@ -59,7 +61,12 @@ final class CppScenario {
   private final boolean constructs;
   private final boolean destroys;
 
-  CppScenario(EmissionTest test, FunctionInfo function, CppTestBody.Context context, CppObjects objects, CppRecording recording) {
+  CppScenario(
+      EmissionTest test,
+      FunctionInfo function,
+      CppTestBody.Context context,
+      CppObjects objects,
+      CppRecording recording) {
     CppFunction unit = function.cpp().orElseThrow();
     this.context = context;
     this.entry = unit.entry().orElseThrow();
@@ -67,11 +74,22 @@ final class CppScenario {
     this.recording = recording;
     CppValues values = new CppValues(context.constants());
     CppEntry.Observers observers = entry.effects().observers();
-    recorded = new RecordedChecks(recording, observers, values, ValueSlot.result(unit.qualifiedName()));
+    recorded =
+        new RecordedChecks(recording, observers, values, ValueSlot.result(unit.qualifiedName()));
     views =
         new ViewChecks(
-            (CType.Record) function.type().result(), test.run().returned().orElseThrow(), test.skipped().ofReturned(), objects, recorded::slot);
-    calls = new CppCalls(unit, objects, views.number(CppEntry.STEP), (int) views.number(CppEntry.THROWN), this::preparing);
+            (CType.Record) function.type().result(),
+            test.run().returned().orElseThrow(),
+            test.skipped().ofReturned(),
+            objects,
+            recorded::slot);
+    calls =
+        new CppCalls(
+            unit,
+            objects,
+            views.number(CppEntry.STEP),
+            (int) views.number(CppEntry.THROWN),
+            this::preparing);
     calls.buildArguments(entry.unit());
     boolean built = !calls.ended();
     call = built ? calls.text(entry.unit()) : "";
@@ -79,7 +97,9 @@ final class CppScenario {
     destroys = returns && unit.qualifiedName().contains("~");
     constructs = returns && !destroys && entry.unit().form() == CppCall.Form.VALUE;
     resultViews = returns ? views.of(entry.result(), RESULT) : List.of();
-    objectChecks = new ObjectChecks(built && !destroys ? roots(returns) : List.of(), entry.effects(), recorded);
+    objectChecks =
+        new ObjectChecks(
+            built && !destroys ? roots(returns) : List.of(), entry.effects(), recorded);
     changes = new InputChanges(test, objects);
     plans = new CppPlans(test, objects, context.stubs());
     callChecks =
@@ -115,7 +135,11 @@ final class CppScenario {
                       own && constructs))
           .ifPresent(roots::add);
     }
-    entry.effects().observers().variables().forEach(name -> roots.add(new ObjectChecks.Root(name, List.of(), false, false)));
+    entry
+        .effects()
+        .observers()
+        .variables()
+        .forEach(name -> roots.add(new ObjectChecks.Root(name, List.of(), false, false)));
     return roots;
   }
 
@@ -126,7 +150,8 @@ final class CppScenario {
 
   /** What the unit changes and calls; the other tests of the function then watch it, too. */
   Stream<String> effects() {
-    return Stream.of(objectChecks.changed(), changes.changed(), callChecks.commands()).flatMap(Collection::stream);
+    return Stream.of(objectChecks.changed(), changes.changed(), callChecks.commands())
+        .flatMap(Collection::stream);
   }
 
   private boolean hasResult() {
@@ -148,14 +173,21 @@ final class CppScenario {
   /** The statements for recorder.cpp. */
   List<String> forRecording() {
     List<String> lines = new ArrayList<>();
-    objects.declared().forEach(each -> lines.add("FARKAS_VARIABLE(%s)".formatted(objects.variable(each.id()))));
+    objects
+        .declared()
+        .forEach(each -> lines.add("FARKAS_VARIABLE(%s)".formatted(objects.variable(each.id()))));
     plans.called().forEach(each -> lines.addAll(plan(each, true)));
     List<String> seen = objectChecks.names().stream().map("FARKAS_SEE(%s)"::formatted).toList();
-    List<String> before = new ArrayList<>(List.of("if (farkas_recorder::run == farkas_recorder::before) {"));
-    before.addAll(seen.stream().filter(it -> !constructs || !it.equals("FARKAS_SEE(%s)".formatted(call))).toList());
+    List<String> before =
+        new ArrayList<>(List.of("if (farkas_recorder::run == farkas_recorder::before) {"));
+    before.addAll(
+        seen.stream()
+            .filter(it -> !constructs || !it.equals("FARKAS_SEE(%s)".formatted(call)))
+            .toList());
     before.add("_exit(0); }");
     if (!context.allCalls()) {
-      before.addAll(ofStubs("farkas_recorder::say(\"earlier\", \"%s\", std::to_string(%1$s.calls()));"));
+      before.addAll(
+          ofStubs("farkas_recorder::say(\"earlier\", \"%s\", std::to_string(%1$s.calls()));"));
       before.add(END_OF_SET_UP);
     }
     List<String> stubs = ofStubs("farkas_recorder::see_calls(%s, \"%1$s\");");
@@ -164,14 +196,22 @@ final class CppScenario {
     lines.add(
         calls
             .throwing()
-            .map(it -> "try { %s; } catch (const std::exception &farkas_thrown) { FARKAS_MESSAGE(%s) } catch (...) {}".formatted(it, MESSAGE))
-            .orElse(hasResult() ? "auto &&%s = %s;".formatted(RESULT, call) : "(void)%s;".formatted(call)));
+            .map(
+                it ->
+                    "try { %s; } catch (const std::exception &farkas_thrown) { FARKAS_MESSAGE(%s) } catch (...) {}"
+                        .formatted(it, MESSAGE))
+            .orElse(
+                hasResult()
+                    ? "auto &&%s = %s;".formatted(RESULT, call)
+                    : "(void)%s;".formatted(call)));
     lines.addAll(checksCallsLast() ? List.of() : stubs);
     objectChecks.names().forEach(name -> lines.add("FARKAS_VARIABLE(%s)".formatted(name)));
     lines.addAll(recordedResult());
     lines.addAll(seen);
     List<String> owned = owned();
-    owned.stream().filter(it -> !changes.pointers().contains(it)).forEach(it -> lines.add(own(it, owned)));
+    owned.stream()
+        .filter(it -> !changes.pointers().contains(it))
+        .forEach(it -> lines.add(own(it, owned)));
     lines.add("}");
     lines.addAll(checksCallsLast() ? stubs : List.of());
     changes.pointers().forEach(path -> lines.add("FARKAS_SEE(%s)".formatted(path)));
@@ -189,20 +229,29 @@ final class CppScenario {
     }
     return List.of(
         receiver()
-            .map(name -> "if (farkas_recorder::same(%s, %s)) { farkas_recorder::say(\"root\", \"&%1$s == &%2$s\", \"\"); farkas_recorder::see(true, {\"&%1$s == &%2$s\", 0}); } else ".formatted(RESULT, name))
-            .orElse("") + "{ FARKAS_SEE(%s) }".formatted(RESULT));
+                .map(
+                    name ->
+                        "if (farkas_recorder::same(%s, %s)) { farkas_recorder::say(\"root\", \"&%1$s == &%2$s\", \"\"); farkas_recorder::see(true, {\"&%1$s == &%2$s\", 0}); } else "
+                            .formatted(RESULT, name))
+                .orElse("")
+            + "{ FARKAS_SEE(%s) }".formatted(RESULT));
   }
 
   private Optional<String> receiver() {
-    return entry.unit().hasReceiver() && entry.unit().arguments().getFirst() instanceof CppArgument.Instance object
+    return entry.unit().hasReceiver()
+            && entry.unit().arguments().getFirst() instanceof CppArgument.Instance object
         ? calls.variable(object)
         : Optional.empty();
   }
 
   /** The pointers to memory that the unit may have allocated for its caller. */
   private List<String> owned() {
-    Stream<String> members = resultViews.stream().filter(it -> !it.subject().equals(it.path()) && !it.subject().contains("(")).map(CppCheck::subject);
-    return Stream.of(members, Stream.of(RESULT).filter(_ -> hasResult()), changes.pointers().stream())
+    Stream<String> members =
+        resultViews.stream()
+            .filter(it -> !it.subject().equals(it.path()) && !it.subject().contains("("))
+            .map(CppCheck::subject);
+    return Stream.of(
+            members, Stream.of(RESULT).filter(_ -> hasResult()), changes.pointers().stream())
         .flatMap(each -> each)
         .distinct()
         .limit(MOST_OWNED)
@@ -229,15 +278,22 @@ final class CppScenario {
     List<CppCheck> state = objectChecks.checks(watched);
     List<String> after = new ArrayList<>(CppCheck.statements(changes.checks(watched, recorded)));
     boolean alone = entry.instances().stream().allMatch(it -> calls.variable(it).isEmpty());
-    Map<CppStub, List<String>> stubs = callChecks.of(context.stubs(), watched, alone || context.allCalls());
-    if (result.isEmpty() && state.isEmpty() && after.isEmpty() && !calls.ended() && callChecks.commands().isEmpty()) {
+    Map<CppStub, List<String>> stubs =
+        callChecks.of(context.stubs(), watched, alone || context.allCalls());
+    if (result.isEmpty()
+        && state.isEmpty()
+        && after.isEmpty()
+        && !calls.ended()
+        && callChecks.commands().isEmpty()) {
       state = objectChecks.lastResort();
       stubs = stubs.isEmpty() ? callChecks.ofQueries() : stubs;
     }
     boolean compares = !result.isEmpty() || !state.isEmpty() || !after.isEmpty() || calls.ended();
     List<String> ofCalls = stubs.values().stream().flatMap(List::stream).toList();
     Map<String, String> releases = new LinkedHashMap<>(recording.releases());
-    changes.pointers().stream().filter(releases::containsKey).forEach(it -> after.add(releases.remove(it)));
+    changes.pointers().stream()
+        .filter(releases::containsKey)
+        .forEach(it -> after.add(releases.remove(it)));
 
     boolean separates = stubs.keySet().stream().anyMatch(callChecks::isCalledBefore);
     List<String> scope = setUp(separates ? List.of(END_OF_SET_UP) : List.of());
@@ -248,11 +304,17 @@ final class CppScenario {
 
     List<String> lines = new ArrayList<>();
     if (recording.leaks() > 0) {
-      lines.add("farkas_ignore_leaks farkas_leaks; // the source or a stub loses memory that this test cannot free");
+      lines.add(
+          "farkas_ignore_leaks farkas_leaks; // the source or a stub loses memory that this test"
+              + " cannot free");
     }
     for (CppStub stub : context.stubs()) {
       if (plans.isPlanned(stub) || stubs.containsKey(stub)) {
-        lines.addAll(plan(stub, stubs.getOrDefault(stub, List.of()).stream().anyMatch(it -> it.matches("(?s).*[\"{].*"))));
+        lines.addAll(
+            plan(
+                stub,
+                stubs.getOrDefault(stub, List.of()).stream()
+                    .anyMatch(it -> it.matches("(?s).*[\"{].*"))));
       }
     }
     // The destructors have run when the run's values are taken.
@@ -277,7 +339,9 @@ final class CppScenario {
 
   private List<CppCheck> resultChecks() {
     List<CppCheck> identity =
-        receiver().map(name -> recorded.of("&%s == &%s".formatted(RESULT, name), List.of())).orElse(List.of());
+        receiver()
+            .map(name -> recorded.of("&%s == &%s".formatted(RESULT, name), List.of()))
+            .orElse(List.of());
     return identity.isEmpty() ? recorded.of(RESULT, resultViews) : identity;
   }
 
@@ -292,7 +356,8 @@ final class CppScenario {
     }
     if (!releases && result.size() == 1 && result.getFirst().subject().equals(RESULT)) {
       CppCheck only = result.getFirst();
-      return CppCheck.statements(List.of(new CppCheck(only.path().replace(RESULT, call), only.kind(), only.expected())));
+      return CppCheck.statements(
+          List.of(new CppCheck(only.path().replace(RESULT, call), only.kind(), only.expected())));
     }
     lines.addFirst("auto &&%s = %s;".formatted(RESULT, call));
     return lines;
@@ -303,7 +368,9 @@ final class CppScenario {
         recording.values(MESSAGE).stream()
             .filter(each -> recording.isStable(MESSAGE, each))
             .map(CppRecording.Value::bytes)
-            .filter(each -> !UNSTABLE_MESSAGE.matcher(new String(each, StandardCharsets.ISO_8859_1)).find())
+            .filter(
+                each ->
+                    !UNSTABLE_MESSAGE.matcher(new String(each, StandardCharsets.ISO_8859_1)).find())
             .map(CppValues::text)
             .findFirst();
     return calls
@@ -311,7 +378,9 @@ final class CppScenario {
         .map(
             type ->
                 message
-                    .map(text -> "EXPECT_THROW_MESSAGE(%s, %s, %s);".formatted(statement, type, text))
+                    .map(
+                        text ->
+                            "EXPECT_THROW_MESSAGE(%s, %s, %s);".formatted(statement, type, text))
                     .orElse("EXPECT_THROW(%s, %s);".formatted(statement, type)))
         .orElse("EXPECT_ANY_THROW(%s);".formatted(statement));
   }

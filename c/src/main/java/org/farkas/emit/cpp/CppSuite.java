@@ -1,6 +1,4 @@
 package org.farkas.emit.cpp;
-import java.util.stream.IntStream;
-import java.util.function.Function;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -9,8 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.base.Resources;
 import org.farkas.emit.request.EmittedFile;
@@ -104,11 +104,17 @@ public record CppSuite(
     Map<String, String> parts = new HashMap<>();
     String bodies =
         bodies(
-            test -> "TEST(%s, %s) {%s".formatted(test.function().name(), name(test), alone ? " farkas_alone([] {" : ""),
+            test ->
+                "TEST(%s, %s) {%s"
+                    .formatted(
+                        test.function().name(), name(test), alone ? " farkas_alone([] {" : ""),
             alone ? "}); }" : "}",
             parts);
     String helpers = (alone ? resource("googletest.cpp") : "") + helpersOf(bodies);
-    return file(head(" -lgtest_main -lgtest -pthread", "#include <gtest/gtest.h>\n", helpers, parts).append(bodies), parts);
+    return file(
+        head(" -lgtest_main -lgtest -pthread", "#include <gtest/gtest.h>\n", helpers, parts)
+            .append(bodies),
+        parts);
   }
 
   /**
@@ -124,12 +130,15 @@ public record CppSuite(
     if (withClasses) {
       out.append(RecorderText.members(tests.getFirst().observers().members(), refused, parts));
     }
-    out.append("#pragma clang attribute push(__attribute__((uninitialized)), apply_to = variable(is_local))\n");
+    out.append(
+        "#pragma clang attribute push(__attribute__((uninitialized)), apply_to ="
+            + " variable(is_local))\n");
     StringBuilder runs = new StringBuilder();
     for (int i = 0; i < tests.size(); i++) {
       CppTestBody test = tests.get(i);
       if (!refused.contains(SuiteParts.test(test.test()))) {
-        String text = text(List.of(), "static void %s() {".formatted(name(test)), test.forRecording(), "}");
+        String text =
+            text(List.of(), "static void %s() {".formatted(name(test)), test.forRecording(), "}");
         add(SuiteParts.test(test.test()), text, out, parts);
         runs.append("  farkas_recorder::record(%d, %s);\n".formatted(i + 1, name(test)));
       }
@@ -139,12 +148,18 @@ public record CppSuite(
   }
 
   /** The tests, after the functions that they share. */
-  private String bodies(Function<CppTestBody, String> start, String end, Map<String, String> parts) {
+  private String bodies(
+      Function<CppTestBody, String> start, String end, Map<String, String> parts) {
     Map<String, Set<String>> watched =
         tests.stream()
-            .collect(Collectors.groupingBy(each -> each.function().name(), Collectors.flatMapping(CppTestBody::effects, Collectors.toSet())));
+            .collect(
+                Collectors.groupingBy(
+                    each -> each.function().name(),
+                    Collectors.flatMapping(CppTestBody::effects, Collectors.toSet())));
     List<CppScenario.Text> texts =
-        tests.stream().map(each -> each.forSuite(watched.getOrDefault(each.function().name(), Set.of()))).toList();
+        tests.stream()
+            .map(each -> each.forSuite(watched.getOrDefault(each.function().name(), Set.of())))
+            .toList();
     SharedSetUp shared =
         new SharedSetUp(
             IntStream.range(0, tests.size())
@@ -202,7 +217,9 @@ public record CppSuite(
     List<String> renamed = new ArrayList<>(build.renamed());
     renamed.removeAll(WordsOfText.of(own));
     renamed.forEach(name -> out.append("#define %s farkas_system_%1$s\n".formatted(name)));
-    Stream.of("climits cmath cstdio cstdlib cstring limits string type_traits utility vector".split(" ", -1))
+    Stream.of(
+            "climits cmath cstdio cstdlib cstring limits string type_traits utility vector"
+                .split(" ", -1))
         .forEach(each -> out.append("#include <").append(each).append(">\n"));
     if (tests.stream().anyMatch(each -> !ConsoleText.setUp(each.test()).isEmpty())) {
       out.append("#include <sstream>\n");
@@ -218,7 +235,8 @@ public record CppSuite(
         .filter(each -> used.contains(each.getKey()))
         .forEach(each -> add(SuiteParts.fake(each.getKey()), each.getValue(), out, parts));
     if (helpers.contains("farkas_recorder")) {
-      out.append("#define farkas_call(...) (farkas_recorder::abandon(), farkas_call(__VA_ARGS__))\n");
+      out.append(
+          "#define farkas_call(...) (farkas_recorder::abandon(), farkas_call(__VA_ARGS__))\n");
     }
     stubs.forEach(it -> add(SuiteParts.stub(it.symbol()), CppPlans.definition(it), out, parts));
     return out;

@@ -1,10 +1,6 @@
 package org.farkas.emit.cpp;
-import org.farkas.source.constants.NamedConstants;
 
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -12,16 +8,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.emit.request.SuiteParts;
-import org.farkas.source.CType;
 import org.farkas.source.CppArgument;
-import org.farkas.source.CppCall;
 import org.farkas.source.CppEntry;
 import org.farkas.source.CppFunction;
 import org.farkas.source.CppStub;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
+import org.farkas.source.constants.NamedConstants;
 import org.farkas.testcase.CppObstacles;
-import org.farkas.testcase.ObjectValue;
 import org.jspecify.annotations.NullMarked;
 
 /** The statements of one test: the calls that its inputs select, and what they yielded. */
@@ -34,7 +28,8 @@ public final class CppTestBody {
    * @param constants the names that tests may use for values
    * @param allCalls whether tests count every call of every stub
    */
-  public record Context(SourceModel source, List<CppStub> stubs, NamedConstants constants, boolean allCalls) {}
+  public record Context(
+      SourceModel source, List<CppStub> stubs, NamedConstants constants, boolean allCalls) {}
 
   private final EmissionTest test;
   private final FunctionInfo function;
@@ -48,7 +43,12 @@ public final class CppTestBody {
     this.test = test;
     this.function = source.function(test.inputs().layout().function()).orElseThrow();
     this.entry = function.cpp().flatMap(CppFunction::entry).orElseThrow();
-    this.objects = new CppObjects(test.inputs(), source, new CppValues(context.constants()), observers().withInitialisers());
+    this.objects =
+        new CppObjects(
+            test.inputs(),
+            source,
+            new CppValues(context.constants()),
+            observers().withInitialisers());
     this.openEnd = source.compilerChoices().openEnds().contains(function.name());
     this.scenario =
         test.run().returned().isPresent() && test.finding().isEmpty()
@@ -124,7 +124,8 @@ public final class CppTestBody {
   CppScenario.Text forSuite(Set<String> watched) {
     CppScenario.Text text = scenario.orElseThrow().forSuite(watched);
     return new CppScenario.Text(
-        withInputs(text.lines()), Stream.concat(test.comments().stream(), text.comments().stream()).toList());
+        withInputs(text.lines()),
+        Stream.concat(test.comments().stream(), text.comments().stream()).toList());
   }
 
   private List<String> withInputs(List<String> lines) {

@@ -1,19 +1,19 @@
 package org.farkas.emit.cpp;
-import java.math.MathContext;
-import java.math.BigDecimal;
-import org.farkas.source.constants.ValueSlot;
-import org.farkas.source.constants.NamedConstants;
-import org.farkas.emit.syntax.ValueSpelling;
-import org.farkas.emit.cpp.CppCheck.Kind;
-import java.util.stream.IntStream;
-import java.util.Optional;
 
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.farkas.emit.cpp.CppCheck.Kind;
 import org.farkas.emit.request.SkippedBytes;
 import org.farkas.emit.syntax.Literals;
+import org.farkas.emit.syntax.ValueSpelling;
 import org.farkas.source.CType;
+import org.farkas.source.constants.NamedConstants;
+import org.farkas.source.constants.ValueSlot;
 import org.farkas.testcase.ObjectValue;
 import org.jspecify.annotations.NullMarked;
 
@@ -45,7 +45,10 @@ record CppValues(NamedConstants constants) {
         for (long i = 0; i < count; i++) {
           leaves.addAll(
               leaves(
-                  path + "[" + i + "]", element, offsetBits + i * element.sizeBytes() * Byte.SIZE, slot));
+                  path + "[" + i + "]",
+                  element,
+                  offsetBits + i * element.sizeBytes() * Byte.SIZE,
+                  slot));
         }
       }
       case CType.Record record -> {
@@ -59,7 +62,8 @@ record CppValues(NamedConstants constants) {
                   : leaves(member, field.type(), offset, own));
         }
       }
-      default -> leaves.add(new Leaf(path, type, offsetBits, (int) type.sizeBytes() * Byte.SIZE, slot));
+      default ->
+          leaves.add(new Leaf(path, type, offsetBits, (int) type.sizeBytes() * Byte.SIZE, slot));
     }
     return leaves;
   }
@@ -167,10 +171,12 @@ record CppValues(NamedConstants constants) {
       return new CppCheck(leaf.path(), leaf.bits(value) == 0 ? Kind.FALSE : Kind.TRUE, "");
     }
     // Without the cast, signs may differ, and a static member may need a definition.
-    boolean promoted = leaf.type() instanceof CType.Int it && (it.signed() || it.widthBits() < Integer.SIZE);
+    boolean promoted =
+        leaf.type() instanceof CType.Int it && (it.signed() || it.widthBits() < Integer.SIZE);
     String expected =
         named(leaf, value)
-            .map(name -> promoted && !name.matches("[\\w:]+::\\w+") ? name : cast(leaf.type(), name))
+            .map(
+                name -> promoted && !name.matches("[\\w:]+::\\w+") ? name : cast(leaf.type(), name))
             .orElseGet(() -> numeral(leaf, value));
     return new CppCheck(leaf.path(), Kind.EQ, expected);
   }
@@ -181,8 +187,10 @@ record CppValues(NamedConstants constants) {
     if (!Double.isFinite(number)) {
       return expectation(leaf, value);
     }
-    BigDecimal tolerance = BigDecimal.valueOf(relative * (Math.abs(number) + 0.001)).round(new MathContext(1));
-    String expected = "%s, %se%d".formatted(numeral(leaf, value), tolerance.unscaledValue(), -tolerance.scale());
+    BigDecimal tolerance =
+        BigDecimal.valueOf(relative * (Math.abs(number) + 0.001)).round(new MathContext(1));
+    String expected =
+        "%s, %se%d".formatted(numeral(leaf, value), tolerance.unscaledValue(), -tolerance.scale());
     return new CppCheck(leaf.path(), Kind.NEAR, expected);
   }
 

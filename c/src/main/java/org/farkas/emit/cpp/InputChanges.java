@@ -2,9 +2,7 @@ package org.farkas.emit.cpp;
 
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.farkas.emit.request.EmissionTest;
@@ -45,8 +43,12 @@ final class InputChanges {
   }
 
   private void add(
-      List<CppValues.Leaf> leaves, ObjectValue before, ObjectValue after, SkippedBytes.Mask unknown) {
-    List<CppValues.Leaf> changed = leaves.stream().filter(it -> differs(it, before, after) || it.skipped(unknown)).toList();
+      List<CppValues.Leaf> leaves,
+      ObjectValue before,
+      ObjectValue after,
+      SkippedBytes.Mask unknown) {
+    List<CppValues.Leaf> changed =
+        leaves.stream().filter(it -> differs(it, before, after) || it.skipped(unknown)).toList();
     // Short or mostly changed arrays are compared from their start, to one beyond the last change.
     int end = changed.isEmpty() ? 0 : leaves.indexOf(changed.getLast()) + 2;
     int prefix = end <= Math.max(SHORT_ARRAY, 4 * changed.size()) ? Math.max(SHORT_ARRAY, end) : 0;
@@ -54,20 +56,32 @@ final class InputChanges {
     leaves.stream().limit(prefix).takeWhile(it -> !it.skipped(unknown)).forEach(compared::add);
     List<CppCheck> checks = new ArrayList<>();
     for (CppValues.Leaf leaf : leaves) {
-      if (leaf.type() instanceof CType.Pointer && !leaf.skipped(unknown) && objects.address(leaf, after).isEmpty()) {
+      if (leaf.type() instanceof CType.Pointer
+          && !leaf.skipped(unknown)
+          && objects.address(leaf, after).isEmpty()) {
         pointers.add(leaf.path());
       } else if (compared.contains(leaf)) {
-        Optional.of(objects.expectation(leaf, after, unknown)).filter(CppCheck::isKnown).ifPresent(checks::add);
+        Optional.of(objects.expectation(leaf, after, unknown))
+            .filter(CppCheck::isKnown)
+            .ifPresent(checks::add);
       }
     }
     String topic = CppCheck.topicOf(leaves.getFirst().path());
-    parts.add(new Part(topic, !changed.isEmpty() && !checks.isEmpty(), text(leaves, checks, after).map(List::of).orElse(checks)));
+    parts.add(
+        new Part(
+            topic,
+            !changed.isEmpty() && !checks.isEmpty(),
+            text(leaves, checks, after).map(List::of).orElse(checks)));
   }
 
   /** One check for an array of characters that holds a readable string and then only zeros. */
-  private static Optional<CppCheck> text(List<CppValues.Leaf> leaves, List<CppCheck> checks, ObjectValue after) {
+  private static Optional<CppCheck> text(
+      List<CppValues.Leaf> leaves, List<CppCheck> checks, ObjectValue after) {
     CppValues.Leaf first = leaves.getFirst();
-    List<CppCheck> letters = checks.stream().takeWhile(it -> it.expected().startsWith("'") && !it.expected().equals("'\\0'")).toList();
+    List<CppCheck> letters =
+        checks.stream()
+            .takeWhile(it -> it.expected().startsWith("'") && !it.expected().equals("'\\0'"))
+            .toList();
     int length = letters.size();
     boolean text =
         first.type() instanceof CType.Int it
@@ -75,10 +89,14 @@ final class InputChanges {
             && length > 0
             && length < checks.size()
             && checks.getLast().path().equals(leaves.get(checks.size() - 1).path())
-            && leaves.subList(length, checks.size()).stream().allMatch(each -> each.bits(after) == 0);
+            && leaves.subList(length, checks.size()).stream()
+                .allMatch(each -> each.bits(after) == 0);
     return Optional.of(first.path().replaceFirst("\\[0]$", ""))
         .filter(_ -> text)
-        .map(array -> new CppCheck(array, CppCheck.Kind.STREQ, CppValues.text(after, (int) first.offsetBytes())));
+        .map(
+            array ->
+                new CppCheck(
+                    array, CppCheck.Kind.STREQ, CppValues.text(after, (int) first.offsetBytes())));
   }
 
   private static boolean differs(CppValues.Leaf leaf, ObjectValue before, ObjectValue after) {

@@ -48,7 +48,8 @@ final class ObjectChecks {
   /** The {@link CppCheck#topic topics} that the unit has changed. */
   Set<String> changed() {
     return roots.stream()
-        .flatMap(root -> topics(root, it -> recorded.recording().isChanged(root.name(), it)).stream())
+        .flatMap(
+            root -> topics(root, it -> recorded.recording().isChanged(root.name(), it)).stream())
         .collect(Collectors.toSet());
   }
 
@@ -67,7 +68,9 @@ final class ObjectChecks {
     for (Root root : roots) {
       Set<String> seen = topics(root, _ -> true);
       Predicate<String> relevant =
-          topic -> watched.contains(topic) || (root.own() && affected.contains(topic.replaceAll(".*\\.|\\[]", "")));
+          topic ->
+              watched.contains(topic)
+                  || (root.own() && affected.contains(topic.replaceAll(".*\\.|\\[]", "")));
       checks.addAll(
           withGuards(
               recorded.of(root.name(), root.views()),
@@ -77,7 +80,9 @@ final class ObjectChecks {
                     || changed.contains(topic)
                     || !seen.contains(topic)
                     || unchanged.contains(topic)
-                    || (relevant.test(topic) && unchanged.size() < MOST_UNCHANGED && unchanged.add(topic));
+                    || (relevant.test(topic)
+                        && unchanged.size() < MOST_UNCHANGED
+                        && unchanged.add(topic));
               }));
     }
     return checks;
@@ -94,6 +99,8 @@ final class ObjectChecks {
 
   private static List<CppCheck> withGuards(List<CppCheck> all, Predicate<CppCheck> wanted) {
     List<CppCheck> chosen = all.stream().filter(wanted).toList();
-    return all.stream().filter(each -> chosen.contains(each) || chosen.stream().anyMatch(each::guards)).toList();
+    return all.stream()
+        .filter(each -> chosen.contains(each) || chosen.stream().anyMatch(each::guards))
+        .toList();
   }
 }

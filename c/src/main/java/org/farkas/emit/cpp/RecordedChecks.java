@@ -1,7 +1,5 @@
 package org.farkas.emit.cpp;
 
-import java.math.BigDecimal;
-import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -99,7 +97,8 @@ record RecordedChecks(
     // NaN is also the pattern of uninitialised variables.
     return Double.isNaN(number)
         ? Optional.empty()
-        : Optional.of(values.approximately(leaf, value, leaf.widthBits() == Float.SIZE ? 1e-4 : 1e-6));
+        : Optional.of(
+            values.approximately(leaf, value, leaf.widthBits() == Float.SIZE ? 1e-4 : 1e-6));
   }
 
   private Optional<CType> type(String kind, int size) {

@@ -14,17 +14,21 @@ final class RecorderText {
   private RecorderText() {}
 
   /**
-   * Their definitions. They are templates, so only those of the classes that tests use are compiled.
+   * Their definitions. They are templates, so only those of the classes that tests use are
+   * compiled.
    *
    * @param refused the parts that have not compiled
    * @param parts gets a part for each function and each observer
    */
   static String members(
-      Map<String, List<CppEntry.Observer>> classes, Set<String> refused, Map<String, String> parts) {
+      Map<String, List<CppEntry.Observer>> classes,
+      Set<String> refused,
+      Map<String, String> parts) {
     StringBuilder out = new StringBuilder("\nnamespace farkas_recorder {\n");
     classes.forEach(
         (name, observers) -> {
-          List<CppEntry.Observer> constant = observers.stream().filter(CppEntry.Observer::constant).toList();
+          List<CppEntry.Observer> constant =
+              observers.stream().filter(CppEntry.Observer::constant).toList();
           out.append(function("const ::" + name, constant, refused, parts));
           if (constant.size() < observers.size()) {
             out.append(function("::" + name, observers, refused, parts));
@@ -34,7 +38,10 @@ final class RecorderText {
   }
 
   private static String function(
-      String type, List<CppEntry.Observer> observers, Set<String> refused, Map<String, String> parts) {
+      String type,
+      List<CppEntry.Observer> observers,
+      Set<String> refused,
+      Map<String, String> parts) {
     String head =
         "template <class FarkasClass = %s> void farkas_members(%1$s *farkas_given, const Place &farkas_place) {\n"
             .formatted(type);
@@ -42,7 +49,8 @@ final class RecorderText {
       return "";
     }
     parts.put(head, head);
-    StringBuilder out = new StringBuilder(head).append("  FarkasClass *farkas_object = farkas_given;\n");
+    StringBuilder out =
+        new StringBuilder(head).append("  FarkasClass *farkas_object = farkas_given;\n");
     observers.stream()
         .limit(MOST_OBSERVERS)
         .map(each -> "  FARKAS_MEMBER(%s) // of %s\n".formatted(each.text(), type))

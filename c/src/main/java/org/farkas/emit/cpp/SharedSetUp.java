@@ -47,7 +47,8 @@ final class SharedSetUp {
     Map<List<String>, List<Block>> alike = new LinkedHashMap<>();
     for (int test = 0; test < tests.size(); test++) {
       replaced.add(new HashMap<>());
-      blocks(test).forEach(it -> alike.computeIfAbsent(it.targets(), _ -> new ArrayList<>()).add(it));
+      blocks(test)
+          .forEach(it -> alike.computeIfAbsent(it.targets(), _ -> new ArrayList<>()).add(it));
     }
     alike.values().forEach(this::share);
   }
@@ -98,7 +99,9 @@ final class SharedSetUp {
           blocks.stream()
               .filter(each -> isConstant(each, line(each, index)))
               .map(each -> line(each, index))
-              .collect(Collectors.groupingBy(Function.identity(), LinkedHashMap::new, Collectors.counting()));
+              .collect(
+                  Collectors.groupingBy(
+                      Function.identity(), LinkedHashMap::new, Collectors.counting()));
       long most = counts.values().stream().reduce(0L, Math::max);
       if (most > 1) {
         usual.put(i, Collections.max(counts.entrySet(), Map.Entry.comparingByValue()).getKey());

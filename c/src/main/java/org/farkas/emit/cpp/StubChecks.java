@@ -41,7 +41,8 @@ record StubChecks(
               .map(call -> Integer.toString(readable(call, index)))
               .toList();
       if (!sizes.stream().allMatch("0"::equals)) {
-        lines.add("%s.reads(%d, {%s});".formatted(name, stub.recordedIndex(i), String.join(", ", sizes)));
+        lines.add(
+            "%s.reads(%d, {%s});".formatted(name, stub.recordedIndex(i), String.join(", ", sizes)));
       }
     }
     return lines;
@@ -58,29 +59,39 @@ record StubChecks(
     }
     int known = contents.knownBytes(0) / (int) Math.max(1, pointer.pointee().sizeBytes());
     // A buffer that the stub may write to holds data only if the source has put some there.
-    if (!pointer.pointeeConst() && IntStream.range(0, contents.knownBytes(0)).allMatch(i -> contents.value().byteAt(i) == 0)) {
+    if (!pointer.pointeeConst()
+        && IntStream.range(0, contents.knownBytes(0))
+            .allMatch(i -> contents.value().byteAt(i) == 0)) {
       return 0;
     }
     boolean text = pointer.pointee() instanceof CType.Int it && it.spelling().equals("char");
     Optional<Integer> length = contents.stringLength(0).filter(_ -> text).map(it -> it + 1);
-    return length.orElseGet(() -> (int) Math.min(Math.min(known, MOST_ELEMENTS), count(call, index + 1).orElse(Long.MAX_VALUE)));
+    return length.orElseGet(
+        () ->
+            (int)
+                Math.min(
+                    Math.min(known, MOST_ELEMENTS), count(call, index + 1).orElse(Long.MAX_VALUE)));
   }
 
   /** The value of an argument that may be the length of the buffer before it. */
   private Optional<Long> count(ObservedCall call, int index) {
     return Optional.ofNullable(call.values().get(index))
-        .filter(it -> it.unknown().isEmpty() && stub.passed().get(index).type() instanceof CType.Int)
+        .filter(
+            it -> it.unknown().isEmpty() && stub.passed().get(index).type() instanceof CType.Int)
         .map(it -> it.value().bits(0, it.value().sizeBytes() * Byte.SIZE))
         .filter(it -> it >= 0);
   }
 
   /** The number of calls, and the arguments of each of the first ones. */
   List<String> ofCommand(CppRecording recording, int calls) {
-    List<String> lines = new ArrayList<>(List.of("EXPECT_EQ(%s.calls(), %du);".formatted(name, calls)));
+    List<String> lines =
+        new ArrayList<>(List.of("EXPECT_EQ(%s.calls(), %du);".formatted(name, calls)));
     List<List<String>> arguments = arguments(recording);
     for (int call = 0; call < arguments.size(); call++) {
       if (!arguments.get(call).stream().allMatch(ANY::equals)) {
-        lines.add("EXPECT_ARGUMENTS(%s, %d, %s);".formatted(name, call, String.join(", ", arguments.get(call))));
+        lines.add(
+            "EXPECT_ARGUMENTS(%s, %d, %s);"
+                .formatted(name, call, String.join(", ", arguments.get(call))));
       }
     }
     return lines;
@@ -106,7 +117,9 @@ record StubChecks(
                 IntStream.range(0, parts.size())
                     .mapToObj(
                         i ->
-                            calls.get(call).get(i)
+                            calls
+                                .get(call)
+                                .get(i)
                                 .flatMap(it -> expected(it, parts.get(i), earlier + call))
                                 .orElse(ANY))
                     .toList())
@@ -119,29 +132,37 @@ record StubChecks(
     }
     String text = argument.text();
     if (text.startsWith("\"")) {
-      byte[] characters = text.substring(1, text.length() - 1).getBytes(StandardCharsets.ISO_8859_1);
-      return Optional.of(CppValues.text(characters)).filter(it -> it.length() < 400 && !it.contains("\\252"));
+      byte[] characters =
+          text.substring(1, text.length() - 1).getBytes(StandardCharsets.ISO_8859_1);
+      return Optional.of(CppValues.text(characters))
+          .filter(it -> it.length() < 400 && !it.contains("\\252"));
     }
     return text.startsWith("address")
         ? address(part, call)
-        : Optional.of(text).filter(it -> it.length() < 400 && !it.equals("{}") && !it.contains("" + Long.MIN_VALUE));
+        : Optional.of(text)
+            .filter(
+                it -> it.length() < 400 && !it.equals("{}") && !it.contains("" + Long.MIN_VALUE));
   }
 
   private Optional<String> number(CppRecording.Argument argument, CppStub.Part part, CType type) {
     int width = (int) type.sizeBytes() * Byte.SIZE;
     long bits;
     if (argument.real()) {
-      double real = Double.longBitsToDouble(Long.reverseBytes(HexFormat.fromHexDigitsToLong(argument.hex())));
+      double real =
+          Double.longBitsToDouble(Long.reverseBytes(HexFormat.fromHexDigitsToLong(argument.hex())));
       if (Double.isNaN(real)) {
         return Optional.empty();
       }
-      bits = width == Float.SIZE ? Float.floatToIntBits((float) real) : Double.doubleToLongBits(real);
+      bits =
+          width == Float.SIZE ? Float.floatToIntBits((float) real) : Double.doubleToLongBits(real);
     } else {
       bits = Long.parseLong(argument.text());
     }
     ObjectValue value = ObjectValue.zero(type.sizeBytes()).withBits(0, width, bits);
     ValueSlot slot =
-        part.expression().matches("\\w+") ? ValueSlot.argument(stub.qualifiedName(), part.position()) : ValueSlot.NONE;
+        part.expression().matches("\\w+")
+            ? ValueSlot.argument(stub.qualifiedName(), part.position())
+            : ValueSlot.NONE;
     return Optional.of(values.literal(new CppValues.Leaf("", type, 0, width, slot), value))
         .filter(_ -> value.bits(0, width) != UNINITIALISED >>> (Long.SIZE - width));
   }
@@ -158,7 +179,10 @@ record StubChecks(
             .findFirst()
             .map(each -> each.values().get(index))
             .map(ObservedCall.Contents::value)
-            .filter(it -> CppObjects.target(leaf, it) instanceof PointerTarget.Into into && objects.isDeclared(into.object()))
+            .filter(
+                it ->
+                    CppObjects.target(leaf, it) instanceof PointerTarget.Into into
+                        && objects.isDeclared(into.object()))
             .flatMap(it -> objects.address(leaf, it))
             .map(it -> it.matches("[\\w:]+") ? "&%s[0]".formatted(it) : it);
       }

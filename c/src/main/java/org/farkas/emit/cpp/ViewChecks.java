@@ -38,7 +38,8 @@ record ViewChecks(
         continue;
       }
       String path = view.of(value);
-      List<CppValues.Leaf> all = CppValues.leaves(path, field.type(), field.offsetBits(), slots.apply(path));
+      List<CppValues.Leaf> all =
+          CppValues.leaves(path, field.type(), field.offsetBits(), slots.apply(path));
       boolean known = all.stream().noneMatch(each -> each.skipped(skipped));
       if (!known) {
         unknown.add(view.member());
@@ -72,6 +73,9 @@ record ViewChecks(
   }
 
   private CType.Field member(String name) {
-    return outcome.fields().stream().filter(each -> each.name().equals(name)).findFirst().orElseThrow();
+    return outcome.fields().stream()
+        .filter(each -> each.name().equals(name))
+        .findFirst()
+        .orElseThrow();
   }
 }

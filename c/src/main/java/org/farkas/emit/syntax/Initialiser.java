@@ -32,7 +32,8 @@ public sealed interface Initialiser {
           && value instanceof Braces(List<Item> items)
           && items.size() == 1
           && items.getFirst().designator.startsWith(".")) {
-        return new Item(designator + items.getFirst().designator, items.getFirst().value).collapsed();
+        return new Item(designator + items.getFirst().designator, items.getFirst().value)
+            .collapsed();
       }
       return this;
     }

@@ -49,6 +49,8 @@ public final class LargeValues {
     List<String> statements = new ArrayList<>();
     ObjectDeclaration.assign(place.name(), writer.of(place), statements);
     statements.addAll(writer.late());
-    return sparse || statements.size() <= MAX_ASSIGNMENTS ? Optional.of(statements) : Optional.empty();
+    return sparse || statements.size() <= MAX_ASSIGNMENTS
+        ? Optional.of(statements)
+        : Optional.empty();
   }
 }

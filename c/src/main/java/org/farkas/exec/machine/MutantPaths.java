@@ -71,7 +71,8 @@ public final class MutantPaths {
     if (result instanceof Type.Int || result instanceof Type.Float) {
       int width = x.program.width(result);
       differences.add(
-          differ(machine.returned(original.state(), width), machine.returned(mutant.state(), width)));
+          differ(
+              machine.returned(original.state(), width), machine.returned(mutant.state(), width)));
     }
     int bytes = 0;
     for (MemoryObject object : objects(original.state())) {

@@ -1,6 +1,4 @@
 package org.farkas.frontend.clang;
-import org.farkas.source.Language;
-import org.farkas.frontend.clang.constants.ConstantFinder;
 
 import static org.bytedeco.llvm.global.clang.*;
 
@@ -27,6 +25,7 @@ import org.farkas.frontend.clang.ast.OriginalText;
 import org.farkas.frontend.clang.ast.TargetLayouts;
 import org.farkas.frontend.clang.ast.TranslationUnit;
 import org.farkas.frontend.clang.ast.TranslationUnit.MacroUse;
+import org.farkas.frontend.clang.constants.ConstantFinder;
 import org.farkas.frontend.clang.cpp.CppSource;
 import org.farkas.frontend.clang.declarations.ContainerUses;
 import org.farkas.frontend.clang.declarations.DeclarationDescriber;
@@ -57,6 +56,7 @@ import org.farkas.frontend.clang.text.PreprocessedText;
 import org.farkas.source.CompilerChoices;
 import org.farkas.source.EntryRequest;
 import org.farkas.source.Imports;
+import org.farkas.source.Language;
 import org.farkas.source.MarkRequest;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
@@ -376,7 +376,7 @@ final class SourceReader {
             Imports.NONE,
             flow.graphs(finder),
             mutants.mutants(),
-constants.found());
+            constants.found());
     Probes.Text probed = probes.finish(finder, model, whole);
     SourceModel marked = model.withMarks(finder.decisions(), finder.conditions());
     List<Site> sites =

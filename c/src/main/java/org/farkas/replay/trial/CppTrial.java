@@ -1,22 +1,22 @@
 package org.farkas.replay.trial;
-import org.farkas.base.ContentHash;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Map;
-import java.util.stream.Stream;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.farkas.base.ContentHash;
 import org.farkas.base.ToolRun;
 import org.farkas.emit.request.CompilerMessage;
 import org.farkas.emit.request.EmittedFile;
@@ -117,7 +117,8 @@ public record CppTrial(Path clang, Path folder, List<String> flags, Builds build
    * @param ofSource the macros that the user's files define
    */
   public SortedSet<String> hiddenNames(EmittedFile file, Set<String> ofSource) {
-    return HiddenNames.in(file, command(clang.toString()), ofSource::contains, folder, builds.scratch);
+    return HiddenNames.in(
+        file, command(clang.toString()), ofSource::contains, folder, builds.scratch);
   }
 
   /** The names of the C library that a source uses without including their headers. */
@@ -164,8 +165,17 @@ public record CppTrial(Path clang, Path folder, List<String> flags, Builds build
   /** The run of a program, or the step of its build that has failed. */
   private record Built(ToolRun last, boolean ran, boolean incomplete) {}
 
-  private Built run(String compiler, EmittedFile file, boolean googleTest, List<String> options, List<String> libraries) {
-    String key = new ContentHash().add(List.of(compiler, folder, flags, options, libraries).toString()).add(file.content()).toString();
+  private Built run(
+      String compiler,
+      EmittedFile file,
+      boolean googleTest,
+      List<String> options,
+      List<String> libraries) {
+    String key =
+        new ContentHash()
+            .add(List.of(compiler, folder, flags, options, libraries).toString())
+            .add(file.content())
+            .toString();
     Built built = builds.known.get(key);
     if (built == null) {
       built = build(compiler, file, googleTest, options, libraries);
@@ -174,7 +184,12 @@ public record CppTrial(Path clang, Path folder, List<String> flags, Builds build
     return built;
   }
 
-  private Built build(String compiler, EmittedFile file, boolean googleTest, List<String> options, List<String> libraries) {
+  private Built build(
+      String compiler,
+      EmittedFile file,
+      boolean googleTest,
+      List<String> options,
+      List<String> libraries) {
     try {
       Files.createDirectories(folder);
       Path work = Files.createTempDirectory(builds.scratch, "trial");
@@ -193,7 +208,9 @@ public record CppTrial(Path clang, Path folder, List<String> flags, Builds build
       List<String> width = ClangFrontEnd.widthFlags(flags);
       List<String> objects =
           new ArrayList<>(
-              List.of(object, ReplayRuntime.object(container, clang, width, builds.scratch).toString()));
+              List.of(
+                  object,
+                  ReplayRuntime.object(container, clang, width, builds.scratch).toString()));
       objects.addAll(libraries);
       objects.add("-lstdc++");
       LinkCommand linker = new LinkCommand(clang, width);
@@ -206,7 +223,8 @@ public record CppTrial(Path clang, Path folder, List<String> flags, Builds build
       if (!built.succeeded()) {
         return new Built(built, false, false);
       }
-      return new Built(ToolRun.runQuietly(program, folder, log, NativeBuild.TIMEOUT_MILLIS), true, incomplete);
+      return new Built(
+          ToolRun.runQuietly(program, folder, log, NativeBuild.TIMEOUT_MILLIS), true, incomplete);
     } catch (IOException e) {
       throw NativeBuild.scratchFailure(builds.scratch, e);
     }

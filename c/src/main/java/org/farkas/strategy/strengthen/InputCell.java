@@ -27,7 +27,10 @@ record InputCell(int object, ScalarCell cell) {
         && integer.spelling().matches("(const |volatile )*char");
   }
 
-  /** Whether it tells a C++ entry which calls to make. A user's {@code unsigned char} is a character type. */
+  /**
+   * Whether it tells a C++ entry which calls to make. A user's {@code unsigned char} is a character
+   * type.
+   */
   boolean selector() {
     return cell.type() instanceof CType.Int integer
         && integer.kind() == CType.IntKind.OTHER

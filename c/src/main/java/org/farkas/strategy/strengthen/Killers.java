@@ -1,15 +1,15 @@
 package org.farkas.strategy.strengthen;
-import org.farkas.strategy.strengthen.Judge.Fate;
-import java.util.HashMap;
-import java.util.Map;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.farkas.base.Budget;
 import org.farkas.strategy.simplify.VectorShrinker;
+import org.farkas.strategy.strengthen.Judge.Fate;
 import org.farkas.strategy.strengthen.SurvivorSearch.Sample;
 import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;

@@ -1,13 +1,13 @@
 package org.farkas.strategy.strengthen;
-import java.util.function.IntPredicate;
-import java.util.HashMap;
-import java.util.Map;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntPredicate;
 import org.farkas.search.Candidate;
 import org.farkas.strategy.strengthen.Judge.Baseline;
 import org.farkas.testcase.InputVector;

@@ -46,7 +46,8 @@ public final class SuiteStrengthener {
    * @param settled mutants that need no search, because the tests of other units kill them
    * @param triesPerMutant after which a mutant is given up
    */
-  public record Request(Set<Integer> suite, Set<Integer> fixed, Set<Mutant> settled, int triesPerMutant) {}
+  public record Request(
+      Set<Integer> suite, Set<Integer> fixed, Set<Mutant> settled, int triesPerMutant) {}
 
   private final UnitTask task;
   private final Function<Candidate, Optional<UnitTask>> taskOf;
@@ -117,7 +118,8 @@ public final class SuiteStrengthener {
             .toList();
     own.stream().filter(test -> !test.fixed).forEach(this::spread);
     own.forEach(test -> suite.measure(test, budget::exhausted));
-    Set<Candidate> settled = suite.tests().stream().map(it -> it.candidate).collect(Collectors.toSet());
+    Set<Candidate> settled =
+        suite.tests().stream().map(it -> it.candidate).collect(Collectors.toSet());
     Killers killers = new Killers(judge, used, suite, budget);
     List<Mutant> mutants = task.source().mutants();
     suite.ignore(mutant -> request.settled().contains(mutants.get(mutant)));

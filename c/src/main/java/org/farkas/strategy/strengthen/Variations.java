@@ -1,7 +1,7 @@
 package org.farkas.strategy.strengthen;
-import java.util.Arrays;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;

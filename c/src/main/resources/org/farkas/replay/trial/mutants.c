@@ -101,7 +101,7 @@ static int run(int mutant) {
   }
   say("\n@status ", status);
   if (mutant < 0) {
-    limit_millis = 200 + 5 * ((usage[0] + usage[2]) * 1000 + (usage[1] + usage[3]) / 1000);
+    limit_millis = 100 + 4 * ((usage[0] + usage[2]) * 1000 + (usage[1] + usage[3]) / 1000);
   }
   return 0;
 }

@@ -145,6 +145,8 @@ class TestNamesTest {
     String call = "compare(" + "argument, ".repeat(50) + "last) != 0";
 
     assertThat(Wording.identifier("", List.of(call))).isEqualTo("when_compare_is_not_0");
-    assertThat(Wording.identifier("", List.of("x".repeat(300) + " > 1"))).endsWith("x_gt_1").hasSizeLessThan(50);
+    assertThat(Wording.identifier("", List.of("x".repeat(300) + " > 1")))
+        .endsWith("x_gt_1")
+        .hasSizeLessThan(50);
   }
 }

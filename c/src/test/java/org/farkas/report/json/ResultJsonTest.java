@@ -75,7 +75,9 @@ class ResultJsonTest {
     JsonNode items = json(sketch().build()).get("items");
     assertThat(items.get(0).toString())
         .contains(
-            "\"id\":\"c0.true\"", "\"verdict\":\"covered\"", "\"tests\":[\"test_01_when_a_and_b\"]");
+            "\"id\":\"c0.true\"",
+            "\"verdict\":\"covered\"",
+            "\"tests\":[\"test_01_when_a_and_b\"]");
     assertThat(items.get(1).get("reason").textValue())
         .isEqualTo("bound: p points to at most 8 elements (sketch.c:9:4)");
     assertThat(items.get(4).toString())

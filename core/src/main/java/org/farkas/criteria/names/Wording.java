@@ -30,7 +30,8 @@ final class Wording {
 
   /** What precedes a member: {@code s->pump.level} is known as {@code level}. */
   private static final Pattern OWNER =
-      Pattern.compile("\\b[A-Za-z_]\\w*+(?:\\[\\w+]|\\(\\))?(?:::|(?:->|\\.)(?=[A-Za-z_]\\w*+(?!\\()))");
+      Pattern.compile(
+          "\\b[A-Za-z_]\\w*+(?:\\[\\w+]|\\(\\))?(?:::|(?:->|\\.)(?=[A-Za-z_]\\w*+(?!\\()))");
 
   /** Scopes, and the minus before an error code. */
   private static final Pattern NOISE = Pattern.compile("\\w+::|-(?=E[A-Z\\d]+\\b|\\w*ERR)");
@@ -102,7 +103,8 @@ final class Wording {
     String left = text.substring(0, operator.get().start()).strip();
     String right = text.substring(operator.get().end()).strip();
     boolean alike = plain(left).equals(plain(right));
-    return Stream.of(alike ? left : plain(left), operator.get().group(), alike ? right : plain(right))
+    return Stream.of(
+            alike ? left : plain(left), operator.get().group(), alike ? right : plain(right))
         .map(part -> words(part, MAX_OPERAND_LENGTH))
         .filter(part -> !part.isEmpty())
         .collect(Collectors.joining("_"));

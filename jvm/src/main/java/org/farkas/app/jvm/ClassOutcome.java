@@ -1,7 +1,5 @@
 package org.farkas.app.jvm;
 
-import org.farkas.base.Budget;
-import org.farkas.criteria.MutantRun;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -14,7 +12,9 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.farkas.base.Budget;
 import org.farkas.criteria.Ledger;
+import org.farkas.criteria.MutantRun;
 import org.farkas.criteria.SuitePlan;
 import org.farkas.job.Delivered;
 import org.farkas.job.Subject;

@@ -47,7 +47,8 @@ public final class ClassReplay implements AutoCloseable {
                         "class-not-found",
                         "the class %s no longer exists".formatted(stored.className()),
                         "delete " + folder));
-    Criterion criterion = JavaOptions.coverage(JavaOptions.criterion(stored.criterion()).orElseThrow());
+    Criterion criterion =
+        JavaOptions.coverage(JavaOptions.criterion(stored.criterion()).orElseThrow());
     OpenClass subject = OpenClass.of(current, entry, criterion, allowUncontained);
     Suite suite = subject.run(StoredClass.tests(folder));
     Ledger ledger = Ledger.of(subject.model(), criterion, subject.functions());

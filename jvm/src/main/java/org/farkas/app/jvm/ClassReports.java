@@ -1,6 +1,5 @@
 package org.farkas.app.jvm;
 
-import org.farkas.criteria.ExceptionsCriterion;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -9,6 +8,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.SourceSpan;
+import org.farkas.criteria.ExceptionsCriterion;
 import org.farkas.criteria.Verdict;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.Report;
@@ -83,16 +83,15 @@ final class ClassReports {
             .toList();
     SortedMap<String, Totals> byCriterion = new TreeMap<>(report.totalsByCriterion());
     if (byCriterion.containsKey(ExceptionsCriterion.NAME)) {
-      byCriterion.put("branch", Totals.of(report.items().stream().filter(ClassReports::isBranch).toList()));
+      byCriterion.put(
+          "branch", Totals.of(report.items().stream().filter(ClassReports::isBranch).toList()));
     }
     return new ModuleReport(
         file, suite, report.testsInSuite(), functions, byCriterion, gaps, findings, changes, "", 0);
   }
 
   private static List<String> criteria(Report.Item item) {
-    return Stream.concat(
-            item.criteria().stream(),
-            Stream.of("branch").filter(_ -> isBranch(item)))
+    return Stream.concat(item.criteria().stream(), Stream.of("branch").filter(_ -> isBranch(item)))
         .distinct()
         .toList();
   }

@@ -84,7 +84,8 @@ final class ClassRun {
     boolean keep = changes.isEmpty() ? !stored.tests().isEmpty() && sameCode : !project.accept();
 
     long taken = time.take(entry.methods(), entry.methods());
-    long share = project.totalMillis().isPresent() ? ClassSubject.searchMillis(options, taken) : taken;
+    long share =
+        project.totalMillis().isPresent() ? ClassSubject.searchMillis(options, taken) : taken;
     if (time.whole().cancelled()) {
       return new Project.Done(Optional.empty(), ExitStatus.INTERRUPTED);
     }

@@ -1,7 +1,5 @@
 package org.farkas.app.jvm;
 
-import org.farkas.jvm.mutants.ClassMutants;
-import org.farkas.jvm.mutants.Strengthening;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,6 +22,8 @@ import org.farkas.job.UserInterface;
 import org.farkas.job.Version;
 import org.farkas.job.Work;
 import org.farkas.job.output.OutputFile;
+import org.farkas.jvm.mutants.ClassMutants;
+import org.farkas.jvm.mutants.Strengthening;
 import org.farkas.jvm.relaxed.DeadBranches;
 import org.farkas.jvm.run.ChildJvm;
 import org.farkas.jvm.run.Environment;
@@ -123,13 +123,7 @@ final class ClassSubject implements Subject, JobOptions {
       Progress progress =
           user.warningOfFailures(unit.function(), user.progress(unit.function(), budget));
       ClassSearch search =
-          new ClassSearch(
-              subject.catalog(),
-              subject.goals(),
-              jvm,
-              budget,
-              work().seed(),
-              progress);
+          new ClassSearch(subject.catalog(), subject.goals(), jvm, budget, work().seed(), progress);
       Map<Integer, Evaluation<Candidate>> archive = search.run(options.strategy());
       user.status(
           unit.function(), "%s: minimising and checking the suite".formatted(unit.function()));
@@ -175,7 +169,8 @@ final class ClassSubject implements Subject, JobOptions {
   static long searchMillis(JavaOptions options, long millis) {
     double strengthening = options.work().strengthen() ? STRENGTHENING_SHARE : 0;
     double mutants = JavaOptions.hasMutants(options.criterion()) ? 1 : 0;
-    return (long) ((millis - (1 + strengthening) * ClassRun.DELIVERY_MILLIS) / (1 + strengthening + mutants));
+    return (long)
+        ((millis - (1 + strengthening) * ClassRun.DELIVERY_MILLIS) / (1 + strengthening + mutants));
   }
 
   private UnitOutcome outcome(
@@ -218,7 +213,10 @@ final class ClassSubject implements Subject, JobOptions {
             header,
             OutputFile.text(StoredClass.FILE_NAME, stored, false),
             notes,
-            () -> work().withBudget(Math.max(MIN_MUTANT_TRIAL_MILLIS, work().budgetMillis())).budget(unit.whole()),
+            () ->
+                work()
+                    .withBudget(Math.max(MIN_MUTANT_TRIAL_MILLIS, work().budgetMillis()))
+                    .budget(unit.whole()),
             () -> new ClassProofs(subject, unit, dead).conclude(proofs.budget(unit.whole())));
     unit.ledger()
         .undecided()

@@ -1,14 +1,14 @@
 package org.farkas.app.jvm;
 
-import java.util.ArrayList;
-import org.farkas.criteria.MutationCriterion;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.farkas.criteria.BranchCriterion;
 import org.farkas.criteria.Criterion;
 import org.farkas.criteria.ExceptionsCriterion;
+import org.farkas.criteria.MutationCriterion;
 import org.farkas.job.Work;
 import org.farkas.jvm.search.JavaStrategy;
 import org.jspecify.annotations.NullMarked;
@@ -40,9 +40,14 @@ public record JavaOptions(
     return Optional.of(Criterion.union(chosen));
   }
 
-  /** The targets that a run with this criterion searches for: branches, or also exceptional exits. */
+  /**
+   * The targets that a run with this criterion searches for: branches, or also exceptional exits.
+   */
   static Criterion coverage(Criterion criterion) {
-    return criterion.parts().stream().filter(Criterion::showsTargets).findFirst().orElseGet(BranchCriterion::new);
+    return criterion.parts().stream()
+        .filter(Criterion::showsTargets)
+        .findFirst()
+        .orElseGet(BranchCriterion::new);
   }
 
   static boolean hasMutants(Criterion criterion) {

@@ -1,17 +1,17 @@
 package org.farkas.app.jvm;
 
-import org.farkas.base.Budget;
-import org.farkas.jvm.mutants.ClassMutants;
 import java.util.List;
-import org.farkas.criteria.MutantRun;
-import java.util.Optional;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.farkas.base.Budget;
 import org.farkas.criteria.Criterion;
 import org.farkas.criteria.ExceptionsCriterion;
+import org.farkas.criteria.MutantRun;
 import org.farkas.jvm.classes.ClassModel;
 import org.farkas.jvm.classes.ClassUnit;
+import org.farkas.jvm.mutants.ClassMutants;
 import org.farkas.jvm.run.Launcher;
 import org.farkas.jvm.search.Goals;
 import org.farkas.jvm.sequence.Catalog;
@@ -27,21 +27,28 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 record OpenClass(
-    ClassUnit unit, ClassModel model, Catalog catalog, Goals goals, Launcher launcher, Optional<ClassMutants> mutants) {
+    ClassUnit unit,
+    ClassModel model,
+    Catalog catalog,
+    Goals goals,
+    Launcher launcher,
+    Optional<ClassMutants> mutants) {
   static OpenClass of(
       JavaCode code, JavaCode.Entry entry, Criterion criterion, boolean allowUncontained) {
     ClassUnit unit = new ClassUnit(entry.classPath(), entry.name());
     Catalog catalog = new Catalog(unit);
     boolean exceptions = JavaOptions.coverage(criterion) instanceof ExceptionsCriterion;
     Optional<ClassMutants> mutants =
-        JavaOptions.hasMutants(criterion) ? Optional.of(new ClassMutants(unit, entry.source())) : Optional.empty();
+        JavaOptions.hasMutants(criterion)
+            ? Optional.of(new ClassMutants(unit, entry.source()))
+            : Optional.empty();
     return new OpenClass(
         unit,
         new ClassModel(unit, entry.source(), mutants.map(ClassMutants::all).orElse(List.of())),
         catalog,
         new Goals(catalog, exceptions),
         new Launcher(unit, exceptions, code.scratch(), allowUncontained),
- mutants);
+        mutants);
   }
 
   /** The names of the unit and of its methods. */

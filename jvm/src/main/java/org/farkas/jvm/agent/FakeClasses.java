@@ -20,8 +20,8 @@ final class FakeClasses {
 
   /**
    * A subclass whose constructor takes an array of answers and then the arguments of its super
-   * constructor. The n-th method with a result returns the n-th answer; the other methods
-   * record their calls.
+   * constructor. The n-th method with a result returns the n-th answer; the other methods record
+   * their calls.
    */
   static byte[] generate(String name, Class<?> base, Messages.Call call) {
     Type self = Type.getObjectType(name.replace('.', '/'));
@@ -47,7 +47,8 @@ final class FakeClasses {
     constructor.loadThis();
     constructor.newInstance(Type.getType(ArrayList.class));
     constructor.dup();
-    constructor.visitMethodInsn(Opcodes.INVOKESPECIAL, "java/util/ArrayList", "<init>", "()V", false);
+    constructor.visitMethodInsn(
+        Opcodes.INVOKESPECIAL, "java/util/ArrayList", "<init>", "()V", false);
     constructor.putField(self, Views.CALLS_FIELD, CALLS);
     constructor.loadThis();
     constructor.loadArgs(1, Type.getArgumentCount(call.descriptor()));
@@ -71,7 +72,8 @@ final class FakeClasses {
         method.getField(self, Views.CALLS_FIELD, CALLS);
         method.push(each);
         method.loadArgArray();
-        method.visitMethodInsn(Opcodes.INVOKESTATIC, Type.getInternalName(Views.class), "called", CALLED, false);
+        method.visitMethodInsn(
+            Opcodes.INVOKESTATIC, Type.getInternalName(Views.class), "called", CALLED, false);
       }
       method.returnValue();
       method.endMethod();

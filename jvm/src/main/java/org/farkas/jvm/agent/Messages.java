@@ -75,7 +75,10 @@ public final class Messages {
     public static final int ORIGINAL = -1;
   }
 
-  /** Several {@link Run}s, {@link RunTest}s or {@link Mutated} ones. Each is answered as soon as it ends. */
+  /**
+   * Several {@link Run}s, {@link RunTest}s or {@link Mutated} ones. Each is answered as soon as it
+   * ends.
+   */
   public record Batch(List<? extends Record> requests) {}
 
   /** Runs a method of a compiled test class. */

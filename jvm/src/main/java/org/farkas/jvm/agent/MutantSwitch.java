@@ -30,7 +30,9 @@ public final class MutantSwitch {
   }
 
   private static boolean isObserved(int mutant) {
-    return active == Messages.Mutated.ORIGINAL && Distances.lacks(mutant) && !StaticState.initialising();
+    return active == Messages.Mutated.ORIGINAL
+        && Distances.lacks(mutant)
+        && !StaticState.initialising();
   }
 
   /** Whether a statement is deleted. */

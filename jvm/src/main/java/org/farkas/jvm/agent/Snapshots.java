@@ -27,10 +27,10 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 import org.farkas.jvm.agent.Messages.Snapshot;
 import org.farkas.jvm.agent.Messages.Snapshot.Form;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Describes values for assertions. It calls no method of an object of the subject. */
 @NullMarked
@@ -104,7 +104,8 @@ public final class Snapshots {
       return new Snapshot(Form.LITERAL, value);
     }
     if (value instanceof Enum<?> constant) {
-      return new Snapshot(Form.ENUM, List.of(constant.getDeclaringClass().getName(), constant.name()));
+      return new Snapshot(
+          Form.ENUM, List.of(constant.getDeclaringClass().getName(), constant.name()));
     }
     Snapshot contents = depth <= MAX_DEPTH ? contents(value, depth) : null;
     if (contents != null) {
@@ -150,7 +151,8 @@ public final class Snapshots {
     Class<?> type = value.getClass();
     if (type.isArray()) {
       int length = Array.getLength(value);
-      return length > (type.getComponentType().isPrimitive() ? MAX_PRIMITIVE_ELEMENTS : MAX_ELEMENTS)
+      return length
+              > (type.getComponentType().isPrimitive() ? MAX_PRIMITIVE_ELEMENTS : MAX_ELEMENTS)
           ? size(Shape.ARRAY, type, length)
           : parts(
               Shape.ARRAY,

@@ -1,6 +1,5 @@
 package org.farkas.jvm.agent;
 
-import java.util.Map;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,6 +10,7 @@ import java.security.CodeSigner;
 import java.security.CodeSource;
 import java.security.ProtectionDomain;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -76,7 +76,8 @@ final class SubjectLoader extends URLClassLoader {
     if (own) {
       ownClasses.add(name);
     }
-    return define(name, GUARDED.computeIfAbsent(name, _ -> GuardInstrumenter.instrument(bytes, own)));
+    return define(
+        name, GUARDED.computeIfAbsent(name, _ -> GuardInstrumenter.instrument(bytes, own)));
   }
 
   /** Whether a class is the project's: from a class folder, or the jar of the class under test. */

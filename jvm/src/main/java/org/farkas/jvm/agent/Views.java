@@ -38,7 +38,8 @@ public final class Views {
   }
 
   /**
-   * For each call of a fake's method its only argument, the list of its arguments, or else its name.
+   * For each call of a fake's method its only argument, the list of its arguments, or else its
+   * name.
    *
    * @param skipped the number of calls that the set-up has made
    */

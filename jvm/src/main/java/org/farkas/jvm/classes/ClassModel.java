@@ -1,6 +1,5 @@
 package org.farkas.jvm.classes;
 
-import org.farkas.model.Mutant;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -21,6 +20,7 @@ import org.farkas.model.Decision;
 import org.farkas.model.DecisionModel;
 import org.farkas.model.DecisionTree;
 import org.farkas.model.EdgeLabel;
+import org.farkas.model.Mutant;
 import org.farkas.model.SourceFunction;
 import org.farkas.model.SwitchInfo;
 import org.farkas.trace.Trace;
@@ -98,7 +98,8 @@ public final class ClassModel implements DecisionModel {
       }
     }
     for (Mutant each : mutants) {
-      functions.putIfAbsent(each.function(), new Member(each.function(), each.where(), true, true, false));
+      functions.putIfAbsent(
+          each.function(), new Member(each.function(), each.where(), true, true, false));
     }
   }
 

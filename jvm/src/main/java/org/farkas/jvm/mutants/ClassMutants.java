@@ -1,27 +1,27 @@
 package org.farkas.jvm.mutants;
 
-import org.objectweb.asm.tree.AbstractInsnNode;
+import java.nio.file.Path;
 import java.util.ArrayList;
-import org.objectweb.asm.tree.ClassNode;
-import org.objectweb.asm.ClassReader;
-import org.farkas.jvm.classes.ClassUnit;
-import org.objectweb.asm.ClassWriter;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.farkas.base.SourceSpan;
 import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.classes.ClassUnit;
 import org.farkas.jvm.classes.MethodCode;
 import org.farkas.jvm.classes.MethodFacts;
-import org.objectweb.asm.tree.MethodNode;
-import org.objectweb.asm.MethodTooLargeException;
 import org.farkas.model.Mutant;
 import org.jspecify.annotations.NullMarked;
-import java.nio.file.Path;
-import java.util.Set;
-import org.farkas.base.SourceSpan;
-import java.util.stream.Stream;
-import java.util.TreeMap;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.MethodTooLargeException;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.MethodNode;
 
 /** The numbered mutants of a unit, and the build that contains all of them. */
 @NullMarked
@@ -49,11 +49,16 @@ public final class ClassMutants {
       for (MutantFinder.Found each : MutantFinder.of(method)) {
         int id = mutants.size();
         SourceSpan where = new SourceSpan(file.toString(), MethodCode.line(each.at()), 0);
-        mutants.add(new Mutant(id, method.title(), each.kind(), where, each.text(), each.replacement()));
+        mutants.add(
+            new Mutant(id, method.title(), each.kind(), where, each.text(), each.replacement()));
         methods.add(method);
         method
             .copies(each.at())
-            .forEach(copy -> sites.computeIfAbsent(positions.get(copy), _ -> new TreeMap<>()).put(id, each.change()));
+            .forEach(
+                copy ->
+                    sites
+                        .computeIfAbsent(positions.get(copy), _ -> new TreeMap<>())
+                        .put(id, each.change()));
       }
       changes.put(method.owner() + "." + method.name() + method.descriptor(), sites);
     }
@@ -90,7 +95,8 @@ public final class ClassMutants {
   /** A method that becomes too large keeps its code, so its mutants are never reached. */
   private byte[] mutated(String name, Set<String> tooLarge) {
     ClassNode node = new ClassNode();
-    new ClassReader(unit.classPath().bytes(name).orElseThrow()).accept(node, ClassReader.EXPAND_FRAMES);
+    new ClassReader(unit.classPath().bytes(name).orElseThrow())
+        .accept(node, ClassReader.EXPAND_FRAMES);
     for (MethodNode method : node.methods) {
       var sites = changes.getOrDefault(name + "." + method.name + method.desc, Map.of());
       if (!sites.isEmpty() && !tooLarge.contains(method.name + method.desc)) {

@@ -1,22 +1,22 @@
 package org.farkas.jvm.mutants;
 
-import org.objectweb.asm.tree.AbstractInsnNode;
-import java.util.stream.Collectors;
-import org.farkas.jvm.classes.Expressions;
-import org.objectweb.asm.tree.FieldInsnNode;
-import org.objectweb.asm.tree.IincInsnNode;
-import org.objectweb.asm.tree.JumpInsnNode;
 import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.farkas.jvm.classes.Expressions;
 import org.farkas.jvm.classes.MethodCode;
 import org.farkas.jvm.classes.MethodFacts;
-import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.tree.MethodNode;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
-import java.util.regex.Pattern;
-import java.util.Set;
-import java.util.stream.Stream;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.IincInsnNode;
+import org.objectweb.asm.tree.JumpInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
 /**
@@ -72,19 +72,29 @@ final class MutableCode {
       return isTemporary(each.getNext())
           || isBooleanResult(each)
           || isInitialiserIndex(each)
-          || (isArrayCreation(each.getNext()) && each.getNext().getNext().getOpcode() == Opcodes.DUP);
+          || (isArrayCreation(each.getNext())
+              && each.getNext().getNext().getOpcode() == Opcodes.DUP);
     }
     return switch (each) {
       case IincInsnNode step -> named && expressions.variable(step, step.var).isEmpty();
       case JumpInsnNode _ -> {
         AbstractInsnNode operand = expressions.operand(each, 0);
-        yield isTemporary(operand instanceof MethodInsnNode call && call.name.equals("hasNext") ? call.getPrevious() : operand)
-            || (MethodCode.constant(each.getPrevious()).isPresent() && opcode <= Opcodes.IFLE && expressions.operand(each, 0) != null);
+        yield isTemporary(
+                operand instanceof MethodInsnNode call && call.name.equals("hasNext")
+                    ? call.getPrevious()
+                    : operand)
+            || (MethodCode.constant(each.getPrevious()).isPresent()
+                && opcode <= Opcodes.IFLE
+                && expressions.operand(each, 0) != null);
       }
       case FieldInsnNode field ->
-          field.name.contains("$") || (field.getOpcode() == Opcodes.PUTFIELD && method.calls().contains(RECORD_CONSTRUCTOR));
+          field.name.contains("$")
+              || (field.getOpcode() == Opcodes.PUTFIELD
+                  && method.calls().contains(RECORD_CONSTRUCTOR));
       case MethodInsnNode call ->
-          call.name.matches("requireNonNull|getClass") && call.getPrevious() != null && call.getPrevious().getOpcode() == Opcodes.DUP;
+          call.name.matches("requireNonNull|getClass")
+              && call.getPrevious() != null
+              && call.getPrevious().getOpcode() == Opcodes.DUP;
       default ->
           opcode >= Opcodes.IASTORE
               && opcode <= Opcodes.SASTORE
@@ -102,7 +112,8 @@ final class MutableCode {
 
   /** Whether it is one of the two constants that turn a condition into a value. */
   private static boolean isBooleanResult(AbstractInsnNode constant) {
-    AbstractInsnNode one = constant.getOpcode() == Opcodes.ICONST_0 ? real(real(constant, false), false) : constant;
+    AbstractInsnNode one =
+        constant.getOpcode() == Opcodes.ICONST_0 ? real(real(constant, false), false) : constant;
     return opcode(one) == Opcodes.ICONST_1
         && opcode(real(one, true)) == Opcodes.GOTO
         && opcode(real(real(one, true), true)) == Opcodes.ICONST_0;
@@ -112,7 +123,8 @@ final class MutableCode {
     AbstractInsnNode copy = real(constant, false);
     AbstractInsnNode before = real(copy, false);
     return opcode(copy) == Opcodes.DUP
-        && (isArrayCreation(before) || (opcode(before) >= Opcodes.IASTORE && opcode(before) <= Opcodes.SASTORE));
+        && (isArrayCreation(before)
+            || (opcode(before) >= Opcodes.IASTORE && opcode(before) <= Opcodes.SASTORE));
   }
 
   private static boolean isArrayCreation(@Nullable AbstractInsnNode each) {

@@ -1,25 +1,25 @@
 package org.farkas.jvm.mutants;
 
-import org.objectweb.asm.tree.AbstractInsnNode;
 import java.util.ArrayList;
-import org.farkas.jvm.classes.Expressions;
-import org.objectweb.asm.tree.FieldInsnNode;
-import org.objectweb.asm.tree.IincInsnNode;
-import java.util.function.IntFunction;
-import java.util.stream.IntStream;
-import org.farkas.jvm.classes.JavaLiterals;
-import org.objectweb.asm.tree.JumpInsnNode;
 import java.util.List;
+import java.util.function.IntFunction;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.farkas.jvm.classes.Expressions;
+import org.farkas.jvm.classes.JavaLiterals;
 import org.farkas.jvm.classes.MethodCode;
 import org.farkas.jvm.classes.MethodFacts;
-import org.objectweb.asm.tree.MethodInsnNode;
-import org.jspecify.annotations.NullMarked;
 import org.farkas.jvm.generate.Numbers;
-import org.objectweb.asm.Opcodes;
-import java.util.regex.Pattern;
-import org.objectweb.asm.Type;
-import org.objectweb.asm.tree.VarInsnNode;
 import org.farkas.model.Mutant.Kind;
+import org.jspecify.annotations.NullMarked;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.IincInsnNode;
+import org.objectweb.asm.tree.JumpInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.VarInsnNode;
 
 /** Finds the mutants of one method. */
 @NullMarked
@@ -68,11 +68,22 @@ final class MutantFinder {
     } else if (node instanceof MethodInsnNode call) {
       call(call);
     } else if (node instanceof IincInsnNode step) {
-      String name = expressions.variable(step, step.var).map(each -> each.name).orElse("var" + step.var);
-      add(node, new Change.Increment(), Kind.ARITHMETIC, name + step(step.incr), name + step(-step.incr));
+      String name =
+          expressions.variable(step, step.var).map(each -> each.name).orElse("var" + step.var);
+      add(
+          node,
+          new Change.Increment(),
+          Kind.ARITHMETIC,
+          name + step(step.incr),
+          name + step(-step.incr));
     } else if (opcode >= Opcodes.INEG && opcode <= Opcodes.DNEG) {
       String text = expressions.value(node);
-      add(node, new Change.Sign(NUMBERS.get(opcode - Opcodes.INEG)), Kind.ARITHMETIC, text, text.substring(1));
+      add(
+          node,
+          new Change.Sign(NUMBERS.get(opcode - Opcodes.INEG)),
+          Kind.ARITHMETIC,
+          text,
+          text.substring(1));
     } else if (opcode >= Opcodes.IADD && opcode <= Opcodes.LXOR) {
       operator(node);
     } else if (opcode >= Opcodes.IRETURN && opcode <= Opcodes.ARETURN) {
@@ -85,7 +96,9 @@ final class MutantFinder {
   }
 
   private static String step(int amount) {
-    return amount == 1 ? "++" : amount == -1 ? "--" : amount < 0 ? " -= " + -amount : " += " + amount;
+    return amount == 1
+        ? "++"
+        : amount == -1 ? "--" : amount < 0 ? " -= " + -amount : " += " + amount;
   }
 
   /**
@@ -97,7 +110,12 @@ final class MutantFinder {
     int opcode = jump.getOpcode();
     if (opcode < Opcodes.IF_ACMPEQ && (opcode - Opcodes.IFEQ) % 6 >= 2) {
       String other = List.of(">", "<=", "<", ">=").get((opcode - Opcodes.IFEQ) % 6 - 2);
-      add(jump, new Change.Boundary(), Kind.RELATIONAL, text, text.replaceFirst("(?s)(.*) [<>]=? ", "$1 " + other + " "));
+      add(
+          jump,
+          new Change.Boundary(),
+          Kind.RELATIONAL,
+          text,
+          text.replaceFirst("(?s)(.*) [<>]=? ", "$1 " + other + " "));
     }
     add(jump, new Change.FixedJump(false), Kind.LOGICAL, text, "true");
     add(jump, new Change.FixedJump(true), Kind.LOGICAL, text, "false");
@@ -106,7 +124,8 @@ final class MutantFinder {
   private void operator(AbstractInsnNode node) {
     int opcode = node.getOpcode();
     int type = opcode < Opcodes.ISHL ? (opcode - Opcodes.IADD) % 4 : (opcode - Opcodes.ISHL) % 2;
-    int index = opcode < Opcodes.ISHL ? (opcode - Opcodes.IADD) / 4 : 5 + (opcode - Opcodes.ISHL) / 2;
+    int index =
+        opcode < Opcodes.ISHL ? (opcode - Opcodes.IADD) / 4 : 5 + (opcode - Opcodes.ISHL) / 2;
     int other = OPERATORS.indexOf(OTHER_OPERATORS.get(index));
     int otherOpcode = other < 5 ? Opcodes.IADD + 4 * other : Opcodes.ISHL + 2 * (other - 5);
     String left = expressions.nestedOperand(node, 1) + " ";
@@ -130,9 +149,16 @@ final class MutantFinder {
                     ? (Number) (number.longValue() + 1)
                     : (Number) (number.doubleValue() + 1));
     Type type =
-        NUMBERS.get(List.of(Integer.class, Long.class, Float.class, Double.class).indexOf(number.getClass()));
+        NUMBERS.get(
+            List.of(Integer.class, Long.class, Float.class, Double.class)
+                .indexOf(number.getClass()));
     if (!other.equals(number) && node.getNext().getOpcode() != type.getOpcode(Opcodes.IRETURN)) {
-      add(node, new Change.Constant(type, other), Kind.CONSTANT, JavaLiterals.of(number), JavaLiterals.of(other));
+      add(
+          node,
+          new Change.Constant(type, other),
+          Kind.CONSTANT,
+          JavaLiterals.of(number),
+          JavaLiterals.of(other));
     }
   }
 
@@ -142,7 +168,12 @@ final class MutantFinder {
     ReturnedValues.instead(type, text)
         .forEach(
             each ->
-                add(node, new Change.Returned(type, each.value()), Kind.CONSTANT, "return " + each.original(), "return " + each.text()));
+                add(
+                    node,
+                    new Change.Returned(type, each.value()),
+                    Kind.CONSTANT,
+                    "return " + each.original(),
+                    "return " + each.text()));
   }
 
   private void call(MethodInsnNode call) {
@@ -182,18 +213,32 @@ final class MutantFinder {
     if (node instanceof VarInsnNode local && opcode >= Opcodes.ISTORE && opcode < Opcodes.ASTORE) {
       expressions
           .variable(local, local.var)
-          .ifPresent(each -> deleted(node, new Change.KeptLocal(NUMBERS.get(opcode - Opcodes.ISTORE)), each.name));
+          .ifPresent(
+              each ->
+                  deleted(
+                      node, new Change.KeptLocal(NUMBERS.get(opcode - Opcodes.ISTORE)), each.name));
     } else if (node instanceof FieldInsnNode field && opcode == Opcodes.PUTSTATIC) {
       deleted(node, new Change.Skip(List.of(Type.getType(field.desc)), Type.VOID_TYPE), field.name);
     } else if (node instanceof FieldInsnNode field && opcode == Opcodes.PUTFIELD) {
-      deleted(node, new Change.Skip(List.of(object, Type.getType(field.desc)), Type.VOID_TYPE), expressions.operation(node));
+      deleted(
+          node,
+          new Change.Skip(List.of(object, Type.getType(field.desc)), Type.VOID_TYPE),
+          expressions.operation(node));
     } else if (opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE) {
       Type element = opcode <= Opcodes.DASTORE ? NUMBERS.get(opcode - Opcodes.IASTORE) : object;
-      deleted(node, new Change.Skip(List.of(object, Type.INT_TYPE, element), Type.VOID_TYPE), expressions.operation(node));
+      deleted(
+          node,
+          new Change.Skip(List.of(object, Type.INT_TYPE, element), Type.VOID_TYPE),
+          expressions.operation(node));
     }
   }
 
   private void deleted(AbstractInsnNode store, Change change, String variable) {
-    add(store, change, Kind.DELETED_STATEMENT, variable + " = " + expressions.operandValue(store, 0), "");
+    add(
+        store,
+        change,
+        Kind.DELETED_STATEMENT,
+        variable + " = " + expressions.operandValue(store, 0),
+        "");
   }
 }

@@ -1,28 +1,28 @@
 package org.farkas.jvm.mutants;
 
-import org.objectweb.asm.tree.AbstractInsnNode;
-import org.objectweb.asm.commons.AnalyzerAdapter;
 import java.util.ArrayList;
-import org.objectweb.asm.tree.ClassNode;
-import org.objectweb.asm.Handle;
-import org.objectweb.asm.tree.IincInsnNode;
-import org.objectweb.asm.tree.InsnList;
-import java.util.stream.IntStream;
-import java.util.function.IntUnaryOperator;
-import org.objectweb.asm.tree.JumpInsnNode;
-import org.objectweb.asm.Label;
 import java.util.List;
-import org.objectweb.asm.tree.LocalVariableNode;
 import java.util.Map;
-import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.tree.MethodNode;
-import org.objectweb.asm.MethodVisitor;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
 import org.farkas.jvm.agent.MutantSwitch;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Handle;
+import org.objectweb.asm.Label;
+import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.tree.TryCatchBlockNode;
 import org.objectweb.asm.Type;
+import org.objectweb.asm.commons.AnalyzerAdapter;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.IincInsnNode;
+import org.objectweb.asm.tree.InsnList;
+import org.objectweb.asm.tree.JumpInsnNode;
+import org.objectweb.asm.tree.LocalVariableNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.TryCatchBlockNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
 /** Rewrites a method so that {@link MutantSwitch} chooses between its code and its mutants. */
@@ -43,7 +43,8 @@ final class MutantInstrumenter {
    *
    * @param sites by the position of a real instruction, its changes by the number of their mutant
    */
-  static void instrument(ClassNode owner, MethodNode method, Map<Integer, Map<Integer, Change>> sites) {
+  static void instrument(
+      ClassNode owner, MethodNode method, Map<Integer, Map<Integer, Change>> sites) {
     List<AbstractInsnNode> original = List.of(method.instructions.toArray());
     if (original.stream().anyMatch(each -> each.getOpcode() == Opcodes.JSR)) {
       return; // the positions are those after JaCoCo has inlined the subroutines
@@ -87,7 +88,9 @@ final class MutantInstrumenter {
   /** Reduces the operands to one int, and then to whether the jump is taken. */
   private void jump(JumpInsnNode jump, Map<Integer, Change> changes) {
     int opcode = jump.getOpcode();
-    int test = Opcodes.IFEQ + (opcode >= Opcodes.IFNULL ? opcode - Opcodes.IFNULL : (opcode - Opcodes.IFEQ) % 6);
+    int test =
+        Opcodes.IFEQ
+            + (opcode >= Opcodes.IFNULL ? opcode - Opcodes.IFNULL : (opcode - Opcodes.IFEQ) % 6);
     Map.Entry<Integer, Change> first = changes.entrySet().iterator().next();
     if (first.getValue() instanceof Change.Boundary) {
       order(jump, test == Opcodes.IFLT || test == Opcodes.IFGE ? -1 : 1, first.getKey());
@@ -151,7 +154,8 @@ final class MutantInstrumenter {
         return false;
       }
       case Change.Operator(Type type, int opcode, int other) -> {
-        boolean longShift = type.getSize() == 2 && opcode >= Opcodes.ISHL && opcode <= Opcodes.IUSHR;
+        boolean longShift =
+            type.getSize() == 2 && opcode >= Opcodes.ISHL && opcode <= Opcodes.IUSHR;
         code.visitInsn(longShift ? Opcodes.I2L : Opcodes.NOP);
         hook("compute", "(" + type + type + "III)" + type, opcode, other, mutant);
       }
@@ -187,7 +191,8 @@ final class MutantInstrumenter {
     for (int i = position; i < arguments.length; i++) {
       code.visitVarInsn(arguments[i].getOpcode(Opcodes.ILOAD), local.applyAsInt(i));
       if (i <= position + 1) {
-        code.visitVarInsn(arguments[i].getOpcode(Opcodes.ILOAD), local.applyAsInt(2 * position + 1 - i));
+        code.visitVarInsn(
+            arguments[i].getOpcode(Opcodes.ILOAD), local.applyAsInt(2 * position + 1 - i));
         pick(arguments[i], mutant);
       }
     }
@@ -199,7 +204,9 @@ final class MutantInstrumenter {
     hook("skips", "(I)Z", mutant);
     code.visitJumpInsn(Opcodes.IFEQ, original);
     Runnable before = frame();
-    skip.operands().reversed().forEach(each -> code.visitInsn(each.getSize() == 2 ? Opcodes.POP2 : Opcodes.POP));
+    skip.operands()
+        .reversed()
+        .forEach(each -> code.visitInsn(each.getSize() == 2 ? Opcodes.POP2 : Opcodes.POP));
     if (skip.result().getSize() > 0) {
       push(skip.result().getSort() >= Type.ARRAY ? null : ReturnedValues.number(skip.result(), 0));
     }
@@ -234,7 +241,12 @@ final class MutantInstrumenter {
     switch (value) {
       case null -> code.visitInsn(Opcodes.ACONST_NULL);
       case Handle factory ->
-          code.visitMethodInsn(Opcodes.INVOKESTATIC, factory.getOwner(), factory.getName(), factory.getDesc(), false);
+          code.visitMethodInsn(
+              Opcodes.INVOKESTATIC,
+              factory.getOwner(),
+              factory.getName(),
+              factory.getDesc(),
+              false);
       default -> code.visitLdcInsn(value);
     }
   }
@@ -251,6 +263,7 @@ final class MutantInstrumenter {
 
   private void hook(String name, String descriptor, int... constants) {
     IntStream.of(constants).forEach(code::visitLdcInsn);
-    code.visitMethodInsn(Opcodes.INVOKESTATIC, Type.getInternalName(MutantSwitch.class), name, descriptor, false);
+    code.visitMethodInsn(
+        Opcodes.INVOKESTATIC, Type.getInternalName(MutantSwitch.class), name, descriptor, false);
   }
 }

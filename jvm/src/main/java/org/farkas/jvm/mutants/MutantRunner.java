@@ -2,17 +2,17 @@ package org.farkas.jvm.mutants;
 
 import java.util.ArrayList;
 import java.util.BitSet;
-import org.farkas.base.Budget;
-import org.farkas.jvm.run.ChildJvm;
-import org.farkas.jvm.run.Environment;
-import java.util.stream.IntStream;
-import org.farkas.jvm.run.Launcher;
 import java.util.List;
 import java.util.Map;
-import org.farkas.jvm.agent.Messages;
-import org.jspecify.annotations.NullMarked;
-import org.farkas.jvm.agent.StopReasons;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.farkas.base.Budget;
+import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.agent.StopReasons;
+import org.farkas.jvm.run.ChildJvm;
+import org.farkas.jvm.run.Environment;
+import org.farkas.jvm.run.Launcher;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Runs candidates on the mutated build. That has a JVM of its own, so what a mutant damages never
@@ -55,7 +55,8 @@ public final class MutantRunner implements AutoCloseable {
   public void start(Supplier<Budget> other) {
     Messages.Result result = jvm.initialisation();
     if (result.end() != Messages.End.RETURNED) {
-      throw new IllegalStateException("the mutated class cannot be initialised: " + result.detail());
+      throw new IllegalStateException(
+          "the mutated class cannot be initialised: " + result.detail());
     }
     budget = other.get();
   }
@@ -72,12 +73,16 @@ public final class MutantRunner implements AutoCloseable {
     return runs;
   }
 
-  /** The mutants that are not run again, because they have ended a JVM or had a forbidden effect. */
+  /**
+   * The mutants that are not run again, because they have ended a JVM or had a forbidden effect.
+   */
   public BitSet abandoned() {
     return abandoned;
   }
 
-  /** Runs the original code. The comparisons of a result are the observed mutants that it reaches. */
+  /**
+   * Runs the original code. The comparisons of a result are the observed mutants that it reaches.
+   */
   public List<Messages.Result> originals(List<Messages.Run> requests, BitSet observed) {
     if (!wanted.equals(observed)) {
       wanted = (BitSet) observed.clone();
@@ -106,7 +111,8 @@ public final class MutantRunner implements AutoCloseable {
 
   /** The result of each attempt; the original one where a mutant is abandoned or time is over. */
   public List<Messages.Result> run(List<Attempt> attempts) {
-    List<Messages.Result> results = new ArrayList<>(attempts.stream().map(Attempt::original).toList());
+    List<Messages.Result> results =
+        new ArrayList<>(attempts.stream().map(Attempt::original).toList());
     for (int next = 0; next < attempts.size() && !budget.exhausted(); ) {
       List<Integer> batch =
           IntStream.range(next, attempts.size())
@@ -116,7 +122,8 @@ public final class MutantRunner implements AutoCloseable {
       if (batch.isEmpty()) {
         break;
       }
-      List<Messages.Result> some = jvm.runSome(batch.stream().map(attempts::get).map(MutantRunner::request).toList());
+      List<Messages.Result> some =
+          jvm.runSome(batch.stream().map(attempts::get).map(MutantRunner::request).toList());
       for (int i = 0; i < some.size(); i++) {
         results.set(batch.get(i), some.get(i));
         if (charge(some.get(i))) {
@@ -138,10 +145,14 @@ public final class MutantRunner implements AutoCloseable {
   private boolean charge(Messages.Result result) {
     runs++;
     boolean lost = result.ticks() == 0;
-    boolean stalled = result.detail().equals(StopReasons.WAITS) || result.detail().equals(StopReasons.HEAP);
+    boolean stalled =
+        result.detail().equals(StopReasons.WAITS) || result.detail().equals(StopReasons.HEAP);
     budget.spend(
-        lost ? NANOS_PER_RESTART : stalled ? NANOS_PER_STALL : NANOS_PER_RUN + NANOS_PER_TICK * result.ticks());
-    return lost || (result.end() == Messages.End.STOPPED && !result.detail().equals(StopReasons.ENDLESS));
+        lost
+            ? NANOS_PER_RESTART
+            : stalled ? NANOS_PER_STALL : NANOS_PER_RUN + NANOS_PER_TICK * result.ticks());
+    return lost
+        || (result.end() == Messages.End.STOPPED && !result.detail().equals(StopReasons.ENDLESS));
   }
 
   /** Replaces the JVM, after a mutant has changed state that is not restored. */

@@ -2,23 +2,23 @@ package org.farkas.jvm.mutants;
 
 import java.util.ArrayList;
 import java.util.BitSet;
-import org.farkas.jvm.search.Candidate;
-import org.farkas.jvm.sequence.Catalog;
 import java.util.Comparator;
-import org.farkas.jvm.search.Findings;
-import java.util.stream.Gatherers;
-import org.farkas.jvm.generate.GuidedChoices;
 import java.util.HashSet;
-import java.util.stream.IntStream;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.farkas.jvm.agent.Messages;
-import org.jspecify.annotations.NullMarked;
-import java.util.function.Predicate;
-import org.farkas.jvm.sequence.Sequence;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
+import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.generate.GuidedChoices;
+import org.farkas.jvm.search.Candidate;
+import org.farkas.jvm.search.Findings;
+import org.farkas.jvm.sequence.Catalog;
+import org.farkas.jvm.sequence.Sequence;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Looks for tests on which a surviving mutant behaves differently. It varies the tests that come
@@ -62,7 +62,12 @@ public final class MutantSearch {
   private final int[] runs;
   private final int[] refusals;
 
-  public MutantSearch(Catalog catalog, GuidedChoices choices, Findings findings, MutantRunner runner, Client client) {
+  public MutantSearch(
+      Catalog catalog,
+      GuidedChoices choices,
+      Findings findings,
+      MutantRunner runner,
+      Client client) {
     this.runner = runner;
     this.client = client;
     this.findings = findings;
@@ -89,7 +94,9 @@ public final class MutantSearch {
         Map<Sequence, Integer> tests = new LinkedHashMap<>();
         BitSet open = open();
         part.stream().filter(open::get).forEach(mutant -> tests.put(vary(mutant, values), mutant));
-        examine(List.copyOf(tests.keySet()), attempt -> tests.get(attempt.getKey()).equals(attempt.getValue()));
+        examine(
+            List.copyOf(tests.keySet()),
+            attempt -> tests.get(attempt.getKey()).equals(attempt.getValue()));
       }
     }
   }
@@ -97,7 +104,9 @@ public final class MutantSearch {
   private BitSet open() {
     BitSet open = client.survivors();
     open.andNot(runner.abandoned());
-    IntStream.range(0, refusals.length).filter(each -> refusals[each] >= MAX_REFUSALS).forEach(open::clear);
+    IntStream.range(0, refusals.length)
+        .filter(each -> refusals[each] >= MAX_REFUSALS)
+        .forEach(open::clear);
     return open;
   }
 
@@ -112,7 +121,10 @@ public final class MutantSearch {
   /** Runs tests on the original code, and then on the survivors that they infect. */
   private void examine(List<Sequence> tests, Predicate<Map.Entry<Sequence, Integer>> aimed) {
     for (List<Sequence> part :
-        tests.stream().filter(each -> each.size() > 0 && seen.add(each)).gather(Gatherers.windowFixed(BATCH)).toList()) {
+        tests.stream()
+            .filter(each -> each.size() > 0 && seen.add(each))
+            .gather(Gatherers.windowFixed(BATCH))
+            .toList()) {
       if (runner.budget().exhausted()) {
         return;
       }
@@ -123,11 +135,13 @@ public final class MutantSearch {
       for (int i = 0; i < part.size(); i++) {
         Messages.Result original = originals.get(i);
         Sequence test = part.get(i).prefix(original.completed() + 1);
-        for (Messages.Comparison each : isUsable(test, original) ? original.comparisons() : List.<Messages.Comparison>of()) {
+        for (Messages.Comparison each :
+            isUsable(test, original) ? original.comparisons() : List.<Messages.Comparison>of()) {
           int mutant = each.edge();
           remember(new Start(test, each));
           if (each.distance() == 0
-              && (aimed.test(Map.entry(part.get(i), mutant)) || choices.chance((double) FREE_RUNS / (1 + 4 * runs[mutant])))) {
+              && (aimed.test(Map.entry(part.get(i), mutant))
+                  || choices.chance((double) FREE_RUNS / (1 + 4 * runs[mutant])))) {
             runs[mutant]++;
             attempts.add(new MutantRunner.Attempt(requests.get(i), original, mutant));
             attempted.add(test);

@@ -3,25 +3,25 @@ package org.farkas.jvm.mutants;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
-import org.farkas.base.Budget;
-import org.farkas.jvm.run.ChildJvm;
-import java.util.stream.Collectors;
 import java.util.Comparator;
 import java.util.Deque;
-import org.farkas.jvm.run.Environment;
-import java.util.stream.Gatherers;
-import java.util.stream.IntStream;
-import org.farkas.jvm.run.Launcher;
 import java.util.List;
 import java.util.Map;
-import org.farkas.jvm.agent.Messages;
-import org.farkas.criteria.MutantRun;
-import org.jspecify.annotations.NullMarked;
 import java.util.Objects;
-import org.farkas.model.OpenReason;
 import java.util.Set;
-import org.farkas.jvm.agent.StopReasons;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
+import org.farkas.base.Budget;
+import org.farkas.criteria.MutantRun;
+import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.agent.StopReasons;
+import org.farkas.jvm.run.ChildJvm;
+import org.farkas.jvm.run.Environment;
+import org.farkas.jvm.run.Launcher;
+import org.farkas.model.OpenReason;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Runs compiled tests on the mutants. Each run has freshly loaded classes, with the mutant active
@@ -57,7 +57,11 @@ public final class MutationTrial {
    * @param classes the compiled tests
    */
   public static Map<Integer, MutantRun> run(
-      ClassMutants mutants, Launcher launcher, Map<String, byte[]> classes, List<Messages.RunTest> tests, Budget budget) {
+      ClassMutants mutants,
+      Launcher launcher,
+      Map<String, byte[]> classes,
+      List<Messages.RunTest> tests,
+      Budget budget) {
     try (ChildJvm jvm = new ChildJvm(launcher, Environment.SEARCH, mutants.setup(classes))) {
       MutationTrial trial = new MutationTrial(jvm, budget);
       trial.runOriginal(tests, mutants.all().size());
@@ -70,7 +74,10 @@ public final class MutationTrial {
     all.set(0, mutants);
     jvm.want(all);
     List<Messages.Result> results =
-        jvm.runAll(tests.stream().map(each -> new Messages.Mutated(Messages.Mutated.ORIGINAL, each)).toList());
+        jvm.runAll(
+            tests.stream()
+                .map(each -> new Messages.Mutated(Messages.Mutated.ORIGINAL, each))
+                .toList());
     for (int i = 0; i < tests.size(); i++) {
       Messages.Result result = results.get(i);
       if (result.end() == Messages.End.RETURNED) {
@@ -91,13 +98,20 @@ public final class MutationTrial {
       runs.put(
           id,
           passing.size() < tests
-              ? new MutantRun.NotRun(new OpenReason.NativeMismatch("some tests fail on the build with all mutants, although none is active"))
+              ? new MutantRun.NotRun(
+                  new OpenReason.NativeMismatch(
+                      "some tests fail on the build with all mutants, although none is active"))
               : reached.get(id) ? new MutantRun.Survived() : new MutantRun.NotReached());
-      pending.put(id, passing.stream().filter(each -> each.infected().get(id)).collect(Collectors.toCollection(ArrayDeque::new)));
+      pending.put(
+          id,
+          passing.stream()
+              .filter(each -> each.infected().get(id))
+              .collect(Collectors.toCollection(ArrayDeque::new)));
     }
     pending.values().removeIf(Deque::isEmpty);
     while (!pending.isEmpty() && !budget.exhausted()) {
-      for (List<Integer> part : pending.keySet().stream().gather(Gatherers.windowFixed(BATCH)).toList()) {
+      for (List<Integer> part :
+          pending.keySet().stream().gather(Gatherers.windowFixed(BATCH)).toList()) {
         runNext(budget.exhausted() ? List.of() : part, pending, runs);
       }
       pending.values().removeIf(Deque::isEmpty);
@@ -107,21 +121,29 @@ public final class MutationTrial {
     return runs;
   }
 
-  private void runNext(List<Integer> mutants, Map<Integer, Deque<Passing>> pending, Map<Integer, MutantRun> runs) {
-    List<Passing> tests = mutants.stream().map(each -> Objects.requireNonNull(pending.get(each)).pop()).toList();
+  private void runNext(
+      List<Integer> mutants, Map<Integer, Deque<Passing>> pending, Map<Integer, MutantRun> runs) {
+    List<Passing> tests =
+        mutants.stream().map(each -> Objects.requireNonNull(pending.get(each)).pop()).toList();
     List<Messages.Result> results =
-        jvm.runAll(IntStream.range(0, tests.size()).mapToObj(i -> request(tests.get(i), mutants.get(i))).toList());
+        jvm.runAll(
+            IntStream.range(0, tests.size())
+                .mapToObj(i -> request(tests.get(i), mutants.get(i)))
+                .toList());
     for (int i = 0; i < results.size(); i++) {
       Messages.Result result = results.get(i);
       boolean lost = result.ticks() == 0;
       budget.spend(lost ? NANOS_PER_RESTART : NANOS_PER_RUN);
-      if (result.end() == Messages.End.THREW || (!lost && result.detail().equals(StopReasons.ENDLESS))) {
+      if (result.end() == Messages.End.THREW
+          || (!lost && result.detail().equals(StopReasons.ENDLESS))) {
         runs.put(mutants.get(i), new MutantRun.Killed(Set.of(tests.get(i).test().method())));
         pending.remove(mutants.get(i));
       } else if (result.end() != Messages.End.RETURNED) {
         runs.put(
             mutants.get(i),
-            new MutantRun.NotRun(new OpenReason.Unsupported("its test was stopped, because the changed code " + result.detail())));
+            new MutantRun.NotRun(
+                new OpenReason.Unsupported(
+                    "its test was stopped, because the changed code " + result.detail())));
         if (lost) {
           pending.remove(mutants.get(i));
         }
@@ -132,6 +154,8 @@ public final class MutationTrial {
   private static Messages.Mutated request(Passing passing, int mutant) {
     Messages.RunTest test = passing.test();
     return new Messages.Mutated(
-        mutant, new Messages.RunTest(test.className(), test.method(), MIN_FUEL + SLOWDOWN * passing.ticks()));
+        mutant,
+        new Messages.RunTest(
+            test.className(), test.method(), MIN_FUEL + SLOWDOWN * passing.ticks()));
   }
 }

@@ -1,13 +1,13 @@
 package org.farkas.jvm.mutants;
 
-import org.objectweb.asm.Handle;
-import org.farkas.jvm.classes.JavaLiterals;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.farkas.jvm.classes.JavaLiterals;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
-import java.util.stream.Stream;
 import org.objectweb.asm.Type;
 
 /** The values that mutants return instead of a method's result. */
@@ -33,7 +33,8 @@ final class ReturnedValues {
 
   private static Stream<Replacement> of(Type type, String expression) {
     if (type.getSort() == Type.BOOLEAN) {
-      String original = expression.equals("1") ? "true" : expression.equals("0") ? "false" : expression;
+      String original =
+          expression.equals("1") ? "true" : expression.equals("0") ? "false" : expression;
       return Stream.of(new Replacement(original, 1, "true"), new Replacement(original, 0, "false"));
     }
     if (type.getSort() < Type.ARRAY) {

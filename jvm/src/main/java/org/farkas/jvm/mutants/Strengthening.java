@@ -1,9 +1,9 @@
 package org.farkas.jvm.mutants;
 
-import org.farkas.base.Budget;
-import org.jspecify.annotations.NullMarked;
-import org.farkas.schedule.Progress;
 import java.util.function.Supplier;
+import org.farkas.base.Budget;
+import org.farkas.schedule.Progress;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * How a suite is strengthened.

@@ -1,21 +1,21 @@
 package org.farkas.jvm.mutants;
 
 import java.util.ArrayList;
-import org.farkas.jvm.sequence.Catalog;
-import org.farkas.jvm.generate.Choices;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.farkas.jvm.generate.Choices;
+import org.farkas.jvm.generate.Numbers;
+import org.farkas.jvm.generate.SequenceBuilder;
+import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.JavaType;
 import org.farkas.jvm.sequence.JdkTypes;
-import java.util.List;
-import org.jspecify.annotations.NullMarked;
-import org.farkas.jvm.generate.Numbers;
-import java.util.function.Predicate;
 import org.farkas.jvm.sequence.Sequence;
-import org.farkas.jvm.generate.SequenceBuilder;
-import java.util.Set;
 import org.farkas.jvm.sequence.Step;
 import org.farkas.jvm.sequence.Value;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Replaces the values that hide mistakes. Zero, one, null, empty collections and equal neighbours
@@ -24,7 +24,8 @@ import org.farkas.jvm.sequence.Value;
 @NullMarked
 public final class TellingValues {
   /** Odd primes, so that different operators give different results. */
-  private static final List<Integer> NUMBERS = List.of(3, 5, 7, 11, 13, 17, 19, 23, 29, 31, 37, 41, 43, 47, 53, 59, 61, 67, 71, 73);
+  private static final List<Integer> NUMBERS =
+      List.of(3, 5, 7, 11, 13, 17, 19, 23, 29, 31, 37, 41, 43, 47, 53, 59, 61, 67, 71, 73);
 
   private static final String LETTERS = "abcdefghijklmnopqrst";
   private static final int ELEMENTS = 3;
@@ -36,7 +37,8 @@ public final class TellingValues {
   private final Predicate<Sequence> works;
   private Sequence best;
 
-  private TellingValues(Catalog catalog, Choices choices, Sequence test, Predicate<Sequence> works) {
+  private TellingValues(
+      Catalog catalog, Choices choices, Sequence test, Predicate<Sequence> works) {
     this.catalog = catalog;
     this.choices = choices;
     this.best = test;
@@ -48,7 +50,8 @@ public final class TellingValues {
    *
    * @param works whether a changed test still does its job; each accepted change is kept
    */
-  public static Sequence improve(Catalog catalog, Choices choices, Sequence test, Predicate<Sequence> works) {
+  public static Sequence improve(
+      Catalog catalog, Choices choices, Sequence test, Predicate<Sequence> works) {
     TellingValues values = new TellingValues(catalog, choices, test, works);
     Sequence atOnce = test;
     for (int index = 0; index < test.size(); index++) {
@@ -83,7 +86,8 @@ public final class TellingValues {
       Value argument = step(id).arguments().get(position);
       if (argument.equals(Value.NULL)) {
         replaceNull(id, position);
-      } else if (argument instanceof Value.Literal(Object value) && hidesMistakes(best, best.indexOf(id), position)) {
+      } else if (argument instanceof Value.Literal(Object value)
+          && hidesMistakes(best, best.indexOf(id), position)) {
         replaceLiteral(id, position, value);
       }
     }
@@ -103,15 +107,19 @@ public final class TellingValues {
         || (value instanceof Number number
             && (number.doubleValue() == 0
                 || Math.abs(number.doubleValue()) == 1
-                || test.prefix(index).steps().stream().anyMatch(each -> each.arguments().contains(new Value.Literal(value)))));
+                || test.prefix(index).steps().stream()
+                    .anyMatch(each -> each.arguments().contains(new Value.Literal(value)))));
   }
 
   /** The test with a new value in the place of a literal, if there is one. */
   private static Sequence withUnused(Sequence test, int index, int position) {
     Step step = test.steps().get(index);
     Value other =
-        step.arguments().get(position) instanceof Value.Literal(Object value) && value != null && JdkTypes.texts(step.operation().owner()).isEmpty()
-            ? unused(value.getClass(), value instanceof Number number && number.doubleValue() < 0, test)
+        step.arguments().get(position) instanceof Value.Literal(Object value)
+                && value != null
+                && JdkTypes.texts(step.operation().owner()).isEmpty()
+            ? unused(
+                value.getClass(), value instanceof Number number && number.doubleValue() < 0, test)
             : Value.NULL;
     return other.equals(Value.NULL) ? test : test.with(index, step.with(position, other));
   }
@@ -119,15 +127,24 @@ public final class TellingValues {
   /** Equal values in later calls, such as a key, are replaced too if the test needs them equal. */
   private void replaceLiteral(int id, int position, Object value) {
     Value old = new Value.Literal(value);
-    for (boolean negative : value instanceof Number number && number.doubleValue() <= 0 ? List.of(false, true) : List.of(false)) {
+    for (boolean negative :
+        value instanceof Number number && number.doubleValue() <= 0
+            ? List.of(false, true)
+            : List.of(false)) {
       Value other = unused(value.getClass(), negative, best);
       Sequence alone = best.with(best.indexOf(id), step(id).with(position, other));
       Sequence together =
           new Sequence(
               alone.steps().stream()
-                  .map(each -> best.indexOf(each.id()) <= best.indexOf(id) || !each.arguments().contains(old) ? each : each.with(each.arguments().indexOf(old), other))
+                  .map(
+                      each ->
+                          best.indexOf(each.id()) <= best.indexOf(id)
+                                  || !each.arguments().contains(old)
+                              ? each
+                              : each.with(each.arguments().indexOf(old), other))
                   .toList());
-      if (!other.equals(Value.NULL) && (attempt(alone) || (!together.equals(alone) && attempt(together)))) {
+      if (!other.equals(Value.NULL)
+          && (attempt(alone) || (!together.equals(alone) && attempt(together)))) {
         return;
       }
     }
@@ -138,7 +155,11 @@ public final class TellingValues {
     Set<String> used =
         test.steps().stream()
             .flatMap(step -> step.arguments().stream())
-            .map(each -> each instanceof Value.Literal(Object value) ? String.valueOf(value).replaceAll("^-|\\..*", "") : "")
+            .map(
+                each ->
+                    each instanceof Value.Literal(Object value)
+                        ? String.valueOf(value).replaceAll("^-|\\..*", "")
+                        : "")
             .collect(Collectors.toSet());
     return IntStream.range(0, type == Boolean.class ? 0 : NUMBERS.size())
         .mapToObj(i -> literal(type, i, negative ? -1 : 1))
@@ -153,14 +174,17 @@ public final class TellingValues {
       return LETTERS.substring(index, index + 1).repeat(2) + "c";
     }
     // A cast to an integer type drops the half.
-    return type == Character.class ? (Object) LETTERS.charAt(index) : Numbers.as(type, sign * (NUMBERS.get(index) + 0.5));
+    return type == Character.class
+        ? (Object) LETTERS.charAt(index)
+        : Numbers.as(type, sign * (NUMBERS.get(index) + 0.5));
   }
 
   private void replaceNull(int id, int position) {
     Step step = step(id);
     for (int i = 0; i < OBJECT_ATTEMPTS; i++) {
       SequenceBuilder builder = new SequenceBuilder(catalog, choices, best, best.indexOf(id));
-      Value object = builder.argument(step.operation(), position, step.parameters().get(position), 0);
+      Value object =
+          builder.argument(step.operation(), position, step.parameters().get(position), 0);
       Sequence other = builder.replacingNext(step.with(position, object));
       if (!object.equals(Value.NULL) && isSmall(other) && attempt(tidied(other))) {
         return;
@@ -181,18 +205,22 @@ public final class TellingValues {
       return;
     }
     for (int size = ELEMENTS; size > 1; size--) {
-      SequenceBuilder builder = new SequenceBuilder(catalog, choices, best, best.indexOf(step.id()));
+      SequenceBuilder builder =
+          new SequenceBuilder(catalog, choices, best, best.indexOf(step.id()));
       List<JavaType> types = new ArrayList<>(step.parameters());
       List<Value> values = new ArrayList<>(step.arguments());
       while (values.size() < size * width) {
         JavaType type = parts.get(values.size() % width);
         types.add(type);
         values.add(
-            values.size() >= width && values.get(values.size() - width) instanceof Value.Literal(Object like) && like != null
+            values.size() >= width
+                    && values.get(values.size() - width) instanceof Value.Literal(Object like)
+                    && like != null
                 ? new Value.Literal(like)
                 : builder.argument(step.operation(), -1, type, 1));
       }
-      Sequence other = builder.replacingNext(new Step(step.id(), step.operation(), step.type(), types, values));
+      Sequence other =
+          builder.replacingNext(new Step(step.id(), step.operation(), step.type(), types, values));
       if (isSmall(other) && attempt(tidied(other))) {
         return;
       }
@@ -203,7 +231,11 @@ public final class TellingValues {
     return other.size() <= best.size() + MAX_NEW_STEPS
         && other.steps().stream()
             .filter(each -> !best.steps().contains(each))
-            .allMatch(each -> each.operation().fakedMethods().size() <= 1 && (!each.operation().hasElements() || each.arguments().size() <= 2 * ELEMENTS));
+            .allMatch(
+                each ->
+                    each.operation().fakedMethods().size() <= 1
+                        && (!each.operation().hasElements()
+                            || each.arguments().size() <= 2 * ELEMENTS));
   }
 
   /** The sequence with telling literals in all places that {@link #best} does not have. */
@@ -212,7 +244,11 @@ public final class TellingValues {
     for (int index = 0; index < other.size(); index++) {
       Step step = other.steps().get(index);
       List<Value> before =
-          best.steps().stream().filter(each -> each.id() == step.id()).findFirst().map(Step::arguments).orElse(List.of());
+          best.steps().stream()
+              .filter(each -> each.id() == step.id())
+              .findFirst()
+              .map(Step::arguments)
+              .orElse(List.of());
       for (int position = 0; position < step.arguments().size(); position++) {
         if (position >= before.size() || before.get(position).equals(Value.NULL)) {
           tidy = withUnused(tidy, index, position);

@@ -1,28 +1,28 @@
 package org.farkas.jvm.mutants;
 
 import java.util.ArrayList;
-import org.farkas.jvm.sequence.Catalog;
 import java.util.Collections;
-import java.util.stream.Collectors;
-import org.farkas.jvm.sequence.EntryPoints;
-import org.farkas.jvm.generate.GuidedChoices;
 import java.util.HashMap;
-import org.farkas.jvm.sequence.JdkTypes;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.classes.MethodFacts;
+import org.farkas.jvm.generate.GuidedChoices;
 import org.farkas.jvm.generate.Mutator;
-import org.jspecify.annotations.NullMarked;
 import org.farkas.jvm.generate.Numbers;
-import org.farkas.jvm.sequence.Operation;
-import java.util.random.RandomGenerator;
-import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.generate.SequenceBuilder;
-import java.util.Set;
+import org.farkas.jvm.sequence.Catalog;
+import org.farkas.jvm.sequence.EntryPoints;
+import org.farkas.jvm.sequence.JdkTypes;
+import org.farkas.jvm.sequence.Operation;
+import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Step;
-import java.util.stream.Stream;
 import org.farkas.jvm.sequence.Value;
+import org.jspecify.annotations.NullMarked;
 
 /** Changes a test at random, so that it may infect a mutant or show its effect. */
 @NullMarked
@@ -55,9 +55,14 @@ final class Variations {
     if (places.isEmpty()) {
       return test;
     }
-    Place place = choices.weighted(places, each -> isOperand(each.value(), closest) ? 6 : each.step() == test.size() - 1 ? 2 : 1);
+    Place place =
+        choices.weighted(
+            places,
+            each -> isOperand(each.value(), closest) ? 6 : each.step() == test.size() - 1 ? 2 : 1);
     Object value =
-        closest.left() instanceof Number left && closest.right() instanceof Number right && choices.chance(0.8)
+        closest.left() instanceof Number left
+                && closest.right() instanceof Number right
+                && choices.chance(0.8)
             ? towards(place.value(), left, right)
             : other(place.value());
     return with(test, place, value);
@@ -77,7 +82,10 @@ final class Variations {
       return choices.chance(0.25) ? observed(longer, method) : longer;
     }
     // The mutator takes the edge for that of an operation that can fail.
-    return mutator.mutate(test, method, new Messages.Comparison(-1, closest.distance(), closest.left(), closest.right()));
+    return mutator.mutate(
+        test,
+        method,
+        new Messages.Comparison(-1, closest.distance(), closest.left(), closest.right()));
   }
 
   private static List<Place> places(Sequence test) {
@@ -96,7 +104,9 @@ final class Variations {
   }
 
   private static Sequence with(Sequence test, Place place, Object value) {
-    return test.with(place.step(), test.steps().get(place.step()).with(place.position(), new Value.Literal(value)));
+    return test.with(
+        place.step(),
+        test.steps().get(place.step()).with(place.position(), new Value.Literal(value)));
   }
 
   private static boolean isOperand(Object value, Messages.Comparison comparison) {
@@ -114,19 +124,29 @@ final class Variations {
   /** A value that makes the operands equal, if one of them is the value, its length or a letter. */
   private Object towards(Object value, Number left, Number right) {
     boolean swap =
-        isOperand(value, new Messages.Comparison(0, 0, right, right)) || (!isOperand(value, new Messages.Comparison(0, 0, left, left)) && choices.chance(0.4));
+        isOperand(value, new Messages.Comparison(0, 0, right, right))
+            || (!isOperand(value, new Messages.Comparison(0, 0, left, left))
+                && choices.chance(0.4));
     Number from = swap ? right : left;
     Number to = swap ? left : right;
     long gap = to.longValue() - from.longValue();
     return switch (value) {
-      case String text when from.longValue() >= ' ' && text.indexOf(from.intValue()) >= 0 && random.nextBoolean() ->
+      case String text
+          when from.longValue() >= ' '
+              && text.indexOf(from.intValue()) >= 0
+              && random.nextBoolean() ->
           text.replace((char) from.intValue(), (char) to.intValue());
-      case String text when gap > -MAX_TEXT_LENGTH && gap < MAX_TEXT_LENGTH && text.length() + gap >= 0 ->
-          (text.isEmpty() ? "a" : text).repeat(1 + (int) Math.abs(gap)).substring(0, text.length() + (int) gap);
+      case String text
+          when gap > -MAX_TEXT_LENGTH && gap < MAX_TEXT_LENGTH && text.length() + gap >= 0 ->
+          (text.isEmpty() ? "a" : text)
+              .repeat(1 + (int) Math.abs(gap))
+              .substring(0, text.length() + (int) gap);
       case Character letter -> (char) (letter + gap);
-      case Number number when from.doubleValue() == number.doubleValue() -> Numbers.as(value.getClass(), to);
+      case Number number when from.doubleValue() == number.doubleValue() ->
+          Numbers.as(value.getClass(), to);
       case Number number when value instanceof Double || value instanceof Float ->
-          Numbers.as(value.getClass(), number.doubleValue() + to.doubleValue() - from.doubleValue());
+          Numbers.as(
+              value.getClass(), number.doubleValue() + to.doubleValue() - from.doubleValue());
       case Number number -> Numbers.as(value.getClass(), number.longValue() + gap);
       default -> other(value);
     };
@@ -138,17 +158,22 @@ final class Variations {
     }
     if (value instanceof Number number && random.nextBoolean()) {
       int step = choices.any(List.of(-2, -1, 1, 2, 3, 10));
-      return Numbers.as(value.getClass(), choices.chance(0.2) ? -number.longValue() : number.longValue() + step);
+      return Numbers.as(
+          value.getClass(), choices.chance(0.2) ? -number.longValue() : number.longValue() + step);
     }
     Object other = choices.literal(value.getClass());
-    return value instanceof String text && random.nextBoolean() ? random.nextBoolean() ? text + other : other + text : other;
+    return value instanceof String text && random.nextBoolean()
+        ? random.nextBoolean() ? text + other : other + text
+        : other;
   }
 
   /** The test with one more call on its objects, which mostly repeats the test's values. */
   private Sequence observed(Sequence test, MethodFacts method) {
     SequenceBuilder builder = new SequenceBuilder(catalog, choices, test, test.size());
     List<Operation> calls =
-        (choices.chance(0.7) ? readers.computeIfAbsent(method, this::readersOf) : catalog.entryPoints().all())
+        (choices.chance(0.7)
+                ? readers.computeIfAbsent(method, this::readersOf)
+                : catalog.entryPoints().all())
             .stream()
                 .filter(each -> each.kind() == Messages.Kind.METHOD)
                 .filter(each -> !each.hasReceiver() || !builder.instancesOf(each.owner()).isEmpty())
@@ -158,7 +183,10 @@ final class Variations {
     }
     Sequence longer = builder.sequence();
     for (Place place : places(longer)) {
-      List<Place> alike = places(test).stream().filter(each -> each.value().getClass() == place.value().getClass()).toList();
+      List<Place> alike =
+          places(test).stream()
+              .filter(each -> each.value().getClass() == place.value().getClass())
+              .toList();
       if (place.step() >= test.size() && !alike.isEmpty() && choices.chance(0.6)) {
         longer = with(longer, place, choices.any(alike).value());
       }
@@ -170,7 +198,9 @@ final class Variations {
   private List<Operation> readersOf(MethodFacts method) {
     EntryPoints entries = catalog.entryPoints();
     Set<String> changed =
-        entries.reachedFrom(method).stream().flatMap(each -> each.modified().stream()).collect(Collectors.toSet());
+        entries.reachedFrom(method).stream()
+            .flatMap(each -> each.modified().stream())
+            .collect(Collectors.toSet());
     List<Operation> found =
         entries.all().stream()
             .filter(

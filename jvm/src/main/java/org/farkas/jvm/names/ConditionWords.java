@@ -19,17 +19,21 @@ public final class ConditionWords {
   private static final String LITERAL = "'\\\\?.'|\"[^\"]*\"|-?\\d[\\d.]*[Lf]?|null";
   private static final String PATH = "[a-zA-Z_]\\w*(?:\\(\\))?(?:\\.\\w+(?:\\(\\))?)*";
   private static final String OPERAND = LITERAL + "|" + PATH;
-  private static final Pattern COMPARISON = Pattern.compile("(" + OPERAND + ") ([<>=!]=?) (" + OPERAND + ")");
+  private static final Pattern COMPARISON =
+      Pattern.compile("(" + OPERAND + ") ([<>=!]=?) (" + OPERAND + ")");
   private static final Pattern INSTANCE = Pattern.compile("(" + PATH + ") instanceof (\\w+)");
   private static final Pattern CALL =
-      Pattern.compile("(?:(" + OPERAND + ")\\.)?(\\w+)\\((" + OPERAND + ")?(?:, (" + OPERAND + "))?\\)");
+      Pattern.compile(
+          "(?:(" + OPERAND + ")\\.)?(\\w+)\\((" + OPERAND + ")?(?:, (" + OPERAND + "))?\\)");
 
   /** Loop counters, and what the compiler or the lack of debug information leaves unnamed. */
   private static final Pattern MEANINGLESS =
-      Pattern.compile("(?<![\\w'\".])([ijk]|this(?!\\.)|(var|arg)\\d+)\\b|\\$|hashCode|hasNext|ordinal");
+      Pattern.compile(
+          "(?<![\\w'\".])([ijk]|this(?!\\.)|(var|arg)\\d+)\\b|\\$|hashCode|hasNext|ordinal");
 
   private static final List<String> OPERATORS = List.of("==", "!=", "<", ">=", ">", "<=");
-  private static final List<String> RELATIONS = List.of("Is", "IsNot", "IsBelow", "IsAtLeast", "IsAbove", "IsAtMost");
+  private static final List<String> RELATIONS =
+      List.of("Is", "IsNot", "IsBelow", "IsAtLeast", "IsAbove", "IsAtMost");
   private static final List<String> SIGNS =
       List.of("IsZero", "IsNotZero", "IsNegative", "IsNotNegative", "IsPositive", "IsNotPositive");
 
@@ -53,7 +57,10 @@ public final class ConditionWords {
                 ? condition(branch, text + " == unknown", true)
                 : branch.outcome().startsWith("case at ")
                     ? Optional.empty()
-                    : condition(branch, text + " == " + branch.outcome().replaceFirst("^case (.+?)(, .+)?$", "$1"), true);
+                    : condition(
+                        branch,
+                        text + " == " + branch.outcome().replaceFirst("^case (.+?)(, .+)?$", "$1"),
+                        true);
     return words.filter(each -> each.length() <= MAX_LENGTH && !each.contains("?"));
   }
 
@@ -70,7 +77,9 @@ public final class ConditionWords {
     if (call.matches()) {
       return Optional.of(call(call, holds));
     }
-    return Optional.of(text).filter(_ -> text.matches(PATH)).map(each -> operand(each) + (holds ? "IsTrue" : "IsFalse"));
+    return Optional.of(text)
+        .filter(_ -> text.matches(PATH))
+        .map(each -> operand(each) + (holds ? "IsTrue" : "IsFalse"));
   }
 
   private String comparison(Goal branch, Matcher parts, boolean holds) {
@@ -93,7 +102,9 @@ public final class ConditionWords {
   /** The subject is the receiver, or else the first argument. */
   private static String call(Matcher parts, boolean holds) {
     List<String> operands =
-        IntStream.of(1, 3, 4).mapToObj(parts::group).filter(Objects::nonNull)
+        IntStream.of(1, 3, 4)
+            .mapToObj(parts::group)
+            .filter(Objects::nonNull)
             .sorted(Comparator.comparing(each -> each.matches(LITERAL)))
             .map(ConditionWords::operand)
             .toList();
@@ -105,7 +116,8 @@ public final class ConditionWords {
                 ? name.replaceFirst("^(Is|Can)", "$1Not").replace("NotNot", "")
                 : name.matches("Has[A-Z].*")
                     ? name.replaceFirst("^Has", "HasNo")
-                    : name.matches("(Contains|Starts|Ends|Exists|Supports|Accepts|Allows)([A-Z].*)?|Matches")
+                    : name.matches(
+                            "(Contains|Starts|Ends|Exists|Supports|Accepts|Allows)([A-Z].*)?|Matches")
                         ? name.replaceFirst("^([A-Z][a-z]*?)(?<!Matche)e?s(?![a-z])", "DoesNot$1")
                         : "Not" + name;
     return operands.stream().limit(1).collect(Collectors.joining())
@@ -124,6 +136,9 @@ public final class ConditionWords {
       return Words.exact(value).orElse("?");
     }
     List<String> names = List.of(text.replace("()", "").split("\\.", -1));
-    return names.stream().skip(Math.max(0, names.size() - 2)).map(Words::property).collect(Collectors.joining());
+    return names.stream()
+        .skip(Math.max(0, names.size() - 2))
+        .map(Words::property)
+        .collect(Collectors.joining());
   }
 }

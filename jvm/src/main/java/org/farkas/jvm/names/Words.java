@@ -24,7 +24,8 @@ public final class Words {
 
   /** The words of a name in camel case or with underscores, in lower case. */
   public static List<String> split(String name) {
-    return Stream.of(name.split("(?<=[a-z\\d])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])|[^a-zA-Z\\d]+", -1))
+    return Stream.of(
+            name.split("(?<=[a-z\\d])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])|[^a-zA-Z\\d]+", -1))
         .filter(each -> !each.isEmpty())
         .map(each -> each.toLowerCase(Locale.ROOT))
         .toList();
@@ -65,7 +66,8 @@ public final class Words {
     String text = String.valueOf(literal);
     if (literal instanceof Number) {
       String plain = text.replaceFirst("\\.0$", "");
-      return Optional.of(plain.equals("0") ? "Zero" : plain.replace("-", "Minus").replace(".", "Point"))
+      return Optional.of(
+              plain.equals("0") ? "Zero" : plain.replace("-", "Minus").replace(".", "Point"))
           .filter(_ -> plain.matches("-?\\d{1,7}(\\.\\d{1,2})?"));
     }
     if (text.length() == 1 && SIGNS.contains(text)) {

@@ -7,9 +7,9 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.agent.Snapshots.Shape;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import org.farkas.jvm.agent.Snapshots.Shape;
 
 /** What a run shows of a value, and what an assertion expects of it. */
 @NullMarked

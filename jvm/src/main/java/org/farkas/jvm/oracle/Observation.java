@@ -12,11 +12,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.Snapshots;
+import org.farkas.jvm.oracle.Probe.Source;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Step;
 import org.jspecify.annotations.NullMarked;
-import org.farkas.jvm.oracle.Probe.Source;
 
 /**
  * Finds the assertions for a test that returns. It looks ever deeper into the objects of the test,
@@ -62,8 +62,7 @@ public final class Observation {
     if (first.end() != Messages.End.RETURNED || setUp.end() != Messages.End.RETURNED) {
       return new Result(test, List.of());
     }
-    ProbeExpander expander =
-        new ProbeExpander(catalog, observers, writable, test);
+    ProbeExpander expander = new ProbeExpander(catalog, observers, writable, test);
     List<Probe> roots = roots(test, first, setUp);
     List<Probe> open = List.copyOf(roots);
     roots.addAll(expander.staticState());
@@ -75,14 +74,16 @@ public final class Observation {
         }
       }
       List<Probe> all = roots.stream().flatMap(Probe::all).filter(each -> each.depth > 0).toList();
-      open = all.stream().filter(each -> !known.contains(each) && !View.CAST.is(each.step)).toList();
+      open =
+          all.stream().filter(each -> !known.contains(each) && !View.CAST.is(each.step)).toList();
       if (all.size() == known.size() || !measure(test, all, runs)) {
         break;
       }
       known.clear();
       known.addAll(all);
     }
-    List<Probe> chosen = new ProbeSelection(observers, test, roots, each -> asserted(each, test)).chosen();
+    List<Probe> chosen =
+        new ProbeSelection(observers, test, roots, each -> asserted(each, test)).chosen();
     return checked(test, first, roots, chosen, runs);
   }
 
@@ -95,7 +96,11 @@ public final class Observation {
       roots.getFirst().after = value(run.results(), test.size() - 1, test.size());
     }
     IntStream.concat(last.uses().map(test::indexOf), IntStream.range(0, test.size() - 1))
-        .map(i -> value(run.finalStates(), i, test.size()) instanceof Expected.Same(int same) ? same : i)
+        .map(
+            i ->
+                value(run.finalStates(), i, test.size()) instanceof Expected.Same(int same)
+                    ? same
+                    : i)
         .distinct()
         .forEach(
             index -> {
@@ -146,7 +151,8 @@ public final class Observation {
     boolean whole =
         switch (value) {
           case Expected.Literal _, Expected.Same _ -> true;
-          case Expected.Text text -> !text.type().equals(Class.class.getName()) || writable.test(text);
+          case Expected.Text text ->
+              !text.type().equals(Class.class.getName()) || writable.test(text);
           case Expected.Parts parts ->
               writable.test(parts) && (hasSize(type) || parts.shape() != Snapshots.Shape.BAG);
           default -> writable.test(value);
@@ -158,7 +164,11 @@ public final class Observation {
       return Optional.empty();
     }
     return Optional.of(
-        value.asSize().filter(_ -> hasSize(type)).<Expected>map(each -> each).orElse(new Expected.Present(type.getName())));
+        value
+            .asSize()
+            .filter(_ -> hasSize(type))
+            .<Expected>map(each -> each)
+            .orElse(new Expected.Present(type.getName())));
   }
 
   /** The checks, with the values of a run that has only the chosen observers. */
@@ -210,7 +220,8 @@ public final class Observation {
   public Optional<Check> ofObserver(Sequence test, int regular, Messages.Snapshot value) {
     Probe probe = new Probe(test.steps().getLast(), Source.STATE, 1);
     probe.after = value(List.of(value), 0, regular);
-    return asserted(probe, test).map(each -> new Check(test.size() - 1, each, Check.Moment.RESULT, false));
+    return asserted(probe, test)
+        .map(each -> new Check(test.size() - 1, each, Check.Moment.RESULT, false));
   }
 
   /** A check or a weaker one, if it also holds in another run. */

@@ -95,7 +95,8 @@ public final class Observers {
             : reached(observer).flatMap(each -> each.read().stream()).collect(Collectors.toSet());
     // A call on a field may be a query, so it counts only in a method without a result.
     return reached(changing)
-        .flatMap(each -> (changing.result() == void.class ? each.modified() : each.assigned()).stream())
+        .flatMap(
+            each -> (changing.result() == void.class ? each.modified() : each.assigned()).stream())
         .anyMatch(read::contains);
   }
 
@@ -141,7 +142,9 @@ public final class Observers {
     }
     Member member = Objects.requireNonNull(operation.member());
     if (isOfJdk(operation)) {
-      return OF_JDK.matcher(member.getDeclaringClass().getSimpleName() + "." + member.getName()).matches();
+      return OF_JDK
+          .matcher(member.getDeclaringClass().getSimpleName() + "." + member.getName())
+          .matches();
     }
     if (operation.kind() == Messages.Kind.GET_FIELD) {
       return operation.hasReceiver() || !Modifier.isFinal(member.getModifiers());

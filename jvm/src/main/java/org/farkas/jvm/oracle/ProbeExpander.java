@@ -17,6 +17,8 @@ import java.util.stream.BaseStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.agent.Snapshots.Shape;
+import org.farkas.jvm.oracle.Probe.Source;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.JavaType;
 import org.farkas.jvm.sequence.JdkTypes;
@@ -28,8 +30,6 @@ import org.farkas.jvm.sequence.Value;
 import org.farkas.jvm.sequence.Visibility;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import org.farkas.jvm.agent.Snapshots.Shape;
-import org.farkas.jvm.oracle.Probe.Source;
 
 /** Adds the steps that look into a value: getters, look-ups, elements and the calls of fakes. */
 @NullMarked
@@ -90,10 +90,12 @@ final class ProbeExpander {
           object(probe, parts.type());
         }
       }
-      case Expected.Parts parts -> container(probe, parts.shape(), parts.parts(), parts.parts().size());
+      case Expected.Parts parts ->
+          container(probe, parts.shape(), parts.parts(), parts.parts().size());
       case Expected.Size size -> container(probe, size.shape(), List.of(), size.size());
       case Expected.Present present -> object(probe, present.type());
-      case Expected.Constant _ when probe.depth == 0 && probe.source == Source.STATE -> members(probe);
+      case Expected.Constant _ when probe.depth == 0 && probe.source == Source.STATE ->
+          members(probe);
       default -> {}
     }
   }
@@ -120,7 +122,10 @@ final class ProbeExpander {
     boolean ordered = shape == Shape.LIST || shape == Shape.ORDERED;
     boolean sorted = SortedSet.class.isAssignableFrom(raw) || raw == LinkedHashSet.class;
     if (size > 0
-        && (sorted || (ordered && Collection.class.isAssignableFrom(raw) && !List.class.isAssignableFrom(raw)))) {
+        && (sorted
+            || (ordered
+                && Collection.class.isAssignableFrom(raw)
+                && !List.class.isAssignableFrom(raw)))) {
       copy(probe, View.LIST_OF, generic(List.class, argument(type, Iterable.class, 0)));
       return;
     }
@@ -128,7 +133,10 @@ final class ProbeExpander {
       return;
     }
     List<Integer> indices =
-        IntStream.range(0, size).filter(i -> i < MAX_ELEMENTS - 1 || i == size - 1).boxed().toList();
+        IntStream.range(0, size)
+            .filter(i -> i < MAX_ELEMENTS - 1 || i == size - 1)
+            .boxed()
+            .toList();
     if (type instanceof JavaType.ArrayOf array) {
       indices.forEach(i -> view(probe, View.ARRAY_ELEMENT, array.element(), i));
     } else if (List.class.isAssignableFrom(raw)) {
@@ -147,7 +155,8 @@ final class ProbeExpander {
   private void mapValue(Probe map, Expected key) {
     JavaType type = argument(map.step.type(), Map.class, 1);
     switch (key) {
-      case Expected.Literal literal -> view(map, View.MAP_VALUE, type, new Value.Literal(literal.value()));
+      case Expected.Literal literal ->
+          view(map, View.MAP_VALUE, type, new Value.Literal(literal.value()));
       case Expected.Same(int index) when map.source != Source.STATE || index < test.size() - 1 ->
           view(map, View.MAP_VALUE, type, test.steps().get(index).result());
       case Expected.Constant(String owner, String name) ->
@@ -180,7 +189,8 @@ final class ProbeExpander {
       Probe cast = view(probe, View.CAST, JavaType.of(subclass.get()), className);
       probe.delegates = true;
       members(cast);
-    } else if (probe.step.operation().kind() != Messages.Kind.FAKE || catalog.isUnderTest(declared)) {
+    } else if (probe.step.operation().kind() != Messages.Kind.FAKE
+        || catalog.isUnderTest(declared)) {
       members(probe);
     }
   }
@@ -204,12 +214,17 @@ final class ProbeExpander {
     } else if (Collection.class.isAssignableFrom(raw)) {
       view(probe, View.LIST_OF, generic(List.class, element));
     } else if (Map.class.isAssignableFrom(raw)) {
-      view(probe, View.MAP_OF, generic(Map.class, argument(type, Map.class, 0), argument(type, Map.class, 1)));
+      view(
+          probe,
+          View.MAP_OF,
+          generic(Map.class, argument(type, Map.class, 0), argument(type, Map.class, 1)));
     } else if (Iterable.class.isAssignableFrom(raw)) {
       view(probe, View.ITERATED, generic(Iterable.class, element));
     }
-    boolean receiver = last.operation().hasReceiver() && last.arguments().getFirst().equals(step.result());
-    Stream.concat(observers.of(raw).stream(), observers.productOf(raw).stream().filter(_ -> receiver))
+    boolean receiver =
+        last.operation().hasReceiver() && last.arguments().getFirst().equals(step.result());
+    Stream.concat(
+            observers.of(raw).stream(), observers.productOf(raw).stream().filter(_ -> receiver))
         .filter(each -> !receiver || each != last.operation())
         .flatMap(each -> call(step, each, null).stream())
         .forEach(each -> probe.add(each, probe.source));
@@ -237,12 +252,15 @@ final class ProbeExpander {
         .limit(1);
   }
 
-  private Optional<Step> call(@Nullable Step receiver, Operation operation, @Nullable Value argument) {
+  private Optional<Step> call(
+      @Nullable Step receiver, Operation operation, @Nullable Value argument) {
     if (operation.hasReceiver() != (receiver != null)) {
       return Optional.empty();
     }
     List<Value> arguments =
-        Stream.<Value>concat(Stream.ofNullable(receiver).map(Step::result), Stream.ofNullable(argument)).toList();
+        Stream.<Value>concat(
+                Stream.ofNullable(receiver).map(Step::result), Stream.ofNullable(argument))
+            .toList();
     return signatures
         .of(operation, receiver == null ? null : receiver.type(), null)
         .filter(each -> argument == null || fits(argument, each.parameters().getLast()))
@@ -265,15 +283,19 @@ final class ProbeExpander {
   private Probe view(Probe probe, View view, JavaType type, Object... further) {
     List<Value> arguments = new ArrayList<>(List.of(probe.step.result()));
     Stream.of(further)
-        .forEach(each -> arguments.add(each instanceof Value value ? value : new Value.Literal(each)));
+        .forEach(
+            each -> arguments.add(each instanceof Value value ? value : new Value.Literal(each)));
     List<JavaType> parameters = Collections.nCopies(arguments.size(), JavaType.OBJECT);
-    return probe.add(new Step(nextId++, view.operation(catalog), type, parameters, arguments), probe.source);
+    return probe.add(
+        new Step(nextId++, view.operation(catalog), type, parameters, arguments), probe.source);
   }
 
   private JavaType argument(JavaType type, Class<?> parent, int index) {
     List<JavaType> arguments =
         parent.isAssignableFrom(type.raw()) ? type.as(parent).arguments() : List.of();
-    return arguments.isEmpty() ? JavaType.OBJECT : catalog.visibility().denotable(arguments.get(index));
+    return arguments.isEmpty()
+        ? JavaType.OBJECT
+        : catalog.visibility().denotable(arguments.get(index));
   }
 
   private JavaType boxed(JavaType type) {

@@ -10,10 +10,10 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.oracle.Probe.Source;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Step;
 import org.jspecify.annotations.NullMarked;
-import org.farkas.jvm.oracle.Probe.Source;
 
 /** Chooses the values that a test asserts, so that it stays short. */
 @NullMarked
@@ -32,7 +32,10 @@ final class ProbeSelection {
 
   /** With {@code asserted}, it asks what an assertion can say of a probe. */
   ProbeSelection(
-      Observers observers, Sequence test, List<Probe> roots, Function<Probe, Optional<Expected>> asserted) {
+      Observers observers,
+      Sequence test,
+      List<Probe> roots,
+      Function<Probe, Optional<Expected>> asserted) {
     this.observers = observers;
     this.last = test.steps().getLast();
     this.roots = roots;
@@ -44,17 +47,25 @@ final class ProbeSelection {
 
   List<Probe> chosen() {
     take(each -> each.source == Source.RESULT && each.depth == 0 && !isNew(each), 1);
-    take(each -> each.consumes() || (each.source == Source.RESULT && View.CAST.is(each.step)), MAX_OF_RESULT);
+    take(
+        each -> each.consumes() || (each.source == Source.RESULT && View.CAST.is(each.step)),
+        MAX_OF_RESULT);
     take(each -> each.source == Source.RESULT && tells(each), MAX_OF_RESULT);
     take(each -> each.source == Source.RESULT && isPlainDefault(each), MAX_DEFAULTS);
-    take(each -> each.changed() && (each.depth > 0 || !isOpaque(each)) && !View.CAST.is(each.step), MAX_CHANGED);
+    take(
+        each -> each.changed() && (each.depth > 0 || !isOpaque(each)) && !View.CAST.is(each.step),
+        MAX_CHANGED);
     take(each -> each.source == Source.CALL && tells(each), MAX_PASSED);
     take(this::mayHaveChanged, MAX_UNCHANGED);
     if (chosen.isEmpty()) {
       roots.stream()
-          .filter(each -> each.source == Source.STATE && last.arguments().contains(each.step.result()))
-          .flatMap(each -> Stream.concat(each.children.stream(), Stream.of(each).filter(this::isOutput)))
-          .filter(each -> values.containsKey(each) && !isOpaque(each) && last.type().raw() == void.class)
+          .filter(
+              each -> each.source == Source.STATE && last.arguments().contains(each.step.result()))
+          .flatMap(
+              each -> Stream.concat(each.children.stream(), Stream.of(each).filter(this::isOutput)))
+          .filter(
+              each ->
+                  values.containsKey(each) && !isOpaque(each) && last.type().raw() == void.class)
           .sorted(Comparator.comparing(each -> each.after.isDefault()))
           .limit(MAX_UNCHANGED)
           .forEach(chosen::add);
@@ -110,7 +121,8 @@ final class ProbeSelection {
         && (!probe.step.operation().hasReceiver()
             || (last.operation().hasReceiver()
                 && probe.step.arguments().getFirst().equals(last.arguments().getFirst())))
-        && chosen.stream().noneMatch(each -> each.changed() && probe.step.operation().name().equals("toString"))
+        && chosen.stream()
+            .noneMatch(each -> each.changed() && probe.step.operation().name().equals("toString"))
         && observers.watches(probe.step.operation(), last.operation());
   }
 
@@ -119,7 +131,11 @@ final class ProbeSelection {
     List<String> literals =
         object.children.stream()
             .filter(each -> !each.step.operation().name().equals("toString"))
-            .flatMap(each -> values.get(each) instanceof Expected.Literal literal ? Stream.ofNullable(literal.value()) : Stream.empty())
+            .flatMap(
+                each ->
+                    values.get(each) instanceof Expected.Literal literal
+                        ? Stream.ofNullable(literal.value())
+                        : Stream.empty())
             .map(String::valueOf)
             .toList();
     boolean copied =
@@ -134,7 +150,8 @@ final class ProbeSelection {
           name.equals("toString") && each.after instanceof Expected.Literal(String text, double _)
               ? literals.stream().filter(text::contains).count()
               : 0;
-      if ((listed >= 2 && 2 * listed >= literals.size()) || (copied && name.matches("size|isEmpty|toString"))) {
+      if ((listed >= 2 && 2 * listed >= literals.size())
+          || (copied && name.matches("size|isEmpty|toString"))) {
         values.remove(each);
       }
     }

@@ -44,7 +44,9 @@ public enum View {
 
   public static Optional<View> of(Step step) {
     return step.operation().owner() == Views.class
-        ? Stream.of(values()).filter(each -> each.method.equals(step.operation().name())).findFirst()
+        ? Stream.of(values())
+            .filter(each -> each.method.equals(step.operation().name()))
+            .findFirst()
         : Optional.empty();
   }
 

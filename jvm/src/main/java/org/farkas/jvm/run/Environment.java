@@ -11,7 +11,10 @@ public enum Environment {
   EAST("Pacific/Chatham", "en", "GB", 0),
   /** Its clock is ahead in every field, from the year to the millisecond. */
   WEST("Pacific/Honolulu", "de", "DE", Duration.parse("P403DT7H23M31.5S").toMillis()),
-  /** The west, with {@link ReversedHashing}. It starts slowly, and stored suites need not pass in it. */
+  /**
+   * The west, with {@link ReversedHashing}. It starts slowly, and stored suites need not pass in
+   * it.
+   */
   REHASHED(WEST.timeZone, WEST.language, WEST.country, WEST.clockShiftMillis);
 
   private final String timeZone;

@@ -11,8 +11,8 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.InsnNode;
-import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.LdcInsnNode;
+import org.objectweb.asm.tree.MethodNode;
 
 /**
  * A patch for {@code java.base} that reverses the order of the buckets in hash tables. What a test
@@ -32,7 +32,9 @@ final class ReversedHashing {
     for (Map.Entry<String, String> each : SPREADERS.entrySet()) {
       ClassNode node = new ClassNode();
       new ClassReader(each.getKey()).accept(node, 0);
-      node.methods.stream().filter(method -> method.name.equals(each.getValue())).forEach(ReversedHashing::invert);
+      node.methods.stream()
+          .filter(method -> method.name.equals(each.getValue()))
+          .forEach(ReversedHashing::invert);
       ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
       node.accept(writer);
       Path file = folder.resolve(each.getKey() + ".class");

@@ -4,13 +4,13 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import org.farkas.jvm.agent.Snapshots.Shape;
 import org.farkas.jvm.classes.JavaLiterals;
 import org.farkas.jvm.oracle.Expected;
 import org.farkas.jvm.oracle.View;
 import org.farkas.jvm.sequence.JdkTypes;
 import org.farkas.jvm.sequence.Step;
 import org.jspecify.annotations.NullMarked;
-import org.farkas.jvm.agent.Snapshots.Shape;
 
 /** Writes the JUnit assertions for an expected value. */
 @NullMarked
@@ -30,7 +30,9 @@ final class AssertionSource {
 
   /** Whether its assertions evaluate the actual value twice. */
   static boolean needsVariable(Expected expected) {
-    return expected instanceof Expected.Parts parts && parts.shape() == Shape.BAG && !parts.isDefault();
+    return expected instanceof Expected.Parts parts
+        && parts.shape() == Shape.BAG
+        && !parts.isDefault();
   }
 
   /**
@@ -55,7 +57,10 @@ final class AssertionSource {
                           delta(tolerance, value instanceof Float));
       case Expected.Same(int index) -> call("assertSame", earlier.apply(index), actual);
       case Expected.Text text when values.of(text).isEmpty() ->
-          call("assertEquals", JavaLiterals.of(text.text()), CallSource.receiver(actual) + ".toString()");
+          call(
+              "assertEquals",
+              JavaLiterals.of(text.text()),
+              CallSource.receiver(actual) + ".toString()");
       case Expected.Text _, Expected.Constant _ -> call("assertEquals", value(expected), actual);
       case Expected.Size size -> size(size, type, actual).orElseThrow();
       case Expected.Parts parts -> parts(parts, step, actual);
@@ -77,17 +82,28 @@ final class AssertionSource {
         Class<?> array = values.visible(expected.type()).orElseThrow();
         double tolerance =
             expected.parts().stream()
-                .mapToDouble(each -> each instanceof Expected.Literal literal ? literal.tolerance() : 0)
+                .mapToDouble(
+                    each -> each instanceof Expected.Literal literal ? literal.tolerance() : 0)
                 .max()
                 .orElse(0);
         String typed = type.isArray() ? actual : as(type, array, actual);
         yield tolerance == 0
             ? call("assertArrayEquals", value(expected), typed)
-            : call("assertArrayEquals", value(expected), typed, delta(tolerance, array == float[].class));
+            : call(
+                "assertArrayEquals",
+                value(expected),
+                typed,
+                delta(tolerance, array == float[].class));
       }
-      case BAG -> size.orElseThrow() + "\n" + call("assertTrue", actual + ".containsAll(" + value(expected) + ")");
+      case BAG ->
+          size.orElseThrow()
+              + "\n"
+              + call("assertTrue", actual + ".containsAll(" + value(expected) + ")");
       case LIST, ORDERED, SET, MAP, OPTIONAL, RECORD ->
-          call(View.ITERATED.is(step) ? "assertIterableEquals" : "assertEquals", value(expected), actual);
+          call(
+              View.ITERATED.is(step) ? "assertIterableEquals" : "assertEquals",
+              value(expected),
+              actual);
     };
   }
 
@@ -99,9 +115,12 @@ final class AssertionSource {
     }
     if (Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type)) {
       return Optional.of(
-          expected.size() == 0 ? call("assertTrue", object + ".isEmpty()") : call("assertEquals", size, object + ".size()"));
+          expected.size() == 0
+              ? call("assertTrue", object + ".isEmpty()")
+              : call("assertEquals", size, object + ".size()"));
     }
-    return Optional.of(call(expected.size() == 0 ? "assertFalse" : "assertTrue", object + ".isPresent()"))
+    return Optional.of(
+            call(expected.size() == 0 ? "assertFalse" : "assertTrue", object + ".isPresent()"))
         .filter(_ -> type.getName().startsWith(Optional.class.getName()));
   }
 

@@ -42,10 +42,16 @@ final class BehaviourNames {
       return last.arguments().isEmpty() ? "CreatesDefaultInstance" : "CreatesInstance";
     }
     Optional<Expected> result =
-        test.checks().stream().filter(each -> each.step() == test.regular() - 1).map(Check::expected).findFirst();
+        test.checks().stream()
+            .filter(each -> each.step() == test.regular() - 1)
+            .map(Check::expected)
+            .findFirst();
     boolean fluent =
         last.operation().hasReceiver()
-            && result.equals(Optional.of(new Expected.Same(test.sequence().indexOf(last.uses().findFirst().orElseThrow()))));
+            && result.equals(
+                Optional.of(
+                    new Expected.Same(
+                        test.sequence().indexOf(last.uses().findFirst().orElseThrow()))));
     if (last.type().raw() == void.class || fluent) {
       return effect(test).orElse(fluent ? "ReturnsItself" : "DoesNotThrow");
     }
@@ -58,7 +64,9 @@ final class BehaviourNames {
   /** The first change or call that the test asserts, or else the first that it rules out. */
   private static Optional<String> effect(TestCase test) {
     List<Check> checks =
-        test.checks().stream().filter(each -> each.step() >= test.regular() || each.moment() == Check.Moment.END).toList();
+        test.checks().stream()
+            .filter(each -> each.step() >= test.regular() || each.moment() == Check.Moment.END)
+            .toList();
     Function<Check, Step> origin = each -> origin(test, test.sequence().steps().get(each.step()));
     Predicate<Check> call = each -> View.CALLS.is(origin.apply(each));
     Function<Check, String> name =
@@ -71,7 +79,11 @@ final class BehaviourNames {
         .filter(each -> each.changed() || (call.test(each) && !each.expected().isDefault()))
         .findFirst()
         .map(each -> (call.test(each) ? "Calls" : verb) + name.apply(each))
-        .or(() -> checks.stream().findFirst().map(each -> (call.test(each) ? "DoesNotCall" : "Keeps") + name.apply(each)));
+        .or(
+            () ->
+                checks.stream()
+                    .findFirst()
+                    .map(each -> (call.test(each) ? "DoesNotCall" : "Keeps") + name.apply(each)));
   }
 
   /** The first observer on the path to a value, or the regular step itself. */
@@ -101,13 +113,18 @@ final class BehaviourNames {
           Optional.ofNullable(value)
               .flatMap(each -> constants.forResult(last.operation(), each))
               .map(each -> Words.capital(each.name()))
-              .or(() -> result.isDefault() || value instanceof Boolean ? Words.special(value) : parameter(last, new Value.Literal(value)))
+              .or(
+                  () ->
+                      result.isDefault() || value instanceof Boolean
+                          ? Words.special(value)
+                          : parameter(last, new Value.Literal(value)))
               .or(() -> Words.exact(value).filter(_ -> isInCode(test, value)))
               .or(() -> Words.special(value));
       case Expected.Constant constant -> Optional.of(Words.capital(constant.name()));
       case Expected.Same(int index) -> {
         Step same = test.sequence().steps().get(index);
-        yield parameter(last, same.result()).or(() -> Optional.of("Same" + Words.type(last.type().raw())));
+        yield parameter(last, same.result())
+            .or(() -> Optional.of("Same" + Words.type(last.type().raw())));
       }
       default -> result.asSize().flatMap(BehaviourNames::count);
     };
@@ -115,8 +132,11 @@ final class BehaviourNames {
 
   /** A value that the test supplies is a poor name; one that the code produces is a good one. */
   private static boolean isInCode(TestCase test, @Nullable Object value) {
-    return test.sequence().steps().stream().noneMatch(each -> each.arguments().contains(new Value.Literal(value)))
-        && (value instanceof String text ? text.matches("[a-zA-Z]{3,}") : value instanceof Integer number && Math.abs(number) <= 1);
+    return test.sequence().steps().stream()
+            .noneMatch(each -> each.arguments().contains(new Value.Literal(value)))
+        && (value instanceof String text
+            ? text.matches("[a-zA-Z]{3,}")
+            : value instanceof Integer number && Math.abs(number) <= 1);
   }
 
   private Optional<String> parameter(Step call, Value argument) {
@@ -134,7 +154,10 @@ final class BehaviourNames {
     boolean map = size.shape() == Snapshots.Shape.MAP;
     return Optional.of(size.size())
         .filter(each -> each < COUNTS.size())
-        .map(each -> COUNTS.get(each) + (each == 1 ? map ? "Entry" : "Element" : map ? "Entries" : "Elements"));
+        .map(
+            each ->
+                COUNTS.get(each)
+                    + (each == 1 ? map ? "Entry" : "Element" : map ? "Entries" : "Elements"));
   }
 
   /** What a getter gets, or the kind of the result. */
@@ -152,6 +175,8 @@ final class BehaviourNames {
     }
     return type == String.class
         ? "Text"
-        : type == Object.class || (JdkTypes.isAtomic(type) && type != char.class) ? "Value" : Words.type(type);
+        : type == Object.class || (JdkTypes.isAtomic(type) && type != char.class)
+            ? "Value"
+            : Words.type(type);
   }
 }

@@ -1,17 +1,16 @@
 package org.farkas.jvm.suite;
 
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Optional;
-import org.farkas.jvm.oracle.View;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Stack;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -20,6 +19,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages.Kind;
 import org.farkas.jvm.classes.JavaLiterals;
+import org.farkas.jvm.oracle.View;
 import org.farkas.jvm.sequence.JavaType;
 import org.farkas.jvm.sequence.Operation;
 import org.farkas.jvm.sequence.Sequence;
@@ -147,7 +147,9 @@ final class CallSource {
 
   /** An expression as it must stand before a dot. */
   static String receiver(String expression) {
-    return expression.startsWith("(") && !expression.startsWith("((") ? "(" + expression + ")" : expression;
+    return expression.startsWith("(") && !expression.startsWith("((")
+        ? "(" + expression + ")"
+        : expression;
   }
 
   private String arguments(Step step, int first) {
@@ -227,7 +229,9 @@ final class CallSource {
       List<String> names = parameterNames(type, methods.getFirst(), variables.nested()::fresh);
       return (names.size() == 1 ? names.getFirst() : "(" + String.join(", ", names) + ")")
           + " -> "
-          + (step.arguments().isEmpty() ? recording(step, methods.getFirst(), names).orElse("{}") : argument(step, 0, false));
+          + (step.arguments().isEmpty()
+              ? recording(step, methods.getFirst(), names).orElse("{}")
+              : argument(step, 0, false));
     }
     List<String> bodies = new ArrayList<>();
     for (Method method : methods) {
@@ -289,7 +293,8 @@ final class CallSource {
                         switch (names.size()) {
                           case 0 -> JavaLiterals.of(method.getName());
                           case 1 -> names.getFirst();
-                          default -> types.of(Arrays.class) + ".asList(" + String.join(", ", names) + ")";
+                          default ->
+                              types.of(Arrays.class) + ".asList(" + String.join(", ", names) + ")";
                         }));
   }
 

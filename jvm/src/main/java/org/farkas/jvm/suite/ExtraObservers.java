@@ -1,21 +1,20 @@
 package org.farkas.jvm.suite;
 
-import java.util.HashMap;
-import org.farkas.jvm.oracle.Observers;
-import org.farkas.jvm.sequence.Value;
-import java.util.ArrayList;
 import java.util.BitSet;
-import org.farkas.jvm.sequence.Catalog;
-import org.farkas.jvm.generate.Choices;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.farkas.jvm.agent.Messages;
-import org.farkas.jvm.mutants.MutantRunner;
-import org.jspecify.annotations.NullMarked;
 import java.util.Optional;
-import org.farkas.jvm.sequence.Sequence;
+import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.generate.Choices;
 import org.farkas.jvm.generate.SequenceBuilder;
+import org.farkas.jvm.mutants.MutantRunner;
+import org.farkas.jvm.oracle.Observers;
+import org.farkas.jvm.sequence.Catalog;
+import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Step;
+import org.farkas.jvm.sequence.Value;
+import org.jspecify.annotations.NullMarked;
 
 /** The observers of all objects of a test. A test gets one of them if only that shows a mutant. */
 @NullMarked
@@ -40,9 +39,18 @@ final class ExtraObservers {
     List<Step> objects = test.prefix(steps).steps().reversed();
     Step last = objects.getFirst();
     objects.stream()
-        .filter(each -> each.equals(last) || last.arguments().contains(each.result()) || catalog.isUnderTest(each.type().raw()))
-        .filter(each -> each.operation().kind() != Messages.Kind.FAKE || catalog.isUnderTest(each.type().raw()))
-        .flatMap(object -> observers.of(object.type().raw()).stream().map(each -> Map.entry(object, each)))
+        .filter(
+            each ->
+                each.equals(last)
+                    || last.arguments().contains(each.result())
+                    || catalog.isUnderTest(each.type().raw()))
+        .filter(
+            each ->
+                each.operation().kind() != Messages.Kind.FAKE
+                    || catalog.isUnderTest(each.type().raw()))
+        .flatMap(
+            object ->
+                observers.of(object.type().raw()).stream().map(each -> Map.entry(object, each)))
         .limit(MAX_CALLS)
         .forEach(each -> builder.callOn(each.getKey(), each.getValue()));
     return builder.sequence();
@@ -61,8 +69,11 @@ final class ExtraObservers {
     SequenceBuilder builder = new SequenceBuilder(catalog, choices, test, test.size());
     for (Step each : model.sequence().steps().subList(model.regular(), model.sequence().size())) {
       if (each.uses().allMatch(id -> copies.containsKey(new Value.Reference(id)))) {
-        List<Value> arguments = each.arguments().stream().map(it -> copies.getOrDefault(it, it)).toList();
-        copies.put(each.result(), builder.insert(each.operation(), each.type(), each.parameters(), arguments).result());
+        List<Value> arguments =
+            each.arguments().stream().map(it -> copies.getOrDefault(it, it)).toList();
+        copies.put(
+            each.result(),
+            builder.insert(each.operation(), each.type(), each.parameters(), arguments).result());
       }
     }
     return builder.sequence();
@@ -75,11 +86,16 @@ final class ExtraObservers {
     Messages.Result original = runner.original(request, new BitSet());
     List<Messages.Snapshot> expected = original.results();
     List<Messages.Snapshot> actual =
-        runner.run(List.of(new MutantRunner.Attempt(request, original, mutant))).getFirst().results();
+        runner
+            .run(List.of(new MutantRunner.Attempt(request, original, mutant)))
+            .getFirst()
+            .results();
     for (int i = test.sequence().size(); i < Math.min(expected.size(), actual.size()); i++) {
       Messages.Snapshot value = expected.get(i);
       Optional<TestCase> observing =
-          value.equals(actual.get(i)) ? Optional.empty() : oracle.withObserver(test, all.steps().get(i), value);
+          value.equals(actual.get(i))
+              ? Optional.empty()
+              : oracle.withObserver(test, all.steps().get(i), value);
       if (observing.isPresent()) {
         return observing;
       }

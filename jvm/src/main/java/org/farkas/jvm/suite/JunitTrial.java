@@ -1,9 +1,5 @@
 package org.farkas.jvm.suite;
 
-import org.farkas.base.Budget;
-import org.farkas.jvm.mutants.ClassMutants;
-import org.farkas.criteria.MutantRun;
-import org.farkas.jvm.mutants.MutationTrial;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -11,8 +7,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.farkas.base.Budget;
+import org.farkas.criteria.MutantRun;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.classes.ClassUnit;
+import org.farkas.jvm.mutants.ClassMutants;
+import org.farkas.jvm.mutants.MutationTrial;
 import org.farkas.jvm.run.ChildJvm;
 import org.farkas.jvm.run.Environment;
 import org.farkas.jvm.run.Launcher;

@@ -13,7 +13,9 @@ final class LineBreaks {
 
   static String wrapped(String text) {
     return text.lines()
-        .map(line -> wrapped(line, " ".repeat(line.length() - line.stripLeading().length()) + INDENT))
+        .map(
+            line ->
+                wrapped(line, " ".repeat(line.length() - line.stripLeading().length()) + INDENT))
         .collect(Collectors.joining("\n"));
   }
 
@@ -37,7 +39,9 @@ final class LineBreaks {
         depth++;
       } else if (")}".indexOf(letter) >= 0 || (letter == '>' && line.charAt(i - 1) != '-')) {
         depth--;
-      } else if ((letter == ',' || letter == '=') && line.charAt(i + 1) == ' ' && depth <= bestDepth) {
+      } else if ((letter == ',' || letter == '=')
+          && line.charAt(i + 1) == ' '
+          && depth <= bestDepth) {
         best = i + 1;
         bestDepth = depth;
       }

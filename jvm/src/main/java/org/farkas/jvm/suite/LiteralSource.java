@@ -37,18 +37,24 @@ final class LiteralSource {
     boolean character =
         step.parameters().get(position).raw() == int.class
             && (CHARACTER_PARAMETER.matcher(name.get()).matches()
-                || (name.get().equals("c") && Collections.frequency(step.operation().parameters(), int.class) == 1));
+                || (name.get().equals("c")
+                    && Collections.frequency(step.operation().parameters(), int.class) == 1));
     return constants
         .forArgument(step.operation(), name.get(), value)
         .map(this::of)
-        .or(() -> character(value).filter(_ -> character).map(each -> (overloaded ? "(int) " : "") + each))
+        .or(
+            () ->
+                character(value)
+                    .filter(_ -> character)
+                    .map(each -> (overloaded ? "(int) " : "") + each))
         .orElse(JavaLiterals.of(value));
   }
 
   /** The expected result of a step. */
   String result(Step step, Object value) {
     boolean character =
-        step.type().raw() == int.class && CHARACTER_RESULT.matcher(step.operation().name()).matches();
+        step.type().raw() == int.class
+            && CHARACTER_RESULT.matcher(step.operation().name()).matches();
     return constants
         .forResult(step.operation(), value)
         .map(this::of)
@@ -64,7 +70,8 @@ final class LiteralSource {
   }
 
   private static Optional<String> character(Object value) {
-    return value instanceof Integer code && ((code >= ' ' && code <= '~') || code == '\t' || code == '\n' || code == '\r')
+    return value instanceof Integer code
+            && ((code >= ' ' && code <= '~') || code == '\t' || code == '\n' || code == '\r')
         ? Optional.of(JavaLiterals.of((char) code.intValue()))
         : Optional.empty();
   }

@@ -2,15 +2,15 @@ package org.farkas.jvm.suite;
 
 import java.util.ArrayList;
 import java.util.BitSet;
-import org.farkas.jvm.run.ChildJvm;
-import java.util.function.Function;
-import org.farkas.jvm.search.Goals;
-import java.util.stream.IntStream;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.mutants.MutantRunner;
-import org.jspecify.annotations.NullMarked;
+import org.farkas.jvm.run.ChildJvm;
+import org.farkas.jvm.search.Goals;
 import org.farkas.jvm.sequence.Operation;
+import org.jspecify.annotations.NullMarked;
 
 /** Tests with what they cover and kill. A test runs on a mutant only when that is asked. */
 @NullMarked
@@ -45,9 +45,13 @@ final class MeasuredSuite {
 
     /** Those of some mutants that it kills. */
     BitSet kills(BitSet mutants) {
-      int[] untried = mutants.stream().filter(each -> infected.get(each) && !tried.get(each)).toArray();
+      int[] untried =
+          mutants.stream().filter(each -> infected.get(each) && !tried.get(each)).toArray();
       List<Messages.Result> results =
-          runner.run(IntStream.of(untried).mapToObj(each -> new MutantRunner.Attempt(request, original, each)).toList());
+          runner.run(
+              IntStream.of(untried)
+                  .mapToObj(each -> new MutantRunner.Attempt(request, original, each))
+                  .toList());
       BitSet failed = new BitSet();
       for (int i = 0; i < untried.length; i++) {
         tried.set(untried[i]);
@@ -112,7 +116,9 @@ final class MeasuredSuite {
   /** What an entry has and, as far as is known, no other does. */
   BitSet onlyBy(Entry entry, Function<Entry, BitSet> what) {
     BitSet own = (BitSet) what.apply(entry).clone();
-    entries.stream().filter(each -> !each.equals(entry)).forEach(each -> own.andNot(what.apply(each)));
+    entries.stream()
+        .filter(each -> !each.equals(entry))
+        .forEach(each -> own.andNot(what.apply(each)));
     return own;
   }
 
@@ -122,8 +128,11 @@ final class MeasuredSuite {
     List<Entry> others = entries.reversed().stream().filter(each -> !each.equals(entry)).toList();
     Operation subject = entry.test.last().operation();
     if (onlyBy(entry, each -> each.covered).isEmpty()
-        && others.stream().flatMap(each -> each.test.run().sequence().steps().stream()).anyMatch(step -> step.operation().equals(subject))
-        && kills.stream().allMatch(mutant -> others.stream().anyMatch(each -> each.infected.get(mutant)))) {
+        && others.stream()
+            .flatMap(each -> each.test.run().sequence().steps().stream())
+            .anyMatch(step -> step.operation().equals(subject))
+        && kills.stream()
+            .allMatch(mutant -> others.stream().anyMatch(each -> each.infected.get(mutant)))) {
       others.forEach(each -> kills.andNot(each.kills(kills)));
       if (kills.isEmpty()) {
         entries.remove(entry);

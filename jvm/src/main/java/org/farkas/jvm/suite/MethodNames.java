@@ -77,7 +77,8 @@ final class MethodNames {
           .ifPresent(chosen::add);
     }
     List<Named> rivals = new ArrayList<>(siblings);
-    rivals.removeIf(each -> !each.behaviour.equals(own.behaviour) || !each.traits.containsAll(chosen));
+    rivals.removeIf(
+        each -> !each.behaviour.equals(own.behaviour) || !each.traits.containsAll(chosen));
     while (!rivals.isEmpty() && chosen.size() < MAX_TRAITS) {
       Optional<String> trait = rarest(own.traits.stream(), rivals);
       if (trait.isEmpty()) {
@@ -104,7 +105,10 @@ final class MethodNames {
     StringBuilder text = new StringBuilder();
     for (String each : traits) {
       String prefix = each.startsWith(WHEN) ? WHEN : FOR;
-      text.append(each.startsWith(prefix) && text.indexOf(prefix) == 0 ? "And" + each.substring(prefix.length()) : each);
+      text.append(
+          each.startsWith(prefix) && text.indexOf(prefix) == 0
+              ? "And" + each.substring(prefix.length())
+              : each);
     }
     return text.toString();
   }
@@ -114,9 +118,13 @@ final class MethodNames {
     List<String> traits = new ArrayList<>();
     test.causes().arguments().stream()
         .sorted()
-        .forEach(i -> special(test, i).ifPresent(each -> traits.add(WHEN + parameter(test.last(), i) + "Is" + each)));
+        .forEach(
+            i ->
+                special(test, i)
+                    .ifPresent(each -> traits.add(WHEN + parameter(test.last(), i) + "Is" + each)));
     Set<Integer> guards = guardsOfThrow(test);
-    words(branches.stream().filter(each -> !Collections.disjoint(each.edges(), guards))).forEach(traits::add);
+    words(branches.stream().filter(each -> !Collections.disjoint(each.edges(), guards)))
+        .forEach(traits::add);
     int causes = traits.size();
     words(branches.stream()).forEach(traits::add);
     traits.addAll(facts(test));
@@ -133,8 +141,12 @@ final class MethodNames {
    */
   private List<Goal> branches(TestCase test) {
     EntryPoints entries = catalog.entryPoints();
-    List<MethodFacts> reached = entries.body(test.last().operation()).map(entries::reachedFrom).orElse(List.of());
-    List<Goal> taken = catalog.unit().goals().stream().filter(each -> each.isBranch() && each.probes().intersects(test.causes().probes())).toList();
+    List<MethodFacts> reached =
+        entries.body(test.last().operation()).map(entries::reachedFrom).orElse(List.of());
+    List<Goal> taken =
+        catalog.unit().goals().stream()
+            .filter(each -> each.isBranch() && each.probes().intersects(test.causes().probes()))
+            .toList();
     return taken.reversed().stream()
         .filter(each -> reached.contains(each.method()))
         .filter(each -> taken.stream().filter(other -> other.site() == each.site()).count() == 1)
@@ -154,7 +166,10 @@ final class MethodNames {
   /** Unusual arguments, the call before the last one, the other arguments, and the overload. */
   private List<String> facts(TestCase test) {
     Step last = test.last();
-    List<Integer> positions = IntStream.range(last.operation().needsObject() ? 1 : 0, last.arguments().size()).boxed().toList();
+    List<Integer> positions =
+        IntStream.range(last.operation().needsObject() ? 1 : 0, last.arguments().size())
+            .boxed()
+            .toList();
     List<String> facts = new ArrayList<>();
     for (int i : positions) {
       constant(test, i)
@@ -162,7 +177,8 @@ final class MethodNames {
           .ifPresent(each -> facts.add(FOR + each));
     }
     test.sequence().prefix(test.regular() - 1).steps().reversed().stream()
-        .filter(each -> each.operation().hasReceiver() && catalog.isUnderTest(each.operation().owner()))
+        .filter(
+            each -> each.operation().hasReceiver() && catalog.isUnderTest(each.operation().owner()))
         .limit(1)
         .forEach(each -> facts.add("After" + Words.capital(each.operation().name())));
     positions.forEach(i -> facts.add(FOR + Words.type(last.parameters().get(i).raw())));
@@ -186,12 +202,22 @@ final class MethodNames {
           Optional.of(test.sequence().step(used))
               .filter(TestBodySource::isConstant)
               .map(Step::operation)
-              .map(each -> each.kind() == Messages.Kind.CLASS ? Words.type(each.owner()) + "Class" : Words.capital(each.name()));
+              .map(
+                  each ->
+                      each.kind() == Messages.Kind.CLASS
+                          ? Words.type(each.owner()) + "Class"
+                          : Words.capital(each.name()));
       case Value.Literal(Object value) ->
           parameters
               .of(last.operation(), position)
-              .flatMap(name -> Optional.ofNullable(value).flatMap(each -> constants.forArgument(last.operation(), name, each)))
-              .map(each -> Words.capital(each.name()) + List.of("MinusOne", "", "PlusOne").get(each.offset() + 1));
+              .flatMap(
+                  name ->
+                      Optional.ofNullable(value)
+                          .flatMap(each -> constants.forArgument(last.operation(), name, each)))
+              .map(
+                  each ->
+                      Words.capital(each.name())
+                          + List.of("MinusOne", "", "PlusOne").get(each.offset() + 1));
     };
   }
 
@@ -211,7 +237,10 @@ final class MethodNames {
       case Value.Literal(Object value) ->
           Words.exact(value)
               .map(each -> name + each)
-              .or(() -> Optional.of(name + "OfLength" + String.valueOf(value).length()).filter(_ -> value instanceof String));
+              .or(
+                  () ->
+                      Optional.of(name + "OfLength" + String.valueOf(value).length())
+                          .filter(_ -> value instanceof String));
       case Value.Reference used -> {
         Step step = test.sequence().step(used);
         yield Optional.of(
@@ -223,11 +252,17 @@ final class MethodNames {
   }
 
   private String parameter(Step call, int position) {
-    return parameters.of(call.operation(), position).map(Words::capital).orElse(Words.type(call.parameters().get(position).raw()));
+    return parameters
+        .of(call.operation(), position)
+        .map(Words::capital)
+        .orElse(Words.type(call.parameters().get(position).raw()));
   }
 
   private String subject(Operation operation) {
-    String name = operation.name().equals("<init>") ? "constructor" : operation.name().replaceAll("[^a-zA-Z0-9]", "");
+    String name =
+        operation.name().equals("<init>")
+            ? "constructor"
+            : operation.name().replaceAll("[^a-zA-Z0-9]", "");
     return operation.owner() == catalog.top() || !catalog.visibility().allows(operation.owner())
         ? name
         : Variables.after(operation.owner()) + Words.capital(name);

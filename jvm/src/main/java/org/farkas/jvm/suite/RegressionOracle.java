@@ -1,29 +1,22 @@
 package org.farkas.jvm.suite;
 
-import org.farkas.jvm.oracle.Check;
-import org.farkas.jvm.oracle.Accidents;
-import org.farkas.jvm.oracle.Causes;
-import org.farkas.jvm.oracle.Expected;
-import org.farkas.jvm.oracle.Observation;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
-import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.function.ToIntFunction;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
-import org.farkas.jvm.agent.Messages.Snapshot;
-import org.farkas.jvm.generate.GuidedChoices;
-import org.farkas.jvm.generate.SequenceBuilder;
+import org.farkas.jvm.oracle.Accidents;
+import org.farkas.jvm.oracle.Causes;
+import org.farkas.jvm.oracle.Check;
+import org.farkas.jvm.oracle.Expected;
+import org.farkas.jvm.oracle.Observation;
 import org.farkas.jvm.run.ChildJvm;
-import org.farkas.jvm.search.Candidate;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Step;
@@ -67,9 +60,12 @@ final class RegressionOracle {
     Sequence plain = test.sequence();
     int last = plain.size() - 1;
     Messages.Result setUp =
-        last == 0 ? Messages.Result.lost(Messages.End.RETURNED, "") : runs.run(plain.prefix(last), last);
+        last == 0
+            ? Messages.Result.lost(Messages.End.RETURNED, "")
+            : runs.run(plain.prefix(last), last);
     TestCase explained =
-        test.with(Causes.of(catalog, plain, Objects.requireNonNull(test.run().result()), setUp, runs));
+        test.with(
+            Causes.of(catalog, plain, Objects.requireNonNull(test.run().result()), setUp, runs));
     Optional<Messages.Thrown> thrown = test.run().thrown();
     if (thrown.isEmpty()) {
       Observation.Result observed = observation.of(plain, setUp, runs);
@@ -92,7 +88,9 @@ final class RegressionOracle {
         new Sequence(Stream.concat(test.sequence().steps().stream(), Stream.of(observer)).toList());
     return observation
         .ofObserver(longer, test.regular(), value)
-        .map(each -> test.with(longer, Stream.concat(test.checks().stream(), Stream.of(each)).toList()));
+        .map(
+            each ->
+                test.with(longer, Stream.concat(test.checks().stream(), Stream.of(each)).toList()));
   }
 
   /**
@@ -114,10 +112,7 @@ final class RegressionOracle {
                 tests.stream()
                     .flatMap(
                         test ->
-                            Collections.nCopies(
-                                runs.applyAsInt(test),
-                                test.request(fuel))
-                                .stream())
+                            Collections.nCopies(runs.applyAsInt(test), test.request(fuel)).stream())
                     .toList())
             .iterator();
     List<TestCase> kept = new ArrayList<>();
@@ -141,7 +136,11 @@ final class RegressionOracle {
         test.with(
             test.sequence(),
             test.checks().stream()
-                .flatMap(each -> observation.confirmed(each, test.sequence(), test.regular(), result).stream())
+                .flatMap(
+                    each ->
+                        observation
+                            .confirmed(each, test.sequence(), test.regular(), result)
+                            .stream())
                 .toList()));
   }
 }

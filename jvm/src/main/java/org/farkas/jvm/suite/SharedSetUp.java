@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.farkas.jvm.agent.Messages.Kind;
 import org.farkas.jvm.names.Words;
 import org.farkas.jvm.oracle.Check;
 import org.farkas.jvm.oracle.View;
@@ -23,7 +24,6 @@ import org.farkas.jvm.sequence.Value;
 import org.farkas.jvm.sequence.Visibility;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import org.farkas.jvm.agent.Messages.Kind;
 
 /**
  * Finds the objects that several tests create alike. The most common one becomes a field, and the
@@ -58,13 +58,28 @@ final class SharedSetUp {
 
   /** With {@code withField}, the class may get a field. */
   SharedSetUp(List<TestCase> tests, boolean withField) {
-    List<Use> all = tests.stream().filter(each -> !each.erased()).flatMap(SharedSetUp::creations).toList();
+    List<Use> all =
+        tests.stream().filter(each -> !each.erased()).flatMap(SharedSetUp::creations).toList();
     if (withField) {
       groups(all.stream().filter(SharedSetUp::isClosed).toList(), true).stream()
-          .map(group -> List.copyOf(group.stream().collect(Collectors.toMap(Use::test, each -> each, (a, _) -> a, LinkedHashMap::new)).values()))
+          .map(
+              group ->
+                  List.copyOf(
+                      group.stream()
+                          .collect(
+                              Collectors.toMap(
+                                  Use::test, each -> each, (a, _) -> a, LinkedHashMap::new))
+                          .values()))
           .filter(group -> group.size() >= Math.max(MIN_FIELD_USES, (tests.size() + 1) / 2))
           .max(Comparator.comparingInt(group -> group.size() * lines(group.getFirst())))
-          .ifPresent(group -> field = take(group, List.of(), Variables.after(group.getFirst().root().type().raw()), true));
+          .ifPresent(
+              group ->
+                  field =
+                      take(
+                          group,
+                          List.of(),
+                          Variables.after(group.getFirst().root().type().raw()),
+                          true));
     }
     List<List<Use>> groups = new ArrayList<>(groups(all, false));
     groups.sort(Comparator.comparingInt(group -> -group.size() * lines(group.getFirst())));
@@ -102,14 +117,25 @@ final class SharedSetUp {
     Use first = group.getFirst();
     List<Integer> differing =
         IntStream.range(0, first.holes().size())
-            .filter(i -> group.stream().anyMatch(each -> value(each, i) instanceof Value.Reference || !value(each, i).equals(value(first, i))))
+            .filter(
+                i ->
+                    group.stream()
+                        .anyMatch(
+                            each ->
+                                value(each, i) instanceof Value.Reference
+                                    || !value(each, i).equals(value(first, i))))
             .boxed()
             .toList();
     boolean fake = first.root().operation().kind() == Kind.FAKE;
     if (differing.size() > (fake ? MAX_PARAMETERS_OF_FAKE : MAX_PARAMETERS)) {
       return false;
     }
-    factories.add(take(group, differing, (fake ? "fake" : "new") + Words.type(first.root().type().raw()), false));
+    factories.add(
+        take(
+            group,
+            differing,
+            (fake ? "fake" : "new") + Words.type(first.root().type().raw()),
+            false));
     return true;
   }
 
@@ -120,9 +146,16 @@ final class SharedSetUp {
     }
     List<Use> named = new ArrayList<>();
     for (Use each : group) {
-      Use use = new Use(each.test(), each.steps(), holes.stream().map(each.holes()::get).toList(), name, isField);
+      Use use =
+          new Use(
+              each.test(),
+              each.steps(),
+              holes.stream().map(each.holes()::get).toList(),
+              name,
+              isField);
       named.add(use);
-      use.steps().forEach(step -> byTest.computeIfAbsent(use.test(), _ -> new HashMap<>()).put(step, use));
+      use.steps()
+          .forEach(step -> byTest.computeIfAbsent(use.test(), _ -> new HashMap<>()).put(step, use));
     }
     return named.getFirst();
   }
@@ -134,19 +167,23 @@ final class SharedSetUp {
             each ->
                 TestBodySource.isShortArray(each)
                     ? 0
-                    : CallSource.isLambda(each) ? 1 : 1 + 4 * each.operation().fakedMethods().size())
+                    : CallSource.isLambda(each)
+                        ? 1
+                        : 1 + 4 * each.operation().fakedMethods().size())
         .sum();
   }
 
   private static boolean isClosed(Use use) {
     return CallSource.recorders(use.test(), use.root()).isEmpty()
-        && IntStream.range(0, use.holes().size()).noneMatch(i -> value(use, i) instanceof Value.Reference);
+        && IntStream.range(0, use.holes().size())
+            .noneMatch(i -> value(use, i) instanceof Value.Reference);
   }
 
   /** A literal, the operation of a constant, or a reference to a variable of the test. */
   private static Object value(Use use, int hole) {
     Value value = use.holes().get(hole).step().arguments().get(use.holes().get(hole).position());
-    return value instanceof Value.Reference used && TestBodySource.isConstant(use.test().sequence().step(used))
+    return value instanceof Value.Reference used
+            && TestBodySource.isConstant(use.test().sequence().step(used))
         ? use.test().sequence().step(used).operation()
         : value;
   }
@@ -161,7 +198,8 @@ final class SharedSetUp {
         key.addAll(List.of(step.operation(), step.type(), step.parameters()));
         step.arguments().forEach(each -> key.add(results.indexOf(each)));
       }
-      CallSource.recorders(use.test(), use.root()).forEach(each -> key.add(View.calledMethod(each)));
+      CallSource.recorders(use.test(), use.root())
+          .forEach(each -> key.add(View.calledMethod(each)));
       for (int i = 0; exactly && i < use.holes().size(); i++) {
         key.add(value(use, i) instanceof Value.Reference ? "variable" : value(use, i));
       }
@@ -176,7 +214,13 @@ final class SharedSetUp {
     return test.sequence().prefix(test.regular() - 1).steps().stream()
         .filter(each -> creates(each) && !each.operation().hasElements())
         .filter(each -> written.stream().anyMatch(user -> user.arguments().contains(each.result())))
-        .filter(each -> test.checks().stream().noneMatch(check -> check.moment() == Check.Moment.RESULT && test.sequence().steps().get(check.step()).equals(each)))
+        .filter(
+            each ->
+                test.checks().stream()
+                    .noneMatch(
+                        check ->
+                            check.moment() == Check.Moment.RESULT
+                                && test.sequence().steps().get(check.step()).equals(each)))
         .flatMap(root -> Stream.of(withParts(test, written, root), List.of(root)).distinct())
         .map(steps -> new Use(test, steps, holes(steps), "", false));
   }
@@ -199,7 +243,8 @@ final class SharedSetUp {
       Step part = test.sequence().step(new Value.Reference(id));
       if (creates(part)
           && !test.isChecked(part)
-          && written.stream().allMatch(each -> each.equals(root) || !each.arguments().contains(part.result()))) {
+          && written.stream()
+              .allMatch(each -> each.equals(root) || !each.arguments().contains(part.result()))) {
         List<Step> own = withParts(test, written, part);
         if (isClosed(new Use(test, own, holes(own), "", false))) {
           steps.addAll(own);

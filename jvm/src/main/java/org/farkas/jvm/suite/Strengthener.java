@@ -1,25 +1,25 @@
 package org.farkas.jvm.suite;
 
-import java.util.Comparator;
 import java.util.BitSet;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 import org.farkas.base.Budget;
-import org.farkas.jvm.search.Candidate;
-import org.farkas.jvm.sequence.Catalog;
-import org.farkas.jvm.run.ChildJvm;
-import org.farkas.jvm.search.ClassFitness;
-import org.farkas.jvm.search.ClassSearch;
 import org.farkas.base.DebugLog;
 import org.farkas.evolve.Evaluation;
-import org.farkas.jvm.search.Goals;
-import java.util.List;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.mutants.MutantRunner;
 import org.farkas.jvm.mutants.MutantSearch;
-import org.jspecify.annotations.NullMarked;
-import java.util.Optional;
-import java.util.function.Predicate;
-import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.mutants.TellingValues;
+import org.farkas.jvm.run.ChildJvm;
+import org.farkas.jvm.search.Candidate;
+import org.farkas.jvm.search.ClassFitness;
+import org.farkas.jvm.search.ClassSearch;
+import org.farkas.jvm.search.Goals;
+import org.farkas.jvm.sequence.Catalog;
+import org.farkas.jvm.sequence.Sequence;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Makes a suite kill more mutants: by telling values, by one more assertion, by a variation in the
@@ -47,7 +47,13 @@ final class Strengthener implements MutantSearch.Client {
    * @param jvm the one that the search used
    */
   Strengthener(
-      Catalog catalog, Goals goals, ClassSearch search, RegressionOracle oracle, SuitableStrings strings, MutantRunner runner, ChildJvm jvm) {
+      Catalog catalog,
+      Goals goals,
+      ClassSearch search,
+      RegressionOracle oracle,
+      SuitableStrings strings,
+      MutantRunner runner,
+      ChildJvm jvm) {
     this.catalog = catalog;
     this.search = search;
     this.fitness = search.fitness();
@@ -78,7 +84,10 @@ final class Strengthener implements MutantSearch.Client {
     suite.entries().forEach(each -> each.kills(survivors()));
     log("with telling values");
     new MutantSearch(catalog, search.choices(), fitness.findings(), runner, this)
-        .run(suite.entries().stream().map(each -> each.test.run().sequence()).toList(), candidates, rounds);
+        .run(
+            suite.entries().stream().map(each -> each.test.run().sequence()).toList(),
+            candidates,
+            rounds);
     log("in the end");
     return suite.entries().stream().map(each -> each.test).toList();
   }
@@ -86,7 +95,12 @@ final class Strengthener implements MutantSearch.Client {
   private void log(String when) {
     DebugLog.log(
         "%s, %d tests leave %d of %d mutants (%d runs, %d ms left)",
-        when, suite.entries().size(), survivors().cardinality(), suite.all().cardinality(), runner.runs(), runner.budget().remainingMillis());
+        when,
+        suite.entries().size(),
+        survivors().cardinality(),
+        suite.all().cardinality(),
+        runner.runs(),
+        runner.budget().remainingMillis());
   }
 
   /**
@@ -102,7 +116,8 @@ final class Strengthener implements MutantSearch.Client {
     BitSet infected = infected(plain);
     BitSet own = suite.onlyBy(entry, each -> each.infected);
     own.and(infected);
-    Predicate<BitSet> suffices = other -> includes(other, own) && other.cardinality() >= infected.cardinality();
+    Predicate<BitSet> suffices =
+        other -> includes(other, own) && other.cardinality() >= infected.cardinality();
     Predicate<Sequence> works =
         other -> {
           if (budget.exhausted()) {
@@ -111,7 +126,10 @@ final class Strengthener implements MutantSearch.Client {
           Evaluation<Candidate> run = fitness.run(other);
           return run.test().sequence().size() == other.size()
               && run.covered().equals(before.covered())
-              && run.test().thrown().map(Messages.Thrown::type).equals(before.test().thrown().map(Messages.Thrown::type))
+              && run.test()
+                  .thrown()
+                  .map(Messages.Thrown::type)
+                  .equals(before.test().thrown().map(Messages.Thrown::type))
               && !fitness.findings().isFault(run.test())
               && suffices.test(infected(other));
         };
@@ -125,7 +143,8 @@ final class Strengthener implements MutantSearch.Client {
   }
 
   private BitSet infected(Sequence test) {
-    return MutantRunner.infected(runner.original(new Messages.Run(test.calls(), fuel, -1), suite.all()));
+    return MutantRunner.infected(
+        runner.original(new Messages.Run(test.calls(), fuel, -1), suite.all()));
   }
 
   private static boolean includes(BitSet all, BitSet some) {
@@ -164,7 +183,9 @@ final class Strengthener implements MutantSearch.Client {
   @Override
   public void offer(Sequence test, int mutant) {
     Optional<MeasuredSuite.Entry> known =
-        suite.entries().stream().filter(each -> each.test.run().sequence().equals(test)).findFirst();
+        suite.entries().stream()
+            .filter(each -> each.test.run().sequence().equals(test))
+            .findFirst();
     known
         .or(() -> tidied(test, mutant).flatMap(this::asserted))
         .flatMap(each -> each.kills(mutant) ? Optional.of(each) : withObserver(each, mutant))
@@ -189,7 +210,10 @@ final class Strengthener implements MutantSearch.Client {
   /** The tests whose method a sequence calls. */
   private List<MeasuredSuite.Entry> rivals(Sequence test) {
     return suite.entries().stream()
-        .filter(each -> test.steps().stream().anyMatch(step -> step.operation().equals(each.test.last().operation())))
+        .filter(
+            each ->
+                test.steps().stream()
+                    .anyMatch(step -> step.operation().equals(each.test.last().operation())))
         .toList();
   }
 
@@ -206,7 +230,8 @@ final class Strengthener implements MutantSearch.Client {
             .filter(each -> includes(start.covered(), suite.onlyBy(each, it -> it.covered)))
             .filter(each -> includes(infected, suite.onlyBy(each, it -> it.killed)))
             .findFirst();
-    BitSet goals = replaced.map(each -> suite.onlyBy(each, it -> it.covered)).orElseGet(BitSet::new);
+    BitSet goals =
+        replaced.map(each -> suite.onlyBy(each, it -> it.covered)).orElseGet(BitSet::new);
     BitSet kills = replaced.map(each -> suite.onlyBy(each, it -> it.killed)).orElseGet(BitSet::new);
     kills.set(mutant);
     Predicate<Evaluation<Candidate>> acceptable =
@@ -224,8 +249,11 @@ final class Strengthener implements MutantSearch.Client {
           Evaluation<Candidate> run = fitness.run(other);
           return run.test().sequence().size() == other.size() && acceptable.test(run);
         };
-    Sequence small = Shrinker.shrink(fitness, runner.budget(), strings, start, acceptable).test().sequence();
-    return Optional.of(small).filter(_ -> !runner.budget().exhausted()).map(_ -> telling(small, works));
+    Sequence small =
+        Shrinker.shrink(fitness, runner.budget(), strings, start, acceptable).test().sequence();
+    return Optional.of(small)
+        .filter(_ -> !runner.budget().exhausted())
+        .map(_ -> telling(small, works));
   }
 
   private Sequence telling(Sequence test, Predicate<Sequence> works) {
@@ -239,6 +267,7 @@ final class Strengthener implements MutantSearch.Client {
     Messages.Result original = runner.original(request, infected);
     return includes(MutantRunner.infected(original), infected)
         && MutantSearch.differ(
-            original, runner.run(List.of(new MutantRunner.Attempt(request, original, mutant))).getFirst());
+            original,
+            runner.run(List.of(new MutantRunner.Attempt(request, original, mutant))).getFirst());
   }
 }

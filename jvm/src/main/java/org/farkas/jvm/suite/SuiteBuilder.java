@@ -1,12 +1,5 @@
 package org.farkas.jvm.suite;
 
-import org.farkas.jvm.oracle.Check;
-import org.farkas.jvm.mutants.ClassMutants;
-import org.farkas.jvm.search.ClassSearch;
-import org.farkas.jvm.mutants.MutantRunner;
-import org.farkas.schedule.OptionalStep;
-import org.farkas.jvm.mutants.Strengthening;
-import java.util.function.UnaryOperator;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
@@ -16,19 +9,26 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.Budget;
 import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
 import org.farkas.evolve.Evaluation;
+import org.farkas.jvm.mutants.ClassMutants;
+import org.farkas.jvm.mutants.MutantRunner;
+import org.farkas.jvm.mutants.Strengthening;
+import org.farkas.jvm.oracle.Check;
 import org.farkas.jvm.run.ChildJvm;
 import org.farkas.jvm.run.Environment;
 import org.farkas.jvm.run.Launcher;
 import org.farkas.jvm.search.Candidate;
 import org.farkas.jvm.search.ClassFitness;
+import org.farkas.jvm.search.ClassSearch;
 import org.farkas.jvm.search.Goals;
 import org.farkas.jvm.sequence.Catalog;
+import org.farkas.schedule.OptionalStep;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -77,7 +77,9 @@ public final class SuiteBuilder {
     try (ChildJvm east = launcher.forCandidates(Environment.EAST);
         ChildJvm west = launcher.forCandidates(Environment.REHASHED)) {
       UnaryOperator<List<TestCase>> stable =
-          some -> oracle.stable(oracle.stable(oracle.stable(some, jvm, true), east, false), west, false);
+          some ->
+              oracle.stable(
+                  oracle.stable(oracle.stable(some, jvm, true), east, false), west, false);
       List<TestCase> chosen =
           new TestSelection(fitness, budget, new SuitableStrings(parameters))
               .choose(archive, goals.targets()).stream()
@@ -118,7 +120,8 @@ public final class SuiteBuilder {
     try (MutantRunner runner = new MutantRunner(mutants, launcher)) {
       runner.start(how.budget());
       strong =
-          new Strengthener(catalog, goals, search, oracle, new SuitableStrings(parameters), runner, jvm)
+          new Strengthener(
+                  catalog, goals, search, oracle, new SuitableStrings(parameters), runner, jvm)
               .strengthen(
                   regular,
                   archive.values().stream().map(each -> each.test().sequence()).toList(),
@@ -138,11 +141,15 @@ public final class SuiteBuilder {
     List<TestCase> kept = new ArrayList<>(tests);
     Suite suite = tried(kept, staticWrites);
     BitSet open = (BitSet) goals.targets().clone();
-    suite.tests().stream().filter(each -> !each.showsFault()).forEach(each -> open.andNot(each.covered()));
+    suite.tests().stream()
+        .filter(each -> !each.showsFault())
+        .forEach(each -> open.andNot(each.covered()));
     List<TestCase> needed =
         plain.stream()
             .filter(each -> !tests.contains(each))
-            .filter(each -> goals.coveredBy(Objects.requireNonNull(each.run().result())).intersects(open))
+            .filter(
+                each ->
+                    goals.coveredBy(Objects.requireNonNull(each.run().result())).intersects(open))
             .toList();
     return kept.addAll(needed) ? tried(kept, staticWrites) : suite;
   }

@@ -16,10 +16,12 @@ final class TellingTests {
 
   /** The telling tests, and those of the others that alone cover a target. */
   static List<TestCase> of(Catalog catalog, Goals goals, List<TestCase> tests) {
-    Function<TestCase, BitSet> covered = test -> goals.coveredBy(Objects.requireNonNull(test.run().result()));
+    Function<TestCase, BitSet> covered =
+        test -> goals.coveredBy(Objects.requireNonNull(test.run().result()));
     List<TestCase> kept = new ArrayList<>(tests);
     for (TestCase test : tests) {
-      if (!test.fault() && (test.assertsNothing() || catalog.generated().contains(test.last().operation()))) {
+      if (!test.fault()
+          && (test.assertsNothing() || catalog.generated().contains(test.last().operation()))) {
         BitSet own = covered.apply(test);
         own.and(goals.targets());
         kept.stream()

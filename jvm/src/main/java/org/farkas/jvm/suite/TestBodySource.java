@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.agent.Messages.Kind;
 import org.farkas.jvm.agent.Snapshots;
 import org.farkas.jvm.classes.JavaLiterals;
 import org.farkas.jvm.oracle.Check;
@@ -23,7 +24,6 @@ import org.farkas.jvm.sequence.Step;
 import org.farkas.jvm.sequence.Value;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import org.farkas.jvm.agent.Messages.Kind;
 
 /** Writes the statements of one test, or of the set-up that it shares with others. */
 @NullMarked
@@ -66,8 +66,11 @@ final class TestBodySource {
     Step step = steps.get(check.step());
     boolean present =
         check.expected() instanceof Expected.Present
-            || (check.expected() instanceof Expected.Size size && size.shape() == Snapshots.Shape.OPTIONAL);
-    return present && written.stream().anyMatch(each -> isObserver(each) && each.arguments().contains(step.result()));
+            || (check.expected() instanceof Expected.Size size
+                && size.shape() == Snapshots.Shape.OPTIONAL);
+    return present
+        && written.stream()
+            .anyMatch(each -> isObserver(each) && each.arguments().contains(step.result()));
   }
 
   private boolean isObserver(Step step) {
@@ -76,13 +79,17 @@ final class TestBodySource {
 
   private long uses(Step step) {
     int index = test.sequence().indexOf(step.id());
-    return written.stream().flatMap(each -> each.arguments().stream()).filter(step.result()::equals).count()
+    return written.stream()
+            .flatMap(each -> each.arguments().stream())
+            .filter(step.result()::equals)
+            .count()
         + checks.stream()
             .filter(
                 each ->
                     each.mentions(index)
                         || (each.step() == index
-                            && (each.moment() == Check.Moment.END || AssertionSource.needsVariable(each.expected()))))
+                            && (each.moment() == Check.Moment.END
+                                || AssertionSource.needsVariable(each.expected()))))
             .count();
   }
 
@@ -92,7 +99,9 @@ final class TestBodySource {
       boolean last = step.id() == test.last().id();
       if (last) {
         written.stream()
-            .filter(each -> View.CALLS.is(each) && !each.arguments().getLast().equals(new Value.Literal(0)))
+            .filter(
+                each ->
+                    View.CALLS.is(each) && !each.arguments().getLast().equals(new Value.Literal(0)))
             .forEach(each -> add(calls.reference(each) + ".clear();", each));
       }
       SharedSetUp.Use use = uses.get(step);
@@ -138,12 +147,17 @@ final class TestBodySource {
     for (SharedSetUp.Hole hole : use.holes()) {
       JavaType type = hole.step().parameters().get(hole.position());
       String name =
-          variables.fresh(context.parameters().of(hole.step().operation(), hole.position()).orElse(Variables.after(type.raw())));
+          variables.fresh(
+              context
+                  .parameters()
+                  .of(hole.step().operation(), hole.position())
+                  .orElse(Variables.after(type.raw())));
       calls.fill(hole, name);
       declarations.add(types.of(type) + " " + name);
     }
     CallSource.recorders(test, use.root())
-        .forEach(each -> declarations.add(types.of(each.type()) + " " + variables.declare(each, false)));
+        .forEach(
+            each -> declarations.add(types.of(each.type()) + " " + variables.declare(each, false)));
     return String.join(", ", declarations);
   }
 
@@ -158,7 +172,9 @@ final class TestBodySource {
     int index = test.sequence().indexOf(step.id());
     Kind kind = step.operation().kind();
     Optional<Check> check =
-        checks.stream().filter(each -> each.step() == index && each.moment() == Check.Moment.RESULT).findFirst();
+        checks.stream()
+            .filter(each -> each.step() == index && each.moment() == Check.Moment.RESULT)
+            .findFirst();
     if (View.CALLS.is(step)) {
       check.ifPresent(each -> check(each, calls.reference(step)));
       return;
@@ -170,9 +186,15 @@ final class TestBodySource {
     String expression = calls.expression(step);
     if (uses == 0 && check.isPresent() && !isInferred(step)) {
       check(check.get(), expression);
-    } else if (uses == 0 && check.isEmpty() && (kind == Kind.METHOD || kind == Kind.CONSTRUCTOR || kind == Kind.SET_FIELD)) {
+    } else if (uses == 0
+        && check.isEmpty()
+        && (kind == Kind.METHOD || kind == Kind.CONSTRUCTOR || kind == Kind.SET_FIELD)) {
       boolean onlyClaim = test.assertsNothing() && index == test.regular() - 1;
-      add(onlyClaim ? NO_ASSERTION + "\nassertDoesNotThrow(() -> " + expression + ");" : expression + ";", step);
+      add(
+          onlyClaim
+              ? NO_ASSERTION + "\nassertDoesNotThrow(() -> " + expression + ");"
+              : expression + ";",
+          step);
     } else {
       String name = declare(step, cast(step) + expression);
       calls.filling(step, name).forEach(each -> add(each, step));
@@ -191,14 +213,21 @@ final class TestBodySource {
     Optional<Check> needing =
         checks.stream()
             .filter(_ -> isObserver(step))
-            .filter(each -> test.sequence().retaining(steps.get(each.step())::equals).steps().contains(step))
+            .filter(
+                each ->
+                    test.sequence()
+                        .retaining(steps.get(each.step())::equals)
+                        .steps()
+                        .contains(step))
             .findFirst();
     statements.add(new Statement(text, needing.orElse(null)));
   }
 
   /** With raw types, a generic method returns only the erasure of its result. */
   private String cast(Step step) {
-    return test.erased() && !View.CAST.is(step) && !step.type().raw().isAssignableFrom(step.operation().result())
+    return test.erased()
+            && !View.CAST.is(step)
+            && !step.type().raw().isAssignableFrom(step.operation().result())
         ? "(" + types.of(step.type().raw()) + ") "
         : "";
   }
@@ -243,7 +272,8 @@ final class TestBodySource {
   }
 
   private void check(Check check, String actual) {
-    statements.add(new Statement(assertions.of(check.expected(), steps.get(check.step()), actual), check));
+    statements.add(
+        new Statement(assertions.of(check.expected(), steps.get(check.step()), actual), check));
   }
 
   private void expectException(Step step, Messages.Thrown thrown) {
@@ -260,9 +290,18 @@ final class TestBodySource {
         step.operation().kind() == Kind.GET_FIELD
             ? "assertNull(" + calls.expression(step) + ")"
             : calls.expression(step);
-    Optional<Check> message = checks.stream().filter(each -> each.moment() == Check.Moment.MESSAGE).findFirst();
-    add((message.isPresent() ? type + " thrown = " : "") + "assertThrows(%s.class, () -> %s);".formatted(type, call), step);
+    Optional<Check> message =
+        checks.stream().filter(each -> each.moment() == Check.Moment.MESSAGE).findFirst();
+    add(
+        (message.isPresent() ? type + " thrown = " : "")
+            + "assertThrows(%s.class, () -> %s);".formatted(type, call),
+        step);
     message.ifPresent(
-        each -> statements.add(new Statement("assertEquals(%s, thrown.getMessage());".formatted(JavaLiterals.of(thrown.message())), each)));
+        each ->
+            statements.add(
+                new Statement(
+                    "assertEquals(%s, thrown.getMessage());"
+                        .formatted(JavaLiterals.of(thrown.message())),
+                    each)));
   }
 }

@@ -1,9 +1,5 @@
 package org.farkas.jvm.suite;
 
-import java.util.stream.Stream;
-import org.farkas.jvm.names.NamedConstants;
-import org.farkas.jvm.oracle.Check;
-import org.farkas.jvm.oracle.View;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -14,8 +10,12 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.classes.JavaLiterals;
+import org.farkas.jvm.names.NamedConstants;
+import org.farkas.jvm.oracle.Check;
+import org.farkas.jvm.oracle.View;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.JavaType;
 import org.farkas.jvm.sequence.Step;
@@ -61,7 +61,9 @@ final class TestClassSource {
     boolean faults = tests.getFirst().fault();
     this.simpleName = catalog.top().getSimpleName() + (faults ? Suite.FINDINGS_SUFFIX : "Test");
     NamedConstants constants = new NamedConstants(catalog);
-    this.context = new SourceContext(catalog, types, parameters, new LiteralSource(types, parameters, constants));
+    this.context =
+        new SourceContext(
+            catalog, types, parameters, new LiteralSource(types, parameters, constants));
     // A finding is shown on its own, and JUnit does not order two methods that run before a test.
     this.shared = new SharedSetUp(faults ? List.of() : tests, staticWrites.isEmpty());
     shared.field().ifPresent(this::field);
@@ -114,7 +116,9 @@ final class TestClassSource {
     add("\n  private %s %s;".formatted(types.of(use.root().type()), use.name()), origin);
     add("\n  @" + types.of(JUNIT + "BeforeEach"), origin);
     add("  void setUp()" + throwsClause(use.steps().stream()) + " {", origin);
-    body(new TestBodySource(context, use.test(), shared).creation(use, use.name() + " ="), use.test());
+    body(
+        new TestBodySource(context, use.test(), shared).creation(use, use.name() + " ="),
+        use.test());
   }
 
   private void factory(SharedSetUp.Use use) {
@@ -123,7 +127,11 @@ final class TestClassSource {
         "\n"
             + LineBreaks.wrapped(
                 "  private static %s %s(%s)%s {"
-                    .formatted(types.of(use.root().type()), use.name(), body.parameters(use), throwsClause(use.steps().stream()))),
+                    .formatted(
+                        types.of(use.root().type()),
+                        use.name(),
+                        body.parameters(use),
+                        throwsClause(use.steps().stream()))),
         new Origin(use.test(), null));
     body(body.creation(use, "return"), use.test());
   }
@@ -141,7 +149,10 @@ final class TestClassSource {
                                 && step.type().parts().count() > 2));
     suppressed.addAll(rawTypes ? List.of("rawtypes", "unchecked") : List.of());
     suppressed.addAll(
-        written.stream().filter(each -> View.of(each).isEmpty()).map(Step::operation).anyMatch(catalog::isDeprecated)
+        written.stream()
+                .filter(each -> View.of(each).isEmpty())
+                .map(Step::operation)
+                .anyMatch(catalog::isDeprecated)
             ? List.of("deprecation", "removal")
             : List.of());
     Origin origin = new Origin(test, null);
@@ -168,7 +179,9 @@ final class TestClassSource {
 
   private void body(List<TestBodySource.Statement> statements, TestCase test) {
     for (TestBodySource.Statement each : statements) {
-      add(LineBreaks.wrapped(each.text().indent(4).replaceAll("(?m)^ +$", "")), new Origin(test, each.check()));
+      add(
+          LineBreaks.wrapped(each.text().indent(4).replaceAll("(?m)^ +$", "")),
+          new Origin(test, each.check()));
     }
     add("  }", new Origin(test, null));
   }

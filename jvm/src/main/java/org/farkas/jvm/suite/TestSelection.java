@@ -60,7 +60,7 @@ final class TestSelection {
                       : Shrinker.shrink(
                           fitness,
                           budget,
-strings,
+                          strings,
                           run,
                           smaller -> findings.keyOf(smaller.test()).equals(Optional.of(key))));
             });
@@ -81,7 +81,7 @@ strings,
           Shrinker.shrink(
               fitness,
               budget,
-strings,
+              strings,
               test,
               smaller -> smaller.covered().get(goal) && severity(smaller) <= severity(test)));
     }

@@ -1,7 +1,5 @@
 package org.farkas.jvm.suite;
 
-import org.farkas.jvm.oracle.View;
-import org.farkas.jvm.sequence.Operation;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Locale;
@@ -10,6 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 import javax.lang.model.SourceVersion;
 import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.oracle.View;
+import org.farkas.jvm.sequence.Operation;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Step;
 import org.jspecify.annotations.NullMarked;
@@ -19,7 +19,8 @@ import org.jspecify.annotations.NullMarked;
 final class Variables {
   /** These would hide a package or a field of the test class. */
   private final Set<String> used =
-      new HashSet<>(Set.of("java", "javax", "org", "com", "net", "io", "thrown", StaticStateSource.FIELD));
+      new HashSet<>(
+          Set.of("java", "javax", "org", "com", "net", "io", "thrown", StaticStateSource.FIELD));
 
   private final Sequence sequence;
   private final ParameterNames parameters;
@@ -54,11 +55,19 @@ final class Variables {
       return View.calledMethod(step).replaceFirst("\\(.*", "Calls");
     }
     String property = operation.name().replaceFirst("^get(?=[A-Z][a-z])", "");
-    boolean getter = operation.hasReceiver() && operation.parameters().isEmpty() && !property.equals(operation.name());
+    boolean getter =
+        operation.hasReceiver()
+            && operation.parameters().isEmpty()
+            && !property.equals(operation.name());
     return parameters
         .ofResult(sequence, step)
-        .or(() -> Optional.of("result").filter(_ -> last && operation.kind() == Messages.Kind.METHOD))
-        .or(() -> Optional.of(uncapitalised(property)).filter(each -> getter && SourceVersion.isName(each)))
+        .or(
+            () ->
+                Optional.of("result").filter(_ -> last && operation.kind() == Messages.Kind.METHOD))
+        .or(
+            () ->
+                Optional.of(uncapitalised(property))
+                    .filter(each -> getter && SourceVersion.isName(each)))
         .orElse(after(step.type().raw()));
   }
 

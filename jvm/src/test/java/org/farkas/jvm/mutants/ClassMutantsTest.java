@@ -1,13 +1,5 @@
 package org.farkas.jvm.mutants;
 
-import java.util.ArrayList;
-import org.farkas.jvm.classes.ClassPath;
-import org.farkas.jvm.classes.ClassUnit;
-import org.farkas.jvm.suite.Javac;
-import java.util.List;
-import java.util.Map;
-import org.farkas.jvm.agent.Messages;
-import org.farkas.model.Mutant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -15,15 +7,25 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.MutantSwitchAccess;
+import org.farkas.jvm.classes.ClassPath;
+import org.farkas.jvm.classes.ClassUnit;
+import org.farkas.jvm.suite.Javac;
+import org.farkas.model.Mutant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ClassMutantsTest {
-  private static final int[] INPUTS = {Integer.MIN_VALUE, -7, -1, 0, 1, 2, 3, 33, Integer.MAX_VALUE};
+  private static final int[] INPUTS = {
+    Integer.MIN_VALUE, -7, -1, 0, 1, 2, 3, 33, Integer.MAX_VALUE
+  };
 
   @TempDir Path folder;
 
@@ -32,7 +34,8 @@ class ClassMutantsTest {
     for (Map.Entry<String, byte[]> each : compiled(source).entrySet()) {
       Files.write(classes.resolve(each.getKey() + ".class"), each.getValue());
     }
-    return new ClassMutants(new ClassUnit(new ClassPath(List.of(classes)), "Unit"), Path.of("Unit.java"));
+    return new ClassMutants(
+        new ClassUnit(new ClassPath(List.of(classes)), "Unit"), Path.of("Unit.java"));
   }
 
   private static Map<String, byte[]> compiled(String source) {
@@ -105,9 +108,12 @@ class ClassMutantsTest {
         "float c = a; float d = b; c = c / d; return c >= d ? c : c < 3.0f ? d * c : -d;",
         "double c = a; double d = b; c = d / c; return c > d ? c - d : c <= d ? c + d : d;",
         "return new int[] {a >>> b, a >> b, a << b, a ^ b, a | b, a / b};",
-        "StringBuilder s = new StringBuilder(\"abcd\"); s.append(a); s.setLength(3); s.replace(a, b, \"x\"); return s.toString();",
-        "long[] all = new long[3]; long c = a; try { all[b] = c; } finally { a++; } all[2] = a; return all;",
-        "Object o = a == b ? null : \"x\"; return o != null ? \"some\" : o == \"y\" ? \"y\" : \"none\";"
+        "StringBuilder s = new StringBuilder(\"abcd\"); s.append(a); s.setLength(3); s.replace(a,"
+            + " b, \"x\"); return s.toString();",
+        "long[] all = new long[3]; long c = a; try { all[b] = c; } finally { a++; } all[2] = a;"
+            + " return all;",
+        "Object o = a == b ? null : \"x\"; return o != null ? \"some\" : o == \"y\" ? \"y\" :"
+            + " \"none\";"
       })
   void theSwitchedBuildBehavesLikeTheChangedSource(String body) throws Exception {
     String template = "public class Unit { public static Object run(int a, int b) { %s } }";

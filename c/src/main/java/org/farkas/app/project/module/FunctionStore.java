@@ -273,7 +273,8 @@ final class FunctionStore {
             result.tests().stream().map(Candidate::number).toList(),
             result.tests(),
             result.findings(),
-            ledger, module.engine.source());
+            ledger,
+            module.engine.source());
     UnitEngine.Delivery delivery =
         new UnitEngine.Delivery(
             function, options, result.asStrategyResult(), plan, module.layout.out());

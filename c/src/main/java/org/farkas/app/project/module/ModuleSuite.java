@@ -111,7 +111,8 @@ final class ModuleSuite implements UnitOutcome {
             .stream()
             .map(SuitePlan.PlannedTest::test)
             .toList();
-    return SuiteSelection.named(chosen, tests, result.findings(), unit.ledger(), module.engine.source());
+    return SuiteSelection.named(
+        chosen, tests, result.findings(), unit.ledger(), module.engine.source());
   }
 
   @Override

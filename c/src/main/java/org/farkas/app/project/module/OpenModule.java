@@ -1,5 +1,4 @@
 package org.farkas.app.project.module;
-import org.farkas.model.Mutant;
 
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -17,6 +16,7 @@ import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Scope;
 import org.farkas.criteria.Target;
 import org.farkas.job.UserInterface;
+import org.farkas.model.Mutant;
 import org.farkas.model.RunEnd;
 import org.farkas.report.TargetKeys;
 import org.farkas.search.Candidate;

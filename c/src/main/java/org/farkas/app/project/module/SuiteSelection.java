@@ -1,6 +1,4 @@
 package org.farkas.app.project.module;
-import org.farkas.source.SourceModel;
-import org.farkas.app.delivery.TestedCalls;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.farkas.app.delivery.TestedCalls;
 import org.farkas.app.generate.SearchResults;
 import org.farkas.base.Budget;
 import org.farkas.criteria.Ledger;
@@ -23,6 +22,7 @@ import org.farkas.search.Finding;
 import org.farkas.search.StrategyResult;
 import org.farkas.search.confirm.BoundaryMutants;
 import org.farkas.source.CallSequence;
+import org.farkas.source.SourceModel;
 import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
 
@@ -78,7 +78,11 @@ final class SuiteSelection {
    * renames no other one.
    */
   static SuitePlan named(
-      List<Integer> chosen, List<Candidate> tests, List<Finding> findings, Ledger ledger, SourceModel source) {
+      List<Integer> chosen,
+      List<Candidate> tests,
+      List<Finding> findings,
+      Ledger ledger,
+      SourceModel source) {
     Set<Target> done = new HashSet<>();
     List<SuitePlan.PlannedTest> planned = new ArrayList<>();
     for (Candidate test :
@@ -94,9 +98,11 @@ final class SuiteSelection {
     }
     List<String> findingNames =
         findings.stream()
-            .map(each -> "finding_" + functionOf(each.inputs()) + "_" + SuitePlan.words(each.kind()))
+            .map(
+                each -> "finding_" + functionOf(each.inputs()) + "_" + SuitePlan.words(each.kind()))
             .toList();
-    return TestedCalls.described(new SuitePlan(planned, findingNames, false), ledger, source, tests);
+    return TestedCalls.described(
+        new SuitePlan(planned, findingNames, false), ledger, source, tests);
   }
 
   static String functionOf(InputVector inputs) {

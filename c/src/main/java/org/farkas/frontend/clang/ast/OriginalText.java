@@ -1,6 +1,4 @@
 package org.farkas.frontend.clang.ast;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
 
 import static org.bytedeco.llvm.global.clang.*;
 
@@ -10,6 +8,8 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.bytedeco.llvm.clang.CXSourceLocation;
 import org.bytedeco.llvm.clang.CXString;
 import org.farkas.base.SourceSpan;
@@ -140,7 +140,8 @@ public final class OriginalText {
     if (end < 0) {
       return Optional.empty();
     }
-    Matcher head = DEFINE.matcher(file).region(file.lastIndexOf('\n', body.offset()) + 1, body.offset());
+    Matcher head =
+        DEFINE.matcher(file).region(file.lastIndexOf('\n', body.offset()) + 1, body.offset());
     String defined = file.substring(body.offset(), end).replaceAll("/[/*].*|\\s", "");
     return head.matches() && defined.equals(text(plainRange(node)).replace(" ", ""))
         ? Optional.of(head.group(1))

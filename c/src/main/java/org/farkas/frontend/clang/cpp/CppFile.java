@@ -11,7 +11,18 @@ record CppFile(
     MemberUses uses,
     StubPlan stubs,
     ObserverPlan observers) {
-  CppFile(CppDeclarations declarations, PlainTypes types, CppClasses classes, MemberUses uses, StubPlan stubs) {
-    this(declarations, types, classes, uses, stubs, new ObserverPlan(declarations, types, classes, uses));
+  CppFile(
+      CppDeclarations declarations,
+      PlainTypes types,
+      CppClasses classes,
+      MemberUses uses,
+      StubPlan stubs) {
+    this(
+        declarations,
+        types,
+        classes,
+        uses,
+        stubs,
+        new ObserverPlan(declarations, types, classes, uses));
   }
 }

@@ -1,7 +1,4 @@
 package org.farkas.frontend.clang.cpp;
-import org.farkas.source.constants.NamedConstants;
-import org.farkas.source.Language;
-import org.farkas.frontend.clang.constants.ConstantFinder;
 
 import static org.bytedeco.llvm.global.clang.CXCursor_FriendDecl;
 import static org.bytedeco.llvm.global.clang.CXLinkage_External;
@@ -36,6 +33,7 @@ import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
 import org.farkas.frontend.clang.ast.OriginalText;
 import org.farkas.frontend.clang.ast.TranslationUnit;
+import org.farkas.frontend.clang.constants.ConstantFinder;
 import org.farkas.frontend.clang.declarations.OpenEnds;
 import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.frontend.clang.driver.CrossTarget;
@@ -57,6 +55,7 @@ import org.farkas.source.CppStub;
 import org.farkas.source.DataModel;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.Imports;
+import org.farkas.source.Language;
 import org.farkas.source.MarkRequest;
 import org.farkas.source.PointeeTypes;
 import org.farkas.source.SourceModel;
@@ -64,6 +63,7 @@ import org.farkas.source.UnhashedText;
 import org.farkas.source.UnmarkedCode;
 import org.farkas.source.VariableInfo;
 import org.farkas.source.WeakDefinitions;
+import org.farkas.source.constants.NamedConstants;
 import org.jspecify.annotations.NullMarked;
 
 /** A C++ file that has been read: its model, and its instrumented text with the entries. */

@@ -1,26 +1,26 @@
 package org.farkas.frontend.clang.cpp;
-import static org.bytedeco.llvm.global.clang.CXCursor_UnaryOperator;
+
 import static org.bytedeco.llvm.global.clang.CXCursor_ArraySubscriptExpr;
-import static org.bytedeco.llvm.global.clang.CXType_Void;
+import static org.bytedeco.llvm.global.clang.CXCursor_BinaryOperator;
 import static org.bytedeco.llvm.global.clang.CXCursor_CStyleCastExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_CXXForRangeStmt;
-import static org.bytedeco.llvm.global.clang.CXCursor_ForStmt;
-import static org.bytedeco.llvm.global.clang.CXCursor_WhileStmt;
-import static org.bytedeco.llvm.global.clang.CXCursor_IfStmt;
-import static org.bytedeco.llvm.global.clang.CXCursor_DefaultStmt;
-import static org.bytedeco.llvm.global.clang.CXCursor_CaseStmt;
-import static org.bytedeco.llvm.global.clang.CXCursor_CompoundStmt;
-
-import static org.bytedeco.llvm.global.clang.CXCursor_BinaryOperator;
 import static org.bytedeco.llvm.global.clang.CXCursor_CXXMethod;
 import static org.bytedeco.llvm.global.clang.CXCursor_CallExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_CaseStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_CompoundStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_DefaultStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_ForStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_IfStmt;
 import static org.bytedeco.llvm.global.clang.CXCursor_MemberRefExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_ParenExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_UnaryOperator;
 import static org.bytedeco.llvm.global.clang.CXCursor_UnexposedExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_WhileStmt;
 import static org.bytedeco.llvm.global.clang.CXType_Bool;
 import static org.bytedeco.llvm.global.clang.CXType_ConstantArray;
 import static org.bytedeco.llvm.global.clang.CXType_Pointer;
 import static org.bytedeco.llvm.global.clang.CXType_Record;
+import static org.bytedeco.llvm.global.clang.CXType_Void;
 import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
 import static org.bytedeco.llvm.global.clang.clang_getPointeeType;
 
@@ -117,8 +117,10 @@ final class MemberUses {
       case CXCursor_UnexposedExpr -> isStatement(outer);
       case CXCursor_CompoundStmt, CXCursor_CaseStmt, CXCursor_DefaultStmt -> true;
       case CXCursor_IfStmt, CXCursor_WhileStmt -> outer.child(0).start() != expression.start();
-      case CXCursor_ForStmt, CXCursor_CXXForRangeStmt -> outer.lastChild().start() == expression.start();
-      default -> outer.kind() == CXCursor_CStyleCastExpr && outer.canonicalTypeKind() == CXType_Void;
+      case CXCursor_ForStmt, CXCursor_CXXForRangeStmt ->
+          outer.lastChild().start() == expression.start();
+      default ->
+          outer.kind() == CXCursor_CStyleCastExpr && outer.canonicalTypeKind() == CXType_Void;
     };
   }
 

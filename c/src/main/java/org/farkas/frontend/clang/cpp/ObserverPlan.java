@@ -59,7 +59,8 @@ final class ObserverPlan {
   private final Map<String, CType.Enumeration> enumerations = new HashMap<>();
   private final CppEntry.Observers observers;
 
-  ObserverPlan(CppDeclarations declarations, PlainTypes types, CppClasses classes, MemberUses uses) {
+  ObserverPlan(
+      CppDeclarations declarations, PlainTypes types, CppClasses classes, MemberUses uses) {
     this.types = types;
     this.classes = classes;
     this.uses = uses;

@@ -1,6 +1,4 @@
 package org.farkas.frontend.clang.cpp;
-import static org.bytedeco.llvm.global.clang.CXCursor_InitListExpr;
-import static org.bytedeco.llvm.global.clang.clang_isExpression;
 
 import static org.bytedeco.llvm.global.clang.CXCursor_CXXBaseSpecifier;
 import static org.bytedeco.llvm.global.clang.CXCursor_CXXMethod;
@@ -11,6 +9,7 @@ import static org.bytedeco.llvm.global.clang.CXCursor_Destructor;
 import static org.bytedeco.llvm.global.clang.CXCursor_EnumDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_FieldDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_FunctionTemplate;
+import static org.bytedeco.llvm.global.clang.CXCursor_InitListExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_LinkageSpec;
 import static org.bytedeco.llvm.global.clang.CXCursor_Namespace;
 import static org.bytedeco.llvm.global.clang.CXCursor_UnionDecl;
@@ -43,6 +42,7 @@ import static org.bytedeco.llvm.global.clang.clang_getTemplateCursorKind;
 import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
 import static org.bytedeco.llvm.global.clang.clang_getUnqualifiedType;
 import static org.bytedeco.llvm.global.clang.clang_isDeclaration;
+import static org.bytedeco.llvm.global.clang.clang_isExpression;
 
 import java.util.ArrayList;
 import java.util.HashMap;

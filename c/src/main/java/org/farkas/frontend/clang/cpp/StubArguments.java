@@ -50,14 +50,21 @@ record StubArguments(PlainTypes types, CppClasses classes) {
 
   /** The numbers in the constant plain structure that a parameter points to, if it does. */
   static List<CppStub.Part> pointedTo(CppStub.Passed passed) {
-    if (!(passed.type() instanceof CType.Pointer pointer && pointer.pointeeConst() && pointer.pointee() instanceof CType.Record record)) {
+    if (!(passed.type() instanceof CType.Pointer pointer
+        && pointer.pointeeConst()
+        && pointer.pointee() instanceof CType.Record record)) {
       return List.of();
     }
     return record.fields().stream()
         .filter(each -> each.type() instanceof CType.Int || each.type() instanceof CType.Floating)
         .filter(each -> !hasInvalidValues(each.type()))
         .limit(MOST_MEMBERS)
-        .map(each -> new CppStub.Part(passed.position(), "%1$s ? %1$s->%2$s : 0".formatted(passed.expression(), each.name()), Optional.of(each.type())))
+        .map(
+            each ->
+                new CppStub.Part(
+                    passed.position(),
+                    "%1$s ? %1$s->%2$s : 0".formatted(passed.expression(), each.name()),
+                    Optional.of(each.type())))
         .toList();
   }
 

@@ -98,7 +98,8 @@ final class MutantProbes {
 
   /** Line markers do not count, so that the text is the same wherever the file lies. */
   private boolean isSmall(AstNode node) {
-    return node.end() - node.start() <= 50 * MAX_REGION_BYTES && operands.text(node).length() <= MAX_REGION_BYTES;
+    return node.end() - node.start() <= 50 * MAX_REGION_BYTES
+        && operands.text(node).length() <= MAX_REGION_BYTES;
   }
 
   /** Marks are not passed in what a C++ compiler evaluates. */
@@ -244,7 +245,7 @@ final class MutantProbes {
       if (probes.isEmpty()) {
         return;
       }
-      String all = code.text() + probes;
+      String all = code.text(probes.toString());
       if (!captured.isEmpty()) {
         captured.forEach(
             (operand, value) ->

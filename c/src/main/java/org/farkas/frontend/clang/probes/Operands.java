@@ -3,6 +3,7 @@ package org.farkas.frontend.clang.probes;
 import static org.bytedeco.llvm.global.clang.*;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -22,6 +23,9 @@ final class Operands {
   /** The labels of the function. */
   private final List<AstNode> labels = new ArrayList<>();
 
+  /** The keys of the variables into which the function may copy an indeterminate value. */
+  private final Set<String> copied = new HashSet<>();
+
   Operands(String text, AstNode function, boolean cpp) {
     this.text = text;
     this.cpp = cpp;
@@ -32,6 +36,16 @@ final class Operands {
               || node.kind() == CXCursor_CaseStmt
               || node.kind() == CXCursor_DefaultStmt) {
             labels.add(node);
+          } else if (node.kind() == CXCursor_VarDecl
+              && !node.children().isEmpty()
+              && copies(node.lastChild())) {
+            copied.add(key(node.cursor(), node));
+          } else if (Syntax.writes(node)
+              && variable(Expressions.withoutParentheses(node.child(0)))
+              && node.children().size() == 2
+              && (node.binary(CXBinaryOperator_Assign) || bitwise(node))
+              && copies(node.child(1))) {
+            copied.add(key(Expressions.withoutParentheses(node.child(0)).referenced(), node));
           }
         });
   }
@@ -81,6 +95,9 @@ final class Operands {
       return false;
     }
     CXCursor cursor = node.referenced();
+    if (copied.contains(key(cursor, node))) {
+      return false;
+    }
     if (Syntax.namesParameter(node)) {
       return true;
     }
@@ -93,6 +110,56 @@ final class Operands {
     return clang_Cursor_isNull(clang_Cursor_getVarDeclInitializer(cursor)) == 0
         && end <= region.start()
         && labels.stream().noneMatch(label -> skips(label, end));
+  }
+
+  /** Whether an expression may pass on bits of memory or of a local variable without using them. */
+  private static boolean copies(AstNode expression) {
+    AstNode node = Expressions.withoutParentheses(expression);
+    return switch (node.kind()) {
+      case CXCursor_MemberRefExpr, CXCursor_ArraySubscriptExpr -> true;
+      case CXCursor_DeclRefExpr ->
+          node.referenced().kind() == CXCursor_VarDecl
+              && clang_Cursor_hasVarDeclGlobalStorage(node.referenced()) != 1;
+      case CXCursor_CStyleCastExpr, CXCursor_CXXStaticCastExpr -> copies(node.lastChild());
+      case CXCursor_ConditionalOperator -> copies(node.child(1)) || copies(node.child(2));
+      default ->
+          node.unary(CXUnaryOperator_Deref)
+              || ((bitwise(node) || node.binary(CXBinaryOperator_Assign))
+                  && node.children().stream().anyMatch(Operands::copies));
+    };
+  }
+
+  /**
+   * Whether the program computes with the value of a node, or decides by it. Correct programs copy
+   * and mask indeterminate values, and a probe that compared those would add a fault.
+   */
+  static boolean used(AstNode node) {
+    AstNode parent = Syntax.converted(node).parent();
+    if (Expressions.comparison(node)) {
+      return true;
+    }
+    return switch (parent.kind()) {
+      case CXCursor_CStyleCastExpr, CXCursor_CXXStaticCastExpr -> used(parent);
+      case CXCursor_IfStmt, CXCursor_ConditionalOperator -> Syntax.converted(node).index() == 0;
+      case CXCursor_WhileStmt, CXCursor_DoStmt, CXCursor_SwitchStmt -> true;
+      case CXCursor_BinaryOperator, CXCursor_CompoundAssignOperator, CXCursor_UnaryOperator ->
+          bitwise(parent)
+              ? used(parent)
+              : !parent.binary(CXBinaryOperator_Assign) && !parent.binary(CXBinaryOperator_Comma);
+      default -> false;
+    };
+  }
+
+  private static boolean bitwise(AstNode node) {
+    boolean binary =
+        node.kind() == CXCursor_BinaryOperator || node.kind() == CXCursor_CompoundAssignOperator;
+    return binary ? operator(node).matches("([&|^]|<<|>>)=?") : node.unary(CXUnaryOperator_Not);
+  }
+
+  /** The spelling of a binary operator. */
+  static String operator(AstNode node) {
+    return clang_getBinaryOperatorKindSpelling(clang_getCursorBinaryOperatorKind(node.cursor()))
+        .getString();
   }
 
   /** Whether a jump to a label may pass over a declaration that ends at an offset. */

@@ -196,7 +196,7 @@ final class RegionEvaluator {
       require(
           Expressions.floating(node.child(0))
               || operator.group(1).matches("[=!]=")
-              || !operator(node).matches("[=!]="));
+              || !Operands.operator(node).matches("[=!]="));
       Cell cell = store.read(node, "", type, reached);
       doubtful = code.or(doubtful, code.and(reached, code.not(cell.known())));
       return code.letIf(cell.known(), type, text);
@@ -234,7 +234,7 @@ final class RegionEvaluator {
                 : read(node, "(" + type.spelling() + ")", type);
       }
       case CXCursor_BinaryOperator, CXCursor_CompoundAssignOperator ->
-          binary(node, operator(node), type);
+          binary(node, Operands.operator(node), type);
       case CXCursor_UnaryOperator -> unary(node, type);
       case CXCursor_ConditionalOperator -> {
         String condition = truth(node.child(0));
@@ -325,11 +325,6 @@ final class RegionEvaluator {
 
   private static boolean ofIntegers(AstNode node) {
     return node.children().stream().allMatch(each -> Type.of(each).isPresent());
-  }
-
-  private static String operator(AstNode node) {
-    return clang_getBinaryOperatorKindSpelling(clang_getCursorBinaryOperatorKind(node.cursor()))
-        .getString();
   }
 
   private static Type type(AstNode node) {

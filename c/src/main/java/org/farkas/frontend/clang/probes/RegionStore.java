@@ -77,7 +77,12 @@ final class RegionStore {
   Cell read(AstNode node, String prefix, Type type, String reached) {
     String key = prefix + access(node);
     if (!changed.containsKey(key)) {
-      load(key, node, prefix + "(" + operands.text(node) + ")", type, readsAhead ? reached : FALSE);
+      load(
+          key,
+          node,
+          prefix + "(" + operands.text(node) + ")",
+          type,
+          readsAhead && Operands.used(node) ? reached : FALSE);
     }
     Cell cell = changed.getOrDefault(key, initial.get(key));
     if (cell == null) {

@@ -3,8 +3,14 @@ package org.farkas.frontend.clang.probes;
 import static org.bytedeco.llvm.global.clang.*;
 
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.jspecify.annotations.NullMarked;
@@ -20,6 +26,11 @@ final class TotalArithmetic {
   static final String TRUE = "1";
   static final Type INT = new Type(Integer.SIZE, true);
   static final Type LONG = new Type(Long.SIZE, true);
+
+  private static final Pattern NAME = Pattern.compile("\\b__farkas_t\\d+\\b");
+
+  /** In characters; it keeps the nesting of parentheses below the compilers' limit of 256. */
+  private static final int MAX_INLINED = 500;
 
   /** An integer type; {@code _Bool} has one bit. */
   record Type(int bits, boolean signed) {
@@ -79,10 +90,11 @@ final class TotalArithmetic {
    */
   record Result(Value value, String undefined, String doubtful) {}
 
+  private record Definition(Type type, String expression) {}
+
   private final ProbeMarks marks;
   private final boolean wraps;
-  private final StringBuilder text = new StringBuilder();
-  private final Map<String, String> known = new HashMap<>();
+  private final SequencedMap<Definition, String> known = new LinkedHashMap<>();
 
   /**
    * Starts an empty text.
@@ -94,22 +106,46 @@ final class TotalArithmetic {
     this.wraps = wraps;
   }
 
-  /** The declarations so far, on one line. */
-  String text() {
-    return text.toString();
+  /**
+   * Some statements after the declarations that they need, on one line. A value that is used once
+   * gets no variable, which saves most of the time to compile the text.
+   */
+  String text(String statements) {
+    Map<String, Integer> uses = new HashMap<>();
+    Consumer<String> count =
+        text ->
+            NAME.matcher(text).results().forEach(name -> uses.merge(name.group(), 1, Integer::sum));
+    count.accept(statements);
+    known
+        .reversed()
+        .forEach(
+            (definition, name) ->
+                count.accept(uses.containsKey(name) ? definition.expression() : ""));
+    Map<String, String> inlined = new HashMap<>();
+    UnaryOperator<String> inline =
+        text ->
+            NAME.matcher(text)
+                .replaceAll(
+                    name ->
+                        Matcher.quoteReplacement(inlined.getOrDefault(name.group(), name.group())));
+    StringBuilder out = new StringBuilder();
+    known.forEach(
+        (definition, name) -> {
+          String type = definition.type().spelling();
+          String value = "((%s)(%s))".formatted(type, inline.apply(definition.expression()));
+          int used = uses.getOrDefault(name, 0);
+          if (used == 1 && value.length() <= MAX_INLINED) {
+            inlined.put(name, value);
+          } else if (used > 0) {
+            out.append("%s %s = %s; ".formatted(type, name, value));
+          }
+        });
+    return out + inline.apply(statements);
   }
 
   Value let(Type type, String expression) {
-    String name =
-        known.computeIfAbsent(
-            type.spelling() + " " + expression,
-            _ -> {
-              String fresh = marks.temporary();
-              text.append(
-                  "%1$s %2$s = (%1$s)(%3$s); ".formatted(type.spelling(), fresh, expression));
-              return fresh;
-            });
-    return new Value(name, type);
+    return new Value(
+        known.computeIfAbsent(new Definition(type, expression), _ -> marks.temporary()), type);
   }
 
   /** Evaluates an expression only if a flag is set; else the value is 0. */
@@ -193,7 +229,8 @@ final class TotalArithmetic {
           case "+" -> "((%1$s ^ %3$s) & (%2$s ^ %3$s)) < 0";
           case "-" -> "((%1$s ^ %2$s) & (%1$s ^ %3$s)) < 0";
           default ->
-              "({ %4$s %3$s_product = 0; __builtin_mul_overflow(%1$s, %2$s, &%3$s_product); })";
+              "({ %4$s __farkas_product = 0; __builtin_mul_overflow(%1$s, %2$s, &__farkas_product);"
+                  + " })";
         };
     return new Result(
         result, flag(overflow.formatted(a, b, result.name(), type.spelling())), FALSE);
