@@ -53,7 +53,7 @@ final class CppScenario {
   private final ViewChecks views;
   private final CppCalls calls;
   private final CppPlans plans;
-  private final CallChecks callChecks;
+  private final CheckedStubs checkedStubs;
   private final ObjectChecks objectChecks;
   private final InputChanges changes;
   private final String call;
@@ -102,8 +102,8 @@ final class CppScenario {
             built && !destroys ? roots(returns) : List.of(), entry.effects(), recorded);
     changes = new InputChanges(test, objects);
     plans = new CppPlans(test, objects, context.stubs());
-    callChecks =
-        new CallChecks(
+    checkedStubs =
+        new CheckedStubs(
             plans,
             recording,
             stub -> new StubChecks(stub, plans.name(stub), test, objects, values),
@@ -150,7 +150,7 @@ final class CppScenario {
 
   /** What the unit changes and calls; the other tests of the function then watch it, too. */
   Stream<String> effects() {
-    return Stream.of(objectChecks.changed(), changes.changed(), callChecks.commands())
+    return Stream.of(objectChecks.changed(), changes.changed(), checkedStubs.commands())
         .flatMap(Collection::stream);
   }
 
@@ -264,7 +264,7 @@ final class CppScenario {
 
   private List<String> plan(CppStub stub, boolean withArguments) {
     List<String> lines = new ArrayList<>(plans.plan(stub));
-    lines.addAll(withArguments ? callChecks.checks().apply(stub).reads() : List.of());
+    lines.addAll(withArguments ? checkedStubs.checks().apply(stub).reads() : List.of());
     return lines;
   }
 
@@ -275,18 +275,19 @@ final class CppScenario {
    */
   Text forSuite(Set<String> watched) {
     List<CppCheck> result = resultChecks();
-    List<CppCheck> state = objectChecks.checks(watched);
+    List<CppCheck> state =
+        objectChecks.checks(watched, plans.called().stream().anyMatch(CppStub::isSpecialMember));
     List<String> after = new ArrayList<>(CppCheck.statements(changes.checks(watched, recorded)));
     boolean alone = entry.instances().stream().allMatch(it -> calls.variable(it).isEmpty());
     Map<CppStub, List<String>> stubs =
-        callChecks.of(context.stubs(), watched, alone || context.allCalls());
+        checkedStubs.of(context.stubs(), watched, alone || context.allCalls());
     if (result.isEmpty()
         && state.isEmpty()
         && after.isEmpty()
         && !calls.ended()
-        && callChecks.commands().isEmpty()) {
+        && checkedStubs.commands().isEmpty()) {
       state = objectChecks.lastResort();
-      stubs = stubs.isEmpty() ? callChecks.ofQueries() : stubs;
+      stubs = stubs.isEmpty() ? checkedStubs.ofQueries() : stubs;
     }
     boolean compares = !result.isEmpty() || !state.isEmpty() || !after.isEmpty() || calls.ended();
     List<String> ofCalls = stubs.values().stream().flatMap(List::stream).toList();
@@ -295,7 +296,7 @@ final class CppScenario {
         .filter(releases::containsKey)
         .forEach(it -> after.add(releases.remove(it)));
 
-    boolean separates = stubs.keySet().stream().anyMatch(callChecks::isCalledBefore);
+    boolean separates = stubs.keySet().stream().anyMatch(checkedStubs::isCalledBefore);
     List<String> scope = setUp(separates ? List.of(END_OF_SET_UP) : List.of());
     scope.addAll(call(result, !releases.isEmpty(), !state.isEmpty()));
     (checksCallsLast() ? after : scope).addAll(ofCalls);
@@ -352,7 +353,8 @@ final class CppScenario {
     }
     List<String> lines = new ArrayList<>(CppCheck.statements(result));
     if (!releases && lines.isEmpty()) {
-      return constructs && usesObject ? List.of() : List.of("(void)%s;".formatted(call));
+      boolean unused = hasResult() || entry.unit().form() == CppCall.Form.VALUE;
+      return constructs && usesObject ? List.of() : List.of((unused ? "(void)" : "") + call + ";");
     }
     if (!releases && result.size() == 1 && result.getFirst().subject().equals(RESULT)) {
       CppCheck only = result.getFirst();

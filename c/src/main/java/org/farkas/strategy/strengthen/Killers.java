@@ -70,7 +70,8 @@ final class Killers {
           if (suite.isAlive(mutant) && !budget.exhausted()) {
             InputVector inputs = tidied(sample, mutant, Fate.KILLED);
             if (!fit(sample.entry(), inputs, mutant)) {
-              Optional<Suite.Test> added = suite.add(sample.entry(), inputs);
+              Optional<Suite.Test> added =
+                  suite.add(sample.entry(), inputs, sample.root().orElse(inputs));
               added.ifPresent(test -> credit(test, mutant));
               added.ifPresent(suite::absorb);
             }
