@@ -212,7 +212,7 @@ final class MutantProbes {
                   each,
                   new Value(
                       marks.temporary(),
-                      TotalArithmetic.Type.of(each)
+                      TotalArithmetic.IntegerType.of(each)
                           .orElseThrow(RegionEvaluator.Unsupported::new))));
       this.program = run(Optional.empty());
     }

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.OriginalText;
@@ -32,6 +33,9 @@ import org.jspecify.annotations.NullMarked;
 /** Adds the {@link Probe}s that were asked for to one file. Not thread-safe. */
 @NullMarked
 public final class Probes {
+  private static final Pattern HEADER = Pattern.compile("\\.(h|hh|hpp|hxx)$");
+  private static final int MAX_PROBES_OF_HEADERS = 400;
+
   private final ProbeMarks marks = new ProbeMarks();
   private final OriginalText original;
   private final String text;
@@ -49,6 +53,7 @@ public final class Probes {
   private final Map<EventReader.Anchor, AstNode> evaluated = new LinkedHashMap<>();
   private final List<FunctionEvents> functions = new ArrayList<>();
   private final Set<Variable> escaped = new HashSet<>();
+  private int mutantsOfHeaders;
 
   /**
    * The instrumentation.
@@ -113,11 +118,21 @@ public final class Probes {
   /** Adds the probes of a function's mutants, given the expression that each one changes. */
   public void mutants(
       AstNode definition, Map<Change, AstNode> mutants, ClangFlags flags, boolean cpp) {
-    if (kinds.contains(Decision.Kind.MUTANT)) {
+    if (kinds.contains(Decision.Kind.MUTANT) && !mutants.isEmpty() && admits(mutants.keySet())) {
       boolean wraps =
           flags.original().stream().anyMatch(Set.of("-fwrapv", "-fno-strict-overflow")::contains);
       new MutantProbes(marks, text, definition, cpp, wraps).add(mutants);
     }
+  }
+
+  /** A library in a header is seldom in scope, and its probes would take long to compile. */
+  private boolean admits(Set<Change> ofFunction) {
+    String file = ofFunction.iterator().next().mutant().where().file();
+    if (!HEADER.matcher(file).find()) {
+      return true;
+    }
+    mutantsOfHeaders += ofFunction.size();
+    return mutantsOfHeaders <= MAX_PROBES_OF_HEADERS;
   }
 
   /**

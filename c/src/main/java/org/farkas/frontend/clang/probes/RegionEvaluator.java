@@ -17,7 +17,7 @@ import org.farkas.frontend.clang.ast.Expressions;
 import org.farkas.frontend.clang.mutants.Change;
 import org.farkas.frontend.clang.probes.RegionStore.Cell;
 import org.farkas.frontend.clang.probes.RegionStore.Written;
-import org.farkas.frontend.clang.probes.TotalArithmetic.Type;
+import org.farkas.frontend.clang.probes.TotalArithmetic.IntegerType;
 import org.farkas.frontend.clang.probes.TotalArithmetic.Value;
 import org.farkas.model.Mutant;
 import org.jspecify.annotations.NullMarked;
@@ -138,7 +138,7 @@ final class RegionEvaluator {
   }
 
   private void declare(AstNode variable) {
-    Type type = type(variable);
+    IntegerType type = type(variable);
     require(
         clang_Cursor_hasVarDeclGlobalStorage(variable.cursor()) == 0
             && clang_Cursor_hasAttrs(variable.cursor()) == 0);
@@ -165,7 +165,7 @@ final class RegionEvaluator {
   }
 
   private String truth(AstNode node) {
-    if (Type.of(node).isPresent()) {
+    if (IntegerType.of(node).isPresent()) {
       return code.differ(value(node).name(), "0");
     }
     return read(Expressions.withoutParentheses(node), "!!", TotalArithmetic.INT).name();
@@ -174,7 +174,7 @@ final class RegionEvaluator {
   private Value value(AstNode node) {
     Value value = values.get(node);
     if (value == null) {
-      Type type = type(node);
+      IntegerType type = type(node);
       Optional<Mutation> own = mutation.filter(each -> each.node().equals(node));
       value =
           code.convert(own.isPresent() ? mutated(own.get(), type) : unchanged(node, type), type);
@@ -183,7 +183,7 @@ final class RegionEvaluator {
     return value;
   }
 
-  private Value mutated(Mutation own, Type type) {
+  private Value mutated(Mutation own, IntegerType type) {
     AstNode node = own.node();
     mutationReached = Optional.of(reached);
     String text = own.change().text(each -> operands.text(each.start(), each.end()));
@@ -208,7 +208,7 @@ final class RegionEvaluator {
     return own.shape().equals("+(@)") ? value(node.child(0)) : flag(truth(node.child(0)));
   }
 
-  private Value unchanged(AstNode node, Type type) {
+  private Value unchanged(AstNode node, IntegerType type) {
     boolean changes =
         mutation
             .filter(each -> node.start() <= each.node().start() && each.node().end() <= node.end())
@@ -227,7 +227,7 @@ final class RegionEvaluator {
           CXCursor_CXXFunctionalCastExpr -> {
         require(node.kind() != CXCursor_UnexposedExpr || Expressions.implicitCast(node));
         AstNode operand = node.lastChild();
-        yield Type.of(operand).isPresent()
+        yield IntegerType.of(operand).isPresent()
             ? value(operand)
             : type.bits() == 1
                 ? flag(truth(operand))
@@ -248,7 +248,7 @@ final class RegionEvaluator {
     };
   }
 
-  private Value unary(AstNode node, Type type) {
+  private Value unary(AstNode node, IntegerType type) {
     AstNode operand = node.child(0);
     int kind = clang_getCursorUnaryOperatorKind(node.cursor());
     return switch (kind) {
@@ -269,7 +269,7 @@ final class RegionEvaluator {
     };
   }
 
-  private Value binary(AstNode node, String operator, Type type) {
+  private Value binary(AstNode node, String operator, IntegerType type) {
     AstNode left = node.child(0);
     AstNode right = node.child(1);
     if (operator.equals("&&") || operator.equals("||")) {
@@ -312,7 +312,7 @@ final class RegionEvaluator {
     return stored;
   }
 
-  private Value read(AstNode node, String prefix, Type type) {
+  private Value read(AstNode node, String prefix, IntegerType type) {
     Cell cell = store.read(node, prefix, type, code.and(reached, code.not(undefined)));
     String unknown = code.and(reached, code.not(cell.known()));
     doubtful = code.or(doubtful, unknown);
@@ -324,11 +324,11 @@ final class RegionEvaluator {
   }
 
   private static boolean ofIntegers(AstNode node) {
-    return node.children().stream().allMatch(each -> Type.of(each).isPresent());
+    return node.children().stream().allMatch(each -> IntegerType.of(each).isPresent());
   }
 
-  private static Type type(AstNode node) {
-    return Type.of(node).orElseThrow(Unsupported::new);
+  private static IntegerType type(AstNode node) {
+    return IntegerType.of(node).orElseThrow(Unsupported::new);
   }
 
   private static void require(boolean supported) {

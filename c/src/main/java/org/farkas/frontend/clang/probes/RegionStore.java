@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import org.farkas.frontend.clang.ast.AstNode;
-import org.farkas.frontend.clang.probes.TotalArithmetic.Type;
+import org.farkas.frontend.clang.probes.TotalArithmetic.IntegerType;
 import org.farkas.frontend.clang.probes.TotalArithmetic.Value;
 import org.jspecify.annotations.NullMarked;
 
@@ -74,7 +74,7 @@ final class RegionStore {
    * @param prefix a cast, {@code !!} or nothing
    * @param reached flag: whether the run does this read
    */
-  Cell read(AstNode node, String prefix, Type type, String reached) {
+  Cell read(AstNode node, String prefix, IntegerType type, String reached) {
     String key = prefix + access(node);
     if (!changed.containsKey(key)) {
       load(
@@ -91,7 +91,7 @@ final class RegionStore {
     return cell;
   }
 
-  private void load(String key, AstNode node, String text, Type type, String certain) {
+  private void load(String key, AstNode node, String text, IntegerType type, String certain) {
     String safe = operands.hasValue(node, region) ? TRUE : certain;
     Cell old = initial.get(key);
     if (!safe.equals(FALSE) && (old == null || !old.known().equals(TRUE))) {
@@ -119,7 +119,7 @@ final class RegionStore {
         key, new Cell(code.select(reached, value, old.value()), code.or(old.known(), reached)));
   }
 
-  private Cell cell(String key, Type type) {
+  private Cell cell(String key, IntegerType type) {
     Cell cell = changed.getOrDefault(key, initial.get(key));
     return cell == null ? new Cell(code.let(type, "0"), FALSE) : cell;
   }

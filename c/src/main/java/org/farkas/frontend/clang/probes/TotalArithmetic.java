@@ -24,8 +24,8 @@ import org.jspecify.annotations.NullMarked;
 final class TotalArithmetic {
   static final String FALSE = "0";
   static final String TRUE = "1";
-  static final Type INT = new Type(Integer.SIZE, true);
-  static final Type LONG = new Type(Long.SIZE, true);
+  static final IntegerType INT = new IntegerType(Integer.SIZE, true);
+  static final IntegerType LONG = new IntegerType(Long.SIZE, true);
 
   private static final Pattern NAME = Pattern.compile("\\b__farkas_t\\d+\\b");
 
@@ -33,15 +33,15 @@ final class TotalArithmetic {
   private static final int MAX_INLINED = 500;
 
   /** An integer type; {@code _Bool} has one bit. */
-  record Type(int bits, boolean signed) {
+  record IntegerType(int bits, boolean signed) {
     /** The type of a node, if it is an integer one of at most 64 bits. */
-    static Optional<Type> of(AstNode node) {
+    static Optional<IntegerType> of(AstNode node) {
       CXType type = clang_getCanonicalType(node.type());
       if (type.kind() == CXType_Enum) {
         type = clang_getCanonicalType(clang_getEnumDeclIntegerType(clang_getTypeDeclaration(type)));
       }
       return switch (type.kind()) {
-        case CXType_Bool -> Optional.of(new Type(1, false));
+        case CXType_Bool -> Optional.of(new IntegerType(1, false));
         case CXType_Char_U,
             CXType_UChar,
             CXType_Char16,
@@ -50,9 +50,9 @@ final class TotalArithmetic {
             CXType_UInt,
             CXType_ULong,
             CXType_ULongLong ->
-            Optional.of(new Type(Byte.SIZE * (int) clang_Type_getSizeOf(type), false));
+            Optional.of(new IntegerType(Byte.SIZE * (int) clang_Type_getSizeOf(type), false));
         case CXType_Char_S, CXType_SChar, CXType_Short, CXType_Int, CXType_Long, CXType_LongLong ->
-            Optional.of(new Type(Byte.SIZE * (int) clang_Type_getSizeOf(type), true));
+            Optional.of(new IntegerType(Byte.SIZE * (int) clang_Type_getSizeOf(type), true));
         default -> Optional.empty();
       };
     }
@@ -65,22 +65,22 @@ final class TotalArithmetic {
       return bits == 1 ? "_Bool" : (signed ? "signed " : "unsigned ") + size;
     }
 
-    private Type promoted() {
+    private IntegerType promoted() {
       return bits < Integer.SIZE ? INT : this;
     }
 
     /** The usual arithmetic conversions (C11 6.3.1.8). */
-    private Type common(Type other) {
-      Type one = promoted();
-      Type two = other.promoted();
+    private IntegerType common(IntegerType other) {
+      IntegerType one = promoted();
+      IntegerType two = other.promoted();
       return one.bits == two.bits
-          ? new Type(one.bits, one.signed && two.signed)
+          ? new IntegerType(one.bits, one.signed && two.signed)
           : one.bits > two.bits ? one : two;
     }
   }
 
   /** A variable or a number of the text. */
-  record Value(String name, Type type) {}
+  record Value(String name, IntegerType type) {}
 
   /**
    * What an operation gives.
@@ -90,7 +90,7 @@ final class TotalArithmetic {
    */
   record Result(Value value, String undefined, String doubtful) {}
 
-  private record Definition(Type type, String expression) {}
+  private record Definition(IntegerType type, String expression) {}
 
   private final ProbeMarks marks;
   private final boolean wraps;
@@ -143,13 +143,13 @@ final class TotalArithmetic {
     return out + inline.apply(statements);
   }
 
-  Value let(Type type, String expression) {
+  Value let(IntegerType type, String expression) {
     return new Value(
         known.computeIfAbsent(new Definition(type, expression), _ -> marks.temporary()), type);
   }
 
   /** Evaluates an expression only if a flag is set; else the value is 0. */
-  Value letIf(String flag, Type type, String expression) {
+  Value letIf(String flag, IntegerType type, String expression) {
     return let(
         type,
         flag.equals(TRUE)
@@ -157,7 +157,7 @@ final class TotalArithmetic {
             : "%s ? (%s)(%s) : 0".formatted(flag, type.spelling(), expression));
   }
 
-  Value convert(Value value, Type type) {
+  Value convert(Value value, IntegerType type) {
     return value.type().equals(type) ? value : let(type, value.name());
   }
 
@@ -205,7 +205,7 @@ final class TotalArithmetic {
     if (operator.equals("<<") || operator.equals(">>")) {
       return shift(operator, convert(left, left.type().promoted()), right);
     }
-    Type type = left.type().common(right.type());
+    IntegerType type = left.type().common(right.type());
     String a = convert(left, type).name();
     String b = convert(right, type).name();
     String plain = a + " " + operator + " " + b;
@@ -218,8 +218,8 @@ final class TotalArithmetic {
     };
   }
 
-  private Result wrapping(String operator, Type type, String a, String b) {
-    String unsigned = new Type(type.bits(), false).spelling();
+  private Result wrapping(String operator, IntegerType type, String a, String b) {
+    String unsigned = new IntegerType(type.bits(), false).spelling();
     Value result = let(type, "(%1$s)%2$s %3$s (%1$s)%4$s".formatted(unsigned, a, operator, b));
     if (wraps || !type.signed()) {
       return new Result(result, FALSE, FALSE);
@@ -236,7 +236,7 @@ final class TotalArithmetic {
         result, flag(overflow.formatted(a, b, result.name(), type.spelling())), FALSE);
   }
 
-  private Result quotient(String operator, Type type, String a, String b) {
+  private Result quotient(String operator, IntegerType type, String a, String b) {
     String undefined = flag(b + " == 0");
     if (type.signed()) {
       Value least = let(type, "1ULL << " + (type.bits() - 1));
@@ -247,7 +247,7 @@ final class TotalArithmetic {
   }
 
   private Result shift(String operator, Value left, Value right) {
-    Type type = left.type();
+    IntegerType type = left.type();
     String undefined = flag("(unsigned long long)%s >= %d".formatted(right.name(), type.bits()));
     String count = let(INT, right.name() + " & " + (type.bits() - 1)).name();
     if (operator.equals(">>")) {
@@ -256,7 +256,8 @@ final class TotalArithmetic {
     Value result =
         let(
             type,
-            "(%s)%s << %s".formatted(new Type(type.bits(), false).spelling(), left.name(), count));
+            "(%s)%s << %s"
+                .formatted(new IntegerType(type.bits(), false).spelling(), left.name(), count));
     String overflow =
         type.signed()
             ? flag("%s >> (%d - %s) != 0".formatted(left.name(), type.bits() - 1, count))
