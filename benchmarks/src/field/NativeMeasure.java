@@ -38,7 +38,13 @@ record NativeMeasure(Generator generator, OwnTests ownTests) implements Measure 
     for (Path path : paths) {
       CompileEntry entry = CompileEntry.of(path, entries);
       LlvmCoverage source = LlvmCoverage.ofSource(entry, !entry.file().equals(path), scratch);
-      files.put(MeasuredFile.of(path, source), entry);
+      MeasuredFile file = MeasuredFile.of(path, source);
+      if (file.functions().isEmpty()) {
+        throw new IOException(
+            "clang finds no function in %s; check its flags in compile_commands.json"
+                .formatted(path));
+      }
+      files.put(file, entry);
       otherFiles.addAll(source.files());
     }
     List<Path> modules = files.values().stream().map(CompileEntry::file).distinct().toList();
@@ -62,8 +68,8 @@ record NativeMeasure(Generator generator, OwnTests ownTests) implements Measure 
 
     Results results = new Results(project, out, json(out.resolve("project.json")));
     Score sum = Score.ofRun(results.topFindings(paths), run.seconds(), remarks);
+    List<NativeFileCheck> checks = new ArrayList<>();
     try (Workers workers = new Workers()) {
-      List<NativeFileCheck> checks = new ArrayList<>();
       files.forEach(
           (file, entry) -> {
             int mutants = MUTANTS_PER_CODE_BASE / files.size();
@@ -71,12 +77,13 @@ record NativeMeasure(Generator generator, OwnTests ownTests) implements Measure 
                 workers.start(() -> new MutantSchema(file, entry, mutants, scratch));
             checks.add(NativeFileCheck.start(file, schema, results.suite(entry), workers));
           });
-      for (NativeFileCheck check : checks) {
-        Score score = check.score(results.targets(check.source(), check.passes()), scratch);
-        String file = project.relativize(check.source().path()).toString();
-        ownTests.compare(project, file, check.schema().get(), score.mutants().part(), scratch);
-        sum = sum.plus(score);
-      }
+    }
+    // Mutants run after all builds have ended, because a timeout counts as a kill.
+    for (NativeFileCheck check : checks) {
+      Score score = check.score(results.targets(check.source(), check.passes()), scratch);
+      String file = project.relativize(check.source().path()).toString();
+      ownTests.compare(project, file, check.schema().get(), score.mutants().part(), scratch);
+      sum = sum.plus(score);
     }
     return sum;
   }

@@ -35,11 +35,22 @@ final class MutantFinder {
   private static final List<Type> NUMBERS =
       List.of(Type.INT_TYPE, Type.LONG_TYPE, Type.FLOAT_TYPE, Type.DOUBLE_TYPE);
 
+  private static final Type OBJECT = Type.getType(Object.class);
+
   private static final Pattern SYMMETRIC =
       Pattern.compile("min|max|hypot|gcd|equals|deepEquals|hash|(add|multiply)Exact");
 
   /** A mutant that has no number yet. */
-  record Found(AbstractInsnNode at, Change change, Kind kind, String text, String replacement) {}
+  record Found(AbstractInsnNode at, Change change, Kind kind, String text, String replacement) {
+    /** Whether it moves the boundary of a comparison with the constant of another mutant. */
+    boolean compares(Found constant) {
+      if (!(change instanceof Change.Boundary && constant.change instanceof Change.Constant)) {
+        return false;
+      }
+      AbstractInsnNode next = constant.at.getNext();
+      return at.equals(MutantInstrumenter.isWideComparison(next) ? next.getNext() : next);
+    }
+  }
 
   private final MethodFacts method;
   private final Expressions expressions;
@@ -182,6 +193,7 @@ final class MutantFinder {
     IntFunction<String> argument = i -> expressions.nestedOperand(call, arguments.size() - 1 - i);
     IntStream.range(0, SYMMETRIC.matcher(call.name).matches() ? 0 : arguments.size() - 1)
         .filter(i -> arguments.get(i).equals(arguments.get(i + 1)))
+        .filter(i -> !arguments.get(i).equals(OBJECT)) // these are mostly different generic types
         .filter(i -> !argument.apply(i).equals(argument.apply(i + 1)))
         .limit(1)
         .forEach(
@@ -209,7 +221,6 @@ final class MutantFinder {
   /** The first assignment to a local variable lies before its scope, and is not deleted. */
   private void assignment(AbstractInsnNode node) {
     int opcode = node.getOpcode();
-    Type object = Type.getType(Object.class);
     if (node instanceof VarInsnNode local && opcode >= Opcodes.ISTORE && opcode < Opcodes.ASTORE) {
       expressions
           .variable(local, local.var)
@@ -222,13 +233,13 @@ final class MutantFinder {
     } else if (node instanceof FieldInsnNode field && opcode == Opcodes.PUTFIELD) {
       deleted(
           node,
-          new Change.Skip(List.of(object, Type.getType(field.desc)), Type.VOID_TYPE),
+          new Change.Skip(List.of(OBJECT, Type.getType(field.desc)), Type.VOID_TYPE),
           expressions.operation(node));
     } else if (opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE) {
-      Type element = opcode <= Opcodes.DASTORE ? NUMBERS.get(opcode - Opcodes.IASTORE) : object;
+      Type element = opcode <= Opcodes.DASTORE ? NUMBERS.get(opcode - Opcodes.IASTORE) : OBJECT;
       deleted(
           node,
-          new Change.Skip(List.of(object, Type.INT_TYPE, element), Type.VOID_TYPE),
+          new Change.Skip(List.of(OBJECT, Type.INT_TYPE, element), Type.VOID_TYPE),
           expressions.operation(node));
     }
   }

@@ -81,7 +81,7 @@ final class MutantInstrumenter {
     variables.forEach(each -> each.accept(method));
   }
 
-  private static boolean isWideComparison(AbstractInsnNode node) {
+  static boolean isWideComparison(AbstractInsnNode node) {
     return node.getOpcode() >= Opcodes.LCMP && node.getOpcode() <= Opcodes.DCMPG;
   }
 

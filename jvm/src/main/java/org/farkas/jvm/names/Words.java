@@ -38,9 +38,24 @@ public final class Words {
         .collect(Collectors.joining());
   }
 
+  /** The word for a variable; the usual abbreviations are spelt out. */
+  public static String variable(String name) {
+    return switch (name) {
+      case "o", "obj", "that" -> "Other";
+      case "s", "str" -> "Text";
+      case "ch" -> "Char";
+      default -> property(name);
+    };
+  }
+
   /** What a getter gets: {@code getName} gives {@code Name}. */
   public static String property(String getter) {
     return capital(getter.replaceFirst("^(get|is)(?=[A-Z])", ""));
+  }
+
+  /** Whether an {@code int} variable of this name usually holds a character. */
+  public static boolean isCharacter(String variable) {
+    return variable.matches("ch|chr|cp|character|code[pP]oint|.*(Char|Character|CodePoint)");
   }
 
   public static String type(Class<?> type) {
@@ -67,7 +82,11 @@ public final class Words {
     if (literal instanceof Number) {
       String plain = text.replaceFirst("\\.0$", "");
       return Optional.of(
-              plain.equals("0") ? "Zero" : plain.replace("-", "Minus").replace(".", "Point"))
+              plain
+                  .replace("-", "Minus")
+                  .replace(".", "Point")
+                  .replaceFirst("^0$", "Zero")
+                  .replaceFirst("(?<=^|Minus)1$", "One"))
           .filter(_ -> plain.matches("-?\\d{1,7}(\\.\\d{1,2})?"));
     }
     if (text.length() == 1 && SIGNS.contains(text)) {

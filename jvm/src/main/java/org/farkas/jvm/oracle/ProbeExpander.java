@@ -39,6 +39,7 @@ final class ProbeExpander {
 
   private final Catalog catalog;
   private final Observers observers;
+  private final AssertedCalls calls;
   private final Predicate<Expected> writable;
   private final Signatures signatures;
   private final Sequence test;
@@ -46,9 +47,15 @@ final class ProbeExpander {
   private int nextId;
 
   /** With {@code writable}, it asks whether a test can write a value as one expression. */
-  ProbeExpander(Catalog catalog, Observers observers, Predicate<Expected> writable, Sequence test) {
+  ProbeExpander(
+      Catalog catalog,
+      Observers observers,
+      AssertedCalls calls,
+      Predicate<Expected> writable,
+      Sequence test) {
     this.catalog = catalog;
     this.observers = observers;
+    this.calls = calls;
     this.writable = writable;
     this.signatures = new Signatures(catalog, new SplittableRandom(0));
     this.test = test;
@@ -73,7 +80,8 @@ final class ProbeExpander {
   void expand(Probe probe) {
     Step step = probe.step;
     if (View.CALLS.is(step) && probe.source == Source.STATE) {
-      int skipped = probe.before.asSize().map(Expected.Size::size).orElse(0);
+      int skipped =
+          calls.includesSetUp() ? 0 : probe.before.asSize().map(Expected.Size::size).orElse(0);
       probe.delegates = true;
       probe.add(
           new Step(nextId++, step.operation(), step.type(), step.parameters(), step.arguments())
@@ -84,6 +92,11 @@ final class ProbeExpander {
     if (step.operation().kind() == Messages.Kind.FAKE) {
       recordCalls(probe);
     }
+    if (probe.depth == 0
+        && last.operation().name().equals("hashCode")
+        && last.arguments().equals(List.of(step.result()))) {
+      compareWithTwin(probe);
+    }
     switch (probe.after) {
       case Expected.Parts parts when parts.shape() == Shape.RECORD -> {
         if (!writable.test(parts)) {
@@ -93,17 +106,33 @@ final class ProbeExpander {
       case Expected.Parts parts ->
           container(probe, parts.shape(), parts.parts(), parts.parts().size());
       case Expected.Size size -> container(probe, size.shape(), List.of(), size.size());
-      case Expected.Present present -> object(probe, present.type());
+      // An object that an earlier observer has returned is shown there.
+      case Expected.Present(String type) when !type.equals(Object.class.getName()) ->
+          object(probe, type);
       case Expected.Constant _ when probe.depth == 0 && probe.source == Source.STATE ->
           members(probe);
       default -> {}
     }
   }
 
+  /** A hash code may change, but an equal object must have the same one. */
+  private void compareWithTwin(Probe object) {
+    Step step = object.step;
+    if (step.operation().kind() == Messages.Kind.CONSTRUCTOR
+        || (step.operation().kind() == Messages.Kind.METHOD && !step.operation().hasReceiver())) {
+      Probe twin =
+          object.add(
+              new Step(
+                  nextId++, step.operation(), step.type(), step.parameters(), step.arguments()),
+              Source.RESULT);
+      twin.delegates = true;
+      view(twin, View.EQUAL_HASHES, JavaType.of(boolean.class), step.result());
+    }
+  }
+
   private void recordCalls(Probe fake) {
     for (Method method : fake.step.operation().fakedMethods()) {
-      if (method.getReturnType() == void.class
-          && !fake.step.type().raw().getSimpleName().matches(".*Log(ger)?")) {
+      if (calls.includes(fake.step.type().raw(), method)) {
         List<JavaType> types = Signatures.parametersOfFake(fake.step.type(), method);
         JavaType element =
             switch (types.size()) {
@@ -185,7 +214,10 @@ final class ProbeExpander {
             .filter(each -> !Visibility.isJdk(each) && each.getTypeParameters().length == 0)
             .filter(each -> !Visibility.isJdk(declared) || declared == Object.class)
             .filter(catalog.visibility()::allows);
-    if (subclass.isPresent() && (probe.source != Source.STATE || probe.depth > 0)) {
+    if (subclass.isPresent()
+        && (probe.source != Source.STATE
+            || probe.depth > 0
+            || catalog.isUnderTest(subclass.get()))) {
       Probe cast = view(probe, View.CAST, JavaType.of(subclass.get()), className);
       probe.delegates = true;
       members(cast);

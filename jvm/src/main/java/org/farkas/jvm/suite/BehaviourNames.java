@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.Snapshots;
 import org.farkas.jvm.names.NamedConstants;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** Says what the last call of a test does, such as {@code ReturnsEmptyList} or {@code SetsName}. */
 @NullMarked
 final class BehaviourNames {
-  private static final List<String> COUNTS = List.of("No", "One", "Two", "Three", "Four");
+  private static final List<String> COUNTS = List.of("One", "Two", "Three", "Four");
 
   private final ParameterNames parameters;
   private final NamedConstants constants;
@@ -40,6 +41,12 @@ final class BehaviourNames {
     Step last = test.last();
     if (last.operation().kind() != Messages.Kind.METHOD) {
       return last.arguments().isEmpty() ? "CreatesDefaultInstance" : "CreatesInstance";
+    }
+    if (test.written().steps().stream().anyMatch(View.EQUAL_HASHES::is)) {
+      return "AgreesWithEquals";
+    }
+    if (test.assertsNothing()) {
+      return "DoesNotThrow";
     }
     Optional<Expected> result =
         test.checks().stream()
@@ -61,7 +68,7 @@ final class BehaviourNames {
         .orElseGet(() -> "Returns" + kind(test));
   }
 
-  /** The first change or call that the test asserts, or else the first that it rules out. */
+  /** The calls or changes that the test asserts, or else the first that it rules out. */
   private static Optional<String> effect(TestCase test) {
     List<Check> checks =
         test.checks().stream()
@@ -75,15 +82,28 @@ final class BehaviourNames {
                 ? Words.capital(View.calledMethod(origin.apply(each)).replaceFirst("\\(.*", ""))
                 : property(test, origin.apply(each));
     String verb = test.last().operation().name().matches("set[A-Z].*") ? "Stores" : "Updates";
-    return checks.stream()
-        .filter(each -> each.changed() || (call.test(each) && !each.expected().isDefault()))
+    Function<Predicate<Check>, List<String>> names =
+        wanted -> checks.stream().filter(wanted).map(name).distinct().toList();
+    List<String> changed = names.apply(each -> each.changed() && !call.test(each));
+    List<String> kept = names.apply(each -> !each.changed() && !call.test(each));
+    List<String> called = names.apply(each -> call.test(each) && !each.expected().isDefault());
+    if (!called.isEmpty()) {
+      return Optional.of("Calls" + joined(called));
+    }
+    if (changed.size() > 2 && kept.size() == 1) {
+      return Optional.of("Keeps" + kept.getFirst());
+    }
+    if (!changed.isEmpty()) {
+      return Optional.of(verb + (changed.size() > 2 ? "State" : joined(changed)));
+    }
+    return kept.stream()
+        .map(each -> "Keeps" + each)
         .findFirst()
-        .map(each -> (call.test(each) ? "Calls" : verb) + name.apply(each))
-        .or(
-            () ->
-                checks.stream()
-                    .findFirst()
-                    .map(each -> (call.test(each) ? "DoesNotCall" : "Keeps") + name.apply(each)));
+        .or(() -> names.apply(call).stream().map(each -> "DoesNotCall" + each).findFirst());
+  }
+
+  private static String joined(List<String> names) {
+    return names.stream().limit(2).collect(Collectors.joining("And"));
   }
 
   /** The first observer on the path to a value, or the regular step itself. */
@@ -151,12 +171,19 @@ final class BehaviourNames {
     if (size.shape() == Snapshots.Shape.OPTIONAL) {
       return Optional.of(size.size() == 0 ? "Empty" : "Value");
     }
+    if (size.size() == 0) {
+      return Optional.of(
+          "Empty"
+              + (size.shape() == Snapshots.Shape.BAG || size.shape() == Snapshots.Shape.ORDERED
+                  ? "Collection"
+                  : Words.capital(size.shape().name())));
+    }
     boolean map = size.shape() == Snapshots.Shape.MAP;
     return Optional.of(size.size())
-        .filter(each -> each < COUNTS.size())
+        .filter(each -> each <= COUNTS.size())
         .map(
             each ->
-                COUNTS.get(each)
+                COUNTS.get(each - 1)
                     + (each == 1 ? map ? "Entry" : "Element" : map ? "Entries" : "Elements"));
   }
 

@@ -6,6 +6,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -27,13 +29,18 @@ import org.jspecify.annotations.NullMarked;
  * Names tests after the method, its behaviour and the circumstances, such as {@code
  * withdrawThrowsIllegalArgumentExceptionWhenAmountIsZero}. A cause follows {@code When}: a branch
  * that the call takes, or an argument without which it does not throw. Mere facts about the input
- * follow {@code For} and {@code After}.
+ * follow {@code For}, {@code After} and {@code With}.
  */
 @NullMarked
 final class MethodNames {
   private static final int MAX_TRAITS = 2;
   private static final String WHEN = "When";
   private static final String FOR = "For";
+  private static final String WITH = "With";
+  private static final Pattern NULL_CAUSE =
+      Pattern.compile(
+          "because (?:\"(?:[\\w$]+\\.)*(\\w{2,})|the return value of \"[\\w.$]*\\.(\\w+)\\(.*\\))\""
+              + " is null");
 
   private final Catalog catalog;
   private final ParameterNames parameters;
@@ -56,15 +63,26 @@ final class MethodNames {
   List<String> of(List<TestCase> tests) {
     List<Named> all = tests.stream().map(this::named).toList();
     Variables unique = new Variables(Sequence.EMPTY, parameters);
+    List<String> names = new ArrayList<>();
+    for (int i = 0; i < all.size(); i++) {
+      List<Named> siblings = new ArrayList<>(all);
+      Named own = siblings.remove(i);
+      siblings.removeIf(each -> !each.subject.equals(own.subject));
+      names.add(own.subject + own.behaviour + joined(chosen(own, siblings)));
+    }
     return IntStream.range(0, all.size())
         .mapToObj(
             i -> {
-              List<Named> siblings = new ArrayList<>(all);
-              Named own = siblings.remove(i);
-              siblings.removeIf(each -> !each.subject.equals(own.subject));
-              return own.subject + own.behaviour + joined(chosen(own, siblings));
+              List<Named> namesakes =
+                  IntStream.range(0, all.size())
+                      .filter(j -> j != i && names.get(j).equals(names.get(i)))
+                      .mapToObj(all::get)
+                      .toList();
+              Stream<String> details =
+                  all.get(i).traits.stream()
+                      .filter(each -> !names.get(i).contains(each.replaceFirst("^(When|For)", "")));
+              return unique.fresh(names.get(i) + rarest(details, namesakes).orElse(""));
             })
-        .map(unique::fresh)
         .toList();
   }
 
@@ -80,7 +98,8 @@ final class MethodNames {
     rivals.removeIf(
         each -> !each.behaviour.equals(own.behaviour) || !each.traits.containsAll(chosen));
     while (!rivals.isEmpty() && chosen.size() < MAX_TRAITS) {
-      Optional<String> trait = rarest(own.traits.stream(), rivals);
+      Optional<String> trait =
+          rarest(own.traits.stream().filter(each -> !each.startsWith(WITH)), rivals);
       if (trait.isEmpty()) {
         break;
       }
@@ -125,10 +144,24 @@ final class MethodNames {
     Set<Integer> guards = guardsOfThrow(test);
     words(branches.stream().filter(each -> !Collections.disjoint(each.edges(), guards)))
         .forEach(traits::add);
+    test.run().thrown().flatMap(MethodNames::nullCause).ifPresent(each -> traits.add(WHEN + each));
     int causes = traits.size();
-    words(branches.stream()).forEach(traits::add);
+    // The other branches before an exception would read as its cause.
+    words(branches.stream().filter(_ -> causes > 0 || test.run().thrown().isEmpty()))
+        .forEach(traits::add);
     traits.addAll(facts(test));
     return new Named(subject(test.last().operation()), behaviours.of(test), traits, causes);
+  }
+
+  /** What the JVM names as null in the message of an exception. */
+  private static Optional<String> nullCause(Messages.Thrown thrown) {
+    Matcher cause = NULL_CAUSE.matcher(thrown.message());
+    return cause.find()
+        ? Optional.of(
+            cause.group(1) != null
+                ? Words.capital(cause.group(1)) + "IsNull"
+                : Words.capital(cause.group(2)) + "ReturnsNull")
+        : Optional.empty();
   }
 
   private Stream<String> words(Stream<Goal> branches) {
@@ -136,8 +169,9 @@ final class MethodNames {
   }
 
   /**
-   * The branches that the last call takes, and whose opposite it never takes. Those of its own
-   * method come first, and in a method the later ones.
+   * The branches that the last call takes, and whose opposite it never takes, except those that
+   * only lead to further conditions. Those of its own method come first, and in a method the later
+   * ones.
    */
   private List<Goal> branches(TestCase test) {
     EntryPoints entries = catalog.entryPoints();
@@ -150,6 +184,10 @@ final class MethodNames {
     return taken.reversed().stream()
         .filter(each -> reached.contains(each.method()))
         .filter(each -> taken.stream().filter(other -> other.site() == each.site()).count() == 1)
+        .filter(
+            each ->
+                taken.stream()
+                    .allMatch(later -> Collections.disjoint(later.guards(), each.edges())))
         .sorted(Comparator.comparingInt(each -> reached.indexOf(each.method())))
         .toList();
   }
@@ -172,7 +210,7 @@ final class MethodNames {
             .toList();
     List<String> facts = new ArrayList<>();
     for (int i : positions) {
-      constant(test, i)
+      constant(test, last, i)
           .or(() -> special(test, i).map(each -> each + parameter(last, i)))
           .ifPresent(each -> facts.add(FOR + each));
     }
@@ -187,17 +225,17 @@ final class MethodNames {
     for (Step step : test.sequence().prefix(test.regular() - 1).steps().reversed()) {
       for (int i = 0; i < step.arguments().size(); i++) {
         Optional<String> name = parameters.of(step.operation(), i).map(Words::capital);
+        constant(test, step, i).ifPresent(each -> facts.add(WITH + each));
         if (name.isPresent() && step.arguments().get(i) instanceof Value.Literal(Object value)) {
-          Words.exact(value).ifPresent(each -> facts.add("With" + name.get() + each));
+          Words.exact(value).ifPresent(each -> facts.add(WITH + name.get() + each));
         }
       }
     }
     return facts;
   }
 
-  private Optional<String> constant(TestCase test, int position) {
-    Step last = test.last();
-    return switch (last.arguments().get(position)) {
+  private Optional<String> constant(TestCase test, Step call, int position) {
+    return switch (call.arguments().get(position)) {
       case Value.Reference used ->
           Optional.of(test.sequence().step(used))
               .filter(TestBodySource::isConstant)
@@ -209,11 +247,11 @@ final class MethodNames {
                           : Words.capital(each.name()));
       case Value.Literal(Object value) ->
           parameters
-              .of(last.operation(), position)
+              .of(call.operation(), position)
               .flatMap(
                   name ->
                       Optional.ofNullable(value)
-                          .flatMap(each -> constants.forArgument(last.operation(), name, each)))
+                          .flatMap(each -> constants.forArgument(call.operation(), name, each)))
               .map(
                   each ->
                       Words.capital(each.name())
@@ -254,7 +292,7 @@ final class MethodNames {
   private String parameter(Step call, int position) {
     return parameters
         .of(call.operation(), position)
-        .map(Words::capital)
+        .map(Words::variable)
         .orElse(Words.type(call.parameters().get(position).raw()));
   }
 

@@ -18,6 +18,7 @@ import org.farkas.jvm.agent.Messages.Kind;
 import org.farkas.jvm.names.Words;
 import org.farkas.jvm.oracle.Check;
 import org.farkas.jvm.oracle.View;
+import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.Operation;
 import org.farkas.jvm.sequence.Step;
 import org.farkas.jvm.sequence.Value;
@@ -51,17 +52,23 @@ final class SharedSetUp {
     }
   }
 
-  private final Map<TestCase, Map<Step, Use>> byTest = new IdentityHashMap<>();
+  private final IdentityHashMap<TestCase, Map<Step, Use>> byTest = new IdentityHashMap<>();
   private final List<Use> factories = new ArrayList<>();
   private final Set<String> names = new HashSet<>();
   private @Nullable Use field;
 
   /** With {@code withField}, the class may get a field. */
-  SharedSetUp(List<TestCase> tests, boolean withField) {
+  SharedSetUp(Catalog catalog, List<TestCase> tests, boolean withField) {
     List<Use> all =
         tests.stream().filter(each -> !each.erased()).flatMap(SharedSetUp::creations).toList();
     if (withField) {
-      groups(all.stream().filter(SharedSetUp::isClosed).toList(), true).stream()
+      groups(
+              all.stream()
+                  .filter(SharedSetUp::isClosed)
+                  .filter(each -> lines(each) > 1 || catalog.isUnderTest(each.root().type().raw()))
+                  .toList(),
+              true)
+          .stream()
           .map(
               group ->
                   List.copyOf(
@@ -165,7 +172,7 @@ final class SharedSetUp {
     return use.steps().stream()
         .mapToInt(
             each ->
-                TestBodySource.isShortArray(each)
+                !each.equals(use.root()) && TestBodySource.isShort(each, use.test().sequence())
                     ? 0
                     : CallSource.isLambda(each)
                         ? 1
