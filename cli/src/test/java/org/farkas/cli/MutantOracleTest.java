@@ -64,6 +64,11 @@ class MutantOracleTest extends CommandLineFixture {
     assertThat(equivalent).hasSizeGreaterThan(10).doesNotContainAnyElementsOf(differing);
   }
 
+  @Test
+  void theProbesOfTheTrapsMissNoDifference() throws IOException {
+    assertThat(differing(Resources.text(getClass(), "mutation/traps.c"))).hasSizeGreaterThan(20);
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4})
   void everyRunInWhichAMutantDiffersPassesItsProbe(int seed) throws IOException {

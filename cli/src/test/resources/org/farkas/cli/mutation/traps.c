@@ -22,3 +22,4 @@ F(f16) { _Bool t = a & 2; t += 1; return t ? a < 0u : 7; }
 F(f17) { if (b > 9) goto end; int n = a; end: return b <= 9 && n > 3; }
 F(f18) { int *q = m + (b & 1); return (q < m + 1) + 2 * ((g += a) > 3); }
 F(f19) { a = a >> 7; switch (a + 1) { case 0: g = g * 1; default: g |= 0; } return ~a; }
+F(f20) { return b < 2 && *p > 0; }
