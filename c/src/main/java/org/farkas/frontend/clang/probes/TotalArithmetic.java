@@ -3,8 +3,14 @@ package org.farkas.frontend.clang.probes;
 import static org.bytedeco.llvm.global.clang.*;
 
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.jspecify.annotations.NullMarked;
@@ -18,19 +24,24 @@ import org.jspecify.annotations.NullMarked;
 final class TotalArithmetic {
   static final String FALSE = "0";
   static final String TRUE = "1";
-  static final Type INT = new Type(Integer.SIZE, true);
-  static final Type LONG = new Type(Long.SIZE, true);
+  static final IntegerType INT = new IntegerType(Integer.SIZE, true);
+  static final IntegerType LONG = new IntegerType(Long.SIZE, true);
+
+  private static final Pattern NAME = Pattern.compile("\\b__farkas_t\\d+\\b");
+
+  /** In characters; it keeps the nesting of parentheses below the compilers' limit of 256. */
+  private static final int MAX_INLINED = 500;
 
   /** An integer type; {@code _Bool} has one bit. */
-  record Type(int bits, boolean signed) {
+  record IntegerType(int bits, boolean signed) {
     /** The type of a node, if it is an integer one of at most 64 bits. */
-    static Optional<Type> of(AstNode node) {
+    static Optional<IntegerType> of(AstNode node) {
       CXType type = clang_getCanonicalType(node.type());
       if (type.kind() == CXType_Enum) {
         type = clang_getCanonicalType(clang_getEnumDeclIntegerType(clang_getTypeDeclaration(type)));
       }
       return switch (type.kind()) {
-        case CXType_Bool -> Optional.of(new Type(1, false));
+        case CXType_Bool -> Optional.of(new IntegerType(1, false));
         case CXType_Char_U,
             CXType_UChar,
             CXType_Char16,
@@ -39,9 +50,9 @@ final class TotalArithmetic {
             CXType_UInt,
             CXType_ULong,
             CXType_ULongLong ->
-            Optional.of(new Type(Byte.SIZE * (int) clang_Type_getSizeOf(type), false));
+            Optional.of(new IntegerType(Byte.SIZE * (int) clang_Type_getSizeOf(type), false));
         case CXType_Char_S, CXType_SChar, CXType_Short, CXType_Int, CXType_Long, CXType_LongLong ->
-            Optional.of(new Type(Byte.SIZE * (int) clang_Type_getSizeOf(type), true));
+            Optional.of(new IntegerType(Byte.SIZE * (int) clang_Type_getSizeOf(type), true));
         default -> Optional.empty();
       };
     }
@@ -54,22 +65,22 @@ final class TotalArithmetic {
       return bits == 1 ? "_Bool" : (signed ? "signed " : "unsigned ") + size;
     }
 
-    private Type promoted() {
+    private IntegerType promoted() {
       return bits < Integer.SIZE ? INT : this;
     }
 
     /** The usual arithmetic conversions (C11 6.3.1.8). */
-    private Type common(Type other) {
-      Type one = promoted();
-      Type two = other.promoted();
+    private IntegerType common(IntegerType other) {
+      IntegerType one = promoted();
+      IntegerType two = other.promoted();
       return one.bits == two.bits
-          ? new Type(one.bits, one.signed && two.signed)
+          ? new IntegerType(one.bits, one.signed && two.signed)
           : one.bits > two.bits ? one : two;
     }
   }
 
   /** A variable or a number of the text. */
-  record Value(String name, Type type) {}
+  record Value(String name, IntegerType type) {}
 
   /**
    * What an operation gives.
@@ -79,10 +90,11 @@ final class TotalArithmetic {
    */
   record Result(Value value, String undefined, String doubtful) {}
 
+  private record Definition(IntegerType type, String expression) {}
+
   private final ProbeMarks marks;
   private final boolean wraps;
-  private final StringBuilder text = new StringBuilder();
-  private final Map<String, String> known = new HashMap<>();
+  private final SequencedMap<Definition, String> known = new LinkedHashMap<>();
 
   /**
    * Starts an empty text.
@@ -94,26 +106,50 @@ final class TotalArithmetic {
     this.wraps = wraps;
   }
 
-  /** The declarations so far, on one line. */
-  String text() {
-    return text.toString();
+  /**
+   * Some statements after the declarations that they need, on one line. A value that is used once
+   * gets no variable, which saves most of the time to compile the text.
+   */
+  String text(String statements) {
+    Map<String, Integer> uses = new HashMap<>();
+    Consumer<String> count =
+        text ->
+            NAME.matcher(text).results().forEach(name -> uses.merge(name.group(), 1, Integer::sum));
+    count.accept(statements);
+    known
+        .reversed()
+        .forEach(
+            (definition, name) ->
+                count.accept(uses.containsKey(name) ? definition.expression() : ""));
+    Map<String, String> inlined = new HashMap<>();
+    UnaryOperator<String> inline =
+        text ->
+            NAME.matcher(text)
+                .replaceAll(
+                    name ->
+                        Matcher.quoteReplacement(inlined.getOrDefault(name.group(), name.group())));
+    StringBuilder out = new StringBuilder();
+    known.forEach(
+        (definition, name) -> {
+          String type = definition.type().spelling();
+          String value = "((%s)(%s))".formatted(type, inline.apply(definition.expression()));
+          int used = uses.getOrDefault(name, 0);
+          if (used == 1 && value.length() <= MAX_INLINED) {
+            inlined.put(name, value);
+          } else if (used > 0) {
+            out.append("%s %s = %s; ".formatted(type, name, value));
+          }
+        });
+    return out + inline.apply(statements);
   }
 
-  Value let(Type type, String expression) {
-    String name =
-        known.computeIfAbsent(
-            type.spelling() + " " + expression,
-            _ -> {
-              String fresh = marks.temporary();
-              text.append(
-                  "%1$s %2$s = (%1$s)(%3$s); ".formatted(type.spelling(), fresh, expression));
-              return fresh;
-            });
-    return new Value(name, type);
+  Value let(IntegerType type, String expression) {
+    return new Value(
+        known.computeIfAbsent(new Definition(type, expression), _ -> marks.temporary()), type);
   }
 
   /** Evaluates an expression only if a flag is set; else the value is 0. */
-  Value letIf(String flag, Type type, String expression) {
+  Value letIf(String flag, IntegerType type, String expression) {
     return let(
         type,
         flag.equals(TRUE)
@@ -121,7 +157,7 @@ final class TotalArithmetic {
             : "%s ? (%s)(%s) : 0".formatted(flag, type.spelling(), expression));
   }
 
-  Value convert(Value value, Type type) {
+  Value convert(Value value, IntegerType type) {
     return value.type().equals(type) ? value : let(type, value.name());
   }
 
@@ -169,7 +205,7 @@ final class TotalArithmetic {
     if (operator.equals("<<") || operator.equals(">>")) {
       return shift(operator, convert(left, left.type().promoted()), right);
     }
-    Type type = left.type().common(right.type());
+    IntegerType type = left.type().common(right.type());
     String a = convert(left, type).name();
     String b = convert(right, type).name();
     String plain = a + " " + operator + " " + b;
@@ -182,8 +218,8 @@ final class TotalArithmetic {
     };
   }
 
-  private Result wrapping(String operator, Type type, String a, String b) {
-    String unsigned = new Type(type.bits(), false).spelling();
+  private Result wrapping(String operator, IntegerType type, String a, String b) {
+    String unsigned = new IntegerType(type.bits(), false).spelling();
     Value result = let(type, "(%1$s)%2$s %3$s (%1$s)%4$s".formatted(unsigned, a, operator, b));
     if (wraps || !type.signed()) {
       return new Result(result, FALSE, FALSE);
@@ -193,13 +229,14 @@ final class TotalArithmetic {
           case "+" -> "((%1$s ^ %3$s) & (%2$s ^ %3$s)) < 0";
           case "-" -> "((%1$s ^ %2$s) & (%1$s ^ %3$s)) < 0";
           default ->
-              "({ %4$s %3$s_product = 0; __builtin_mul_overflow(%1$s, %2$s, &%3$s_product); })";
+              "({ %4$s __farkas_product = 0; __builtin_mul_overflow(%1$s, %2$s, &__farkas_product);"
+                  + " })";
         };
     return new Result(
         result, flag(overflow.formatted(a, b, result.name(), type.spelling())), FALSE);
   }
 
-  private Result quotient(String operator, Type type, String a, String b) {
+  private Result quotient(String operator, IntegerType type, String a, String b) {
     String undefined = flag(b + " == 0");
     if (type.signed()) {
       Value least = let(type, "1ULL << " + (type.bits() - 1));
@@ -210,7 +247,7 @@ final class TotalArithmetic {
   }
 
   private Result shift(String operator, Value left, Value right) {
-    Type type = left.type();
+    IntegerType type = left.type();
     String undefined = flag("(unsigned long long)%s >= %d".formatted(right.name(), type.bits()));
     String count = let(INT, right.name() + " & " + (type.bits() - 1)).name();
     if (operator.equals(">>")) {
@@ -219,7 +256,8 @@ final class TotalArithmetic {
     Value result =
         let(
             type,
-            "(%s)%s << %s".formatted(new Type(type.bits(), false).spelling(), left.name(), count));
+            "(%s)%s << %s"
+                .formatted(new IntegerType(type.bits(), false).spelling(), left.name(), count));
     String overflow =
         type.signed()
             ? flag("%s >> (%d - %s) != 0".formatted(left.name(), type.bits() - 1, count))
