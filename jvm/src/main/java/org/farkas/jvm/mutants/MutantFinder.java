@@ -245,11 +245,8 @@ final class MutantFinder {
   }
 
   private void deleted(AbstractInsnNode store, Change change, String variable) {
-    add(
-        store,
-        change,
-        Kind.DELETED_STATEMENT,
-        variable + " = " + expressions.operandValue(store, 0),
-        "");
+    String value = expressions.operandValue(store, 0);
+    String text = (variable.equals(value) ? "this." : "") + variable + " = " + value;
+    add(store, change, Kind.DELETED_STATEMENT, text, "");
   }
 }

@@ -226,7 +226,11 @@ public final class TellingValues {
       }
       Sequence other =
           builder.replacingNext(new Step(step.id(), step.operation(), step.type(), types, values));
-      if (isSmall(other) && attempt(tidied(other))) {
+      boolean distinct =
+          values.stream()
+              .filter(each -> each instanceof Value.Reference || each.equals(Value.NULL))
+              .allMatch(each -> values.indexOf(each) == values.lastIndexOf(each));
+      if (distinct && isSmall(other) && attempt(tidied(other))) {
         return;
       }
     }

@@ -136,23 +136,32 @@ public final class SuiteBuilder {
         .toList();
   }
 
-  /** A test that was replaced comes back if the suite loses one of its targets without it. */
+  /**
+   * A test that was replaced comes back if the suite loses one of its targets without it: because
+   * the new test is not stable, or because it fails in the trial.
+   */
   private Suite triedWithFallback(
       List<TestCase> tests, List<TestCase> plain, Collection<String> staticWrites) {
     List<TestCase> kept = new ArrayList<>(tests);
+    List<TestCase> replaced = new ArrayList<>(plain);
+    replaced.removeAll(tests);
+    kept.addAll(needed(replaced, tests.stream().filter(each -> !each.fault()).map(this::covered)));
+    replaced.removeAll(kept);
     Suite suite = tried(kept, staticWrites);
+    Stream<BitSet> confirmed =
+        suite.tests().stream().filter(each -> !each.showsFault()).map(Suite.Test::covered);
+    return kept.addAll(needed(replaced, confirmed)) ? tried(kept, staticWrites) : suite;
+  }
+
+  /** The tests that cover a target which none of some sets has. */
+  private List<TestCase> needed(List<TestCase> tests, Stream<BitSet> covered) {
     BitSet open = (BitSet) goals.targets().clone();
-    suite.tests().stream()
-        .filter(each -> !each.showsFault())
-        .forEach(each -> open.andNot(each.covered()));
-    List<TestCase> needed =
-        plain.stream()
-            .filter(each -> !tests.contains(each))
-            .filter(
-                each ->
-                    goals.coveredBy(Objects.requireNonNull(each.run().result())).intersects(open))
-            .toList();
-    return kept.addAll(needed) ? tried(kept, staticWrites) : suite;
+    covered.forEach(open::andNot);
+    return tests.stream().filter(each -> covered(each).intersects(open)).toList();
+  }
+
+  private BitSet covered(TestCase test) {
+    return goals.coveredBy(Objects.requireNonNull(test.run().result()));
   }
 
   private int line(TestCase test) {
