@@ -123,6 +123,22 @@ class JavaAssertionsTest extends JavaFixture {
   }
 
   @Test
+  void allCallsAreAssertedOnRequest() throws Exception {
+    suiteFor(
+        "Meter",
+        8,
+        """
+        public class Meter {
+          public interface Sensor { int read(); }
+          public static int twice(Sensor sensor) { return 2 * sensor.read(); }
+        }
+        """,
+        "--assert-calls",
+        "all");
+    assertThat(failuresWith("2 * sensor.read()", "sensor.read() + sensor.read()")).isPositive();
+  }
+
+  @Test
   void accidentsAreNotAsserted() throws Exception {
     String suite =
         suiteFor(
@@ -138,6 +154,8 @@ class JavaAssertionsTest extends JavaFixture {
               @Override public boolean equals(Object o) { return o instanceof Tags && ((Tags) o).size == size; }
               @Override public int hashCode() { return 31 * size + 5; }
               public static List<String> names() { return new ArrayList<>(new HashSet<>(Arrays.asList("a", "b"))); }
+              public enum Side { LEFT, RIGHT }
+              public static List<Side> sides() { return new ArrayList<>(new HashSet<>(EnumSet.allOf(Side.class))); }
               public static double wave(int n) { return Math.sin(n + 0.5); }
               public static int parse(String text) {
                 if (text.isEmpty()) throw new IllegalArgumentException("no digits");
@@ -149,7 +167,7 @@ class JavaAssertionsTest extends JavaFixture {
             }
             """);
     assertThat(suite)
-        .contains("hashCodeAgreesWithEquals", "// No assertion:")
+        .contains("containsAll(Arrays.asList(Tags.Side.LEFT, Tags.Side.RIGHT))", "hashCodeAgreesWithEquals", "// No assertion:")
         .doesNotContain("For input string", "getElapsedSeconds", "idle");
     assertThat(failuresWith("31 * size + 5", "17 * size")).isZero();
     assertThat(failuresWith("31 * size + 5", "super.hashCode()")).isPositive();

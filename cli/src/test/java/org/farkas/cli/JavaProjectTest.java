@@ -49,7 +49,7 @@ class JavaProjectTest extends JavaFixture {
     assertThat(tests("m.Sign", "Test")).isEqualTo(suite);
 
     assertThat(farkas("replay", results().toString())).isEqualTo(1);
-    assertThat(out.toString()).contains("m.Sign: 3 tests run, 1 changed; 1 of 2 targets covered");
+    assertThat(out.toString()).contains("m.Sign: 2 tests run, 1 changed; 1 of 2 targets covered");
   }
 
   @Test

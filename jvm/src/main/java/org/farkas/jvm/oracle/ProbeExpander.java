@@ -41,10 +41,9 @@ final class ProbeExpander {
   private final Observers observers;
   private final AssertedCalls calls;
   private final Predicate<Expected> writable;
-  private final Signatures signatures;
+  private final ObserverSteps steps;
   private final Sequence test;
   private final Step last;
-  private int nextId;
 
   /** With {@code writable}, it asks whether a test can write a value as one expression. */
   ProbeExpander(
@@ -57,10 +56,9 @@ final class ProbeExpander {
     this.observers = observers;
     this.calls = calls;
     this.writable = writable;
-    this.signatures = new Signatures(catalog, new SplittableRandom(0));
+    this.steps = new ObserverSteps(catalog, test);
     this.test = test;
     this.last = test.steps().getLast();
-    this.nextId = 1 + test.steps().stream().mapToInt(Step::id).max().orElse(0);
   }
 
   /** The static observers of the class of a static call. */
@@ -69,7 +67,7 @@ final class ProbeExpander {
     return last.operation().hasReceiver() || !catalog.isUnderTest(owner)
         ? List.of()
         : Stream.concat(
-                observers.of(owner).stream().flatMap(each -> call(null, each, null).stream()),
+                observers.of(owner).stream().flatMap(each -> steps.call(null, each, null).stream()),
                 lookUps(null, owner))
             .filter(each -> each.operation() != last.operation())
             .filter(each -> observers.watches(each.operation(), last.operation()))
@@ -84,7 +82,7 @@ final class ProbeExpander {
           calls.includesSetUp() ? 0 : probe.before.asSize().map(Expected.Size::size).orElse(0);
       probe.delegates = true;
       probe.add(
-          new Step(nextId++, step.operation(), step.type(), step.parameters(), step.arguments())
+          steps.repeated(step)
               .with(2, new Value.Literal(skipped)),
           Source.CALL);
       return;
@@ -122,11 +120,10 @@ final class ProbeExpander {
         || (step.operation().kind() == Messages.Kind.METHOD && !step.operation().hasReceiver())) {
       Probe twin =
           object.add(
-              new Step(
-                  nextId++, step.operation(), step.type(), step.parameters(), step.arguments()),
+              steps.repeated(step),
               Source.RESULT);
       twin.delegates = true;
-      view(twin, View.EQUAL_HASHES, JavaType.of(boolean.class), step.result());
+      steps.view(twin, View.EQUAL_HASHES, JavaType.of(boolean.class), step.result());
     }
   }
 
@@ -137,10 +134,10 @@ final class ProbeExpander {
         JavaType element =
             switch (types.size()) {
               case 0 -> JavaType.STRING;
-              case 1 -> boxed(types.getFirst());
-              default -> generic(List.class, JavaType.OBJECT);
+              case 1 -> steps.boxed(types.getFirst());
+              default -> ObserverSteps.generic(List.class, JavaType.OBJECT);
             };
-        view(fake, View.CALLS, generic(List.class, element), View.key(method), 0);
+        steps.view(fake, View.CALLS, ObserverSteps.generic(List.class, element), View.key(method), 0);
       }
     }
   }
@@ -155,7 +152,7 @@ final class ProbeExpander {
             || (ordered
                 && Collection.class.isAssignableFrom(raw)
                 && !List.class.isAssignableFrom(raw)))) {
-      copy(probe, View.LIST_OF, generic(List.class, argument(type, Iterable.class, 0)));
+      steps.copy(probe, View.LIST_OF, ObserverSteps.generic(List.class, steps.argument(type, Iterable.class, 0)));
       return;
     }
     if (writable.test(probe.after) || View.ITERATED.is(probe.step)) {
@@ -167,36 +164,36 @@ final class ProbeExpander {
             .boxed()
             .toList();
     if (type instanceof JavaType.ArrayOf array) {
-      indices.forEach(i -> view(probe, View.ARRAY_ELEMENT, array.element(), i));
+      indices.forEach(i -> steps.view(probe, View.ARRAY_ELEMENT, array.element(), i));
     } else if (List.class.isAssignableFrom(raw)) {
-      indices.forEach(i -> view(probe, View.LIST_ELEMENT, argument(type, List.class, 0), i));
+      indices.forEach(i -> steps.view(probe, View.LIST_ELEMENT, steps.argument(type, List.class, 0), i));
     } else if (Collection.class.isAssignableFrom(raw) && size == 1) {
-      view(probe, View.ONLY_ELEMENT, argument(type, Iterable.class, 0));
+      steps.view(probe, View.ONLY_ELEMENT, steps.argument(type, Iterable.class, 0));
     } else if (Map.class.isAssignableFrom(raw)) {
       parts.stream()
           .limit(2 * MAX_ELEMENTS)
           .forEach(each -> mapValue(probe, ((Expected.Parts) each).parts().getFirst()));
     } else if (shape == Shape.OPTIONAL) {
-      named(probe.step, "get|getAs\\w+").forEach(each -> probe.add(each, probe.source));
+      steps.named(probe.step, "get|getAs\\w+").forEach(each -> probe.add(each, probe.source));
     }
   }
 
   private void mapValue(Probe map, Expected key) {
-    JavaType type = argument(map.step.type(), Map.class, 1);
+    JavaType type = steps.argument(map.step.type(), Map.class, 1);
     switch (key) {
       case Expected.Literal literal ->
-          view(map, View.MAP_VALUE, type, new Value.Literal(literal.value()));
+          steps.view(map, View.MAP_VALUE, type, new Value.Literal(literal.value()));
       case Expected.Same(int index) when map.source != Source.STATE || index < test.size() - 1 ->
-          view(map, View.MAP_VALUE, type, test.steps().get(index).result());
+          steps.view(map, View.MAP_VALUE, type, test.steps().get(index).result());
       case Expected.Constant(String owner, String name) ->
           catalog.unit().classPath().find(owner).stream()
               .flatMap(each -> catalog.operations().of(each).stream())
               .filter(each -> each.kind() == Messages.Kind.GET_FIELD && each.name().equals(name))
-              .flatMap(each -> call(null, each, null).stream())
+              .flatMap(each -> steps.call(null, each, null).stream())
               .forEach(
                   constant -> {
                     map.add(constant, map.source).delegates = true;
-                    view(map, View.MAP_VALUE, type, constant.result());
+                    steps.view(map, View.MAP_VALUE, type, constant.result());
                   });
       default -> {}
     }
@@ -218,7 +215,7 @@ final class ProbeExpander {
         && (probe.source != Source.STATE
             || probe.depth > 0
             || catalog.isUnderTest(subclass.get()))) {
-      Probe cast = view(probe, View.CAST, JavaType.of(subclass.get()), className);
+      Probe cast = steps.view(probe, View.CAST, JavaType.of(subclass.get()), className);
       probe.delegates = true;
       members(cast);
     } else if (probe.step.operation().kind() != Messages.Kind.FAKE
@@ -232,33 +229,33 @@ final class ProbeExpander {
     JavaType type = step.type();
     Class<?> raw = type.raw();
     boolean result = probe.source == Source.RESULT && probe.depth == 0;
-    JavaType element = argument(type, Iterable.class, 0);
+    JavaType element = steps.argument(type, Iterable.class, 0);
     if (Stream.class.isAssignableFrom(raw) && result) {
-      copy(probe, View.COLLECTED, generic(List.class, argument(type, Stream.class, 0)));
+      steps.copy(probe, View.COLLECTED, ObserverSteps.generic(List.class, steps.argument(type, Stream.class, 0)));
     } else if (BaseStream.class.isAssignableFrom(raw) && result) {
-      named(step, "toArray").forEach(each -> probe.add(each, probe.source));
+      steps.named(step, "toArray").forEach(each -> probe.add(each, probe.source));
     } else if (Iterator.class.isAssignableFrom(raw) && result) {
       for (int i = 0; i < MAX_ELEMENTS; i++) {
-        named(step, "next").forEach(each -> probe.add(each, probe.source));
+        steps.named(step, "next").forEach(each -> probe.add(each, probe.source));
       }
     } else if (Set.class.isAssignableFrom(raw) && !SortedSet.class.isAssignableFrom(raw)) {
-      view(probe, View.SET_OF, generic(Set.class, element));
+      steps.view(probe, View.SET_OF, ObserverSteps.generic(Set.class, element));
     } else if (Collection.class.isAssignableFrom(raw)) {
-      view(probe, View.LIST_OF, generic(List.class, element));
+      steps.view(probe, View.LIST_OF, ObserverSteps.generic(List.class, element));
     } else if (Map.class.isAssignableFrom(raw)) {
-      view(
+      steps.view(
           probe,
           View.MAP_OF,
-          generic(Map.class, argument(type, Map.class, 0), argument(type, Map.class, 1)));
+          ObserverSteps.generic(Map.class, steps.argument(type, Map.class, 0), steps.argument(type, Map.class, 1)));
     } else if (Iterable.class.isAssignableFrom(raw)) {
-      view(probe, View.ITERATED, generic(Iterable.class, element));
+      steps.view(probe, View.ITERATED, ObserverSteps.generic(Iterable.class, element));
     }
     boolean receiver =
         last.operation().hasReceiver() && last.arguments().getFirst().equals(step.result());
     Stream.concat(
             observers.of(raw).stream(), observers.productOf(raw).stream().filter(_ -> receiver))
         .filter(each -> !receiver || each != last.operation())
-        .flatMap(each -> call(step, each, null).stream())
+        .flatMap(each -> steps.call(step, each, null).stream())
         .forEach(each -> probe.add(each, probe.source));
     if (receiver || result) {
       lookUps(step, raw)
@@ -273,70 +270,8 @@ final class ProbeExpander {
         last.arguments().stream().skip(last.operation().hasReceiver() ? 1 : 0).distinct().toList();
     return observers
         .lookUpsOf(type)
-        .flatMap(each -> keys.stream().flatMap(key -> call(receiver, each, key).stream()))
+        .flatMap(each -> keys.stream().flatMap(key -> steps.call(receiver, each, key).stream()))
         .limit(MAX_LOOK_UPS);
   }
 
-  private Stream<Step> named(Step receiver, String name) {
-    return catalog.operations().of(receiver.type().raw()).stream()
-        .filter(each -> each.parameters().isEmpty() && each.name().matches(name))
-        .flatMap(each -> call(receiver, each, null).stream())
-        .limit(1);
-  }
-
-  private Optional<Step> call(
-      @Nullable Step receiver, Operation operation, @Nullable Value argument) {
-    if (operation.hasReceiver() != (receiver != null)) {
-      return Optional.empty();
-    }
-    List<Value> arguments =
-        Stream.<Value>concat(
-                Stream.ofNullable(receiver).map(Step::result), Stream.ofNullable(argument))
-            .toList();
-    return signatures
-        .of(operation, receiver == null ? null : receiver.type(), null)
-        .filter(each -> argument == null || fits(argument, each.parameters().getLast()))
-        .map(each -> new Step(nextId++, operation, each.result(), each.parameters(), arguments));
-  }
-
-  private boolean fits(Value argument, JavaType parameter) {
-    return switch (argument) {
-      case Value.Literal(Object value) -> JdkTypes.boxed(parameter.raw()).isInstance(value);
-      case Value.Reference used -> test.step(used).type().fits(parameter);
-    };
-  }
-
-  private void copy(Probe probe, View view, JavaType type) {
-    probe.delegates = true;
-    view(probe, view, type);
-  }
-
-  /** The further arguments are {@link Value}s or literals. */
-  private Probe view(Probe probe, View view, JavaType type, Object... further) {
-    List<Value> arguments = new ArrayList<>(List.of(probe.step.result()));
-    Stream.of(further)
-        .forEach(
-            each -> arguments.add(each instanceof Value value ? value : new Value.Literal(each)));
-    List<JavaType> parameters = Collections.nCopies(arguments.size(), JavaType.OBJECT);
-    return probe.add(
-        new Step(nextId++, view.operation(catalog), type, parameters, arguments), probe.source);
-  }
-
-  private JavaType argument(JavaType type, Class<?> parent, int index) {
-    List<JavaType> arguments =
-        parent.isAssignableFrom(type.raw()) ? type.as(parent).arguments() : List.of();
-    return arguments.isEmpty()
-        ? JavaType.OBJECT
-        : catalog.visibility().denotable(arguments.get(index));
-  }
-
-  private JavaType boxed(JavaType type) {
-    return type.raw().isPrimitive()
-        ? JavaType.of(JdkTypes.boxed(type.raw()))
-        : catalog.visibility().denotable(type);
-  }
-
-  private static JavaType generic(Class<?> raw, JavaType... arguments) {
-    return new JavaType.Plain(raw, List.of(arguments));
-  }
 }

@@ -53,7 +53,14 @@ public final class Launcher {
 
   /** A JVM that runs candidates. It dies with the thread that uses it. */
   public ChildJvm forCandidates(Environment environment) {
-    return forTests(environment, Map.of());
+    return forTests(environment == Environment.EAST && usesHashTables() ? Environment.HASHED : environment, Map.of());
+  }
+
+  /** Only then is it worth a slower start to notice an order that depends on enum constants. */
+  private boolean usesHashTables() {
+    return unit.methods().stream()
+        .flatMap(each -> each.calls().stream())
+        .anyMatch(each -> each.owner().matches("java\\.util\\.(\\w*(Map|Set)|.*HashMap|stream\\.Collectors)"));
   }
 
   /** A JVM that runs these compiled test classes. */
@@ -86,8 +93,8 @@ public final class Launcher {
               List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
       command.addAll(OPTIONS);
       command.addAll(environment.options());
-      if (environment == Environment.REHASHED) {
-        command.add(ReversedHashing.option(Files.createTempDirectory(scratch, "patch")));
+      if (environment == Environment.HASHED || environment == Environment.REHASHED) {
+        command.add(HashPatch.option(Files.createTempDirectory(scratch, "patch"), environment == Environment.REHASHED));
       }
       command.addAll(
           List.of(

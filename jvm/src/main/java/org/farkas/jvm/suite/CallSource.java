@@ -33,8 +33,7 @@ import org.jspecify.annotations.NullMarked;
 final class CallSource {
   private final TestCase test;
   private final TypeNames types;
-  private final ParameterNames parameters;
-  private final LiteralSource literals;
+  private final SourceContext context;
   private final Variables variables;
 
   /** In a factory method, the parameters that stand for arguments. */
@@ -43,8 +42,7 @@ final class CallSource {
   CallSource(TestCase test, SourceContext context, Variables variables) {
     this.test = test;
     this.types = context.types();
-    this.parameters = context.parameters();
-    this.literals = context.literals();
+    this.context = context;
     this.variables = variables;
   }
 
@@ -92,7 +90,7 @@ final class CallSource {
           operation.needsObject()
               ? target(step) + ".new " + owner.getSimpleName() + diamond + arguments(step, 1)
               : "new " + types.of(owner) + diamond + arguments(step, 0);
-      case FAKE -> fake(step);
+      case FAKE -> new FakeSource(test, context, variables, this).of(step);
     };
   }
 
@@ -163,7 +161,7 @@ final class CallSource {
         : expression;
   }
 
-  private String arguments(Step step, int first) {
+  String arguments(Step step, int first) {
     int count = step.operation().parameters().size() + (step.operation().hasReceiver() ? 1 : 0);
     return list(step, first, count, isOverloaded(step), "(", ")");
   }
@@ -187,7 +185,7 @@ final class CallSource {
     }
     return switch (step.arguments().get(position)) {
       case Value.Literal(Object value) -> {
-        String literal = literals.argument(step, position, exact);
+        String literal = context.literals().argument(step, position, exact);
         if (!exact || wanted.isPrimitive() || (value instanceof String && wanted == String.class)) {
           yield literal;
         }
@@ -232,97 +230,4 @@ final class CallSource {
                     && !Arrays.equals(each.getParameterTypes(), code.getParameterTypes()));
   }
 
-  private String fake(Step step) {
-    JavaType type = written(step.type());
-    List<Method> methods = step.operation().fakedMethods();
-    int answer = step.operation().parameters().size();
-    if (isLambda(step)) {
-      List<String> names = parameterNames(type, methods.getFirst(), variables.nested()::fresh);
-      Optional<String> recording = recording(step, methods.getFirst(), names);
-      return (names.size() == 1 ? names.getFirst() : "(" + String.join(", ", names) + ")")
-          + " -> "
-          + (step.arguments().isEmpty()
-              ? recording.orElse("{}")
-              : recording
-                  .map(
-                      each -> "{\n  %s;\n  return %s;\n}".formatted(each, argument(step, 0, false)))
-                  .orElse(argument(step, 0, false)));
-    }
-    List<String> bodies = new ArrayList<>();
-    for (Method method : methods) {
-      String value = method.getReturnType() == void.class ? null : argument(step, answer++, false);
-      Variables local = new Variables(Sequence.EMPTY, parameters);
-      Stream.concat(Stream.ofNullable(value), recorder(step, method).stream())
-          .forEach(local::fresh);
-      List<String> names = parameterNames(type, method, local::fresh);
-      List<JavaType> kinds = Signatures.parametersOfFake(type, method);
-      String code =
-          Stream.concat(
-                  recording(step, method, names).stream(),
-                  Stream.ofNullable(value).map(each -> "return " + each))
-              .map(each -> "\n    " + each + ";")
-              .collect(Collectors.joining());
-      bodies.add(
-          "  @Override\n  public %s %s(%s) {%s}\n"
-              .formatted(
-                  types.of(Signatures.returnOfFake(type, method)),
-                  method.getName(),
-                  IntStream.range(0, names.size())
-                      .mapToObj(i -> types.of(kinds.get(i)) + " " + names.get(i))
-                      .collect(Collectors.joining(", ")),
-                  code.isEmpty() ? "" : code + "\n  "));
-    }
-    return "new "
-        + types.of(type)
-        + arguments(step, 0)
-        + " {"
-        + (bodies.isEmpty() ? "" : "\n")
-        + String.join("\n", bodies)
-        + "}";
-  }
-
-  static boolean isLambda(Step fake) {
-    List<Method> methods = fake.operation().fakedMethods();
-    return fake.type().raw().isInterface()
-        && methods.size() == 1
-        && methods.getFirst().getTypeParameters().length == 0;
-  }
-
-  /** The lists in which a test records calls of a fake. */
-  static List<Step> recorders(TestCase test, Step fake) {
-    return test.written().steps().stream()
-        .filter(each -> View.CALLS.is(each) && each.arguments().getFirst().equals(fake.result()))
-        .toList();
-  }
-
-  private Optional<String> recorder(Step fake, Method method) {
-    return recorders(test, fake).stream()
-        .filter(each -> View.calledMethod(each).equals(View.key(method)))
-        .findFirst()
-        .map(this::reference);
-  }
-
-  /** The expression with which a method records its arguments, if the test asserts them. */
-  private Optional<String> recording(Step fake, Method method, List<String> names) {
-    return recorder(fake, method)
-        .map(
-            list ->
-                "%s.add(%s)"
-                    .formatted(
-                        list,
-                        switch (names.size()) {
-                          case 0 -> JavaLiterals.of(method.getName());
-                          case 1 -> names.getFirst();
-                          default ->
-                              types.of(Arrays.class) + ".asList(" + String.join(", ", names) + ")";
-                        }));
-  }
-
-  private List<String> parameterNames(JavaType fake, Method method, UnaryOperator<String> unique) {
-    List<JavaType> kinds = Signatures.parametersOfFake(fake, method);
-    return IntStream.range(0, kinds.size())
-        .mapToObj(
-            i -> unique.apply(parameters.of(method, i).orElse(Variables.after(kinds.get(i).raw()))))
-        .toList();
-  }
 }

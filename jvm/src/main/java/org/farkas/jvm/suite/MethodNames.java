@@ -35,8 +35,6 @@ import org.jspecify.annotations.NullMarked;
 final class MethodNames {
   private static final int MAX_TRAITS = 2;
   private static final String WHEN = "When";
-  private static final String FOR = "For";
-  private static final String WITH = "With";
   private static final Pattern NULL_CAUSE =
       Pattern.compile(
           "because (?:\"(?:[\\w$]+\\.)*(\\w{2,})|the return value of \"[\\w.$]*\\.(\\w+)\\(.*\\))\""
@@ -44,7 +42,7 @@ final class MethodNames {
 
   private final Catalog catalog;
   private final ParameterNames parameters;
-  private final NamedConstants constants;
+  private final InputFacts facts;
   private final BehaviourNames behaviours;
   private final ConditionWords conditions;
 
@@ -54,7 +52,7 @@ final class MethodNames {
   MethodNames(Catalog catalog, ParameterNames parameters, NamedConstants constants) {
     this.catalog = catalog;
     this.parameters = parameters;
-    this.constants = constants;
+    this.facts = new InputFacts(catalog, parameters, constants);
     this.behaviours = new BehaviourNames(parameters, constants);
     this.conditions = new ConditionWords(constants);
   }
@@ -99,7 +97,7 @@ final class MethodNames {
         each -> !each.behaviour.equals(own.behaviour) || !each.traits.containsAll(chosen));
     while (!rivals.isEmpty() && chosen.size() < MAX_TRAITS) {
       Optional<String> trait =
-          rarest(own.traits.stream().filter(each -> !each.startsWith(WITH)), rivals);
+          rarest(own.traits.stream().filter(each -> !each.startsWith(InputFacts.WITH)), rivals);
       if (trait.isEmpty()) {
         break;
       }
@@ -123,7 +121,7 @@ final class MethodNames {
   private static String joined(List<String> traits) {
     StringBuilder text = new StringBuilder();
     for (String each : traits) {
-      String prefix = each.startsWith(WHEN) ? WHEN : FOR;
+      String prefix = each.startsWith(WHEN) ? WHEN : InputFacts.FOR;
       text.append(
           each.startsWith(prefix) && text.indexOf(prefix) == 0
               ? "And" + each.substring(prefix.length())
@@ -139,8 +137,8 @@ final class MethodNames {
         .sorted()
         .forEach(
             i ->
-                special(test, i)
-                    .ifPresent(each -> traits.add(WHEN + parameter(test.last(), i) + "Is" + each)));
+                InputFacts.special(test, i)
+                    .ifPresent(each -> traits.add(WHEN + facts.parameter(test.last(), i) + "Is" + each)));
     Set<Integer> guards = guardsOfThrow(test);
     words(branches.stream().filter(each -> !Collections.disjoint(each.edges(), guards)))
         .forEach(traits::add);
@@ -149,7 +147,7 @@ final class MethodNames {
     // The other branches before an exception would read as its cause.
     words(branches.stream().filter(_ -> causes > 0 || test.run().thrown().isEmpty()))
         .forEach(traits::add);
-    traits.addAll(facts(test));
+    traits.addAll(facts.of(test));
     return new Named(subject(test.last().operation()), behaviours.of(test), traits, causes);
   }
 
@@ -199,101 +197,6 @@ final class MethodNames {
         .filter(each -> each.probes().intersects(test.causes().probes()))
         .flatMap(each -> each.guards().stream())
         .collect(Collectors.toSet());
-  }
-
-  /** Unusual arguments, the call before the last one, the other arguments, and the overload. */
-  private List<String> facts(TestCase test) {
-    Step last = test.last();
-    List<Integer> positions =
-        IntStream.range(last.operation().needsObject() ? 1 : 0, last.arguments().size())
-            .boxed()
-            .toList();
-    List<String> facts = new ArrayList<>();
-    for (int i : positions) {
-      constant(test, last, i)
-          .or(() -> special(test, i).map(each -> each + parameter(last, i)))
-          .ifPresent(each -> facts.add(FOR + each));
-    }
-    test.sequence().prefix(test.regular() - 1).steps().reversed().stream()
-        .filter(
-            each -> each.operation().hasReceiver() && catalog.isUnderTest(each.operation().owner()))
-        .limit(1)
-        .forEach(each -> facts.add("After" + Words.capital(each.operation().name())));
-    positions.forEach(i -> facts.add(FOR + Words.type(last.parameters().get(i).raw())));
-    positions.forEach(i -> ordinary(test, i).ifPresent(each -> facts.add(FOR + each)));
-    // Last, the literals that the receiver and the arguments were made of.
-    for (Step step : test.sequence().prefix(test.regular() - 1).steps().reversed()) {
-      for (int i = 0; i < step.arguments().size(); i++) {
-        Optional<String> name = parameters.of(step.operation(), i).map(Words::capital);
-        constant(test, step, i).ifPresent(each -> facts.add(WITH + each));
-        if (name.isPresent() && step.arguments().get(i) instanceof Value.Literal(Object value)) {
-          Words.exact(value).ifPresent(each -> facts.add(WITH + name.get() + each));
-        }
-      }
-    }
-    return facts;
-  }
-
-  private Optional<String> constant(TestCase test, Step call, int position) {
-    return switch (call.arguments().get(position)) {
-      case Value.Reference used ->
-          Optional.of(test.sequence().step(used))
-              .filter(TestBodySource::isConstant)
-              .map(Step::operation)
-              .map(
-                  each ->
-                      each.kind() == Messages.Kind.CLASS
-                          ? Words.type(each.owner()) + "Class"
-                          : Words.capital(each.name()));
-      case Value.Literal(Object value) ->
-          parameters
-              .of(call.operation(), position)
-              .flatMap(
-                  name ->
-                      Optional.ofNullable(value)
-                          .flatMap(each -> constants.forArgument(call.operation(), name, each)))
-              .map(
-                  each ->
-                      Words.capital(each.name())
-                          + List.of("MinusOne", "", "PlusOne").get(each.offset() + 1));
-    };
-  }
-
-  private static Optional<String> special(TestCase test, int position) {
-    return switch (test.last().arguments().get(position)) {
-      case Value.Literal literal -> Words.special(literal.value());
-      case Value.Reference used ->
-          Optional.of(test.sequence().step(used))
-              .filter(each -> each.operation().hasElements() && each.arguments().isEmpty())
-              .map(_ -> "Empty");
-    };
-  }
-
-  private Optional<String> ordinary(TestCase test, int position) {
-    String name = parameter(test.last(), position);
-    return switch (test.last().arguments().get(position)) {
-      case Value.Literal(Object value) ->
-          Words.exact(value)
-              .map(each -> name + each)
-              .or(
-                  () ->
-                      Optional.of(name + "OfLength" + String.valueOf(value).length())
-                          .filter(_ -> value instanceof String));
-      case Value.Reference used -> {
-        Step step = test.sequence().step(used);
-        yield Optional.of(
-            step.operation().hasElements()
-                ? name + "OfSize" + step.arguments().size() / step.elementWidth()
-                : Words.type(step.type().raw()));
-      }
-    };
-  }
-
-  private String parameter(Step call, int position) {
-    return parameters
-        .of(call.operation(), position)
-        .map(Words::variable)
-        .orElse(Words.type(call.parameters().get(position).raw()));
   }
 
   private String subject(Operation operation) {

@@ -71,7 +71,8 @@ final class RegressionOracle {
     }
     Observation.Runs runs =
         (sequence, regular) -> jvm.run(new Messages.Run(sequence.calls(), fuel, regular));
-    TestCase test = TestCase.of(new PlainInputs(catalog, runs).of(found.run()), found.fault());
+    // A null argument would lower the rank of a finding.
+    TestCase test = found.fault() ? found : TestCase.of(new PlainInputs(catalog, runs).of(found.run()), false);
     Sequence plain = test.sequence();
     int last = plain.size() - 1;
     Messages.Result setUp =

@@ -174,14 +174,14 @@ final class SharedSetUp {
             each ->
                 !each.equals(use.root()) && TestBodySource.isShort(each, use.test().sequence())
                     ? 0
-                    : CallSource.isLambda(each)
+                    : FakeSource.isLambda(each)
                         ? 1
                         : 1 + 4 * each.operation().fakedMethods().size())
         .sum();
   }
 
   private static boolean isClosed(Use use) {
-    return CallSource.recorders(use.test(), use.root()).isEmpty()
+    return FakeSource.recorders(use.test(), use.root()).isEmpty()
         && IntStream.range(0, use.holes().size())
             .noneMatch(i -> value(use, i) instanceof Value.Reference);
   }
@@ -205,7 +205,7 @@ final class SharedSetUp {
         key.addAll(List.of(step.operation(), step.type(), step.parameters()));
         step.arguments().forEach(each -> key.add(results.indexOf(each)));
       }
-      CallSource.recorders(use.test(), use.root())
+      FakeSource.recorders(use.test(), use.root())
           .forEach(each -> key.add(View.calledMethod(each)));
       for (int i = 0; exactly && i < use.holes().size(); i++) {
         key.add(value(use, i) instanceof Value.Reference ? "variable" : value(use, i));

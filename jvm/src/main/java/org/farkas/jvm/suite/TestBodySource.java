@@ -131,7 +131,7 @@ final class TestBodySource {
   }
 
   private void declareRecorders(Step fake) {
-    for (Step each : CallSource.recorders(test, fake)) {
+    for (Step each : FakeSource.recorders(test, fake)) {
       declare(each, "new " + types.of(ArrayList.class) + "<>()");
     }
   }
@@ -144,7 +144,7 @@ final class TestBodySource {
     Stream<String> arguments =
         Stream.concat(
             use.holes().stream().map(each -> calls.argument(each.step(), each.position(), false)),
-            CallSource.recorders(test, use.root()).stream().map(calls::reference));
+            FakeSource.recorders(test, use.root()).stream().map(calls::reference));
     declare(use.root(), arguments.collect(Collectors.joining(", ", use.name() + "(", ")")));
   }
 
@@ -162,7 +162,7 @@ final class TestBodySource {
       calls.fill(hole, name);
       declarations.add(types.of(type) + " " + name);
     }
-    CallSource.recorders(test, use.root())
+    FakeSource.recorders(test, use.root())
         .forEach(
             each -> declarations.add(types.of(each.type()) + " " + variables.declare(each, false)));
     return String.join(", ", declarations);
