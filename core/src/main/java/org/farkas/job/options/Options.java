@@ -210,7 +210,7 @@ public final class Options {
               "on (default): choose values, and add tests, so that the suite fails when the code"
                   + " has a small mistake. off: the smallest suite, with the simplest values.");
   public static final Option<String> ASSERT_CALLS =
-      text("assert-calls", "commands|all", SEARCH, C, new Default("commands"))
+      text("assert-calls", "commands|all", SEARCH, new Default("commands"))
           .help(
               "Which stub calls the tests count. commands (default): not those of stubs that only"
                   + " return a value, nor those of a test's set-up. all: every call.");

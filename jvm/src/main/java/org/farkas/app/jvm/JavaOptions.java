@@ -19,6 +19,7 @@ public record JavaOptions(
     Criterion criterion,
     JavaStrategy strategy,
     Work work,
+    boolean assertsAllCalls,
     Path out,
     boolean force,
     boolean allowUncontained) {

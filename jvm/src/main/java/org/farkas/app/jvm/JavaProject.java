@@ -171,7 +171,7 @@ public final class JavaProject implements Project {
                   // Results with one exceptional exit for each method cannot be reused.
                   options.criterion().name().replace(ExceptionsCriterion.NAME, "exceptions/branch"),
                   options.strategy().toString(),
-                  options.work().toString(),
+                  options.work() + (options.assertsAllCalls() ? " all calls" : ""),
                   project.totalMillis())
               .toString();
       String fingerprint = fingerprints.of(entry, settings);

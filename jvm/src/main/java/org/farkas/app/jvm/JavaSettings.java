@@ -44,9 +44,18 @@ public final class JavaSettings {
         settings.convert(JavaSettings::criterion),
         strategy,
         work.alone(work.seed(), work.minimisation()),
+        settings.convert(JavaSettings::assertsAllCalls),
         settings.get(Options.OUT),
         settings.get(Options.FORCE),
         settings.get(Options.ALLOW_UNCONTAINED));
+  }
+
+  private static boolean assertsAllCalls(Settings settings) {
+    String name = settings.get(Options.ASSERT_CALLS);
+    if (!name.matches("commands|all")) {
+      throw bad("there is no --assert-calls '" + name + "'", "use commands or all");
+    }
+    return name.equals("all");
   }
 
   /** A criterion that is required is searched for too. */

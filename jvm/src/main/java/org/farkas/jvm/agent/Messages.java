@@ -122,16 +122,17 @@ public final class Messages {
       NULL,
       /** A boxed primitive or a string. */
       LITERAL,
-      /** The binary name of the enum and the name of the constant, in a list. */
+      /** The binary name of a class and the name of its constant, in a list. */
       ENUM,
-      /** The literals of an array, in a list. */
+      /** The name of a {@link Snapshots.Shape}, that of the class, and the snapshots of the parts. */
       ELEMENTS,
-      /** The result of {@code toString()}. */
+      /** The name of the class, and the result of {@code toString()}. */
       TEXT,
-      /** The length of an array, or the size of a collection or map. */
+      /** As {@link #ELEMENTS}, but with only the number of the parts. */
       SIZE,
       /** The index of an earlier call with the identical result. */
       SAME,
+      /** The name of the class. */
       NOT_NULL,
       /** The call was not made or did not return. */
       NONE

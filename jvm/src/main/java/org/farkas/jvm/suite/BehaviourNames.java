@@ -1,5 +1,6 @@
 package org.farkas.jvm.suite;
 
+import org.farkas.jvm.names.ParameterNames;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

@@ -1,5 +1,9 @@
 package org.farkas.jvm.suite;
 
+import org.farkas.jvm.source.AssertionSource;
+import org.farkas.jvm.source.SourceContext;
+import org.farkas.jvm.source.TypeNames;
+import org.farkas.jvm.source.Variables;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
@@ -107,7 +111,7 @@ final class CallSource {
       return object;
     }
     return view.written(
-        receiver(object),
+        AssertionSource.receiver(object),
         step.arguments().size() > 1 ? argument(step, 1, false) : "",
         view == View.CAST ? types.of(step.type()) : view.named().map(types::of).orElse(""));
   }
@@ -151,14 +155,7 @@ final class CallSource {
                 .getPackageName()
                 .equals(step.operation().owner().getPackageName());
     String object = argument(step, 0, hidden);
-    return receiver(object);
-  }
-
-  /** An expression as it must stand before a dot. */
-  static String receiver(String expression) {
-    return expression.startsWith("(") && !expression.startsWith("((")
-        ? "(" + expression + ")"
-        : expression;
+    return AssertionSource.receiver(object);
   }
 
   String arguments(Step step, int first) {

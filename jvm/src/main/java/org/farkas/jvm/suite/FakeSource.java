@@ -1,5 +1,9 @@
 package org.farkas.jvm.suite;
 
+import org.farkas.jvm.names.ParameterNames;
+import org.farkas.jvm.source.SourceContext;
+import org.farkas.jvm.source.TypeNames;
+import org.farkas.jvm.source.Variables;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Method;

@@ -1,5 +1,6 @@
 package org.farkas.jvm.suite;
 
+import org.farkas.jvm.names.ParameterNames;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,5 +1,7 @@
 package org.farkas.jvm.suite;
 
+import org.farkas.jvm.names.ParameterNames;
+import org.farkas.jvm.source.Variables;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,5 +1,7 @@
 package org.farkas.jvm.suite;
 
+import org.farkas.jvm.source.TypeNames;
+import org.farkas.jvm.source.ValueSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
@@ -38,10 +40,6 @@ final class RegressionOracle {
   private final Observation observation;
   private final long fuel;
   private final SortedSet<String> staticWrites = new TreeSet<>();
-
-  RegressionOracle(Catalog catalog, long fuel) {
-    this(catalog, fuel, false);
-  }
 
   /** With {@code allCalls}, the tests assert every call of a fake. */
   RegressionOracle(Catalog catalog, long fuel, boolean allCalls) {

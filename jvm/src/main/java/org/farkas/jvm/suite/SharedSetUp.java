@@ -1,5 +1,6 @@
 package org.farkas.jvm.suite;
 
+import org.farkas.jvm.source.Variables;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

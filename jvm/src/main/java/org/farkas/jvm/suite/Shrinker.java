@@ -1,5 +1,6 @@
 package org.farkas.jvm.suite;
 
+import org.farkas.jvm.names.SuitableStrings;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.List;

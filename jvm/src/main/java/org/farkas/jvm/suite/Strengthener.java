@@ -1,5 +1,6 @@
 package org.farkas.jvm.suite;
 
+import org.farkas.jvm.names.SuitableStrings;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;

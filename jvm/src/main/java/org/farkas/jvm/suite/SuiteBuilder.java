@@ -1,5 +1,7 @@
 package org.farkas.jvm.suite;
 
+import org.farkas.jvm.names.ParameterNames;
+import org.farkas.jvm.names.SuitableStrings;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
@@ -41,10 +43,13 @@ public final class SuiteBuilder {
   private final Catalog catalog;
   private final Goals goals;
   private final Launcher launcher;
+  private final boolean allCalls;
   private final ParameterNames parameters;
   private final List<String> notes = new ArrayList<>();
 
-  public SuiteBuilder(Catalog catalog, Goals goals, Launcher launcher) {
+  /** With {@code allCalls}, the tests assert every call of a fake. */
+  public SuiteBuilder(Catalog catalog, Goals goals, Launcher launcher, boolean allCalls) {
+    this.allCalls = allCalls;
     this.catalog = catalog;
     this.goals = goals;
     this.launcher = launcher;
@@ -69,7 +74,7 @@ public final class SuiteBuilder {
       Budget budget,
       Optional<Strengthening> strengthening) {
     ClassFitness fitness = search.fitness();
-    RegressionOracle oracle = new RegressionOracle(catalog, 10 * fitness.fuel());
+    RegressionOracle oracle = new RegressionOracle(catalog, 10 * fitness.fuel(), allCalls);
     fitness.chargeTo(budget);
     jvm.want(new BitSet());
     List<TestCase> plain;

@@ -1,5 +1,9 @@
 package org.farkas.jvm.suite;
 
+import org.farkas.jvm.source.AssertionSource;
+import org.farkas.jvm.source.SourceContext;
+import org.farkas.jvm.source.TypeNames;
+import org.farkas.jvm.source.Variables;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.TypeVariable;

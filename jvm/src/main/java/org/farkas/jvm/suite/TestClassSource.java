@@ -1,5 +1,11 @@
 package org.farkas.jvm.suite;
 
+import org.farkas.jvm.names.ParameterNames;
+import org.farkas.jvm.source.LineBreaks;
+import org.farkas.jvm.source.LiteralSource;
+import org.farkas.jvm.source.SourceContext;
+import org.farkas.jvm.source.StaticStateSource;
+import org.farkas.jvm.source.TypeNames;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

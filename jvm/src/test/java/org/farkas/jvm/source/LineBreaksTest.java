@@ -1,4 +1,4 @@
-package org.farkas.jvm.suite;
+package org.farkas.jvm.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,5 +1,6 @@
-package org.farkas.jvm.suite;
+package org.farkas.jvm.source;
 
+import org.farkas.jvm.names.ParameterNames;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Writes a literal as its author would: as the subject's constant, or as a character. */
 @NullMarked
-final class LiteralSource {
+public final class LiteralSource {
   private static final Pattern CHARACTER_RESULT =
       Pattern.compile("read|peek|(.*C|c)(har|haracter|odePoint)(At)?");
 
@@ -21,14 +22,14 @@ final class LiteralSource {
   private final ParameterNames parameters;
   private final NamedConstants constants;
 
-  LiteralSource(TypeNames types, ParameterNames parameters, NamedConstants constants) {
+  public LiteralSource(TypeNames types, ParameterNames parameters, NamedConstants constants) {
     this.types = types;
     this.parameters = parameters;
     this.constants = constants;
   }
 
   /** With {@code overloaded}, the text has exactly the type of the value. */
-  String argument(Step step, int position, boolean overloaded) {
+  public String argument(Step step, int position, boolean overloaded) {
     Object value = ((Value.Literal) step.arguments().get(position)).value();
     Optional<String> name = parameters.of(step.operation(), position);
     if (value == null || name.isEmpty()) {
@@ -51,7 +52,7 @@ final class LiteralSource {
   }
 
   /** The expected result of a step; if the test passes in that value, it is written alike. */
-  String result(Step step, Object value, List<Step> test) {
+  public String result(Step step, Object value, List<Step> test) {
     boolean character =
         step.type().raw() == int.class
             && CHARACTER_RESULT.matcher(step.operation().name()).matches();

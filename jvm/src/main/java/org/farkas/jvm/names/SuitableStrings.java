@@ -1,4 +1,4 @@
-package org.farkas.jvm.suite;
+package org.farkas.jvm.names;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Replaces the strings of a test with ones that suit the names of their parameters. */
 @NullMarked
-final class SuitableStrings {
+public final class SuitableStrings {
   private static final int MAX_ATTEMPTS = 2;
   private static final String ALPHABET = "abcdefghijklmnopqrstuvwxyz";
   private static final String DIGITS = "1234567890";
@@ -65,7 +65,7 @@ final class SuitableStrings {
 
   private final ParameterNames parameters;
 
-  SuitableStrings(ParameterNames parameters) {
+  public SuitableStrings(ParameterNames parameters) {
     this.parameters = parameters;
   }
 
@@ -75,7 +75,7 @@ final class SuitableStrings {
    *
    * @param works whether a changed test still does its job; each accepted change is kept
    */
-  Sequence improve(Sequence test, Predicate<Sequence> works) {
+  public Sequence improve(Sequence test, Predicate<Sequence> works) {
     Sequence best = test;
     List<String> settled = new ArrayList<>();
     for (int index = 0; index < test.size(); index++) {
@@ -135,7 +135,7 @@ final class SuitableStrings {
   }
 
   /** Values for a parameter, the most suitable first. */
-  static List<String> forName(String parameter) {
+  public static List<String> forName(String parameter) {
     String words =
         parameter
             .replaceAll("([a-z])([A-Z])", "$1 $2")

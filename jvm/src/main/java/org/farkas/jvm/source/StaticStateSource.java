@@ -1,4 +1,4 @@
-package org.farkas.jvm.suite;
+package org.farkas.jvm.source;
 
 import java.util.Collection;
 import java.util.regex.Pattern;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.NullMarked;
  * org.farkas.jvm.agent.StaticState} does. They handle only what the tests change.
  */
 @NullMarked
-final class StaticStateSource {
+public final class StaticStateSource {
   static final String FIELD = "undo";
 
   private static final String MEMBERS =
@@ -75,7 +75,7 @@ final class StaticStateSource {
    *
    * @param changes fields as {@code class#field}, and names of {@link ContainerKind}s
    */
-  static String of(Collection<String> changes, TypeNames types) {
+  public static String of(Collection<String> changes, TypeNames types) {
     String fields =
         changes.stream()
             .filter(each -> each.contains("#"))

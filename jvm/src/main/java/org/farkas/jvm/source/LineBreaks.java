@@ -1,4 +1,4 @@
-package org.farkas.jvm.suite;
+package org.farkas.jvm.source;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Breaks long lines of Java source after an assignment, or between arguments. */
 @NullMarked
-final class LineBreaks {
+public final class LineBreaks {
   private static final int WIDTH = 100;
   private static final String INDENT = "    ";
 
@@ -21,7 +21,7 @@ final class LineBreaks {
 
   private LineBreaks() {}
 
-  static String wrapped(String text) {
+  public static String wrapped(String text) {
     return text.lines()
         .map(
             line ->

@@ -1,5 +1,6 @@
-package org.farkas.jvm.suite;
+package org.farkas.jvm.source;
 
+import org.farkas.jvm.names.ParameterNames;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Locale;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Names the variables of one test after the parameters that take them, or after their types. */
 @NullMarked
-final class Variables {
+public final class Variables {
   /** These would hide a package or a field of the test class. */
   private final Set<String> used =
       new HashSet<>(
@@ -27,25 +28,25 @@ final class Variables {
   private final ParameterNames parameters;
   private final Map<Integer, String> names = new HashMap<>();
 
-  Variables(Sequence sequence, ParameterNames parameters) {
+  public Variables(Sequence sequence, ParameterNames parameters) {
     this.sequence = sequence;
     this.parameters = parameters;
   }
 
   /** The variable of a step, if it has one yet. */
-  Optional<String> of(int step) {
+  public Optional<String> of(int step) {
     return Optional.ofNullable(names.get(step));
   }
 
   /** The name of a step's variable. */
-  String declare(Step step, boolean last) {
+  public String declare(Step step, boolean last) {
     String name = fresh(wanted(step, last));
     names.put(step.id(), name);
     return name;
   }
 
   /** Gives a step a name that is declared elsewhere. */
-  void bind(Step step, String name) {
+  public void bind(Step step, String name) {
     used.add(name);
     names.put(step.id(), name);
   }
@@ -76,7 +77,7 @@ final class Variables {
         .orElse(after(step.type().raw()));
   }
 
-  static String after(Class<?> type) {
+  public static String after(Class<?> type) {
     if (type.isArray()) {
       String element = after(type.getComponentType());
       return element.endsWith("s") ? element + "Array" : element + "s";
@@ -91,13 +92,13 @@ final class Variables {
   }
 
   /** Names for the parameters of a lambda, which later variables may have again. */
-  Variables nested() {
+  public Variables nested() {
     Variables inner = new Variables(sequence, parameters);
     inner.used.addAll(used);
     return inner;
   }
 
-  String fresh(String wanted) {
+  public String fresh(String wanted) {
     String name = wanted;
     for (int number = 2; !used.add(name); number++) {
       name = wanted + number;

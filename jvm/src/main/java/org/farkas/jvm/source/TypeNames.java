@@ -1,4 +1,4 @@
-package org.farkas.jvm.suite;
+package org.farkas.jvm.source;
 
 import java.util.HashMap;
 import java.util.List;
@@ -12,21 +12,21 @@ import org.jspecify.annotations.NullMarked;
 
 /** Writes types for one source file, and collects its imports. */
 @NullMarked
-final class TypeNames {
+public final class TypeNames {
   private final Catalog catalog;
   private final Map<String, String> taken = new HashMap<>();
   private final SortedSet<String> imports = new TreeSet<>();
 
-  TypeNames(Catalog catalog) {
+  public TypeNames(Catalog catalog) {
     this.catalog = catalog;
   }
 
-  SortedSet<String> imports() {
+  public SortedSet<String> imports() {
     return imports;
   }
 
   /** The simple name of a top-level class if that is free, else the qualified one. */
-  String of(String qualified) {
+  public String of(String qualified) {
     int dot = qualified.lastIndexOf('.');
     String simple = qualified.substring(dot + 1);
     String own = catalog.visibility().packageName();
@@ -48,7 +48,7 @@ final class TypeNames {
     return simple;
   }
 
-  String of(Class<?> type) {
+  public String of(Class<?> type) {
     if (type.isArray()) {
       return of(type.getComponentType()) + "[]";
     }
@@ -59,7 +59,7 @@ final class TypeNames {
             : of(type.getName());
   }
 
-  String of(JavaType type) {
+  public String of(JavaType type) {
     return switch (type) {
       case JavaType.Plain plain ->
           of(plain.raw())

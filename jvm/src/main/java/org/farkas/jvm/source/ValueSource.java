@@ -1,4 +1,4 @@
-package org.farkas.jvm.suite;
+package org.farkas.jvm.source;
 
 import java.lang.reflect.Constructor;
 import java.util.ArrayList;
@@ -20,7 +20,7 @@ import org.farkas.jvm.agent.Snapshots.Shape;
 
 /** Writes an expected value as an expression that is equal to it. */
 @NullMarked
-final class ValueSource {
+public final class ValueSource {
   private static final int MAX_LENGTH = 420;
   private static final int MAX_COMPONENTS = 5;
   private static final int MAX_ENTRIES = 10;
@@ -41,19 +41,19 @@ final class ValueSource {
   private final IntFunction<String> earlier;
 
   /** With {@code earlier}, it gets the expression of a step by its index. */
-  ValueSource(Catalog catalog, TypeNames types, IntFunction<String> earlier) {
+  public ValueSource(Catalog catalog, TypeNames types, IntFunction<String> earlier) {
     this.catalog = catalog;
     this.types = types;
     this.earlier = earlier;
   }
 
   /** Empty if there is no such expression, or only a long one. */
-  Optional<String> of(Expected value) {
+  public Optional<String> of(Expected value) {
     return whole(value).filter(each -> each.length() <= MAX_LENGTH);
   }
 
   /** The expression, however long it is. For a collection in any order it is a list. */
-  Optional<String> whole(Expected value) {
+  public Optional<String> whole(Expected value) {
     return value instanceof Expected.Parts parts && parts.shape() == Shape.ARRAY
             ? visible(parts.type())
                 .flatMap(type -> initialiser(parts, type).map(each -> "new " + types.of(type) + " " + each))
@@ -168,7 +168,7 @@ final class ValueSource {
             .allMatch(catalog.generated()::contains);
   }
 
-  Optional<Class<?>> visible(String className) {
+  public Optional<Class<?>> visible(String className) {
     return catalog.unit().classPath().find(className).filter(catalog.visibility()::allows);
   }
 }

@@ -1,4 +1,4 @@
-package org.farkas.jvm.suite;
+package org.farkas.jvm.source;
 
 import java.util.Collection;
 import java.util.List;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Writes the JUnit assertions for an expected value. */
 @NullMarked
-final class AssertionSource {
+public final class AssertionSource {
   private final TypeNames types;
   private final LiteralSource literals;
   private final ValueSource values;
@@ -24,7 +24,7 @@ final class AssertionSource {
   private final IntFunction<String> earlier;
 
   /** With {@code earlier}, it gets the expression of a step by its index. */
-  AssertionSource(SourceContext context, List<Step> inputs, IntFunction<String> earlier) {
+  public AssertionSource(SourceContext context, List<Step> inputs, IntFunction<String> earlier) {
     this.types = context.types();
     this.literals = context.literals();
     this.values = new ValueSource(context.catalog(), types, earlier);
@@ -33,7 +33,7 @@ final class AssertionSource {
   }
 
   /** Whether its assertions evaluate the actual value twice. */
-  static boolean needsVariable(Expected expected) {
+  public static boolean needsVariable(Expected expected) {
     return expected instanceof Expected.Parts parts
         && parts.shape() == Shape.BAG
         && !parts.isDefault();
@@ -44,7 +44,7 @@ final class AssertionSource {
    *
    * @param actual the expression of the step's result
    */
-  String of(Expected expected, Step step, String actual) {
+  public String of(Expected expected, Step step, String actual) {
     if (View.EQUAL_HASHES.is(step)) {
       return call("assertEquals", actual);
     }
@@ -71,7 +71,7 @@ final class AssertionSource {
           call(
               "assertEquals",
               JavaLiterals.of(text.text()),
-              CallSource.receiver(actual) + ".toString()");
+              receiver(actual) + ".toString()");
       case Expected.Text _, Expected.Constant _ -> call("assertEquals", value(expected), actual);
       case Expected.Size size -> size(size, type, actual).orElseThrow();
       case Expected.Parts parts -> parts(parts, step, actual);
@@ -120,7 +120,7 @@ final class AssertionSource {
 
   private static Optional<String> size(Expected.Size expected, Class<?> type, String actual) {
     String size = Integer.toString(expected.size());
-    String object = CallSource.receiver(actual);
+    String object = receiver(actual);
     if (type.isArray()) {
       return Optional.of(call("assertEquals", size, object + ".length"));
     }
@@ -145,6 +145,11 @@ final class AssertionSource {
 
   private String as(Class<?> declared, Class<?> wanted, String expression) {
     return declared == wanted ? expression : "(" + types.of(wanted) + ") " + expression;
+  }
+
+  /** An expression as it must stand before a dot. */
+  public static String receiver(String expression) {
+    return expression.startsWith("(") && !expression.startsWith("((") ? "(" + expression + ")" : expression;
   }
 
   private static String delta(double tolerance, boolean isFloat) {

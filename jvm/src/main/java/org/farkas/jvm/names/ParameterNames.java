@@ -1,4 +1,4 @@
-package org.farkas.jvm.suite;
+package org.farkas.jvm.names;
 
 import org.farkas.jvm.agent.Views;
 import java.lang.reflect.Executable;
@@ -20,16 +20,16 @@ import org.objectweb.asm.tree.ClassNode;
 
 /** The names of parameters, from the debug information of class files. */
 @NullMarked
-final class ParameterNames {
+public final class ParameterNames {
   private final ClassPath classPath;
   private final Map<Class<?>, ClassNode> classes = new HashMap<>();
 
-  ParameterNames(ClassPath classPath) {
+  public ParameterNames(ClassPath classPath) {
     this.classPath = classPath;
   }
 
   /** The name of the parameter that takes an argument of a step. */
-  Optional<String> of(Operation operation, int argument) {
+  public Optional<String> of(Operation operation, int argument) {
     int index = argument - (operation.hasReceiver() ? 1 : 0);
     if (index < 0 || (operation.member() == null && operation.fakedMethods().isEmpty()) || operation.owner() == Views.class) {
       return Optional.empty();
@@ -48,14 +48,14 @@ final class ParameterNames {
   }
 
   /** The name of the first named parameter that takes the result of a step. */
-  Optional<String> ofResult(Sequence sequence, Step step) {
+  public Optional<String> ofResult(Sequence sequence, Step step) {
     return sequence.steps().stream()
         .filter(user -> user.arguments().contains(step.result()))
         .flatMap(user -> of(user.operation(), user.arguments().indexOf(step.result())).stream())
         .findFirst();
   }
 
-  Optional<String> of(Executable code, int index) {
+  public Optional<String> of(Executable code, int index) {
     if (code.getParameters()[index].isNamePresent()) {
       return Optional.of(code.getParameters()[index].getName()).filter(ParameterNames::isPlain);
     }
