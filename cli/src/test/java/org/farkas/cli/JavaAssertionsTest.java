@@ -167,7 +167,10 @@ class JavaAssertionsTest extends JavaFixture {
             }
             """);
     assertThat(suite)
-        .contains("containsAll(Arrays.asList(Tags.Side.LEFT, Tags.Side.RIGHT))", "hashCodeAgreesWithEquals", "// No assertion:")
+        .contains(
+            "containsAll(Arrays.asList(Tags.Side.LEFT, Tags.Side.RIGHT))",
+            "hashCodeAgreesWithEquals",
+            "// No assertion:")
         .doesNotContain("For input string", "getElapsedSeconds", "idle");
     assertThat(failuresWith("31 * size + 5", "17 * size")).isZero();
     assertThat(failuresWith("31 * size + 5", "super.hashCode()")).isPositive();

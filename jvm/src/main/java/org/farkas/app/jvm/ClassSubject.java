@@ -127,7 +127,8 @@ final class ClassSubject implements Subject, JobOptions {
       Map<Integer, Evaluation<Candidate>> archive = search.run(options.strategy());
       user.status(
           unit.function(), "%s: minimising and checking the suite".formatted(unit.function()));
-      SuiteBuilder builder = new SuiteBuilder(subject.catalog(), subject.goals(), launcher, options.assertsAllCalls());
+      SuiteBuilder builder =
+          new SuiteBuilder(subject.catalog(), subject.goals(), launcher, options.assertsAllCalls());
       long millis = Math.max(MIN_SHRINK_MILLIS, work.budgetMillis() / SHRINK_SHARE);
       Suite suite =
           builder.build(

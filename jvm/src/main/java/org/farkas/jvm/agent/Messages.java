@@ -124,7 +124,9 @@ public final class Messages {
       LITERAL,
       /** The binary name of a class and the name of its constant, in a list. */
       ENUM,
-      /** The name of a {@link Snapshots.Shape}, that of the class, and the snapshots of the parts. */
+      /**
+       * The name of a {@link Snapshots.Shape}, that of the class, and the snapshots of the parts.
+       */
       ELEMENTS,
       /** The name of the class, and the result of {@code toString()}. */
       TEXT,

@@ -42,7 +42,8 @@ import org.objectweb.asm.tree.MethodInsnNode;
 @NullMarked
 public final class NamedConstants {
   private static final Pattern COMPARISON = Pattern.compile("(\\S+) [<>=!]=? (\\S+)");
-  private static final Pattern ABSENCE = Pattern.compile(".*(NOT_FOUND|EOF|END_OF|NONE|UNKNOWN|UNSET).*");
+  private static final Pattern ABSENCE =
+      Pattern.compile(".*(NOT_FOUND|EOF|END_OF|NONE|UNKNOWN|UNSET).*");
   private static final int MAX_SMALL = 2;
 
   private final Catalog catalog;
@@ -78,7 +79,10 @@ public final class NamedConstants {
           && !each.hasReceiver()
           && each.result() != boolean.class
           && !catalog.isDeprecated(each)) {
-        Object typed = value instanceof Number number ? Numbers.as(JdkTypes.boxed(each.result()), number) : value;
+        Object typed =
+            value instanceof Number number
+                ? Numbers.as(JdkTypes.boxed(each.result()), number)
+                : value;
         constants.add(new Constant(owner, each.name(), typed, 0));
       }
     }
@@ -102,7 +106,12 @@ public final class NamedConstants {
         .filter(offset -> offset == 0 || value instanceof Integer || value instanceof Long)
         .mapToObj(
             offset ->
-                choose(offset == 0 ? value : Numbers.as(value.getClass(), ((Number) value).longValue() - offset), compared, parameter)
+                choose(
+                        offset == 0
+                            ? value
+                            : Numbers.as(value.getClass(), ((Number) value).longValue() - offset),
+                        compared,
+                        parameter)
                     .filter(each -> offset == 0 || (!isSmall(each.value) && !isEnumerator(each)))
                     .map(each -> new Constant(each.owner, each.name, each.value, offset)))
         .flatMap(Optional::stream)
@@ -114,7 +123,12 @@ public final class NamedConstants {
     return constants.stream()
         .filter(each -> written(each.value).equals(literal))
         .findFirst()
-        .flatMap(each -> choose(each.value, comparedWith(variable, goal -> goal.method().equals(method)), variable));
+        .flatMap(
+            each ->
+                choose(
+                    each.value,
+                    comparedWith(variable, goal -> goal.method().equals(method)),
+                    variable));
   }
 
   /** The constant for what a method returns, or a field holds. */
@@ -126,15 +140,23 @@ public final class NamedConstants {
     Set<String> fields =
         operation.kind() == Messages.Kind.GET_FIELD
             ? Set.of(operation.name())
-            : reached.stream().limit(1).filter(each -> each.read().size() == 1 && each.constants().isEmpty())
-                .flatMap(each -> each.read().stream()).collect(Collectors.toSet());
+            : reached.stream()
+                .limit(1)
+                .filter(each -> each.read().size() == 1 && each.constants().isEmpty())
+                .flatMap(each -> each.read().stream())
+                .collect(Collectors.toSet());
     Set<String> produced = new HashSet<>();
     for (MethodFacts method : catalog.unit().methods()) {
-      boolean returns = reached.contains(method) && resultOf(method).equals(resultOf(reached.getFirst()));
+      boolean returns =
+          reached.contains(method) && resultOf(method).equals(resultOf(reached.getFirst()));
       for (AbstractInsnNode each : method.code().node().instructions) {
         MethodCode.constant(each)
             .filter(_ -> isResult(consumer(each), returns, fields))
-            .map(constant -> constant instanceof Integer number && value instanceof Character ? (Object) (char) number.intValue() : constant)
+            .map(
+                constant ->
+                    constant instanceof Integer number && value instanceof Character
+                        ? (Object) (char) number.intValue()
+                        : constant)
             .ifPresent(constant -> produced.add(written(constant)));
       }
     }
@@ -158,7 +180,8 @@ public final class NamedConstants {
     for (int steps = 0; steps < 12 && next.getNext() != null; steps++) {
       if (next instanceof JumpInsnNode jump && jump.getOpcode() == Opcodes.GOTO) {
         next = jump.label;
-      } else if (next.getOpcode() < 0 || (next instanceof MethodInsnNode call && call.name.equals("valueOf"))) {
+      } else if (next.getOpcode() < 0
+          || (next instanceof MethodInsnNode call && call.name.equals("valueOf"))) {
         next = next.getNext();
       }
     }
@@ -166,13 +189,18 @@ public final class NamedConstants {
   }
 
   private List<MethodFacts> reached(Operation operation) {
-    return catalog.entryPoints().body(operation).map(catalog.entryPoints()::reachedFrom).orElse(List.of());
+    return catalog
+        .entryPoints()
+        .body(operation)
+        .map(catalog.entryPoints()::reachedFrom)
+        .orElse(List.of());
   }
 
   /** The literals in some conditions and switches on a variable. */
   private Set<String> comparedWith(String variable, Predicate<Goal> wanted) {
     Set<String> literals = new HashSet<>();
-    for (Goal goal : catalog.unit().goals().stream().filter(Goal::isBranch).filter(wanted).toList()) {
+    for (Goal goal :
+        catalog.unit().goals().stream().filter(Goal::isBranch).filter(wanted).toList()) {
       Matcher comparison = COMPARISON.matcher(goal.text());
       if (comparison.matches() && comparison.group(1).equals(variable)) {
         literals.add(comparison.group(2));
@@ -194,11 +222,15 @@ public final class NamedConstants {
    */
   private Optional<Constant> choose(Object value, Set<String> used, String role) {
     List<Constant> equal =
-        constants.stream().filter(each -> each.value.equals(value) && used.contains(written(value))).toList();
+        constants.stream()
+            .filter(each -> each.value.equals(value) && used.contains(written(value)))
+            .toList();
     List<Predicate<Constant>> reasons =
         List.of(
             each -> used.size() > 1 && family(each).containsAll(used),
-            each -> !Collections.disjoint(Words.split(each.name), Words.split(role)) && (!isSmall(value) || !isEnumerator(each) || used.size() == 1),
+            each ->
+                !Collections.disjoint(Words.split(each.name), Words.split(role))
+                    && (!isSmall(value) || !isEnumerator(each) || used.size() == 1),
             each -> written(value).equals("-1") && ABSENCE.matcher(each.name).matches(),
             each -> !isSmall(value) && !isEnumerator(each));
     return reasons.stream()
@@ -212,7 +244,9 @@ public final class NamedConstants {
   private Set<String> family(Constant constant) {
     UnaryOperator<String> prefix = name -> name.substring(0, name.indexOf('_') + 1);
     return constants.stream()
-        .filter(each -> each.owner == constant.owner && each.value.getClass() == constant.value.getClass())
+        .filter(
+            each ->
+                each.owner == constant.owner && each.value.getClass() == constant.value.getClass())
         .filter(each -> prefix.apply(each.name).equals(prefix.apply(constant.name)))
         .map(each -> written(each.value))
         .collect(Collectors.toSet());
@@ -220,7 +254,8 @@ public final class NamedConstants {
 
   private boolean isEnumerator(Constant constant) {
     return constant.value instanceof Integer number
-        && !Collections.disjoint(family(constant), List.of(written(number - 1), written(number + 1)));
+        && !Collections.disjoint(
+            family(constant), List.of(written(number - 1), written(number + 1)));
   }
 
   private static boolean isSmall(Object value) {
@@ -231,6 +266,9 @@ public final class NamedConstants {
 
   /** A value as conditions show it. */
   private static String written(Object value) {
-    return JavaLiterals.of(value instanceof Byte || value instanceof Short ? (Object) ((Number) value).intValue() : value);
+    return JavaLiterals.of(
+        value instanceof Byte || value instanceof Short
+            ? (Object) ((Number) value).intValue()
+            : value);
   }
 }

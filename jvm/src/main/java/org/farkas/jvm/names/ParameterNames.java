@@ -1,6 +1,5 @@
 package org.farkas.jvm.names;
 
-import org.farkas.jvm.agent.Views;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.lang.model.SourceVersion;
+import org.farkas.jvm.agent.Views;
 import org.farkas.jvm.classes.ClassPath;
 import org.farkas.jvm.sequence.Operation;
 import org.farkas.jvm.sequence.Sequence;
@@ -31,7 +31,9 @@ public final class ParameterNames {
   /** The name of the parameter that takes an argument of a step. */
   public Optional<String> of(Operation operation, int argument) {
     int index = argument - (operation.hasReceiver() ? 1 : 0);
-    if (index < 0 || (operation.member() == null && operation.fakedMethods().isEmpty()) || operation.owner() == Views.class) {
+    if (index < 0
+        || (operation.member() == null && operation.fakedMethods().isEmpty())
+        || operation.owner() == Views.class) {
       return Optional.empty();
     }
     if (index >= operation.parameters().size()) {
@@ -39,8 +41,13 @@ public final class ParameterNames {
           .filter(each -> each.getReturnType() != void.class)
           .skip(index - operation.parameters().size())
           .findFirst()
-          .map(each -> each.getName().matches("get[A-Z][a-z]\\w*") ? Character.toLowerCase(each.getName().charAt(3)) + each.getName().substring(4) : each.getName() + "Result")
-.filter(ParameterNames::isPlain);
+          .map(
+              each ->
+                  each.getName().matches("get[A-Z][a-z]\\w*")
+                      ? Character.toLowerCase(each.getName().charAt(3))
+                          + each.getName().substring(4)
+                      : each.getName() + "Result")
+          .filter(ParameterNames::isPlain);
     }
     return operation.member() instanceof Executable code
         ? of(code, index)

@@ -84,7 +84,8 @@ public final class SuitableStrings {
         if (step.arguments().get(position) instanceof Value.Literal(String old)
             && JdkTypes.texts(step.operation().owner()).isEmpty()) {
           best = replaced(best, index, position, settled.contains(old), works);
-          if (best.steps().get(index).arguments().get(position) instanceof Value.Literal(String now)) {
+          if (best.steps().get(index).arguments().get(position)
+              instanceof Value.Literal(String now)) {
             settled.add(now);
           }
         }
@@ -104,12 +105,14 @@ public final class SuitableStrings {
       return test;
     }
     Stream<Value> candidates =
-        Stream.concat(unused(suitable.stream(), test).limit(MAX_ATTEMPTS), unused(sameLength(text), test));
+        Stream.concat(
+            unused(suitable.stream(), test).limit(MAX_ATTEMPTS), unused(sameLength(text), test));
     for (Value other : candidates.toList()) {
       Sequence changed =
           repeated
               ? test.with(index, step.with(position, other))
-              : new Sequence(test.steps().stream().map(each -> each.replacing(old, other)).toList());
+              : new Sequence(
+                  test.steps().stream().map(each -> each.replacing(old, other)).toList());
       if (works.test(changed)) {
         return changed;
       }
@@ -154,6 +157,7 @@ public final class SuitableStrings {
     return text.matches("[a-z]{0,3}|\\d{1,4}")
         ? Stream.empty()
         : Stream.of(ALPHABET, DIGITS, ALPHABET.toUpperCase(Locale.ROOT))
-            .map(each -> each.repeat(text.length() / each.length() + 1).substring(0, text.length()));
+            .map(
+                each -> each.repeat(text.length() / each.length() + 1).substring(0, text.length()));
   }
 }

@@ -9,16 +9,16 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.agent.Snapshots.Shape;
 import org.farkas.jvm.classes.ClassPath;
 import org.farkas.jvm.classes.MethodCode;
+import org.farkas.jvm.oracle.Expected.Literal;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Step;
 import org.farkas.jvm.sequence.Value;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
-import org.farkas.jvm.agent.Snapshots.Shape;
-import org.farkas.jvm.oracle.Expected.Literal;
 
 /**
  * Knows what correct code may change at any time: hash codes, times, the JDK's messages, and the
@@ -29,23 +29,28 @@ public final class Accidents {
   /** What {@code Object.toString} prints, and what the JDK's exceptions say. */
   private static final Pattern FOREIGN_TEXT =
       Pattern.compile(
-          "[\\w;]@\\p{XDigit}{4,8}\\b(?!\\.\\w)|\\$\\$Lambda|Fake\\d|javax?\\.[\\w.]+(Exception|Error): "
-              + "|For input string|Cannot invoke \"|out of bounds for length|cannot be cast to class");
+          "[\\w;]@\\p{XDigit}{4,8}\\b(?!\\.\\w)|\\$\\$Lambda|Fake\\d|javax?\\.[\\w.]+(Exception|Error):"
+              + " |For input string|Cannot invoke \"|out of bounds for length|cannot be cast to"
+              + " class");
 
   private static final Pattern HASH = Pattern.compile("(get)?[hH]ash|.*[hH]ashCode");
   private static final Pattern TIME =
-      Pattern.compile("(?i).*(time|elapsed|duration|millis|nanos|seconds|remaining).*|(get)?[aA]ge");
+      Pattern.compile(
+          "(?i).*(time|elapsed|duration|millis|nanos|seconds|remaining).*|(get)?[aA]ge");
   private static final Pattern CLOCK =
-      Pattern.compile("java\\..*\\.(currentTimeMillis|nanoTime|now)\\(.*|java.util.Date.<init>\\(\\)V");
+      Pattern.compile(
+          "java\\..*\\.(currentTimeMillis|nanoTime|now)\\(.*|java.util.Date.<init>\\(\\)V");
 
   /** The functions of {@code Math} whose results may differ between JVMs. */
   private static final Pattern APPROXIMATE =
-      Pattern.compile("java.lang.Math.(a?(sin|cos|tan)[h2]?|exp|expm1|log\\w*|pow|cbrt|hypot|to(Radians|Degrees))\\(.*");
+      Pattern.compile(
+          "java.lang.Math.(a?(sin|cos|tan)[h2]?|exp|expm1|log\\w*|pow|cbrt|hypot|to(Radians|Degrees))\\(.*");
 
   private static final Pattern PLACEHOLDER =
       Pattern.compile("[\\x01\\x02]|%[-#+ 0,(\\d$.]*[a-zA-Z]|\\{\\d*}");
   private static final Pattern NO_WORDS =
-      Pattern.compile("\\b(null|true|false|NaN|Infinity|[A-Z][A-Z\\d_]+|\\w)\\b|[^a-zA-Z]|(?<=\\d)E");
+      Pattern.compile(
+          "\\b(null|true|false|NaN|Infinity|[A-Z][A-Z\\d_]+|\\w)\\b|[^a-zA-Z]|(?<=\\d)E");
 
   /** {@link Messages.Thrown} has only the start of a message of this length. */
   private static final int MAX_MESSAGE_LENGTH = 200;
@@ -74,14 +79,17 @@ public final class Accidents {
         return HASH.matcher(name).matches() && literal instanceof Number;
       }
       if (literal instanceof String text && name.matches("get(Localized)?Message")) {
-        return step.parameters().stream().anyMatch(each -> Throwable.class.isAssignableFrom(each.raw()))
+        return step.parameters().stream()
+                .anyMatch(each -> Throwable.class.isAssignableFrom(each.raw()))
             ? !isOwnText(text, step.parameters().getFirst().raw().getName(), test)
             : hasForeignText(value);
       }
     }
     boolean number = value instanceof Literal(Number _, double _);
     return (number && HASH.matcher(name).matches())
-        || (readsClock && (number || value instanceof Expected.Text) && TIME.matcher(name).matches())
+        || (readsClock
+            && (number || value instanceof Expected.Text)
+            && TIME.matcher(name).matches())
         || hasForeignText(value);
   }
 
@@ -148,7 +156,11 @@ public final class Accidents {
   private static Stream<Object> literals(Sequence test) {
     return test.steps().stream()
         .flatMap(each -> each.arguments().stream())
-        .flatMap(each -> each instanceof Value.Literal(Object value) ? Stream.ofNullable(value) : Stream.empty());
+        .flatMap(
+            each ->
+                each instanceof Value.Literal(Object value)
+                    ? Stream.ofNullable(value)
+                    : Stream.empty());
   }
 
   /**
@@ -167,7 +179,9 @@ public final class Accidents {
           new Expected.Parts(
               shape,
               type,
-              parts.stream().map(each -> tolerant(each, always && type.matches("\\[[DF]"))).toList());
+              parts.stream()
+                  .map(each -> tolerant(each, always && type.matches("\\[[DF]")))
+                  .toList());
       default -> value;
     };
   }
@@ -185,7 +199,8 @@ public final class Accidents {
     boolean noise = approximates && size < Math.pow(10, -digits - 2);
     int exponent = noise || size == 0 ? 0 : (int) Math.floor(Math.log10(size));
     BigDecimal rounded = noise ? BigDecimal.ZERO : exact.round(new MathContext(digits + 2));
-    Number shown = number instanceof Float ? (Number) rounded.floatValue() : (Number) rounded.doubleValue();
+    Number shown =
+        number instanceof Float ? (Number) rounded.floatValue() : (Number) rounded.doubleValue();
     return new Literal(
         Double.isFinite(shown.doubleValue()) ? shown : number,
         Math.max(least, Double.parseDouble("1e" + (exponent - digits))));

@@ -29,13 +29,19 @@ public record Causes(BitSet probes, Set<Integer> arguments) {
 
   /** Compares a test's run with that of its set-up, and with runs that have ordinary arguments. */
   public static Causes of(
-      Catalog catalog, Sequence test, Messages.Result run, Messages.Result setUp, Observation.Runs runs) {
+      Catalog catalog,
+      Sequence test,
+      Messages.Result run,
+      Messages.Result setUp,
+      Observation.Runs runs) {
     BitSet probes = (BitSet) run.probes().clone();
     probes.andNot(setUp.probes());
     Step last = test.steps().getLast();
     Set<Integer> arguments = new HashSet<>();
     Messages.Thrown thrown = run.thrown();
-    for (int i = last.operation().needsObject() ? 1 : 0; thrown != null && i < last.arguments().size(); i++) {
+    for (int i = last.operation().needsObject() ? 1 : 0;
+        thrown != null && i < last.arguments().size();
+        i++) {
       if (isUnusual(last.arguments().get(i), test) && isCause(catalog, test, i, thrown, runs)) {
         arguments.add(i);
       }
@@ -60,7 +66,8 @@ public record Causes(BitSet probes, Set<Integer> arguments) {
     Choices choices = new GuidedChoices(catalog, new SplittableRandom(0));
     for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
       SequenceBuilder builder = new SequenceBuilder(catalog, choices, test, test.size() - 1);
-      Value other = builder.argument(last.operation(), position, last.parameters().get(position), 1);
+      Value other =
+          builder.argument(last.operation(), position, last.parameters().get(position), 1);
       Sequence changed = builder.replacingNext(last.with(position, other));
       if (!isUnusual(other, changed)) {
         Messages.Result run = runs.run(changed, -1);

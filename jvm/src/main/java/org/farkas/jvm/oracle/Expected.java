@@ -7,15 +7,13 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.agent.Snapshots.Shape;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import org.farkas.jvm.agent.Snapshots.Shape;
 
 /** What a run shows of a value, and what an assertion expects of it. */
 @NullMarked
 public sealed interface Expected {
-  Expected MISSING = new Missing();
-
   /** A boxed primitive, a string or null. A floating number may be off by the tolerance. */
   record Literal(@Nullable Object value, double tolerance) implements Expected {}
 
@@ -57,7 +55,7 @@ public sealed interface Expected {
               ? new Same(step)
               : new Present(Object.class.getName());
       case NOT_NULL -> new Present(String.valueOf(value));
-      case NONE -> MISSING;
+      case NONE -> new Missing();
       case SIZE -> new Size(Shape.valueOf(text.apply(0)), text.apply(1), (Integer) all.get(2));
       case ELEMENTS ->
           parts(
@@ -86,7 +84,7 @@ public sealed interface Expected {
       case Literal(Number number, double tolerance) when tolerance > 0 ->
           actual instanceof Literal(Number other, double _)
               && Math.abs(number.doubleValue() - other.doubleValue()) <= tolerance;
-      case Present _ -> !actual.equals(MISSING) && !actual.equals(new Literal(null, 0));
+      case Present _ -> !(actual instanceof Missing) && !actual.equals(new Literal(null, 0));
       case Size own -> actual.asSize().filter(each -> each.size == own.size).isPresent();
       case Text own -> actual instanceof Text other && other.text.equals(own.text);
       case Parts own -> actual instanceof Parts other && accepts(own, other);

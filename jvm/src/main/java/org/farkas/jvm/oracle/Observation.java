@@ -118,7 +118,7 @@ public final class Observation {
   private Expected value(List<Messages.Snapshot> snapshots, int index, int regular) {
     return index < snapshots.size()
         ? accidents.tolerant(Expected.of(snapshots.get(index), regular))
-        : Expected.MISSING;
+        : new Expected.Missing();
   }
 
   /** False if an observer ends the JVM. */
@@ -144,7 +144,7 @@ public final class Observation {
   /** What an assertion can say of a value: all of it, its size, or that it is not null. */
   private Optional<Expected> asserted(Probe probe, Sequence test) {
     Expected value = probe.after;
-    if (probe.delegates || value.equals(Expected.MISSING)) {
+    if (probe.delegates || value instanceof Expected.Missing) {
       return Optional.empty();
     }
     Class<?> type = probe.step.type().raw();

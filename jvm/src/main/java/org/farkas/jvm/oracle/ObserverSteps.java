@@ -1,24 +1,11 @@
 package org.farkas.jvm.oracle;
 
-import java.lang.reflect.Method;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
-import java.util.Iterator;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.SortedSet;
 import java.util.SplittableRandom;
-import java.util.function.Predicate;
-import java.util.stream.BaseStream;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.farkas.jvm.agent.Messages;
-import org.farkas.jvm.agent.Snapshots.Shape;
-import org.farkas.jvm.oracle.Probe.Source;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.JavaType;
 import org.farkas.jvm.sequence.JdkTypes;
@@ -27,7 +14,6 @@ import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Signatures;
 import org.farkas.jvm.sequence.Step;
 import org.farkas.jvm.sequence.Value;
-import org.farkas.jvm.sequence.Visibility;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -58,8 +44,7 @@ final class ObserverSteps {
         .limit(1);
   }
 
-  Optional<Step> call(
-      @Nullable Step receiver, Operation operation, @Nullable Value argument) {
+  Optional<Step> call(@Nullable Step receiver, Operation operation, @Nullable Value argument) {
     if (operation.hasReceiver() != (receiver != null)) {
       return Optional.empty();
     }

@@ -27,10 +27,10 @@ final class Probe {
   private int rank;
 
   final List<Probe> children = new ArrayList<>();
-  Expected after = Expected.MISSING;
+  Expected after = new Expected.Missing();
 
   /** The value without the last call; only for {@link Source#STATE}. */
-  Expected before = Expected.MISSING;
+  Expected before = new Expected.Missing();
 
   /** Whether its children show all that it shows, so that it needs no assertion of its own. */
   boolean delegates;

@@ -1,9 +1,7 @@
 package org.farkas.jvm.oracle;
 
 import java.lang.reflect.Method;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -11,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
-import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import java.util.stream.BaseStream;
 import java.util.stream.IntStream;
@@ -21,8 +18,6 @@ import org.farkas.jvm.agent.Snapshots.Shape;
 import org.farkas.jvm.oracle.Probe.Source;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.JavaType;
-import org.farkas.jvm.sequence.JdkTypes;
-import org.farkas.jvm.sequence.Operation;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Signatures;
 import org.farkas.jvm.sequence.Step;
@@ -81,10 +76,7 @@ final class ProbeExpander {
       int skipped =
           calls.includesSetUp() ? 0 : probe.before.asSize().map(Expected.Size::size).orElse(0);
       probe.delegates = true;
-      probe.add(
-          steps.repeated(step)
-              .with(2, new Value.Literal(skipped)),
-          Source.CALL);
+      probe.add(steps.repeated(step).with(2, new Value.Literal(skipped)), Source.CALL);
       return;
     }
     if (step.operation().kind() == Messages.Kind.FAKE) {
@@ -118,10 +110,7 @@ final class ProbeExpander {
     Step step = object.step;
     if (step.operation().kind() == Messages.Kind.CONSTRUCTOR
         || (step.operation().kind() == Messages.Kind.METHOD && !step.operation().hasReceiver())) {
-      Probe twin =
-          object.add(
-              steps.repeated(step),
-              Source.RESULT);
+      Probe twin = object.add(steps.repeated(step), Source.RESULT);
       twin.delegates = true;
       steps.view(twin, View.EQUAL_HASHES, JavaType.of(boolean.class), step.result());
     }
@@ -137,7 +126,8 @@ final class ProbeExpander {
               case 1 -> steps.boxed(types.getFirst());
               default -> ObserverSteps.generic(List.class, JavaType.OBJECT);
             };
-        steps.view(fake, View.CALLS, ObserverSteps.generic(List.class, element), View.key(method), 0);
+        steps.view(
+            fake, View.CALLS, ObserverSteps.generic(List.class, element), View.key(method), 0);
       }
     }
   }
@@ -152,7 +142,10 @@ final class ProbeExpander {
             || (ordered
                 && Collection.class.isAssignableFrom(raw)
                 && !List.class.isAssignableFrom(raw)))) {
-      steps.copy(probe, View.LIST_OF, ObserverSteps.generic(List.class, steps.argument(type, Iterable.class, 0)));
+      steps.copy(
+          probe,
+          View.LIST_OF,
+          ObserverSteps.generic(List.class, steps.argument(type, Iterable.class, 0)));
       return;
     }
     if (writable.test(probe.after) || View.ITERATED.is(probe.step)) {
@@ -166,7 +159,8 @@ final class ProbeExpander {
     if (type instanceof JavaType.ArrayOf array) {
       indices.forEach(i -> steps.view(probe, View.ARRAY_ELEMENT, array.element(), i));
     } else if (List.class.isAssignableFrom(raw)) {
-      indices.forEach(i -> steps.view(probe, View.LIST_ELEMENT, steps.argument(type, List.class, 0), i));
+      indices.forEach(
+          i -> steps.view(probe, View.LIST_ELEMENT, steps.argument(type, List.class, 0), i));
     } else if (Collection.class.isAssignableFrom(raw) && size == 1) {
       steps.view(probe, View.ONLY_ELEMENT, steps.argument(type, Iterable.class, 0));
     } else if (Map.class.isAssignableFrom(raw)) {
@@ -231,7 +225,10 @@ final class ProbeExpander {
     boolean result = probe.source == Source.RESULT && probe.depth == 0;
     JavaType element = steps.argument(type, Iterable.class, 0);
     if (Stream.class.isAssignableFrom(raw) && result) {
-      steps.copy(probe, View.COLLECTED, ObserverSteps.generic(List.class, steps.argument(type, Stream.class, 0)));
+      steps.copy(
+          probe,
+          View.COLLECTED,
+          ObserverSteps.generic(List.class, steps.argument(type, Stream.class, 0)));
     } else if (BaseStream.class.isAssignableFrom(raw) && result) {
       steps.named(step, "toArray").forEach(each -> probe.add(each, probe.source));
     } else if (Iterator.class.isAssignableFrom(raw) && result) {
@@ -246,7 +243,8 @@ final class ProbeExpander {
       steps.view(
           probe,
           View.MAP_OF,
-          ObserverSteps.generic(Map.class, steps.argument(type, Map.class, 0), steps.argument(type, Map.class, 1)));
+          ObserverSteps.generic(
+              Map.class, steps.argument(type, Map.class, 0), steps.argument(type, Map.class, 1)));
     } else if (Iterable.class.isAssignableFrom(raw)) {
       steps.view(probe, View.ITERATED, ObserverSteps.generic(Iterable.class, element));
     }
@@ -273,5 +271,4 @@ final class ProbeExpander {
         .flatMap(each -> keys.stream().flatMap(key -> steps.call(receiver, each, key).stream()))
         .limit(MAX_LOOK_UPS);
   }
-
 }

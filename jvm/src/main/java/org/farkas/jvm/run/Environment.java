@@ -11,7 +11,9 @@ public enum Environment {
   EAST("Pacific/Chatham", "en", "GB", 0),
   /** Its clock is ahead in every field, from the year to the millisecond. */
   WEST("Pacific/Honolulu", "de", "DE", Duration.parse("P403DT7H23M31.5S").toMillis()),
-  /** The east, with a {@link HashPatch}. It starts slowly, and stored suites need not pass in it. */
+  /**
+   * The east, with a {@link HashPatch}. It starts slowly, and stored suites need not pass in it.
+   */
   HASHED(EAST.timeZone, EAST.language, EAST.country, EAST.clockShiftMillis),
   /** The west, with a {@link HashPatch} that reverses the order of hash tables. */
   REHASHED(WEST.timeZone, WEST.language, WEST.country, WEST.clockShiftMillis);

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.ClassReader;
@@ -12,9 +13,8 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldInsnNode;
-import org.objectweb.asm.tree.InsnNode;
-import java.util.function.Consumer;
 import org.objectweb.asm.tree.InsnList;
+import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
@@ -30,8 +30,8 @@ final class HashPatch {
   private HashPatch() {}
 
   /**
-   * Writes the patch into an empty folder, and returns the JVM option that applies it. The hash code
-   * of an enum constant becomes its ordinal, so that it is the same in two JVMs.
+   * Writes the patch into an empty folder, and returns the JVM option that applies it. The hash
+   * code of an enum constant becomes its ordinal, so that it is the same in two JVMs.
    *
    * @param reversed whether the buckets of hash tables are in reverse order
    */
@@ -44,10 +44,13 @@ final class HashPatch {
     return "--patch-module=java.base=" + folder;
   }
 
-  private static void write(Path folder, String owner, String method, Consumer<InsnList> change) throws IOException {
+  private static void write(Path folder, String owner, String method, Consumer<InsnList> change)
+      throws IOException {
     ClassNode node = new ClassNode();
     new ClassReader(owner).accept(node, 0);
-    node.methods.stream().filter(each -> each.name.equals(method)).forEach(each -> change.accept(each.instructions));
+    node.methods.stream()
+        .filter(each -> each.name.equals(method))
+        .forEach(each -> change.accept(each.instructions));
     ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
     node.accept(writer);
     Path file = folder.resolve(owner + ".class");

@@ -53,14 +53,19 @@ public final class Launcher {
 
   /** A JVM that runs candidates. It dies with the thread that uses it. */
   public ChildJvm forCandidates(Environment environment) {
-    return forTests(environment == Environment.EAST && usesHashTables() ? Environment.HASHED : environment, Map.of());
+    return forTests(
+        environment == Environment.EAST && usesHashTables() ? Environment.HASHED : environment,
+        Map.of());
   }
 
   /** Only then is it worth a slower start to notice an order that depends on enum constants. */
   private boolean usesHashTables() {
     return unit.methods().stream()
         .flatMap(each -> each.calls().stream())
-        .anyMatch(each -> each.owner().matches("java\\.util\\.(\\w*(Map|Set)|.*HashMap|stream\\.Collectors)"));
+        .anyMatch(
+            each ->
+                each.owner()
+                    .matches("java\\.util\\.(\\w*(Map|Set)|.*HashMap|stream\\.Collectors)"));
   }
 
   /** A JVM that runs these compiled test classes. */
@@ -94,7 +99,9 @@ public final class Launcher {
       command.addAll(OPTIONS);
       command.addAll(environment.options());
       if (environment == Environment.HASHED || environment == Environment.REHASHED) {
-        command.add(HashPatch.option(Files.createTempDirectory(scratch, "patch"), environment == Environment.REHASHED));
+        command.add(
+            HashPatch.option(
+                Files.createTempDirectory(scratch, "patch"), environment == Environment.REHASHED));
       }
       command.addAll(
           List.of(

@@ -41,7 +41,9 @@ public final class GeneratedMembers {
     String name = code instanceof Method ? code.getName() : "<init>";
     String descriptor = Operation.descriptor(code);
     return methods.computeIfAbsent(owner, _ -> classPath.read(owner.getName()).methods).stream()
-        .anyMatch(each -> each.name.equals(name) && each.desc.equals(descriptor) && isGenerated(owner, each));
+        .anyMatch(
+            each ->
+                each.name.equals(name) && each.desc.equals(descriptor) && isGenerated(owner, each));
   }
 
   private static boolean isGenerated(Class<?> owner, MethodNode method) {
@@ -49,7 +51,9 @@ public final class GeneratedMembers {
         Stream.of(method.instructions.toArray()).filter(each -> each.getOpcode() >= 0).toList();
     if (method.name.equals("<init>")) {
       return code.stream().allMatch(each -> isPlainInConstructor(owner, each))
-          && (owner.isRecord() ? storesInOrder(code) : method.desc.equals("()V") || code.size() > 3);
+          && (owner.isRecord()
+              ? storesInOrder(code)
+              : method.desc.equals("()V") || code.size() > 3);
     }
     if (owner.isEnum()) {
       return method.name.equals("values")

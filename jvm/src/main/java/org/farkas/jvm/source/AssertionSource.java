@@ -68,10 +68,7 @@ public final class AssertionSource {
               earlier.apply(index),
               actual);
       case Expected.Text text when values.of(text).isEmpty() ->
-          call(
-              "assertEquals",
-              JavaLiterals.of(text.text()),
-              receiver(actual) + ".toString()");
+          call("assertEquals", JavaLiterals.of(text.text()), receiver(actual) + ".toString()");
       case Expected.Text _, Expected.Constant _ -> call("assertEquals", value(expected), actual);
       case Expected.Size size -> size(size, type, actual).orElseThrow();
       case Expected.Parts parts -> parts(parts, step, actual);
@@ -149,7 +146,9 @@ public final class AssertionSource {
 
   /** An expression as it must stand before a dot. */
   public static String receiver(String expression) {
-    return expression.startsWith("(") && !expression.startsWith("((") ? "(" + expression + ")" : expression;
+    return expression.startsWith("(") && !expression.startsWith("((")
+        ? "(" + expression + ")"
+        : expression;
   }
 
   private static String delta(double tolerance, boolean isFloat) {

@@ -1,12 +1,12 @@
 package org.farkas.jvm.source;
 
-import org.farkas.jvm.names.ParameterNames;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.farkas.jvm.classes.JavaLiterals;
 import org.farkas.jvm.names.NamedConstants;
+import org.farkas.jvm.names.ParameterNames;
 import org.farkas.jvm.names.Words;
 import org.farkas.jvm.sequence.Step;
 import org.farkas.jvm.sequence.Value;

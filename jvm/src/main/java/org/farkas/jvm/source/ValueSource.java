@@ -12,11 +12,11 @@ import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.farkas.jvm.agent.Snapshots.Shape;
 import org.farkas.jvm.classes.JavaLiterals;
 import org.farkas.jvm.oracle.Expected;
 import org.farkas.jvm.sequence.Catalog;
 import org.jspecify.annotations.NullMarked;
-import org.farkas.jvm.agent.Snapshots.Shape;
 
 /** Writes an expected value as an expression that is equal to it. */
 @NullMarked
@@ -32,7 +32,8 @@ public final class ValueSource {
   private static final Map<Pattern, String> PARSERS =
       Map.of(
           Pattern.compile("java.math.Big(Decimal|Integer)"), "new %s(%s)",
-          Pattern.compile("java.time.(Local\\w+|\\w+DateTime|Instant|Duration|Period|YearMonth)"), "%s.parse(%s)",
+          Pattern.compile("java.time.(Local\\w+|\\w+DateTime|Instant|Duration|Period|YearMonth)"),
+              "%s.parse(%s)",
           Pattern.compile("java.util.UUID"), "%s.fromString(%s)",
           Pattern.compile("java.net.URI"), "%s.create(%s)");
 
@@ -55,11 +56,12 @@ public final class ValueSource {
   /** The expression, however long it is. For a collection in any order it is a list. */
   public Optional<String> whole(Expected value) {
     return value instanceof Expected.Parts parts && parts.shape() == Shape.ARRAY
-            ? visible(parts.type())
-                .flatMap(type -> initialiser(parts, type).map(each -> "new " + types.of(type) + " " + each))
-            : value instanceof Expected.Parts parts && parts.shape() == Shape.BAG
-                ? all(parts.parts()).map(this::list)
-                : part(value);
+        ? visible(parts.type())
+            .flatMap(
+                type -> initialiser(parts, type).map(each -> "new " + types.of(type) + " " + each))
+        : value instanceof Expected.Parts parts && parts.shape() == Shape.BAG
+            ? all(parts.parts()).map(this::list)
+            : part(value);
   }
 
   /** JUnit compares arrays inside an array by their elements, but has no tolerance there. */
@@ -69,24 +71,31 @@ public final class ValueSource {
     for (Expected each : array.parts()) {
       if (each instanceof Expected.Literal literal && component.isPrimitive()) {
         elements.add(JavaLiterals.of(literal.value()).replaceFirst("^\\((byte|short)\\) ", ""));
-      } else if (each instanceof Expected.Parts inner && inner.shape() == Shape.ARRAY && isExact(inner)) {
+      } else if (each instanceof Expected.Parts inner
+          && inner.shape() == Shape.ARRAY
+          && isExact(inner)) {
         (component.isArray() ? initialiser(inner, component) : of(inner)).ifPresent(elements::add);
       } else {
         part(each).ifPresent(elements::add);
       }
     }
-    return Optional.of("{" + String.join(", ", elements) + "}").filter(_ -> elements.size() == array.parts().size());
+    return Optional.of("{" + String.join(", ", elements) + "}")
+        .filter(_ -> elements.size() == array.parts().size());
   }
 
   private static boolean isExact(Expected value) {
-    return value.all().noneMatch(each -> each instanceof Expected.Literal literal && literal.tolerance() > 0);
+    return value
+        .all()
+        .noneMatch(each -> each instanceof Expected.Literal literal && literal.tolerance() > 0);
   }
 
   /** An expression for which {@code equals} holds. */
   private Optional<String> part(Expected value) {
     return switch (value) {
-      case Expected.Literal literal -> Optional.of(JavaLiterals.of(literal.value())).filter(_ -> isExact(value));
-      case Expected.Constant(String owner, String name) -> visible(owner).map(each -> types.of(each) + "." + name);
+      case Expected.Literal literal ->
+          Optional.of(JavaLiterals.of(literal.value())).filter(_ -> isExact(value));
+      case Expected.Constant(String owner, String name) ->
+          visible(owner).map(each -> types.of(each) + "." + name);
       case Expected.Same(int step) -> Optional.of(earlier.apply(step));
       case Expected.Text(String type, String text) when type.equals(Class.class.getName()) ->
           visible(text).map(each -> types.of(each) + ".class");
@@ -96,7 +105,9 @@ public final class ValueSource {
               .findFirst()
               .map(each -> each.getValue().formatted(types.of(type), JavaLiterals.of(text)));
       case Expected.Parts parts when parts.shape() == Shape.MAP ->
-          all(parts.parts().stream().flatMap(each -> ((Expected.Parts) each).parts().stream()).toList())
+          all(parts.parts().stream()
+                  .flatMap(each -> ((Expected.Parts) each).parts().stream())
+                  .toList())
               .flatMap(this::map);
       case Expected.Parts parts -> all(parts.parts()).flatMap(each -> composed(parts, each));
       case Expected.Size _, Expected.Present _, Expected.Missing _ -> Optional.empty();
@@ -118,14 +129,18 @@ public final class ValueSource {
                   : parts.size() <= 1
                       ? call(Collections.class, parts.isEmpty() ? "emptySet" : "singleton", parts)
                       : "new %s<>(%s)".formatted(types.of(HashSet.class), list(parts)));
-      case OPTIONAL -> visible(whole.type()).map(each -> call(each, parts.isEmpty() ? "empty" : "of", parts));
+      case OPTIONAL ->
+          visible(whole.type()).map(each -> call(each, parts.isEmpty() ? "empty" : "of", parts));
       case RECORD ->
           visible(whole.type())
               .filter(each -> parts.size() <= MAX_COMPONENTS && isPlainRecord(each))
               .map(
                   each ->
                       "new %s%s(%s)"
-                          .formatted(types.of(each), each.getTypeParameters().length > 0 ? "<>" : "", String.join(", ", parts)));
+                          .formatted(
+                              types.of(each),
+                              each.getTypeParameters().length > 0 ? "<>" : "",
+                              String.join(", ", parts)));
       case ARRAY, ORDERED, BAG, MAP -> Optional.empty();
     };
   }
@@ -143,7 +158,8 @@ public final class ValueSource {
     return hasFactory(keysAndValues) && size <= MAX_ENTRIES
         ? Optional.of(call(Map.class, "of", keysAndValues))
         : size <= 1
-            ? Optional.of(call(Collections.class, size == 0 ? "emptyMap" : "singletonMap", keysAndValues))
+            ? Optional.of(
+                call(Collections.class, size == 0 ? "emptyMap" : "singletonMap", keysAndValues))
             : Optional.empty();
   }
 
@@ -159,7 +175,9 @@ public final class ValueSource {
   private boolean isPlainRecord(Class<?> type) {
     int count = type.getRecordComponents().length;
     List<Constructor<?>> constructors =
-        Stream.of(type.getDeclaredConstructors()).filter(each -> each.getParameterCount() == count).toList();
+        Stream.of(type.getDeclaredConstructors())
+            .filter(each -> each.getParameterCount() == count)
+            .toList();
     return constructors.size() == 1
         && catalog.visibility().allows(constructors.getFirst())
         && catalog.generated().contains(constructors.getFirst())

@@ -1,6 +1,5 @@
 package org.farkas.jvm.source;
 
-import org.farkas.jvm.names.ParameterNames;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Locale;
@@ -10,6 +9,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import javax.lang.model.SourceVersion;
 import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.names.ParameterNames;
 import org.farkas.jvm.oracle.View;
 import org.farkas.jvm.sequence.Operation;
 import org.farkas.jvm.sequence.Sequence;

@@ -1,6 +1,5 @@
 package org.farkas.jvm.suite;
 
-import org.farkas.jvm.names.ParameterNames;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -9,6 +8,7 @@ import java.util.stream.Collectors;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.Snapshots;
 import org.farkas.jvm.names.NamedConstants;
+import org.farkas.jvm.names.ParameterNames;
 import org.farkas.jvm.names.Words;
 import org.farkas.jvm.oracle.Check;
 import org.farkas.jvm.oracle.Expected;

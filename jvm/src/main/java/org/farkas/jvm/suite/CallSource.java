@@ -1,35 +1,28 @@
 package org.farkas.jvm.suite;
 
-import org.farkas.jvm.source.AssertionSource;
-import org.farkas.jvm.source.SourceContext;
-import org.farkas.jvm.source.TypeNames;
-import org.farkas.jvm.source.Variables;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
-import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Stack;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages.Kind;
-import org.farkas.jvm.classes.JavaLiterals;
 import org.farkas.jvm.oracle.View;
 import org.farkas.jvm.sequence.JavaType;
 import org.farkas.jvm.sequence.Operation;
-import org.farkas.jvm.sequence.Sequence;
-import org.farkas.jvm.sequence.Signatures;
 import org.farkas.jvm.sequence.Step;
 import org.farkas.jvm.sequence.Value;
+import org.farkas.jvm.source.AssertionSource;
+import org.farkas.jvm.source.SourceContext;
+import org.farkas.jvm.source.TypeNames;
+import org.farkas.jvm.source.Variables;
 import org.jspecify.annotations.NullMarked;
 
 /** Writes the expression of each step of one test. */
@@ -226,5 +219,4 @@ final class CallSource {
                     && each.getParameterCount() == code.getParameterCount()
                     && !Arrays.equals(each.getParameterTypes(), code.getParameterTypes()));
   }
-
 }

@@ -1,35 +1,24 @@
 package org.farkas.jvm.suite;
 
-import org.farkas.jvm.names.ParameterNames;
-import org.farkas.jvm.source.SourceContext;
-import org.farkas.jvm.source.TypeNames;
-import org.farkas.jvm.source.Variables;
-import java.lang.reflect.Constructor;
-import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Stack;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.farkas.jvm.agent.Messages.Kind;
 import org.farkas.jvm.classes.JavaLiterals;
+import org.farkas.jvm.names.ParameterNames;
 import org.farkas.jvm.oracle.View;
 import org.farkas.jvm.sequence.JavaType;
-import org.farkas.jvm.sequence.Operation;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Signatures;
 import org.farkas.jvm.sequence.Step;
-import org.farkas.jvm.sequence.Value;
+import org.farkas.jvm.source.SourceContext;
+import org.farkas.jvm.source.TypeNames;
+import org.farkas.jvm.source.Variables;
 import org.jspecify.annotations.NullMarked;
 
 /** Writes a fake as a lambda or an anonymous class. */
@@ -62,12 +51,15 @@ final class FakeSource {
               ? recording.orElse("{}")
               : recording
                   .map(
-                      each -> "{\n  %s;\n  return %s;\n}".formatted(each, calls.argument(step, 0, false)))
+                      each ->
+                          "{\n  %s;\n  return %s;\n}"
+                              .formatted(each, calls.argument(step, 0, false)))
                   .orElse(calls.argument(step, 0, false)));
     }
     List<String> bodies = new ArrayList<>();
     for (Method method : methods) {
-      String value = method.getReturnType() == void.class ? null : calls.argument(step, answer++, false);
+      String value =
+          method.getReturnType() == void.class ? null : calls.argument(step, answer++, false);
       Variables local = new Variables(Sequence.EMPTY, parameters);
       Stream.concat(Stream.ofNullable(value), recorder(step, method).stream())
           .forEach(local::fresh);

@@ -1,27 +1,14 @@
 package org.farkas.jvm.suite;
 
-import org.farkas.jvm.names.ParameterNames;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
-import org.farkas.jvm.classes.Goal;
-import org.farkas.jvm.classes.MethodFacts;
-import org.farkas.jvm.names.ConditionWords;
 import org.farkas.jvm.names.NamedConstants;
+import org.farkas.jvm.names.ParameterNames;
 import org.farkas.jvm.names.Words;
 import org.farkas.jvm.sequence.Catalog;
-import org.farkas.jvm.sequence.EntryPoints;
-import org.farkas.jvm.sequence.Operation;
-import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Step;
 import org.farkas.jvm.sequence.Value;
 import org.jspecify.annotations.NullMarked;
@@ -136,5 +123,4 @@ final class InputFacts {
         .map(Words::variable)
         .orElse(Words.type(call.parameters().get(position).raw()));
   }
-
 }

@@ -1,7 +1,5 @@
 package org.farkas.jvm.suite;
 
-import org.farkas.jvm.names.ParameterNames;
-import org.farkas.jvm.source.Variables;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -18,13 +16,13 @@ import org.farkas.jvm.classes.Goal;
 import org.farkas.jvm.classes.MethodFacts;
 import org.farkas.jvm.names.ConditionWords;
 import org.farkas.jvm.names.NamedConstants;
+import org.farkas.jvm.names.ParameterNames;
 import org.farkas.jvm.names.Words;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.EntryPoints;
 import org.farkas.jvm.sequence.Operation;
 import org.farkas.jvm.sequence.Sequence;
-import org.farkas.jvm.sequence.Step;
-import org.farkas.jvm.sequence.Value;
+import org.farkas.jvm.source.Variables;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -140,7 +138,8 @@ final class MethodNames {
         .forEach(
             i ->
                 InputFacts.special(test, i)
-                    .ifPresent(each -> traits.add(WHEN + facts.parameter(test.last(), i) + "Is" + each)));
+                    .ifPresent(
+                        each -> traits.add(WHEN + facts.parameter(test.last(), i) + "Is" + each)));
     Set<Integer> guards = guardsOfThrow(test);
     words(branches.stream().filter(each -> !Collections.disjoint(each.edges(), guards)))
         .forEach(traits::add);

@@ -1,7 +1,5 @@
 package org.farkas.jvm.suite;
 
-import org.farkas.jvm.source.TypeNames;
-import org.farkas.jvm.source.ValueSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
@@ -24,6 +22,8 @@ import org.farkas.jvm.run.ChildJvm;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Step;
+import org.farkas.jvm.source.TypeNames;
+import org.farkas.jvm.source.ValueSource;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -70,7 +70,8 @@ final class RegressionOracle {
     Observation.Runs runs =
         (sequence, regular) -> jvm.run(new Messages.Run(sequence.calls(), fuel, regular));
     // A null argument would lower the rank of a finding.
-    TestCase test = found.fault() ? found : TestCase.of(new PlainInputs(catalog, runs).of(found.run()), false);
+    TestCase test =
+        found.fault() ? found : TestCase.of(new PlainInputs(catalog, runs).of(found.run()), false);
     Sequence plain = test.sequence();
     int last = plain.size() - 1;
     Messages.Result setUp =

@@ -1,6 +1,5 @@
 package org.farkas.jvm.suite;
 
-import org.farkas.jvm.source.Variables;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -24,6 +23,7 @@ import org.farkas.jvm.sequence.Operation;
 import org.farkas.jvm.sequence.Step;
 import org.farkas.jvm.sequence.Value;
 import org.farkas.jvm.sequence.Visibility;
+import org.farkas.jvm.source.Variables;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 

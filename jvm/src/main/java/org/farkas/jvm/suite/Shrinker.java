@@ -1,6 +1,5 @@
 package org.farkas.jvm.suite;
 
-import org.farkas.jvm.names.SuitableStrings;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.stream.Stream;
 import org.farkas.base.Budget;
 import org.farkas.evolve.Evaluation;
 import org.farkas.jvm.generate.Numbers;
+import org.farkas.jvm.names.SuitableStrings;
 import org.farkas.jvm.search.Candidate;
 import org.farkas.jvm.search.ClassFitness;
 import org.farkas.jvm.sequence.JdkTypes;

@@ -1,6 +1,5 @@
 package org.farkas.jvm.suite;
 
-import org.farkas.jvm.names.SuitableStrings;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
@@ -15,6 +14,7 @@ import org.farkas.jvm.classes.MethodFacts;
 import org.farkas.jvm.mutants.MutantRunner;
 import org.farkas.jvm.mutants.MutantSearch;
 import org.farkas.jvm.mutants.TellingValues;
+import org.farkas.jvm.names.SuitableStrings;
 import org.farkas.jvm.run.ChildJvm;
 import org.farkas.jvm.search.Candidate;
 import org.farkas.jvm.search.ClassFitness;

@@ -1,7 +1,5 @@
 package org.farkas.jvm.suite;
 
-import org.farkas.jvm.names.ParameterNames;
-import org.farkas.jvm.names.SuitableStrings;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
@@ -21,6 +19,8 @@ import org.farkas.evolve.Evaluation;
 import org.farkas.jvm.mutants.ClassMutants;
 import org.farkas.jvm.mutants.MutantRunner;
 import org.farkas.jvm.mutants.Strengthening;
+import org.farkas.jvm.names.ParameterNames;
+import org.farkas.jvm.names.SuitableStrings;
 import org.farkas.jvm.oracle.Check;
 import org.farkas.jvm.run.ChildJvm;
 import org.farkas.jvm.run.Environment;

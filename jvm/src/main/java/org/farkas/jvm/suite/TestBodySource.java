@@ -1,9 +1,5 @@
 package org.farkas.jvm.suite;
 
-import org.farkas.jvm.source.AssertionSource;
-import org.farkas.jvm.source.SourceContext;
-import org.farkas.jvm.source.TypeNames;
-import org.farkas.jvm.source.Variables;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.TypeVariable;
@@ -27,6 +23,10 @@ import org.farkas.jvm.sequence.Operation;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Step;
 import org.farkas.jvm.sequence.Value;
+import org.farkas.jvm.source.AssertionSource;
+import org.farkas.jvm.source.SourceContext;
+import org.farkas.jvm.source.TypeNames;
+import org.farkas.jvm.source.Variables;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 

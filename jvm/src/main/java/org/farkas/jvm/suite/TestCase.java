@@ -55,7 +55,8 @@ record TestCase(
   /** Whether the written test would pass in a run. Only the compiled test can confirm it. */
   boolean passesIn(Messages.Result result) {
     return endsAlike(result)
-        && checks.stream().allMatch(each -> each.expected().accepts(each.actualIn(result, regular)));
+        && checks.stream()
+            .allMatch(each -> each.expected().accepts(each.actualIn(result, regular)));
   }
 
   /** Whether a run returns or throws as the first one did. */

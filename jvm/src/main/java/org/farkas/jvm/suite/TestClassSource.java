@@ -1,11 +1,5 @@
 package org.farkas.jvm.suite;
 
-import org.farkas.jvm.names.ParameterNames;
-import org.farkas.jvm.source.LineBreaks;
-import org.farkas.jvm.source.LiteralSource;
-import org.farkas.jvm.source.SourceContext;
-import org.farkas.jvm.source.StaticStateSource;
-import org.farkas.jvm.source.TypeNames;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -20,11 +14,17 @@ import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.classes.JavaLiterals;
 import org.farkas.jvm.names.NamedConstants;
+import org.farkas.jvm.names.ParameterNames;
 import org.farkas.jvm.oracle.Check;
 import org.farkas.jvm.oracle.View;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.JavaType;
 import org.farkas.jvm.sequence.Step;
+import org.farkas.jvm.source.LineBreaks;
+import org.farkas.jvm.source.LiteralSource;
+import org.farkas.jvm.source.SourceContext;
+import org.farkas.jvm.source.StaticStateSource;
+import org.farkas.jvm.source.TypeNames;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,5 @@
 package org.farkas.jvm.suite;
 
-import org.farkas.jvm.names.SuitableStrings;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.farkas.base.Budget;
 import org.farkas.evolve.Evaluation;
+import org.farkas.jvm.names.SuitableStrings;
 import org.farkas.jvm.search.Candidate;
 import org.farkas.jvm.search.ClassFitness;
 import org.farkas.jvm.search.Findings;
