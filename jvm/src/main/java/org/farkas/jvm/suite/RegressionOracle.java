@@ -22,6 +22,8 @@ import org.farkas.jvm.run.ChildJvm;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Step;
+import org.farkas.jvm.source.TypeNames;
+import org.farkas.jvm.source.ValueSource;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -38,10 +40,6 @@ final class RegressionOracle {
   private final Observation observation;
   private final long fuel;
   private final SortedSet<String> staticWrites = new TreeSet<>();
-
-  RegressionOracle(Catalog catalog, long fuel) {
-    this(catalog, fuel, false);
-  }
 
   /** With {@code allCalls}, the tests assert every call of a fake. */
   RegressionOracle(Catalog catalog, long fuel, boolean allCalls) {
@@ -71,7 +69,9 @@ final class RegressionOracle {
     }
     Observation.Runs runs =
         (sequence, regular) -> jvm.run(new Messages.Run(sequence.calls(), fuel, regular));
-    TestCase test = TestCase.of(new PlainInputs(catalog, runs).of(found.run()), found.fault());
+    // A null argument would lower the rank of a finding.
+    TestCase test =
+        found.fault() ? found : TestCase.of(new PlainInputs(catalog, runs).of(found.run()), false);
     Sequence plain = test.sequence();
     int last = plain.size() - 1;
     Messages.Result setUp =

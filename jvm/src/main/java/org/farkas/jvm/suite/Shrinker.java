@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.farkas.base.Budget;
 import org.farkas.evolve.Evaluation;
 import org.farkas.jvm.generate.Numbers;
+import org.farkas.jvm.names.SuitableStrings;
 import org.farkas.jvm.search.Candidate;
 import org.farkas.jvm.search.ClassFitness;
 import org.farkas.jvm.sequence.JdkTypes;

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.farkas.base.Budget;
 import org.farkas.evolve.Evaluation;
+import org.farkas.jvm.names.SuitableStrings;
 import org.farkas.jvm.search.Candidate;
 import org.farkas.jvm.search.ClassFitness;
 import org.farkas.jvm.search.Findings;
