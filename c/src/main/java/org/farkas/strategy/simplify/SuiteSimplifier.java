@@ -1,4 +1,6 @@
 package org.farkas.strategy.simplify;
+import org.farkas.search.shrink.VectorShrinker;
+import org.farkas.search.shrink.PlainValues;
 import org.farkas.exec.machine.MutantRuns;
 import java.util.BitSet;
 

@@ -12,7 +12,7 @@ import org.farkas.search.Precondition;
 import org.farkas.search.ReplayMismatch;
 import org.farkas.search.UnitTask;
 import org.farkas.search.confirm.Confirmer;
-import org.farkas.strategy.simplify.PlainValues;
+import org.farkas.search.shrink.PlainValues;
 import org.farkas.testcase.ContractWalk;
 import org.farkas.testcase.CppObstacles;
 import org.farkas.testcase.InputVector;

@@ -8,7 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.farkas.base.Budget;
-import org.farkas.strategy.simplify.VectorShrinker;
+import org.farkas.search.shrink.VectorShrinker;
 import org.farkas.strategy.strengthen.Judge.Fate;
 import org.farkas.strategy.strengthen.SurvivorSearch.Sample;
 import org.farkas.testcase.InputVector;

@@ -1,4 +1,5 @@
 package org.farkas.strategy.simplify;
+import org.farkas.search.shrink.PlainValues;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package org.farkas.strategy.simplify;
+package org.farkas.search.shrink;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ public final class PlainValues {
   }
 
   /** The easiest value of all, as bits; empty where none is known that the ranges allow. */
-  Optional<Long> plainest(ScalarCell cell) {
+  public Optional<Long> plainest(ScalarCell cell) {
     return candidates(cell).stream().findFirst();
   }
 

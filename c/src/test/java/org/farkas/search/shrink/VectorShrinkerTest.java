@@ -1,4 +1,4 @@
-package org.farkas.strategy.simplify;
+package org.farkas.search.shrink;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;

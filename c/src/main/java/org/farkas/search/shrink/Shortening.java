@@ -1,4 +1,4 @@
-package org.farkas.strategy.simplify;
+package org.farkas.search.shrink;
 
 import java.util.ArrayList;
 import java.util.Arrays;

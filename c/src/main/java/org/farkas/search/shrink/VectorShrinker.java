@@ -1,4 +1,4 @@
-package org.farkas.strategy.simplify;
+package org.farkas.search.shrink;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -80,7 +80,7 @@ public final class VectorShrinker {
    * For vectors of thousands of values: the steps that remove much at once. If only a few values
    * are left, they are simplified too.
    */
-  InputVector thin() {
+  public InputVector thin() {
     shorten();
     simplifyPointers();
     places = places();
