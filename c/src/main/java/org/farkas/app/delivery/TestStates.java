@@ -17,7 +17,6 @@ import org.farkas.emit.request.SuiteParts;
 import org.farkas.exec.observe.Observation;
 import org.farkas.report.Remark;
 import org.farkas.testcase.InputVector;
-import org.farkas.testcase.ObservedCall;
 import org.jspecify.annotations.NullMarked;
 
 /** The tests of a suite during its trials, which weaken some and leave others out. */
@@ -30,20 +29,6 @@ final class TestStates {
 
   TestStates(List<EmissionTest> all) {
     all.forEach(test -> tests.put(SuiteParts.test(test), test));
-  }
-
-  /** The test with the arguments that its stubs get; without them if the observer fails. */
-  static EmissionTest observed(
-      EmissionTest test, Function<InputVector, List<ObservedCall>> observer) {
-    if (test.run().stubCalls().values().stream().allMatch(count -> count == 0)) {
-      return test;
-    }
-    try {
-      return test.observing(observer.apply(test.inputs()));
-    } catch (RuntimeException e) {
-      DebugLog.failure("the state after a test cannot be observed", e);
-      return test;
-    }
   }
 
   /** The test with what the machine sees of its run; as it is if the observer fails. */
