@@ -32,6 +32,11 @@ class ManualTest extends CommandLineFixture {
 
   private record Result(int status, String output) {}
 
+  @Override
+  boolean strengthens() {
+    return true;
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"README.md", "docs/getting-started.md"})
   void everyCommandPrintsWhatThePageShows(String page) throws Exception {

@@ -43,9 +43,6 @@ public final class TestedCalls {
   /** Longer numbers say nothing in a name. */
   private static final String TELLING = "-?\\d{1,5}(\\.\\d{1,2})?f?|-?[A-Za-z'].*";
 
-  /** What a stub writes is known by its parameter, as in the conditions that test it. */
-  private static final String OF_STUB = "(?<!\\d) of .*";
-
   private final SourceModel source;
   private final Candidate test;
   private final FunctionInfo unit;
@@ -203,7 +200,7 @@ public final class TestedCalls {
     for (InputObject object : smallObjects().toList()) {
       ObjectValue value = test.inputs().values().get(object.id());
       for (ScalarCell cell : ScalarCell.of(object)) {
-        spelled(cell, value, object).ifPresent(it -> facts.add(label(cell.path()).replaceFirst(OF_STUB, "") + " == " + it));
+        spelled(cell, value, object).ifPresent(it -> facts.add(label(object, cell) + " == " + it));
       }
       for (PointerSlot slot : object.slots()) {
         boolean none = slot.in(value) instanceof PointerTarget.Null;
@@ -225,6 +222,20 @@ public final class TestedCalls {
         .filter(Predicate.not(PreparedInputs.unused(test.inputs())::contains))
         .map(test.inputs()::object)
         .filter(object -> object.sizeBytes() <= MAX_OBJECT_BYTES && !object.holdsInput());
+  }
+
+  /** What a stub writes is known by its parameter, as in the conditions that test it. */
+  private String label(InputObject object, ScalarCell cell) {
+    if (object.origin() instanceof InputObject.StubOutput output
+        && cell.path().equals(object.name())) {
+      return source.function(output.function()).stream()
+          .flatMap(stub -> stub.parameters().stream().skip(output.parameter()).limit(1))
+          .map(FunctionInfo.Parameter::name)
+          .filter(name -> !name.isEmpty())
+          .findFirst()
+          .orElse(object.name());
+    }
+    return label(cell.path());
   }
 
   private String label(String path) {
