@@ -140,6 +140,21 @@ class CppAssertionsTest extends CppFixture {
 
   @Test
   @InTier(Tier.ALL)
+  void aStoredPointerIsComparedWithTheObjectOfTheTest() throws IOException {
+    generated(
+        """
+        struct Node { Node() {} int id = 0; };
+        struct Edge { Edge(Node &from, Node &to) : head(&to), tail(&from) {} Node *head, *tail; };
+        """,
+        "--function",
+        "Edge::Edge");
+
+    assertThat(suite("Edge_Edge"))
+        .contains("EXPECT_TRUE(object.head == &to);", "EXPECT_TRUE(object.tail == &from);");
+  }
+
+  @Test
+  @InTier(Tier.ALL)
   void allCallsAreCountedOnRequest() throws IOException {
     generated(TILL, "--function", "Till::add", "--assert-calls", "all");
 
@@ -192,7 +207,7 @@ class CppAssertionsTest extends CppFixture {
           return limits.d == 0 ? 3 : 4;
         }
         """;
-    generated(text, "--strengthen", "off", "--", "-std=c++11");
+    generated(text, "--strategy", "explore", "--strengthen", "off", "--", "-std=c++11");
 
     assertThat(Files.readString(results().resolve("tests/test_unit.cpp")))
         .contains("farkas_set_up_limits(limits);", "FARKAS_FILL(limits.table, ")

@@ -1,4 +1,5 @@
 package org.farkas.emit.cpp;
+import java.nio.charset.StandardCharsets;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -52,7 +53,8 @@ record RecordedChecks(
   }
 
   private static CppCheck stronger(CppCheck known, CppCheck recorded) {
-    return recorded.kind() == Kind.STREQ && known.kind() == Kind.TRUE ? recorded : known;
+    boolean exact = recorded.kind() == Kind.STREQ || recorded.kind() == Kind.ADDRESS;
+    return exact && known.kind() == Kind.TRUE ? recorded : known;
   }
 
   /** The slot of a value that a path names. */
@@ -76,6 +78,10 @@ record RecordedChecks(
       Kind kind = value.kind().equals("text") ? Kind.STREQ : Kind.EQ;
       return Optional.of(new CppCheck(path, kind, CppValues.string(bytes)))
           .filter(it -> !it.expected().contains("\\252"));
+    }
+    if (value.kind().equals("address")) {
+      String variable = new String(bytes, StandardCharsets.UTF_8);
+      return Optional.of(new CppCheck(path, Kind.ADDRESS, "&" + variable));
     }
     if (bytes.length > Long.BYTES || UNINITIALISED.matcher(value.hex()).matches()) {
       return Optional.empty();

@@ -27,7 +27,7 @@ record RecordingStatements(CppScenario test) {
     lines.addAll(test.setUp(beforeUnit(roots, stubs)));
     lines.add(call());
     lines.addAll(each("FARKAS_CALLS", test.checksCallsLast() ? List.of() : stubs));
-    lines.addAll(each("FARKAS_VARIABLE", roots));
+    lines.addAll(each("FARKAS_VARIABLE", test.constructs ? List.of(test.call) : List.of()));
     // The machine knows all about a number, and about a pointer into an input.
     if (test.hasResult() && test.resultViews.stream().noneMatch(it -> it.path().equals(RESULT))) {
       lines.add(
@@ -48,6 +48,7 @@ record RecordingStatements(CppScenario test) {
     List<String> existing =
         roots.stream().filter(it -> !test.constructs || !it.equals(test.call)).toList();
     List<String> lines = new ArrayList<>();
+    lines.addAll(each("FARKAS_VARIABLE", existing));
     lines.add("FARKAS_BEFORE(%s)".formatted(String.join(" ", each("FARKAS_SEE", existing))));
     if (!test.context.allCalls() && !stubs.isEmpty()) {
       lines.addAll(each("FARKAS_EARLIER_CALLS", stubs));

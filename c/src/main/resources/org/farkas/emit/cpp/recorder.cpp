@@ -18,7 +18,7 @@ struct farkas_global {};
 namespace farkas_recorder {
 enum Run { first, second, before, releasing };
 enum Origin { dead, variable, observer, from_malloc, from_new, from_new_array };
-struct Block { char *start; std::size_t size; Origin origin; bool reached; };
+struct Block { char *start; std::size_t size; Origin origin; bool reached; const char *name; };
 const int most_blocks = 4096, most_lines = 400, most_elements = 32, most_objects = 4, most_depth = 5;
 const int most_seconds = 40; /* for all tests, in case observers do not end */
 
@@ -36,6 +36,10 @@ static void *track(void *start, std::size_t size, Origin origin, bool fresh) {
     blocks[block_count++] = {static_cast<char *>(start), size, observing ? observer : origin, false};
   }
   return start;
+}
+
+static void declare(void *start, std::size_t size, const char *name) {
+  if (block_count < most_blocks && track(start, size, variable, false)) blocks[block_count - 1].name = name;
 }
 
 static Block *block_of(const volatile void *address, Origin least = variable) {
@@ -157,11 +161,19 @@ template <class T, std::size_t size = sizeof(T)> void follow(T *pointer, const P
 }
 template <class T> void follow(T *, const Place &, Rank<0>) {}
 
+/* Whether a pointer to the start of a variable means that variable, and not its first member. */
+template <class T, std::size_t size = sizeof(T)> bool is_whole(T *, const Block &block, Rank<1>) {
+  return std::is_class<T>::value && (size == block.size || std::is_polymorphic<T>::value);
+}
+template <class T> bool is_whole(T *, const Block &, Rank<0>) { return false; }
+
 /* Only the pointers that a test holds itself are followed to other things than strings. */
 template <class T> auto look(T &value, const Place &place, Rank<9>) -> If<std::is_pointer<T>::value> {
   Block *block = block_of((const void *)value);
   if ((block && block->origin == observer) || std::size_t(value) == std::size_t(0xaaaaaaaaaaaaaaaa)) return;
   if (value && text(value, readable((const void *)value), place)) return;
+  if (block && block->name && block->start == (const char *)value &&
+      is_whole(value, *block, Rank<1>())) return place.say("address", block->name, std::strlen(block->name));
   see(value != nullptr, place.inner("(", " != nullptr)"));
   if (value && place.depth == 0) follow(value, place, Rank<1>());
 }
@@ -352,7 +364,8 @@ static void record(int number, void (*body)()) {
 #define FARKAS_CALLS(stub) farkas_recorder::see_calls(stub, #stub);
 #define FARKAS_OWN(pointer, number) farkas_recorder::own(pointer, number, #pointer);
 #define FARKAS_VARIABLE(name) \
-  farkas_recorder::track((void *)__builtin_addressof(name), sizeof name, farkas_recorder::variable, false);
+  farkas_recorder::declare((void *)__builtin_addressof(name), sizeof name, \
+                           std::is_class<farkas_recorder::Bare<decltype(name)>>::value ? #name : nullptr);
 
 /* The linker sends the program's own allocations here. Freed memory is not used again. */
 extern "C" {
