@@ -75,7 +75,11 @@ public final class TestNames {
             Stream.concat(Stream.of(call.function()), cause.stream()).toList(),
             _ -> new ArrayList<>());
     List<Fact> facts = new ArrayList<>(run.all());
-    List<Fact> inputs = call.inputs().stream().sorted(Comparator.comparing(text -> !Wording.mentions(cause, text))).map(text -> new Fact(List.of(text), true)).toList();
+    List<Fact> inputs =
+        call.inputs().stream()
+            .sorted(Comparator.comparing(text -> !Wording.mentions(cause, text)))
+            .map(text -> new Fact(List.of(text), true))
+            .toList();
     Set<Fact> all = new HashSet<>(facts);
     all.addAll(inputs);
     if (rivals.stream().anyMatch(rival -> rival.call().behaviour().equals(call.behaviour()))) {
