@@ -71,6 +71,10 @@ static __attribute__((noinline)) void farkas_write(void *to, const volatile void
     }
 }
 
+/* Gives a stub one row for each of its calls. */
+#define farkas_plan(stub, rows) \
+    (stub##_plan = (rows), stub##_planned = sizeof(rows) / sizeof((rows)[0]))
+
 #define expect_int(actual, expected) \
     (farkas_line = __LINE__, \
      farkas_expect_int(#actual, (long long)(actual), #expected, (long long)(expected)))
@@ -106,12 +110,15 @@ struct farkas_test {
     int code;
 };
 
+/*
+ * Stubs for functions that have no source here. Each counts its calls, and records the arguments
+ * of the first 16. A call returns and writes what its row in the test's plan says.
+ * Calls beyond the plan return zero and write nothing.
+ */
+
 /* Stub for heater_switch(): it does nothing. */
 static int heater_switch_calls;
-/* The arguments of its first 16 calls. */
-static struct {
-    int on;
-} heater_switch_arguments[16];
+static struct { int on; } heater_switch_arguments[16];
 
 void heater_switch(int on)
 {
@@ -121,25 +128,15 @@ void heater_switch(int on)
     heater_switch_calls++;
 }
 
-/*
- * Stub for sensor_read(), which has no source here.
- * Each call follows the plan of the running test. Calls beyond the plan
- * return zero and write nothing.
- */
+/* Stub for sensor_read(). */
 struct sensor_read_call {
     int returns;
     int writes_out;
     struct reading to_out;
 };
-
 static const struct sensor_read_call *sensor_read_plan;
-static int sensor_read_planned;
-static int sensor_read_calls;
-/* The arguments of its first 16 calls. */
-static struct {
-    int channel;
-    const void *out;
-} sensor_read_arguments[16];
+static int sensor_read_planned, sensor_read_calls;
+static struct { int channel; const void *out; } sensor_read_arguments[16];
 
 int sensor_read(int channel, struct reading *out)
 {
@@ -160,22 +157,13 @@ int sensor_read(int channel, struct reading *out)
     return farkas_call->returns;
 }
 
-/*
- * Stub for function pointers that do not point to a function of the source.
- * Each call follows the plan of the running test. Calls beyond the plan
- * return zero and write nothing.
- */
+/* Stub for function pointers that do not point to a function of the source. */
 struct pointer_stub_1_call {
     int returns;
 };
-
 static const struct pointer_stub_1_call *pointer_stub_1_plan;
-static int pointer_stub_1_planned;
-static int pointer_stub_1_calls;
-/* The arguments of its first 16 calls. */
-static struct {
-    int argument1;
-} pointer_stub_1_arguments[16];
+static int pointer_stub_1_planned, pointer_stub_1_calls;
+static struct { int argument1; } pointer_stub_1_arguments[16];
 
 static int pointer_stub_1(int argument1)
 {
@@ -198,13 +186,8 @@ static void farkas_reset(void)
     farkas_differences = 0;
     farkas_index = -1;
     heater_switch_calls = 0;
-    __builtin_memset(heater_switch_arguments, 0, sizeof heater_switch_arguments);
-    sensor_read_calls = 0;
-    sensor_read_planned = 0;
-    __builtin_memset(sensor_read_arguments, 0, sizeof sensor_read_arguments);
-    pointer_stub_1_calls = 0;
-    pointer_stub_1_planned = 0;
-    __builtin_memset(pointer_stub_1_arguments, 0, sizeof pointer_stub_1_arguments);
+    sensor_read_calls = sensor_read_planned = 0;
+    pointer_stub_1_calls = pointer_stub_1_planned = 0;
 }
 
 /*
@@ -218,8 +201,7 @@ static void test_regulate_1(void)
         {.returns = 0, .writes_out = 1, .to_out = {.celsius = -12, .quality = 200}},
     };
 
-    sensor_read_plan = sensor_read_rows;
-    sensor_read_planned = 2;
+    farkas_plan(sensor_read, sensor_read_rows);
 
     int result = regulate(2, NULL);
 
@@ -241,16 +223,12 @@ static void test_regulate_1(void)
 static void test_regulate_2(void)
 {
     struct sensor_read_call sensor_read_rows[] = {
-        {.returns = -1},
-        {.returns = -1},
-        {.returns = -1},
+        {.returns = -1}, {.returns = -1}, {.returns = -1},
     };
     struct pointer_stub_1_call pointer_stub_1_rows[] = {{.returns = 42}};
 
-    sensor_read_plan = sensor_read_rows;
-    sensor_read_planned = 3;
-    pointer_stub_1_plan = pointer_stub_1_rows;
-    pointer_stub_1_planned = 1;
+    farkas_plan(sensor_read, sensor_read_rows);
+    farkas_plan(pointer_stub_1, pointer_stub_1_rows);
 
     int result = regulate(0, pointer_stub_1);
 

@@ -139,9 +139,10 @@ static void test_lamp_toggle_1(void)
  */
 static void test_lamp_toggle_2(void)
 {
-    struct lamp lamps_before[3] = {{0}, {.on = 1, .dim = -1, .hours = 12345}};
-
-    farkas_set(lamps, lamps_before);
+    farkas_clear(lamps);
+    lamps[1].on = 1;
+    lamps[1].dim = -1;
+    lamps[1].hours = 12345;
     port = 128;
     ticks = 0;
     locked = true;

@@ -17,23 +17,11 @@
 
 /* The source under test. */
 #define malloc farkas_malloc
-#define calloc farkas_calloc
 #define realloc farkas_realloc
-#define reallocarray farkas_reallocarray
-#define aligned_alloc farkas_aligned_alloc
-#define posix_memalign farkas_posix_memalign
-#define strdup farkas_strdup
-#define strndup farkas_strndup
 #define free farkas_free
 #include "unit.c"
 #undef malloc
-#undef calloc
 #undef realloc
-#undef reallocarray
-#undef aligned_alloc
-#undef posix_memalign
-#undef strdup
-#undef strndup
 #undef free
 
 #if !defined(FARKAS_ONE_PROCESS) && (defined(__unix__) || defined(__APPLE__))
@@ -83,6 +71,7 @@ static __attribute__((unused)) void farkas_difference(const char *what)
 
 /* Allocation wrappers. A test lists the allocations that fail, numbered from 0.
  * The test's own objects count as allocated: free() ignores them and realloc() copies them.
+ * The wrappers note the blocks that the source allocates, so that the test can free them.
  * As in glibc, realloc() to size 0 frees the block and does not count as an allocation. */
 #include <errno.h>
 
@@ -98,9 +87,18 @@ static int farkas_failing_count;
 static int farkas_allocations;
 static struct {
     char *address;
-    __SIZE_TYPE__ size;
-} farkas_inputs[1024];
+    __SIZE_TYPE__ size; /* of an object of the test; 0 for a block of the source */
+    int freed;
+} farkas_inputs[4096];
 static int farkas_input_count;
+
+#define farkas_fail_allocations(...) \
+    do { \
+        static const int farkas_numbers[] = {__VA_ARGS__}; \
+\
+        farkas_failing = farkas_numbers; \
+        farkas_failing_count = sizeof farkas_numbers / sizeof farkas_numbers[0]; \
+    } while (0)
 
 #define farkas_input(object) farkas_add_input((char *)&(object), sizeof(object))
 
@@ -109,12 +107,13 @@ static __attribute__((unused)) void farkas_add_input(char *address, __SIZE_TYPE_
     if (farkas_input_count < (int)(sizeof farkas_inputs / sizeof farkas_inputs[0])) {
         farkas_inputs[farkas_input_count].address = address;
         farkas_inputs[farkas_input_count].size = size;
+        farkas_inputs[farkas_input_count].freed = 0;
         farkas_input_count++;
     }
 }
 
 /* The number of bytes from the pointer to the end of its test object; 0 if it is in none. */
-static __SIZE_TYPE__ farkas_input_size(const void *block)
+static __attribute__((unused)) __SIZE_TYPE__ farkas_input_size(const void *block)
 {
     const char *address = block;
     int i;
@@ -129,29 +128,60 @@ static __SIZE_TYPE__ farkas_input_size(const void *block)
     return 0;
 }
 
-static int farkas_allocation_fails(void)
+static __attribute__((unused)) void *farkas_allocated(void *block)
+{
+    if (block != NULL) {
+        farkas_add_input(block, 0);
+    }
+    return block;
+}
+
+static __attribute__((unused)) void farkas_released(const void *block)
+{
+    int i;
+
+    for (i = farkas_input_count - 1; i >= 0; i--) {
+        if (farkas_inputs[i].address == block && farkas_inputs[i].size > 0) {
+            farkas_inputs[i].freed++;
+        } else if (farkas_inputs[i].address == block) {
+            farkas_inputs[i] = farkas_inputs[--farkas_input_count];
+        }
+    }
+}
+
+/* Frees the blocks that the source has allocated and not freed. Returns their number. */
+static __attribute__((unused)) int farkas_free_blocks(void)
+{
+    int count = 0;
+
+    for (; farkas_input_count > 0; farkas_input_count--) {
+        if (farkas_inputs[farkas_input_count - 1].size == 0) {
+            free(farkas_inputs[farkas_input_count - 1].address);
+            count++;
+        }
+    }
+    return count;
+}
+
+/* Sizes above PTRDIFF_MAX fail as in glibc; AddressSanitizer would end the test instead. */
+static __attribute__((unused)) int farkas_allocation_fails(__SIZE_TYPE__ count, __SIZE_TYPE__ size)
 {
     int number = farkas_allocations++;
+    int fails = count > 0 && size > __PTRDIFF_MAX__ / count;
     int i;
 
     for (i = 0; i < farkas_failing_count; i++) {
-        if (farkas_failing[i] == number) {
-            errno = ENOMEM;
-            return 1;
-        }
+        fails |= farkas_failing[i] == number;
     }
-    return 0;
+    if (fails) {
+        errno = ENOMEM;
+    }
+    return fails;
 }
-
 
 void *farkas_malloc(__SIZE_TYPE__ size)
 {
-    return farkas_allocation_fails() ? NULL : malloc(size);
-}
-
-void *farkas_calloc(__SIZE_TYPE__ count, __SIZE_TYPE__ size)
-{
-    return farkas_allocation_fails() ? NULL : calloc(count, size);
+    return farkas_allocation_fails(1, size) ? NULL : farkas_allocated(malloc(size));
 }
 
 __attribute__((noinline)) void *farkas_realloc(void *old, __SIZE_TYPE__ size)
@@ -160,78 +190,33 @@ __attribute__((noinline)) void *farkas_realloc(void *old, __SIZE_TYPE__ size)
     void *fresh;
 
     if (old != NULL && size == 0) {
+        farkas_released(old);
         if (input == 0) {
             free(old);
         }
         return NULL;
     }
-    if (farkas_allocation_fails()) {
+    if (farkas_allocation_fails(1, size)) {
         return NULL;
     }
+    farkas_released(old);
     if (input == 0) {
-        return realloc(old, size);
+        void *volatile kept = old; /* gcc warns of any use of old after realloc() */
+
+        fresh = realloc(old, size);
+        farkas_allocated(fresh != NULL ? fresh : kept);
+        return fresh;
     }
     fresh = malloc(size);
     if (fresh != NULL) {
         __builtin_memcpy(fresh, old, input < size ? input : size);
     }
-    return fresh;
-}
-
-void *farkas_reallocarray(void *old, __SIZE_TYPE__ count, __SIZE_TYPE__ size)
-{
-    __SIZE_TYPE__ product;
-
-    if (__builtin_mul_overflow(count, size, &product)) {
-        errno = ENOMEM;
-        return NULL;
-    }
-    return farkas_realloc(old, product);
-}
-
-void *farkas_aligned_alloc(__SIZE_TYPE__ alignment, __SIZE_TYPE__ size)
-{
-    return farkas_allocation_fails() ? NULL : aligned_alloc(alignment, size);
-}
-
-int farkas_posix_memalign(void **block, __SIZE_TYPE__ alignment, __SIZE_TYPE__ size)
-{
-    int invalid = alignment % sizeof(void *) != 0 || alignment == 0
-                  || (alignment & (alignment - 1)) != 0;
-
-    return !invalid && farkas_allocation_fails() ? ENOMEM : posix_memalign(block, alignment, size);
-}
-
-char *farkas_strdup(const char *text)
-{
-    __SIZE_TYPE__ length = 0;
-    char *copy;
-
-    while (text[length] != 0) {
-        length++;
-    }
-    copy = farkas_allocation_fails() ? NULL : malloc(length + 1);
-    return copy == NULL ? NULL : __builtin_memcpy(copy, text, length + 1);
-}
-
-char *farkas_strndup(const char *text, __SIZE_TYPE__ limit)
-{
-    __SIZE_TYPE__ length = 0;
-    char *copy;
-
-    while (length < limit && text[length] != 0) {
-        length++;
-    }
-    copy = farkas_allocation_fails() ? NULL : malloc(length + 1);
-    if (copy != NULL) {
-        __builtin_memcpy(copy, text, length);
-        copy[length] = 0;
-    }
-    return copy;
+    return farkas_allocated(fresh);
 }
 
 __attribute__((noinline)) void farkas_free(void *block)
 {
+    farkas_released(block);
     if (farkas_input_size(block) == 0) {
         free(block);
     }
@@ -307,13 +292,7 @@ struct farkas_test {
 };
 
 #define malloc farkas_malloc
-#define calloc farkas_calloc
 #define realloc farkas_realloc
-#define reallocarray farkas_reallocarray
-#define aligned_alloc farkas_aligned_alloc
-#define posix_memalign farkas_posix_memalign
-#define strdup farkas_strdup
-#define strndup farkas_strndup
 #define free farkas_free
 /* Resets the state of the previous test. Each test sets the file-scope variables itself. */
 static void farkas_reset(void)
@@ -352,11 +331,9 @@ static void test_load_1(void)
 static void test_load_2(void)
 {
     struct block b = {0};
-    static const int failing[] = {0};
 
     farkas_input(b);
-    farkas_failing = failing;
-    farkas_failing_count = 1;
+    farkas_fail_allocations(0);
 
     int result = load(&b, 8);
 
@@ -394,13 +371,7 @@ static const struct farkas_test farkas_tests[] = {
     {"vector 4", test_load_4, FARKAS_IS_KILLED, 6},
 };
 #undef malloc
-#undef calloc
 #undef realloc
-#undef reallocarray
-#undef aligned_alloc
-#undef posix_memalign
-#undef strdup
-#undef strndup
 #undef free
 
 /* Time limit for one test, in seconds. */

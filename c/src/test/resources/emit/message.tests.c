@@ -151,7 +151,7 @@ static void farkas_reset(void)
  */
 static void test_scale_1(void)
 {
-    struct message m = {.payload = {.number = 0.1}};
+    struct message m = {.payload.number = 0.1};
 
     ratio = 0.0f;
 
@@ -167,7 +167,7 @@ static void test_scale_1(void)
  */
 static void test_scale_2(void)
 {
-    struct message m = {.payload = {.raw = 0x7ff0000000000000ull}};
+    struct message m = {.payload.raw = 0x7ff0000000000000ull};
     struct message out = {0};
 
     ratio = 1.4e-45f;
@@ -187,7 +187,7 @@ static void test_scale_2(void)
 static void test_scale_3(void)
 {
     struct message m = {.kind = TEXT};
-    struct message out = {.kind = 9, .payload = {.raw = 0x7ff8000000000000ull}};
+    struct message out = {.kind = 9, .payload.raw = 0x7ff8000000000000ull};
 
     ratio = 0.0f;
 
