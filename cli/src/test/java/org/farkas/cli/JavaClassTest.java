@@ -38,7 +38,7 @@ class JavaClassTest extends JavaFixture {
         .doesNotHaveDuplicates();
     assertThat(tests("com.acme.Account", "Test"))
         .contains("void depositThrowsIllegalArgumentException", "Account.FraudCheck check = (")
-        .doesNotContain("ArithmeticException", "reflect");
+        .doesNotContain("ArithmeticException", "reflect", "EEEE");
     assertThat(tests("com.acme.Account", "FindingsTest"))
         .contains("assertThrows(ArithmeticException.class");
 

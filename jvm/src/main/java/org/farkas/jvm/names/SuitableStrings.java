@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.sequence.JdkTypes;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class SuitableStrings {
   private static final int MAX_ATTEMPTS = 2;
+  private static final Pattern REPETITION = Pattern.compile("(\\w)\\1{3,}");
   private static final String ALPHABET = "abcdefghijklmnopqrstuvwxyz";
   private static final String DIGITS = "1234567890";
   private static final List<String> ANY =
@@ -50,6 +52,7 @@ public final class SuitableStrings {
           Map.entry("date|day", "2024-03-15|2024-04-20"),
           Map.entry("time", "12:30:45|08:15:00"),
           Map.entry("version", "1.2.3|2.0.1"),
+          Map.entry("iban", "DE89370400440532013000|GB82WEST12345698765432"),
           Map.entry("uuid", "123e4567-e89b-12d3-a456-426614174000"),
           Map.entry("id|identifier|sku|code", "A-17|B-42|C-63"),
           Map.entry("number|num|digits|amount|price", "42|17|365"),
@@ -152,12 +155,26 @@ public final class SuitableStrings {
         .orElse(ANY);
   }
 
-  /** For code that depends on the length; short words and numbers are readable as they are. */
+  /**
+   * For code that depends on the length: another text, or this one without its repeated letters.
+   * Short words and numbers are readable as they are.
+   */
   private static Stream<String> sameLength(String text) {
-    return text.matches("[a-z]{0,3}|\\d{1,4}")
-        ? Stream.empty()
-        : Stream.of(ALPHABET, DIGITS, ALPHABET.toUpperCase(Locale.ROOT))
+    if (text.matches("[a-z]{0,3}|\\d{1,4}")) {
+      return Stream.empty();
+    }
+    return Stream.concat(
+        Stream.of(ALPHABET, DIGITS, ALPHABET.toUpperCase(Locale.ROOT))
+            .map(each -> filler(each, text.length())),
+        Stream.of(DIGITS, ALPHABET)
             .map(
-                each -> each.repeat(text.length() / each.length() + 1).substring(0, text.length()));
+                each ->
+                    REPETITION
+                        .matcher(text)
+                        .replaceAll(run -> run.group(1) + filler(each, run.group().length() - 1))));
+  }
+
+  private static String filler(String letters, int length) {
+    return letters.repeat(length / letters.length() + 1).substring(0, length);
   }
 }
