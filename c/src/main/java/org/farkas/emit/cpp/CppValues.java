@@ -58,7 +58,7 @@ record CppValues(NamedConstants constants) {
         for (CType.Field field : record.fields()) {
           String member = path + "." + field.name();
           long offset = offsetBits + field.offsetBits();
-          ValueSlot own = ValueSlot.member(record, field);
+          ValueSlot own = ValueSpelling.slotOf(record, field);
           leaves.addAll(
               field.bitField()
                   ? List.of(new Leaf(member, field.type(), offset, field.bitWidth(), own))
