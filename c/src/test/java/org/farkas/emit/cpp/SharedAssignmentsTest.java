@@ -17,9 +17,10 @@ class SharedAssignmentsTest {
         @.high = 2;
         FARKAS_FILL(@.table, 3, 4);
         EXPECT_EQ(@.run(), 0);
-        """;
+        """
+            .formatted(mode);
     return new SharedAssignments.Body(
-        text.formatted(mode).replace("@", name).lines().toList(), Set.of(name, "other"));
+        text.replace("@", name).lines().toList(), Set.of(name, "other"));
   }
 
   @Test
