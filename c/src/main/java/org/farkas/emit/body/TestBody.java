@@ -35,10 +35,6 @@ import org.farkas.testcase.PointerTarget;
  * their kind of function and define the {@code expect_...} and {@code farkas_...} that it uses.
  */
 public final class TestBody {
-  /** Any check but the one that no stub was called. */
-  private static final Pattern ASSERTION =
-      Pattern.compile(OwnNames.mark("expect_") + "(?!int\\(.?\\w+_calls(\\(\\))?, 0\\))");
-
   private final EmissionRequest request;
   private final EmissionTest test;
   private final Stubs stubs;
@@ -234,7 +230,7 @@ public final class TestBody {
         out.line(oracle.get().statement(calls.lastResult()));
       }
       state.freeBlocks();
-      if (!ASSERTION.matcher(out.toString().substring(start)).find()) {
+      if (out.toString().indexOf(OwnNames.mark("expect_"), start) < 0) {
         out.line(
             "/* No result to check. The suite needs this test for the code that it covers. */");
       }

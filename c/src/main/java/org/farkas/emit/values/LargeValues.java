@@ -18,6 +18,9 @@ public final class LargeValues {
   /** A small value with more parts is shorter as an initialiser. */
   private static final int MAX_ASSIGNMENTS = 3;
 
+  /** An initialiser is laid out on several lines, and a statement is not. */
+  private static final int MAX_STATEMENT_LENGTH = 100;
+
   private LargeValues() {}
 
   /** Whether a range is large, and at most a few of its bytes are not zero. */
@@ -49,7 +52,9 @@ public final class LargeValues {
     List<String> statements = new ArrayList<>();
     ObjectDeclaration.assign(place.name(), writer.of(place), statements);
     statements.addAll(writer.late());
-    return sparse || statements.size() <= MAX_ASSIGNMENTS
+    boolean wide = statements.stream().anyMatch(each -> each.length() > MAX_STATEMENT_LENGTH);
+    boolean fits = !wide || value.sizeBytes() >= MIN_BYTES;
+    return fits && (sparse || statements.size() <= MAX_ASSIGNMENTS)
         ? Optional.of(statements)
         : Optional.empty();
   }

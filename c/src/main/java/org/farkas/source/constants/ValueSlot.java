@@ -45,12 +45,4 @@ public record ValueSlot(Kind kind, String owner, String name) {
   public static ValueSlot member(List<String> members, String name) {
     return new ValueSlot(Kind.MEMBER, String.join(",", members), name);
   }
-
-  /** A member of a record. */
-  public static ValueSlot member(
-      org.farkas.source.CType.Record record, org.farkas.source.CType.Field field) {
-    return member(
-        record.fields().stream().map(each -> each.name()).filter(name -> !name.isEmpty()).toList(),
-        field.name());
-  }
 }

@@ -36,12 +36,6 @@ final class StoredBehaviour {
    * @param calls by test, the stub calls that it made
    */
   static List<ModuleReport.Change> changes(
-      ClangEngine engine, StoredSuite suite, Map<String, List<String>> calls) {
-    return changes(
-        engine, suite, calls, AssertedCalls.commandsOf(engine.program().module(), engine.source()));
-  }
-
-  static List<ModuleReport.Change> changes(
       ClangEngine engine,
       StoredSuite suite,
       Map<String, List<String>> calls,
