@@ -1,4 +1,6 @@
 package org.farkas.cli;
+import java.util.Optional;
+import java.util.Set;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -116,7 +118,7 @@ class CliTest {
                 Path.of("sketch.c"),
                 List.of(),
                 List.of("-I", "include", "-DX=--all"),
-                MarkRequest.NONE,
+                new MarkRequest(Set.of(), Optional.empty(), true),
                 EntryRequest.DIRECT.with(Preparations.chosenFor(new Preparations.Options("", ""))),
                 true,
                 true));

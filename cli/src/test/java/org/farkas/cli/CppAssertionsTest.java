@@ -199,18 +199,19 @@ class CppAssertionsTest extends CppFixture {
   void assignmentsThatTestsShareStandInOneFunction() throws Exception {
     String text =
         """
-        struct Limits { bool a = true, b, c, d, e, f, g, h; short table[4] = {9}; };
+        struct Limits { int a, b, c, d, e, f = 1; short table[4]; };
         int rank(const Limits &limits) {
-          if (limits.a) return limits.table[0];
-          if (limits.b) return 1;
-          if (limits.c) return 2;
-          return limits.d ? 3 : 4;
+          if (limits.a == 0) return limits.table[0];
+          if (limits.b == 0) return 1;
+          if (limits.c == 0) return 2;
+          return limits.d == 0 ? 3 : 4;
         }
         """;
     generated(text, "--strengthen", "off", "--", "-std=c++11");
 
     assertThat(Files.readString(results().resolve("tests/test_unit.cpp")))
-        .contains("farkas_set_up_limits(limits);", "FARKAS_FILL(limits.table, ")
+        .contains("farkas_set_up_limits(limits);")
+        .containsOnlyOnce("FARKAS_FILL(limits.table, ")
         .doesNotContain("not compared");
     assertThat(words()).doesNotContain("left out");
   }
