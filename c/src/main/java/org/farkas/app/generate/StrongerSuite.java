@@ -51,7 +51,10 @@ record StrongerSuite(UnitEngine.Outcome outcome, Optional<SuitePlan> plan) {
     SuitePlan stronger =
         SearchResults.of(result, stored, Optional.empty())
             .plan(unit.ledger(), unit.decisions(), raw, work.coverBudget(unit.whole()));
+    // A suite with tests for mutants is not the smallest one for its targets.
+    boolean minimal = plan.get().minimal() && stronger.tests().size() <= suite.size();
     return new StrongerSuite(
-        new UnitEngine.Outcome(result, outcome.paths()), Optional.of(stronger));
+        new UnitEngine.Outcome(result, outcome.paths()),
+        Optional.of(new SuitePlan(stronger.tests(), stronger.findings(), minimal)));
   }
 }

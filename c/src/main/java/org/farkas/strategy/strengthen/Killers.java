@@ -69,7 +69,7 @@ final class Killers {
         (mutant, sample) -> {
           if (suite.isAlive(mutant) && !budget.exhausted()) {
             InputVector inputs = tidied(sample, mutant, Fate.KILLED);
-            if (!fit(sample.entry(), inputs, mutant)) {
+            if (!fit(sample.entry(), inputs, mutant) && !transplant(sample, inputs, mutant)) {
               Optional<Suite.Test> added =
                   suite.add(sample.entry(), inputs, sample.root().orElse(inputs));
               added.ifPresent(test -> credit(test, mutant));
@@ -82,6 +82,33 @@ final class Killers {
   private boolean fit(Entry entry, InputVector inputs, int mutant) {
     for (Suite.Test test : sameCourse(entry, inputs)) {
       if (suite.replace(test, inputs)) {
+        credit(test, mutant);
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Gives another test just the values that the kill needs, such as a second boundary. */
+  private boolean transplant(Sample sample, InputVector inputs, int mutant) {
+    List<InputCell> needed = sample.root().map(root -> used.changed(inputs, root)).orElse(List.of());
+    for (Suite.Test test : suite.tests().reversed()) {
+      InputVector own = test.baseline.inputs;
+      if (needed.isEmpty()
+          || test.fixed
+          || !test.baseline.reached().get(mutant)
+          || !test.entry.equals(sample.entry())
+          || !needed.stream().allMatch(cell -> cell.isAlike(inputs, own))
+          || budget.exhausted()) {
+        continue;
+      }
+      InputVector changed = own;
+      for (InputCell cell : needed) {
+        changed = cell.with(changed, cell.bits(inputs));
+      }
+      if (judge.baseline(changed).filter(run -> judge.kills(run, mutant)).isPresent()
+          && suite.keeps(test, changed)
+          && suite.replace(test, changed)) {
         credit(test, mutant);
         return true;
       }
