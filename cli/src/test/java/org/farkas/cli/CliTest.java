@@ -1,6 +1,4 @@
 package org.farkas.cli;
-import java.util.Optional;
-import java.util.Set;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.ScriptedEngine;
 import org.farkas.app.SourceRequest;

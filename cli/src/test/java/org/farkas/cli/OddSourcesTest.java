@@ -353,7 +353,7 @@ class OddSourcesTest extends CommandLineFixture {
           .get("tests")
           .forEach(test -> assertThat(test.get("program").asText()).isEqualTo("compared"));
     }
-    assertThat(suite("nameless")).contains("farkas_object_two_after[8] = {0, 0, 0, 0, 9}");
+    assertThat(suite("nameless")).contains("(farkas_object_two, unsigned char [8], {[4] = 9})");
     assertThat(said()).contains("the type of 'three' has no usable name and contains pointers");
   }
 

@@ -48,7 +48,8 @@ class ProjectRunTest extends ProjectFixture {
     assertThat(run(database)).as(said()).isEqualTo(2);
 
     assertThat(project().at("/failures").findValuesAsText("file")).containsExactly("broken.c");
-    assertThat(text("farkas-out/tests/test_a_util.c")).contains("-DANSWER=42", "expect_int(result, ANSWER);");
+    assertThat(text("farkas-out/tests/test_a_util.c"))
+        .contains("-DANSWER=42", "expect_int(result, ANSWER);");
     assertThat(text("farkas-out/tests/test_b_util.c")).contains("expect_int(result, 4);");
     assertThat(shell("make -C farkas-out/tests test")).isZero();
     assertThat(shell("cmake -S farkas-out/tests -B ../b && cmake --build ../b && cd ../b && ctest"))

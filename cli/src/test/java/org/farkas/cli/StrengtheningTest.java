@@ -106,7 +106,9 @@ class StrengtheningTest extends ProjectFixture {
   @Test
   @InTier(Tier.ALL)
   void valuesThatMustChangeTogetherAreSolved() throws Exception {
-    file("a.c", "int f(int a, int b) { if (a * 7 + b == 12343 && a - b > 1000) return 1; return 0; }\n");
+    file(
+        "a.c",
+        "int f(int a, int b) { if (a * 7 + b == 12343 && a - b > 1000) return 1; return 0; }\n");
 
     assertThat(run()).as(said()).isZero();
 
@@ -144,7 +146,10 @@ class StrengtheningTest extends ProjectFixture {
   }
 
   private List<String> callsOfInside() throws IOException {
-    return text("farkas-out/tests/test_a.c").lines().filter(it -> it.contains("= inside(")).toList();
+    return text("farkas-out/tests/test_a.c")
+        .lines()
+        .filter(it -> it.contains("= inside("))
+        .toList();
   }
 
   @Test

@@ -1,11 +1,11 @@
 package org.farkas.exec.machine;
-import java.util.function.Predicate;
 
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.farkas.exec.memory.MemoryObject;
 import org.farkas.exec.observe.Observation;

@@ -1,10 +1,7 @@
 package org.farkas.strategy.simplify;
-import org.farkas.search.shrink.VectorShrinker;
-import org.farkas.search.shrink.PlainValues;
-import org.farkas.exec.machine.MutantRuns;
-import java.util.BitSet;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -14,6 +11,7 @@ import org.farkas.base.Budget;
 import org.farkas.criteria.Target;
 import org.farkas.exec.machine.ConcreteRun;
 import org.farkas.exec.machine.Machine;
+import org.farkas.exec.machine.MutantRuns;
 import org.farkas.exec.machine.PathEnd;
 import org.farkas.expr.simplify.Simplifications;
 import org.farkas.model.RunEnd;
@@ -27,6 +25,8 @@ import org.farkas.search.UnitTask;
 import org.farkas.search.UnknownBytes;
 import org.farkas.search.confirm.BoundaryMutants;
 import org.farkas.search.confirm.RunComparison;
+import org.farkas.search.shrink.PlainValues;
+import org.farkas.search.shrink.VectorShrinker;
 import org.farkas.source.Postcondition;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;

@@ -1,11 +1,11 @@
 package org.farkas.strategy.simplify;
-import org.farkas.search.shrink.PlainValues;
 
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.farkas.search.shrink.PlainValues;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObjectValue;

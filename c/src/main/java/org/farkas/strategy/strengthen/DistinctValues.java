@@ -1,8 +1,4 @@
 package org.farkas.strategy.strengthen;
-import org.farkas.testcase.PointerTarget;
-import org.farkas.testcase.PointerSlot;
-import org.farkas.testcase.ObjectValue;
-import org.farkas.source.CType;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,10 +10,14 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.farkas.source.CType;
 import org.farkas.strategy.strengthen.Judge.Baseline;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
+import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.ObservedCall;
+import org.farkas.testcase.PointerSlot;
+import org.farkas.testcase.PointerTarget;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -62,13 +62,13 @@ final class DistinctValues {
     this.best = start;
   }
 
-  /** Inputs of which the condition holds; the same object if no value can change. */
+  /** Inputs of which the condition holds; the same ones if no value can change. */
   static InputVector of(
       InputVector inputs, Judge judge, UsedInputs used, Entry entry, Predicate<InputVector> holds) {
     InputVector grown = UsedInputs.grown(inputs, ROOM);
     DistinctValues search =
         new DistinctValues(
-            judge, used, entry, holds, grown == inputs || holds.test(grown) ? grown : inputs);
+            judge, used, entry, holds, grown.equals(inputs) || holds.test(grown) ? grown : inputs);
     search.giveObjects();
     for (int round = 0; round < ROUNDS && search.round(); round++) {}
     if (!search.changed) {
@@ -126,8 +126,8 @@ final class DistinctValues {
     InputVector before = best;
     best = planned;
     assign(dull);
-    best = best == planned ? before : best;
-    return best != before;
+    best = best.equals(planned) ? before : best;
+    return !best.equals(before);
   }
 
   /**
@@ -208,7 +208,7 @@ final class DistinctValues {
   }
 
   private boolean attempt(InputVector candidate) {
-    if (candidate == best || entry.task.budget().exhausted() || !holds.test(candidate)) {
+    if (candidate.equals(best) || entry.task.budget().exhausted() || !holds.test(candidate)) {
       return false;
     }
     best = candidate;

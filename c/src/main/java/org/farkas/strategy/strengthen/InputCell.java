@@ -2,8 +2,8 @@ package org.farkas.strategy.strengthen;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.farkas.source.CType;
 import org.farkas.search.shrink.PlainValues;
+import org.farkas.source.CType;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.ScalarCell;

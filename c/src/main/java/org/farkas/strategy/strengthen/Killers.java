@@ -91,7 +91,8 @@ final class Killers {
 
   /** Gives another test just the values that the kill needs, such as a second boundary. */
   private boolean transplant(Sample sample, InputVector inputs, int mutant) {
-    List<InputCell> needed = sample.root().map(root -> used.changed(inputs, root)).orElse(List.of());
+    List<InputCell> needed =
+        sample.root().map(root -> used.changed(inputs, root)).orElse(List.of());
     for (Suite.Test test : suite.tests().reversed()) {
       InputVector own = test.baseline.inputs;
       if (needed.isEmpty()

@@ -90,48 +90,70 @@ public final class SuiteStrengthener {
 
   /** The result with the stronger tests, each with its kills. New ones are last, and credited. */
   public StrategyResult run(StrategyResult found, Request request) {
-    Budget budget = task.budget();
+    Map<InputVector, Entry> others = include(found, request);
+    measureStored(request);
+    List<Suite.Test> own = suite.tests().stream().filter(it -> !isStored(it, request)).toList();
+    own.stream().filter(test -> !test.fixed).forEach(this::spread);
+    own.forEach(test -> suite.measure(test, task.budget()::exhausted));
+    Set<Candidate> before =
+        suite.tests().stream().map(it -> it.candidate).collect(Collectors.toSet());
+    killSurvivors(others, request);
+    // A changed test may use other inputs than it did.
+    for (Suite.Test test : suite.tests()) {
+      if (!before.contains(test.candidate)) {
+        clear(test);
+        spread(test);
+        suite.measure(test, task.budget()::exhausted);
+      }
+    }
+    suite.dropSuperfluous();
+    return result(found);
+  }
+
+  /** Fills the suite, and returns the inputs of some tests that were not chosen. */
+  private Map<InputVector, Entry> include(StrategyResult found, Request request) {
     // The tests of boundary targets were chosen for their values.
     boolean exact =
         task.ledger().items().stream().anyMatch(it -> it.kind() == Target.Kind.BOUNDARY);
     Map<InputVector, Entry> others = new LinkedHashMap<>();
     for (Candidate test : found.candidates()) {
-      Optional<Entry> entry = entry(test);
       boolean stored = request.fixed().contains(test.number());
-      if (entry.isEmpty() || (!stored && budget.exhausted())) {
-        continue;
-      }
+      Optional<Entry> entry = stored || !task.budget().exhausted() ? entry(test) : Optional.empty();
       if (request.suite().contains(test.number())) {
-        suite.include(entry.get(), test, exact || stored);
+        entry.ifPresent(each -> suite.include(each, test, exact || stored));
       } else if (others.size() < MAX_OTHERS) {
-        others.put(test.inputs(), entry.get());
+        entry.ifPresent(each -> others.put(test.inputs(), each));
       }
     }
-    Budget counted = budget.ofWork(STORED_MILLIS);
+    return others;
+  }
+
+  private void measureStored(Request request) {
+    Budget counted = task.budget().ofWork(STORED_MILLIS);
     judge.spendFrom(counted);
     suite.tests().stream()
-        .filter(test -> request.fixed().contains(test.candidate.number()))
+        .filter(test -> isStored(test, request))
         .forEach(test -> suite.measure(test, counted::exhausted));
-    judge.spendFrom(budget);
-    List<Suite.Test> own =
-        suite.tests().stream()
-            .filter(it -> !request.fixed().contains(it.candidate.number()))
-            .toList();
-    own.stream().filter(test -> !test.fixed).forEach(this::spread);
-    own.forEach(test -> suite.measure(test, budget::exhausted));
-    Set<Candidate> settled =
-        suite.tests().stream().map(it -> it.candidate).collect(Collectors.toSet());
-    Killers killers = new Killers(judge, used, suite, budget);
-    List<Mutant> mutants = task.source().mutants();
-    Set<String> equivalent =
-        task.ledger().targets().stream()
-            .filter(each -> task.ledger().verdict(each) instanceof Verdict.Infeasible)
+    judge.spendFrom(task.budget());
+  }
+
+  private static boolean isStored(Suite.Test test, Request request) {
+    return request.fixed().contains(test.candidate.number());
+  }
+
+  private void killSurvivors(Map<InputVector, Entry> others, Request request) {
+    Ledger ledger = task.ledger();
+    Set<String> infeasible =
+        ledger.targets().stream()
+            .filter(each -> ledger.verdict(each) instanceof Verdict.Infeasible)
             .map(Target::id)
             .collect(Collectors.toSet());
     suite.ignore(
         mutant ->
-            request.settled().contains(mutants.get(mutant))
-                || equivalent.contains(MutationCriterion.id(mutant)));
+            request.settled().contains(task.source().mutants().get(mutant))
+                || infeasible.contains(MutationCriterion.id(mutant)));
+    Budget budget = task.budget();
+    Killers killers = new Killers(judge, used, suite, budget);
     try (SolvedInputs solver = new SolvedInputs(task, mutated)) {
       new SurvivorSearch(
               judge,
@@ -143,16 +165,6 @@ public final class SuiteStrengthener {
           .run(others, solver);
     }
     killers.addTests();
-    // A changed test may use inputs that it did not use before.
-    for (Suite.Test test : suite.tests()) {
-      if (!settled.contains(test.candidate)) {
-        clear(test);
-        spread(test);
-        suite.measure(test, budget::exhausted);
-      }
-    }
-    suite.dropSuperfluous();
-    return result(found);
   }
 
   private Optional<Entry> entry(Candidate test) {
@@ -169,7 +181,7 @@ public final class SuiteStrengthener {
   private void clear(Suite.Test test) {
     InputVector inputs = test.baseline.inputs;
     InputVector cleared = used.withoutUnusedChanges(test.baseline, test.first);
-    if (cleared != inputs && suite.keeps(test, cleared)) {
+    if (!cleared.equals(inputs) && suite.keeps(test, cleared)) {
       suite.replace(test, cleared);
     }
   }
@@ -181,7 +193,7 @@ public final class SuiteStrengthener {
     InputVector inputs = test.candidate.inputs();
     InputVector distinct =
         DistinctValues.of(inputs, judge, used, test.entry, each -> suite.keeps(test, each));
-    if (distinct != inputs) {
+    if (!distinct.equals(inputs)) {
       suite.replace(test, distinct);
     }
   }

@@ -106,7 +106,12 @@ final class FunctionStore {
     if (!unchanged && suite.isPresent()) {
       Map<String, List<String>> calls = state.map(FunctionState::calls).orElse(Map.of());
       if (calls.getOrDefault(ENTRY_PLAN, entryPlan()).equals(entryPlan())) {
-        changes = StoredBehaviour.changes(module.engine, suite.get(), calls, options.assertedCalls(module.engine.program().module(), module.engine.source()));
+        changes =
+            StoredBehaviour.changes(
+                module.engine,
+                suite.get(),
+                calls,
+                options.assertedCalls(module.engine.program().module(), module.engine.source()));
       } else {
         module.user.note(
             module.engine.source().shownName(function)
