@@ -5,7 +5,6 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import org.farkas.source.CType;
 import org.farkas.strategy.strengthen.Judge.Baseline;
 import org.farkas.testcase.InputObject;
@@ -29,7 +28,7 @@ final class UsedInputs {
   /** A pointer among the inputs. */
   record Pointer(int object, PointerSlot slot) {}
 
-  private final Map<InputObject, List<ScalarCell>> cellsOf = new IdentityHashMap<>();
+  private final IdentityHashMap<InputObject, List<ScalarCell>> cellsOf = new IdentityHashMap<>();
 
   /** The numbers, parameters first. They include the results of calls that had no plan. */
   List<InputCell> cells(Baseline test) {
