@@ -55,7 +55,7 @@ final class Entry {
       return Optional.empty();
     }
     Machine.Course run = machine.course(inputs, Judge.MAX_INSTRUCTIONS);
-    task.budget().spend(RUN_NANOS + run.trace().size() * 10 * Effort.CONCRETE_INSTRUCTION_NANOS);
+    task.budget().spend(RUN_NANOS + run.trace().size() * 10L * Effort.CONCRETE_INSTRUCTION_NANOS);
     return run.end() instanceof PathEnd.Returned
             && run.vouchedWords() >= run.trace().size()
             && run.stubsWriteOutputs()

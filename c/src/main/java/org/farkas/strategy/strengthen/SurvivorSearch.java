@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
+import java.util.NavigableMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.farkas.base.Budget;
@@ -65,7 +65,7 @@ final class SurvivorSearch {
   private final Budget budget;
   private final int maxTries;
   private final SplittableRandom random;
-  private final SortedMap<Integer, Survivor> survivors = new TreeMap<>();
+  private final NavigableMap<Integer, Survivor> survivors = new TreeMap<>();
   private final Set<List<Object>> paths = new HashSet<>();
   private final Map<Entry, Variations> variations = new HashMap<>();
   private final Map<Baseline, List<InputCell>> cells = new HashMap<>();

@@ -96,7 +96,7 @@ public final class MutantSearch {
         part.stream().filter(open::get).forEach(mutant -> tests.put(vary(mutant, values), mutant));
         examine(
             List.copyOf(tests.keySet()),
-            attempt -> tests.get(attempt.getKey()).equals(attempt.getValue()));
+            attempt -> attempt.getValue().equals(tests.get(attempt.getKey())));
       }
     }
   }
