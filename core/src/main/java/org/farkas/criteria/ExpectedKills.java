@@ -28,7 +28,8 @@ public final class ExpectedKills {
 
   /** The mutants of a test, by number. */
   public synchronized List<Mutant> of(int test) {
-    return List.copyOf(byTest.getOrDefault(test, new TreeSet<>()));
+    SortedSet<Mutant> killed = byTest.get(test);
+    return killed == null ? List.of() : List.copyOf(killed);
   }
 
   /** The first mutant that a test kills and no other test of the suite does. */
