@@ -50,6 +50,18 @@ public record InputVector(
     return new InputVector(layout, dynamicObjects, values, stubCalls, failingAllocations, other);
   }
 
+  /** The same with other contents of the same sizes. */
+  public InputVector withValues(List<ObjectValue> others) {
+    return new InputVector(layout, dynamicObjects, others, stubCalls, failingAllocations, stop);
+  }
+
+  /** The same with other contents of the same size in one object. */
+  public InputVector withValue(int id, ObjectValue value) {
+    List<ObjectValue> all = new ArrayList<>(values);
+    all.set(id, value);
+    return withValues(all);
+  }
+
   public InputObject object(int id) {
     int own = layout.objects().size();
     return id < own ? layout.objects().get(id) : dynamicObjects.get(id - own);

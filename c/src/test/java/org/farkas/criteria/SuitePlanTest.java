@@ -62,7 +62,7 @@ class SuitePlanTest {
     ledger.credit(2, trace("c0-"));
     ledger.credit(3, trace("c0- c0+ c1- b2 c2+ c3+ e2+")); // would do alone for much
     ledger.credit(4, trace("c0- c0+ c1+"));
-    SuitePlan.Sets sets = new SuitePlan.Sets(Set.of(), Set.of(3, 4), Set.of());
+    SuitePlan.Sets sets = new SuitePlan.Sets(Set.of(), Set.of(3, 4), Set.of(), Set.of());
     SuitePlan plan =
         SuitePlan.of(
             ledger, sets, ledger.source().decisions(), _ -> 1, List.of(), Optional.empty());

@@ -30,6 +30,9 @@ final class SuiteChoice {
 
   private boolean minimal;
 
+  /** The duty to cover a target with a test that shows a result. */
+  private record Checked(Target target) {}
+
   SuiteChoice(Ledger ledger, SuitePlan.Sets sets, IntToLongFunction cost, Optional<Budget> exact) {
     this.exact = exact;
     this.minimal = exact.isPresent();
@@ -88,6 +91,9 @@ final class SuiteChoice {
   private List<Integer> clean(
       IntPredicate some, Set<DecisionRow> rows, Set<Target> done, List<Decision> anyPairs) {
     SequencedMap<Integer, Set<Object>> duties = new LinkedHashMap<>();
+    Set<Target> silent = new HashSet<>();
+    sets.silent().stream().filter(some::test).forEach(it -> silent.addAll(ledger.servedBy(it)));
+    silent.removeAll(done);
     ledger
         .tests()
         .forEach(
@@ -98,6 +104,11 @@ final class SuiteChoice {
                 seen.rows().stream().filter(rows::contains).forEach(own::add);
                 if (regular(test)) {
                   own.addAll(ledger.expectedKills().of(test));
+                }
+                if (!silent.isEmpty() && !sets.silent().contains(test)) {
+                  ledger.servedBy(test).stream()
+                      .filter(silent::contains)
+                      .forEach(target -> own.add(new Checked(target)));
                 }
                 if (sets.kept().contains(test)) {
                   own.add(test); // what no other test does

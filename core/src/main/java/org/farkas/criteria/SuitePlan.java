@@ -84,7 +84,7 @@ public record SuitePlan(List<PlannedTest> tests, List<String> findings, boolean 
       List<String> findingKinds) {
     return of(
         ledger,
-        new Sets(unclean, Set.of(), Set.of()),
+        new Sets(unclean, Set.of(), Set.of(), Set.of()),
         decisions,
         cost,
         findingKinds,
@@ -97,8 +97,10 @@ public record SuitePlan(List<PlannedTest> tests, List<String> findings, boolean 
    * @param unclean their runs go wrong
    * @param instrumented only the instrumented text can run them
    * @param kept they stay, whatever they do; all of them clean
+   * @param silent they show no result, so a target gets another test if it has one
    */
-  public record Sets(Set<Integer> unclean, Set<Integer> instrumented, Set<Integer> kept) {}
+  public record Sets(
+      Set<Integer> unclean, Set<Integer> instrumented, Set<Integer> kept, Set<Integer> silent) {}
 
   /**
    * Plans a suite of tests of different kinds.

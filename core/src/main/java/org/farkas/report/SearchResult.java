@@ -83,13 +83,14 @@ public record SearchResult(
    * Chooses a small suite that covers what all tests cover, and keeps the pairs of decisions.
    *
    * @param leftOut tests that delivery left out; they are chosen only for what no other test covers
+   * @param silent tests that show no result; a target gets another test if it has one
    * @param exact the budget for a minimum cover; empty for a greedy one
    */
   public SuitePlan plan(
-      Ledger ledger, List<Decision> decisions, Set<Integer> leftOut, Optional<Budget> exact) {
+      Ledger ledger, List<Decision> decisions, Set<Integer> leftOut, Set<Integer> silent, Optional<Budget> exact) {
     Set<Integer> lastResort = new HashSet<>(leftOut);
     lastResort.addAll(unwritable(ledger.source()));
-    SuitePlan plan = choose(ledger, decisions, lastResort, exact);
+    SuitePlan plan = choose(ledger, decisions, lastResort, silent, exact);
     return plan.withTests(
         plan.tests().stream()
             .map(each -> lastResort.contains(each.test()) ? leftOut(each) : each)
@@ -107,14 +108,14 @@ public record SearchResult(
   }
 
   private SuitePlan choose(
-      Ledger ledger, List<Decision> decisions, Set<Integer> lastResort, Optional<Budget> exact) {
+      Ledger ledger, List<Decision> decisions, Set<Integer> lastResort, Set<Integer> silent, Optional<Budget> exact) {
     Map<Integer, Long> costs = tests.stream().collect(Collectors.toMap(Test::number, Test::cost));
     return SuitePlan.of(
         ledger,
         new SuitePlan.Sets(
             numbers(test -> test.fault().isPresent() || lastResort.contains(test.number())),
             numbers(test -> test.run().instrumented()),
-            numbers(test -> test.stored() && !lastResort.contains(test.number()))),
+            numbers(test -> test.stored() && !lastResort.contains(test.number())), silent),
         decisions,
         number -> Objects.requireNonNull(costs.get(number)),
         findingKinds(),

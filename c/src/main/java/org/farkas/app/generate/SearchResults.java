@@ -1,4 +1,11 @@
 package org.farkas.app.generate;
+import org.farkas.model.RunEnd;
+import org.farkas.job.Work;
+import org.farkas.testcase.PointerTarget;
+import org.farkas.testcase.ObjectValue;
+import java.util.stream.IntStream;
+import java.util.stream.Collectors;
+import java.util.Arrays;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -55,6 +62,35 @@ public final class SearchResults {
             effort.states(),
             0,
             found.refinement()));
+  }
+
+  /**
+   * The tests that return nothing, change nothing and call no stub. There are none if the user asks
+   * for the smallest suite.
+   */
+  public static Set<Integer> silent(StrategyResult found, Work work) {
+    return found.candidates().stream()
+        .filter(test -> work.strengthen() && isSilent(test.inputs(), test.run()))
+        .map(Candidate::number)
+        .collect(Collectors.toSet());
+  }
+
+  private static boolean isSilent(InputVector inputs, NativeRun run) {
+    return run.end().kind() == RunEnd.Kind.RETURNED
+        && run.returned().isEmpty()
+        && run.stubCalls().values().stream().allMatch(calls -> calls == 0)
+        && IntStream.range(0, Math.min(run.after().size(), inputs.objectCount()))
+            .allMatch(id -> isSame(run.after().get(id), inputs.values().get(id)));
+  }
+
+  private static boolean isSame(ObjectValue one, ObjectValue other) {
+    return Arrays.equals(one.bytes(), other.bytes()) && addresses(one).equals(addresses(other));
+  }
+
+  private static Map<Long, PointerTarget> addresses(ObjectValue value) {
+    Map<Long, PointerTarget> set = new HashMap<>(value.pointers());
+    set.values().removeIf(PointerTarget.Null.class::isInstance);
+    return set;
   }
 
   private static SearchResult.Test test(Candidate test, Set<Integer> stored) {

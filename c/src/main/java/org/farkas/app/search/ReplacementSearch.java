@@ -1,4 +1,6 @@
 package org.farkas.app.search;
+import org.farkas.base.Budget;
+import org.farkas.search.shrink.UnusedInputs;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -63,15 +65,24 @@ public final class ReplacementSearch {
             work.workers(),
             Minimisation.GREEDY,
             false);
-    // The new tests are not simplified: that could turn them into the refused ones.
+    // Only bulky tests are simplified: others could turn into the refused ones.
+    Budget budget = first.budget().slice(first.budget().remainingMillis() / 2);
     UnitEngine.Task task =
         new UnitEngine.Task(
             first.function(),
             new Ledger(ledger.source(), wanted),
             first.options().withWork(reseeded),
-            first.budget().slice(first.budget().remainingMillis() / 2),
+            budget,
+            new UnitEngine.Simplification(ReplacementSearch::bulky, budget),
             Progress.NONE.withFailuresTo(first.progress()::failed));
     return appended(earlier, engine.search(task.refusing(refused)).result(), ledger);
+  }
+
+  private static Set<Integer> bulky(StrategyResult found) {
+    return found.candidates().stream()
+        .filter(test -> UnusedInputs.isBulky(test.inputs()))
+        .map(Candidate::number)
+        .collect(Collectors.toSet());
   }
 
   private static StrategyResult appended(

@@ -31,7 +31,7 @@ record KeptPointee(Kind kind, int sizeBytes) {
     /** As many bytes as the next parameter says. */
     COUNTED_BYTES,
     BYTES,
-    /** One value of the type that it points to. */
+    /** One value of the type that it points to, or an array that the next parameter counts. */
     VALUE
   }
 
@@ -76,7 +76,7 @@ record KeptPointee(Kind kind, int sizeBytes) {
           };
       return plain && !RunTimeLengths.in(pointee) && Declarators.spell(pointee).isPresent()
           ? List.of(
-              new KeptPointee(Kind.VALUE, (int) Math.min(pointee.sizeBytes(), Integer.MAX_VALUE)))
+              new KeptPointee(Kind.VALUE, (int) Math.min(elements(pointee, type, parameter, calls) * pointee.sizeBytes(), Integer.MAX_VALUE)))
           : List.of();
     }
     KeptPointee text = new KeptPointee(Kind.TEXT, TEXT_BYTES);
@@ -88,15 +88,39 @@ record KeptPointee(Kind kind, int sizeBytes) {
             .reduce(BUFFER_BYTES, Math::min);
     KeptPointee fixed = new KeptPointee(Kind.BYTES, least);
     boolean characters = pointee instanceof CType.Int each && each.kind() == CType.IntKind.CHAR;
-    boolean number =
-        parameter + 1 < type.parameters().size()
-            && type.parameters().get(parameter + 1) instanceof CType.Int next
-            && next.kind() == CType.IntKind.OTHER
-            && next.widthBits() <= Long.SIZE;
+    boolean number = isBeforeNumber(type, parameter);
     if (characters) {
       return number ? List.of(text, counted) : List.of(text);
     }
     return number ? List.of(counted, fixed) : List.of(fixed);
+  }
+
+  private static boolean isBeforeNumber(CType.Function type, int parameter) {
+    return parameter + 1 < type.parameters().size()
+        && type.parameters().get(parameter + 1) instanceof CType.Int next
+        && next.kind() == CType.IntKind.OTHER
+        && next.widthBits() <= Long.SIZE;
+  }
+
+  /** The next parameter is taken for a length if it is that of the whole array in some call. */
+  private static long elements(
+      CType element, CType.Function type, int parameter, List<ObservedCall> calls) {
+    long least = Long.MAX_VALUE;
+    boolean whole = false;
+    for (ObservedCall call : calls) {
+      Contents contents = call.pointees().get(parameter);
+      long room = contents == null ? 0 : contents.value().sizeBytes() / element.sizeBytes();
+      long count = isBeforeNumber(type, parameter) ? nextNumber(call, parameter).orElse(0L) : 0;
+      whole |= count == room;
+      least = Math.min(least, Math.min(count, room));
+    }
+    return whole ? Math.max(1, least) : 1;
+  }
+
+  private static Optional<Long> nextNumber(ObservedCall call, int parameter) {
+    return Optional.ofNullable(call.values().get(parameter + 1))
+        .filter(count -> count.unknown().isEmpty())
+        .map(count -> count.value().bits(0, Byte.SIZE * count.value().sizeBytes()));
   }
 
   private static boolean passesNull(ObservedCall call, int parameter) {
@@ -117,10 +141,7 @@ record KeptPointee(Kind kind, int sizeBytes) {
                   ? Optional.of(Math.min(contents.stringLength(0).orElse(sizeBytes), sizeBytes - 1))
                   : contents.stringLength(0);
           case COUNTED_BYTES ->
-              Optional.ofNullable(call.values().get(parameter + 1))
-                  .filter(count -> count.unknown().isEmpty())
-                  .map(count -> count.value().bits(0, Byte.SIZE * count.value().sizeBytes()))
-                  .map(count -> count < 0 || count > sizeBytes ? sizeBytes : count.intValue());
+              nextNumber(call, parameter).map(count -> count < 0 || count > sizeBytes ? sizeBytes : count.intValue());
           case BYTES, VALUE -> Optional.of(sizeBytes);
         };
     return length.filter(bytes -> bytes <= contents.value().sizeBytes());

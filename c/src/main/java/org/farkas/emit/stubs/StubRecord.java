@@ -108,7 +108,11 @@ final class StubRecord {
   }
 
   CType pointee(int parameter) {
-    return ((CType.Pointer) stub.type().parameters().get(parameter)).pointee();
+    CType type = ((CType.Pointer) stub.type().parameters().get(parameter)).pointee();
+    KeptPointee kept = stub.pointees().get(parameter);
+    return kept.kind() == KeptPointee.Kind.VALUE && kept.sizeBytes() > type.sizeBytes()
+        ? new CType.Array(type, kept.sizeBytes() / type.sizeBytes())
+        : type;
   }
 
   /** The member that holds what a parameter points to. */

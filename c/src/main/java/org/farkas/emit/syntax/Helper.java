@@ -21,6 +21,7 @@ public enum Helper {
   WRITE("farkas_write.c", "farkas_write("),
   KEEP_TEXT("farkas_keep_text.c", "farkas_keep_text("),
   KEEP_BYTES("farkas_keep_bytes.c", "farkas_keep_bytes("),
+  POINTER_AT("farkas_pointer_at.c", "farkas_pointer_at("),
   PLAN("farkas_plan.c", "farkas_plan("),
   SKIP_ROWS("farkas_skip_rows.c", "farkas_skip_rows("),
   NEAR("farkas_near.c", "expect_near(", "farkas_with_near("),

@@ -85,6 +85,11 @@ public final class Addresses {
         : new Place(name, variable.type(), 1, false);
   }
 
+  /** The type {@code void *}. */
+  CType.Pointer untyped() {
+    return new CType.Pointer(new CType.Void(), false, source.pointerBytes());
+  }
+
   private String function(String irName, CType.Pointer wanted) {
     String name = functionNames.apply(irName);
     if (RunTimeLengths.in(wanted.pointee())) {

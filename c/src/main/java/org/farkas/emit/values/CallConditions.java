@@ -12,12 +12,14 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Collects the conditions of {@code expect_call} on one argument. They omit bit-fields, unions, and
- * arrays of anything but bytes.
+ * long arrays of anything but bytes.
  */
 @NullMarked
 public record CallConditions(
     Addresses addresses, Contents contents, ValueSpelling spelling, List<String> conditions)
     implements ValueChecks {
+  private static final int MAX_ELEMENTS = 8;
+
   @Override
   public void value(CType type, String member) {
     part(type, 0, new Lvalue(member, 0));
@@ -63,6 +65,12 @@ public record CallConditions(
               .ifPresent(expected -> add("farkas_with", actual.text(), expected));
       case CType.Array array when array.element().sizeBytes() == 1 ->
           knownBytes(actual.text(), offset, offset + size);
+      case CType.Array array when array.count() <= MAX_ELEMENTS -> {
+        for (int i = 0; i < array.count(); i++) {
+          int at = offset + i * Math.toIntExact(array.element().sizeBytes());
+          part(array.element(), at, actual.element(i, at));
+        }
+      }
       case CType.Record record when !record.union() -> {
         for (CType.Field field : record.fields()) {
           int at = offset + Math.toIntExact(field.offsetBits() / Byte.SIZE);

@@ -111,6 +111,19 @@ public final class Comparisons implements ValueChecks {
         bytes(start == from ? array : array + " + " + (start - from), start, end);
       }
     }
+    CType.Pointer untyped = addresses.untyped();
+    String check = OwnNames.markAll("expect_pointer(farkas_pointer_at(%s, %d), %s);");
+    value
+        .pointers()
+        .subMap((long) from, Math.max(from, to - untyped.sizeBytes() + 1))
+        .forEach(
+            (at, target) -> {
+              if (isAddress(target) && !skipped.touches(at, untyped.sizeBytes())) {
+                addresses
+                    .of(target, untyped)
+                    .ifPresent(expected -> out.line(check.formatted(array, at - from, expected)));
+              }
+            });
   }
 
   /** Checks of a scalar of a watched object, which also mark it as changed. */

@@ -59,6 +59,21 @@ public record ProgramConstants(
     return new ProgramConstants(lists(integers), lists(floats));
   }
 
+  /** The finite floating constants of all widths. */
+  public List<Double> reals() {
+    List<Double> reals = new ArrayList<>();
+    floats.forEach(
+        (width, all) ->
+            all.forEach(
+                bits ->
+                    reals.add(
+                        width == Float.SIZE
+                            ? Float.intBitsToFloat(bits.intValue())
+                            : Double.longBitsToDouble(bits))));
+    reals.removeIf(each -> !Double.isFinite(each));
+    return reals;
+  }
+
   private static SortedMap<Integer, List<Long>> lists(SortedMap<Integer, Set<Long>> sets) {
     SortedMap<Integer, List<Long>> lists = new TreeMap<>();
     sets.forEach((width, values) -> lists.put(width, new ArrayList<>(values)));

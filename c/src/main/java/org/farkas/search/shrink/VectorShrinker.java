@@ -153,7 +153,7 @@ public final class VectorShrinker {
     PointerTarget now = slot.choices().get(choices);
     for (PointerTarget simpler : slot.choices().subList(0, choices)) {
       ObjectValue redirected = slot.set(best.values().get(id), simpler);
-      if (attempt(with(id, redirected)) || attemptCopy(id, redirected, now, simpler)) {
+      if (attempt(best.withValue(id, redirected)) || attemptCopy(id, redirected, now, simpler)) {
         return;
       }
     }
@@ -174,7 +174,7 @@ public final class VectorShrinker {
         }
       }
     }
-    return attempt(with(values)) && all;
+    return attempt(best.withValues(values)) && all;
   }
 
   /** Texts lose what they do without: long parts first, then shorter ones. */
@@ -262,7 +262,7 @@ public final class VectorShrinker {
         .forEach((offset, pointer) -> pointers.put(offset - start, pointer));
     ObjectValue copy = new ObjectValue(bytes, pointers);
     values.set(to.object(), copy);
-    return fits(best.object(to.object()), copy) && attempt(with(values));
+    return fits(best.object(to.object()), copy) && attempt(best.withValues(values));
   }
 
   /** Whether contents that come from an object of another type are some of this one's. */
@@ -316,7 +316,7 @@ public final class VectorShrinker {
     changed.forEach(
         (object, bytes) ->
             values.set(object, new ObjectValue(bytes, values.get(object).pointers())));
-    if (!attempt(with(values)) && several.size() > 1) {
+    if (!attempt(best.withValues(values)) && several.size() > 1) {
       makePlain(several.subList(0, several.size() / 2));
       makePlain(several.subList(several.size() / 2, several.size()));
     }
@@ -438,28 +438,12 @@ public final class VectorShrinker {
       return false;
     }
     return attempt(
-        with(place.object(), put(best.values().get(place.object()), place.cell(), stored)));
+        best.withValue(place.object(), put(best.values().get(place.object()), place.cell(), stored)));
   }
 
   private static ObjectValue put(ObjectValue object, ScalarCell cell, long bits) {
     byte[] bytes = object.bytes();
     cell.put(bytes, bits);
     return new ObjectValue(bytes, object.pointers());
-  }
-
-  private InputVector with(int object, ObjectValue value) {
-    List<ObjectValue> values = new ArrayList<>(best.values());
-    values.set(object, value);
-    return with(values);
-  }
-
-  private InputVector with(List<ObjectValue> values) {
-    return new InputVector(
-        best.layout(),
-        best.dynamicObjects(),
-        values,
-        best.stubCalls(),
-        best.failingAllocations(),
-        best.stop());
   }
 }

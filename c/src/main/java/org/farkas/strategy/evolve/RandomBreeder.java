@@ -15,7 +15,7 @@ import org.jspecify.annotations.NullMarked;
 final class RandomBreeder implements Breeder {
   private final Genome genome;
   private final List<Long> integers;
-  private final List<Double> floats = new ArrayList<>();
+  private final List<Double> floats;
   private final long[] start;
   private final boolean seeding;
 
@@ -25,17 +25,7 @@ final class RandomBreeder implements Breeder {
     this.genome = genome;
     this.start = genome.read(genome.base());
     this.integers = constants.integers().values().stream().flatMap(List::stream).toList();
-    constants
-        .floats()
-        .forEach(
-            (width, all) ->
-                all.forEach(
-                    bits ->
-                        floats.add(
-                            width == Float.SIZE
-                                ? Float.intBitsToFloat(bits.intValue())
-                                : Double.longBitsToDouble(bits))));
-    floats.removeIf(each -> !Double.isFinite(each));
+    this.floats = constants.reals();
   }
 
   /** The base test itself. */

@@ -1,4 +1,5 @@
 package org.farkas.strategy.simplify;
+import org.farkas.search.shrink.UnusedInputs;
 
 import java.util.ArrayList;
 import java.util.BitSet;

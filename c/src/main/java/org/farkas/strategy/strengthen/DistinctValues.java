@@ -92,7 +92,7 @@ final class DistinctValues {
           if (slot.in(value) instanceof PointerTarget.Null
               && slot.choices().size() > 1
               && slot.choices().get(1) instanceof PointerTarget.Into own) {
-            attempt(InputCell.with(best, object.id(), slot.set(value, own)));
+            attempt(best.withValue(object.id(), slot.set(value, own)));
           }
         }
       }
@@ -109,7 +109,7 @@ final class DistinctValues {
     SequencedMap<Object, List<InputCell>> fresh = new LinkedHashMap<>();
     for (InputCell cell : used.cells(test.get())) {
       Object key = key(cell, planned, test.get());
-      if (!done.contains(key) && !cell.selector()) {
+      if (!done.contains(key) && !cell.selector() && !isInWrittenStructure(cell, planned)) {
         fresh.computeIfAbsent(key, _ -> new ArrayList<>()).add(cell);
       }
     }
@@ -144,6 +144,13 @@ final class DistinctValues {
       return List.of(call, cell.cell().bitOffset(), cell.bits(inputs));
     }
     return List.of(cell.object(), cell.cell().bitOffset());
+  }
+
+  /** Numbers in all structures that stubs write would fill a test; survivors get those they need. */
+  private static boolean isInWrittenStructure(InputCell cell, InputVector inputs) {
+    InputObject object = inputs.object(cell.object());
+    return object.origin() instanceof InputObject.StubOutput
+        && object.elementType() instanceof CType.Record;
   }
 
   private boolean isDull(InputCell cell, InputVector inputs) {

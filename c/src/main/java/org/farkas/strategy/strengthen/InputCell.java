@@ -83,19 +83,6 @@ record InputCell(int object, ScalarCell cell) {
     ObjectValue value = inputs.values().get(object);
     byte[] bytes = value.bytes();
     cell.put(bytes, bits);
-    return with(inputs, object, new ObjectValue(bytes, value.pointers()));
-  }
-
-  /** The inputs with other contents of the same size in one object. */
-  static InputVector with(InputVector inputs, int object, ObjectValue value) {
-    List<ObjectValue> values = new ArrayList<>(inputs.values());
-    values.set(object, value);
-    return new InputVector(
-        inputs.layout(),
-        inputs.dynamicObjects(),
-        values,
-        inputs.stubCalls(),
-        inputs.failingAllocations(),
-        inputs.stop());
+    return inputs.withValue(object, new ObjectValue(bytes, value.pointers()));
   }
 }

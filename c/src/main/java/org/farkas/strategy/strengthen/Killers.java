@@ -1,4 +1,6 @@
 package org.farkas.strategy.strengthen;
+import org.farkas.testcase.PointerTarget;
+import org.farkas.search.shrink.UnusedInputs;
 
 import java.util.HashMap;
 import java.util.List;
@@ -22,6 +24,7 @@ import org.jspecify.annotations.NullMarked;
 final class Killers {
   private static final int MAX_SHRINKING_TRIALS = 120;
   private static final int MAX_CHANCES = 12;
+  private static final int MAX_RAW_VALUES = 60;
 
   private final Judge judge;
   private final UsedInputs used;
@@ -69,7 +72,12 @@ final class Killers {
         (mutant, sample) -> {
           if (suite.isAlive(mutant) && !budget.exhausted()) {
             InputVector inputs = tidied(sample, mutant, Fate.KILLED);
-            if (!fit(sample.entry(), inputs, mutant) && !transplant(sample, inputs, mutant)) {
+            // One more kill does not pay for raw inputs of hundreds of lines.
+            boolean raw =
+                sample.root().isEmpty() && UnusedInputs.values(inputs) > MAX_RAW_VALUES;
+            if (!raw
+                && !fit(sample.entry(), inputs, mutant)
+                && !transplant(sample, inputs, mutant)) {
               Optional<Suite.Test> added =
                   suite.add(sample.entry(), inputs, sample.root().orElse(inputs));
               added.ifPresent(test -> credit(test, mutant));
@@ -170,13 +178,21 @@ final class Killers {
                     .filter(run -> run.returns() && judge.fate(run, mutant) == fate)
                     .isPresent();
     if (sample.root().isEmpty()) {
+      InputVector raw = sample.run().inputs;
+      InputVector cleared =
+          UnusedInputs.cleared(raw, sample.run().original.accessed(), entry.plain);
       InputVector plain =
-          new VectorShrinker(sample.run().inputs, entry.plain, kills, MAX_SHRINKING_TRIALS)
+          new VectorShrinker(
+                  kills.test(cleared) ? cleared : raw, entry.plain, kills, MAX_SHRINKING_TRIALS)
               .shrink();
       return DistinctValues.of(plain, judge, used, entry, kills);
     }
     InputVector root = sample.root().get();
     InputVector best = sample.run().inputs;
+    for (UsedInputs.Pointer pointer : UsedInputs.setSince(best, root)) {
+      InputVector undone = pointer.with(best, new PointerTarget.Null());
+      best = kills.test(undone) ? undone : best;
+    }
     for (InputCell cell : used.changed(best, root)) {
       InputVector undone = cell.with(best, cell.isAlike(best, root) ? cell.bits(root) : 0);
       best = kills.test(undone) ? undone : plainer(best, cell, kills);

@@ -91,6 +91,8 @@ final class SurvivorSearch {
         remember(new Sample(test.entry, test.baseline, Optional.of(test.baseline.inputs)));
       }
     }
+    Budget filling = budget.slice(budget.remainingMillis() / 5);
+    List.copyOf(suite.tests()).forEach(test -> fillPointers(test, filling));
     // The search for coverage has often found boundaries already.
     Budget seeding = budget.slice(budget.remainingMillis() / 4);
     others.forEach(
@@ -108,6 +110,28 @@ final class SurvivorSearch {
       }
     }
     varyAll(budget, maxTries);
+  }
+
+  /** A test whose pointers are NULL cannot tell whether the code copies or clears them. */
+  private void fillPointers(Suite.Test test, Budget part) {
+    Baseline start = test.baseline;
+    if (part.exhausted() || !start.returns() || suite.survivorsIn(start).isEmpty()) {
+      return;
+    }
+    Baseline filled = start;
+    for (UsedInputs.Pointer pointer : used.nullPointers(start)) {
+      if (!part.exhausted()) {
+        filled =
+            Optional.of(pointer.with(filled.original.planned(), pointer.slot().choices().get(1)))
+                .filter(test.entry::allows)
+                .flatMap(judge::baseline)
+                .filter(run -> run.returns() && run.reached().equals(start.reached()))
+                .orElse(filled);
+      }
+    }
+    if (!filled.equals(start)) {
+      judge(new Sample(test.entry, filled, Optional.of(start.inputs)), Integer.MAX_VALUE);
+    }
   }
 
   private void varyAll(Budget part, int tries) {

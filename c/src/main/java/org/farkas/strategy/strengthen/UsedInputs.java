@@ -1,4 +1,5 @@
 package org.farkas.strategy.strengthen;
+import org.farkas.testcase.PointerTarget;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -26,7 +27,15 @@ final class UsedInputs {
   private static final int MAX_PASSED_CELLS = 16;
 
   /** A pointer among the inputs. */
-  record Pointer(int object, PointerSlot slot) {}
+  record Pointer(int object, PointerSlot slot) {
+    PointerTarget in(InputVector inputs) {
+      return slot.in(inputs.values().get(object));
+    }
+
+    InputVector with(InputVector inputs, PointerTarget target) {
+      return inputs.withValue(object, slot.set(inputs.values().get(object), target));
+    }
+  }
 
   private final IdentityHashMap<InputObject, List<ScalarCell>> cellsOf = new IdentityHashMap<>();
 
@@ -101,6 +110,30 @@ final class UsedInputs {
       }
     }
     return used;
+  }
+
+  /** The used pointers that are NULL, and could lead to an object of their own or to a function. */
+  List<Pointer> nullPointers(Baseline test) {
+    return pointers(test).stream()
+        .filter(each -> each.in(test.original.planned()) instanceof PointerTarget.Null)
+        .filter(each -> !(each.slot().choices().get(1) instanceof PointerTarget.Beyond))
+        .toList();
+  }
+
+  /** The pointers that are NULL only in the earlier inputs. */
+  static List<Pointer> setSince(InputVector inputs, InputVector earlier) {
+    List<Pointer> set = new ArrayList<>();
+    for (int id = 0; id < inputs.objectCount(); id++) {
+      for (PointerSlot slot : inputs.object(id).slots()) {
+        Pointer pointer = new Pointer(id, slot);
+        if (slot.choices().contains(new PointerTarget.Null())
+            && !(pointer.in(inputs) instanceof PointerTarget.Null)
+            && (id >= earlier.objectCount() || pointer.in(earlier) instanceof PointerTarget.Null)) {
+          set.add(pointer);
+        }
+      }
+    }
+    return set;
   }
 
   /** The inputs with room for so many elements in each array of numbers whose size is a guess. */

@@ -49,7 +49,7 @@ final class Variations {
   private final Entry entry;
   private final SplittableRandom random;
   private final List<Long> integers = new ArrayList<>();
-  private final List<Double> reals = new ArrayList<>();
+  private final List<Double> reals;
 
   Variations(UsedInputs used, Entry entry, SplittableRandom random) {
     this.used = used;
@@ -59,17 +59,7 @@ final class Variations {
     constants
         .integers()
         .forEach((width, all) -> all.forEach(bits -> integers.add(bits << -width >> -width)));
-    constants
-        .floats()
-        .forEach(
-            (width, all) ->
-                all.forEach(
-                    bits ->
-                        reals.add(
-                            width == Float.SIZE
-                                ? Float.intBitsToFloat(bits.intValue())
-                                : Double.longBitsToDouble(bits))));
-    reals.removeIf(each -> !Double.isFinite(each));
+    this.reals = constants.reals();
   }
 
   /** Changes one input as a rule, and sometimes several. */
@@ -108,10 +98,7 @@ final class Variations {
     PointerTarget target = pointer.slot().choices().get(random.nextInt(2));
     return target instanceof PointerTarget.Beyond
         ? inputs
-        : InputCell.with(
-            inputs,
-            pointer.object(),
-            pointer.slot().set(inputs.values().get(pointer.object()), target));
+        : pointer.with(inputs, target);
   }
 
   private long value(InputCell cell, InputVector inputs, List<InputCell> cells, InputVector other) {

@@ -1,4 +1,5 @@
 package org.farkas.app.project.module;
+import java.util.stream.IntStream;
 
 import java.util.HashSet;
 import java.util.List;
@@ -175,7 +176,7 @@ final class FunctionSearch implements SearchPasses.Unit {
           StrategyResult more =
               ReplacementSearch.run(
                   module.engine, task, before.asStrategyResult(), refusedAmong(before.tests()));
-          adopt(PassMerge.of(before, more, scope.only(List.of()), chosen(more.candidates()), true));
+          adopt(PassMerge.of(before, more, scope.only(List.of()), chosen(more.candidates(), Set.of()), true));
           store.write(result);
         });
     return !result.equals(before);
@@ -202,6 +203,7 @@ final class FunctionSearch implements SearchPasses.Unit {
           .forEach(test -> ledger.credit(-1 - test.number(), test.usable()));
     }
     long simplifying = Math.min(MAX_SIMPLIFICATION_MILLIS, budget.remainingMillis());
+    Set<Integer> raw = new HashSet<>();
     UnitEngine.Task task =
         new UnitEngine.Task(
             name,
@@ -209,7 +211,7 @@ final class FunctionSearch implements SearchPasses.Unit {
             options.withWork(workOfPass(budget)),
             budget,
             new UnitEngine.Simplification(
-                found -> chosenAmong(found.candidates()),
+                found -> chosenAmong(found.candidates(), raw),
                 options.work().deterministic()
                     ? time.whole().ofWork(simplifying)
                     : time.whole().slice(budget.remainingMillis() + simplifying)),
@@ -218,9 +220,8 @@ final class FunctionSearch implements SearchPasses.Unit {
     found.mismatches().stream()
         .limit(1)
         .forEach(each -> module.user.note(name + ": replay mismatch: " + each.message()));
-    adopt(
-        PassMerge.of(
-            before, found, ledger, chosen(withOwn(found.candidates())), time.whole().cancelled()));
+    List<Candidate> tests = chosen(withOwn(found.candidates()), raw);
+    adopt(PassMerge.of(before, found, ledger, tests, time.whole().cancelled()));
     strengthening.passed(budget.nowMillis() - startMillis, found.candidates(), result.tests());
     store.write(result);
   }
@@ -240,18 +241,28 @@ final class FunctionSearch implements SearchPasses.Unit {
     return FunctionResult.numbered(Stream.concat(result.tests().stream(), found.stream()).toList());
   }
 
-  /** The numbers of those new tests that the function will keep. */
-  private Set<Integer> chosenAmong(List<Candidate> found) {
+  /**
+   * The numbers of those new tests that the function will keep.
+   *
+   * @param raw gets the others, which are not simplified, by their numbers in {@link #withOwn}
+   */
+  private Set<Integer> chosenAmong(List<Candidate> found, Set<Integer> raw) {
     int own = result.tests().size();
-    return chosen(withOwn(found)).stream()
+    List<Candidate> kept = chosen(withOwn(found), Set.of());
+    IntStream.range(own, own + found.size()).forEach(raw::add);
+    kept.forEach(test -> raw.remove(test.number()));
+    return kept.stream()
         .filter(test -> test.number() >= own)
         .map(test -> found.get(test.number() - own).number())
         .collect(Collectors.toSet());
   }
 
-  private List<Candidate> chosen(List<Candidate> tests) {
+  /** Refused and raw tests are chosen only for what no other test covers. */
+  private List<Candidate> chosen(List<Candidate> tests, Set<Integer> raw) {
+    Set<Integer> lastResort = new HashSet<>(refusedAmong(tests));
+    lastResort.addAll(raw);
     return SuiteSelection.plan(
-            module, tests, credited(tests), refusedAmong(tests), time.whole(), options.work())
+            module, tests, credited(tests), lastResort, time.whole(), options.work())
         .tests()
         .stream()
         .map(planned -> tests.get(planned.test()))

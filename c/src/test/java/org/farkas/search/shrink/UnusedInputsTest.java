@@ -1,4 +1,4 @@
-package org.farkas.strategy.simplify;
+package org.farkas.search.shrink;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,7 +6,6 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.farkas.search.shrink.PlainValues;
 import org.farkas.source.CType;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputObject;

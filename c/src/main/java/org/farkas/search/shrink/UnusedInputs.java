@@ -1,11 +1,10 @@
-package org.farkas.strategy.simplify;
+package org.farkas.search.shrink;
 
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.farkas.search.shrink.PlainValues;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObjectValue;
@@ -19,23 +18,28 @@ import org.jspecify.annotations.NullMarked;
  * fills hundreds of structures and callbacks, and trying them one by one takes too long.
  */
 @NullMarked
-final class UnusedInputs {
+public final class UnusedInputs {
   /** An input with more values that are not zero takes dozens of lines to set up and watch. */
   private static final int MANY_VALUES = 12;
 
   private UnusedInputs() {}
 
   /** Whether inputs are so long that clearing pays even after the budget has ended. */
-  static boolean isBulky(InputVector inputs) {
+  public static boolean isBulky(InputVector inputs) {
+    return values(inputs) > MANY_VALUES;
+  }
+
+  /** Roughly how many values in memory a test must set. */
+  public static long values(InputVector inputs) {
     long values = 0;
-    for (int id = 0; id < inputs.objectCount() && values <= MANY_VALUES; id++) {
+    for (int id = 0; id < inputs.objectCount(); id++) {
       if (isMemory(inputs.object(id))) {
         ObjectValue value = inputs.values().get(id);
         values += value.pointers().values().stream().filter(UnusedInputs::isSet).count();
         values += BitSet.valueOf(value.bytes()).cardinality() / Short.SIZE;
       }
     }
-    return values > MANY_VALUES;
+    return values;
   }
 
   /**
@@ -43,20 +47,14 @@ final class UnusedInputs {
    *
    * @param accessed by object id, the bytes that the run reads or writes
    */
-  static InputVector cleared(InputVector inputs, List<BitSet> accessed, PlainValues plain) {
+  public static InputVector cleared(InputVector inputs, List<BitSet> accessed, PlainValues plain) {
     List<ObjectValue> values = new ArrayList<>(inputs.values());
     for (int id = 0; id < Math.min(inputs.objectCount(), accessed.size()); id++) {
       if (isMemory(inputs.object(id))) {
         values.set(id, cleared(inputs.object(id), values.get(id), accessed.get(id), plain));
       }
     }
-    return new InputVector(
-        inputs.layout(),
-        inputs.dynamicObjects(),
-        values,
-        inputs.stubCalls(),
-        inputs.failingAllocations(),
-        inputs.stop());
+    return inputs.withValues(values);
   }
 
   private static ObjectValue cleared(
