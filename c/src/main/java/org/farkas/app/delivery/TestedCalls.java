@@ -1,4 +1,6 @@
 package org.farkas.app.delivery;
+import org.farkas.testcase.StubCall;
+import java.util.Arrays;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -197,7 +199,7 @@ public final class TestedCalls {
 
   private List<String> inputs() {
     List<String> facts = new ArrayList<>();
-    for (InputObject object : smallObjects().toList()) {
+    for (InputObject object : smallObjects().sorted(Comparator.comparingInt(this::rank)).toList()) {
       ObjectValue value = test.inputs().values().get(object.id());
       for (ScalarCell cell : ScalarCell.of(object)) {
         spelled(cell, value, object).ifPresent(it -> facts.add(label(object, cell) + " == " + it));
@@ -209,6 +211,20 @@ public final class TestedCalls {
     }
     facts.removeIf(fact -> fact.contains("__"));
     return facts;
+  }
+
+  /** The last result of a stub is the likeliest cause, and what the call overwrites the least. */
+  private int rank(InputObject object) {
+    List<StubCall> calls = test.inputs().stubCalls();
+    List<ObjectValue> after = test.run().after();
+    if (!calls.isEmpty() && calls.getLast().result().equals(Optional.of(object.id()))) {
+      return 0;
+    }
+    boolean changed =
+        object.id() < after.size()
+            && !Arrays.equals(
+                after.get(object.id()).bytes(), test.inputs().values().get(object.id()).bytes());
+    return changed ? 2 : 1;
   }
 
   private Optional<String> spelled(ScalarCell cell, ObjectValue value, InputObject object) {

@@ -70,6 +70,7 @@ final class DistinctValues {
         new DistinctValues(
             judge, used, entry, holds, grown.equals(inputs) || holds.test(grown) ? grown : inputs);
     search.giveObjects();
+    search.giveResult();
     for (int round = 0; round < ROUNDS && search.round(); round++) {}
     if (!search.changed) {
       return inputs;
@@ -99,6 +100,23 @@ final class DistinctValues {
     }
   }
 
+  /** A pointer that the function merely returns points to something. */
+  private void giveResult() {
+    Optional<Baseline> test = judge.baseline(best).filter(DistinctValues::returnsNull);
+    for (UsedInputs.Pointer pointer : test.map(used::nullPointers).orElse(List.of())) {
+      InputVector set = pointer.filled(test.orElseThrow().original.planned());
+      if (entry.task.budget().exhausted()
+          || (judge.baseline(set).filter(run -> !returnsNull(run)).isPresent() && attempt(set))) {
+        return;
+      }
+    }
+  }
+
+  private static boolean returnsNull(Baseline test) {
+    return test.result().returned().stream()
+        .anyMatch(it -> it.value().pointers().get(0L) instanceof PointerTarget.Null);
+  }
+
   /** Returns whether there were new cells. */
   private boolean round() {
     Optional<Baseline> test = judge.baseline(best);
@@ -109,7 +127,7 @@ final class DistinctValues {
     SequencedMap<Object, List<InputCell>> fresh = new LinkedHashMap<>();
     for (InputCell cell : used.cells(test.get())) {
       Object key = key(cell, planned, test.get());
-      if (!done.contains(key) && !cell.selector() && !isInWrittenStructure(cell, planned)) {
+      if (!done.contains(key) && !cell.selector(planned) && !isInWrittenStructure(cell, planned)) {
         fresh.computeIfAbsent(key, _ -> new ArrayList<>()).add(cell);
       }
     }

@@ -1,4 +1,5 @@
 package org.farkas.strategy.strengthen;
+import org.farkas.testcase.InputObject;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -29,10 +30,12 @@ record InputCell(int object, ScalarCell cell) {
 
   /**
    * Whether it tells a C++ entry which calls to make. A user's {@code unsigned char} is a character
-   * type.
+   * type, and the bytes behind a {@code void *} are neither parameters nor results.
    */
-  boolean selector() {
-    return cell.type() instanceof CType.Int integer
+  boolean selector(InputVector inputs) {
+    InputObject.Origin origin = inputs.object(object).origin();
+    return (origin instanceof InputObject.Parameter || origin instanceof InputObject.StubResult)
+        && cell.type() instanceof CType.Int integer
         && integer.kind() == CType.IntKind.OTHER
         && integer.spelling().equals("unsigned char");
   }

@@ -131,7 +131,7 @@ final class Judge {
     boolean garbled =
         after.end() instanceof PathEnd.Undefined undefined
             ? undefined.kind() == UndefinedKind.INDETERMINATE_VALUE
-            : RunComparison.isClean(after.end()) && AssertedResults.losesResult(before, after);
+            : RunComparison.isClean(after.end()) && (AssertedResults.losesResult(before, after) || unknownBytes(mutated.calls()) > unknownBytes(test.calls()));
     if (garbled) {
       return Fate.GARBLED;
     }
@@ -146,6 +146,13 @@ final class Judge {
     return changed.isEmpty() && RunComparison.isClean(after.end())
         ? Fate.UNNOTICED
         : Fate.DISTURBED;
+  }
+
+  private static int unknownBytes(List<ObservedCall> calls) {
+    return calls.stream()
+        .flatMap(call -> call.values().values().stream())
+        .mapToInt(argument -> argument.unknown().cardinality())
+        .sum();
   }
 
   private void spend(InputVector inputs, ConcreteRun run) {

@@ -122,7 +122,7 @@ final class SurvivorSearch {
     for (UsedInputs.Pointer pointer : used.nullPointers(start)) {
       if (!part.exhausted()) {
         filled =
-            Optional.of(pointer.with(filled.original.planned(), pointer.slot().choices().get(1)))
+            Optional.of(pointer.filled(filled.original.planned()))
                 .filter(test.entry::allows)
                 .flatMap(judge::baseline)
                 .filter(run -> run.returns() && run.reached().equals(start.reached()))

@@ -32,6 +32,11 @@ final class UsedInputs {
       return slot.in(inputs.values().get(object));
     }
 
+    /** The inputs in which it has its first choice after NULL. */
+    InputVector filled(InputVector inputs) {
+      return with(inputs, slot.choices().get(1));
+    }
+
     InputVector with(InputVector inputs, PointerTarget target) {
       return inputs.withValue(object, slot.set(inputs.values().get(object), target));
     }

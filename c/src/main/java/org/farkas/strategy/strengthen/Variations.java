@@ -108,7 +108,7 @@ final class Variations {
     if (!cell.enumerators().isEmpty()) {
       return cell.encode(any(cell.enumerators()));
     }
-    if (cell.selector()) {
+    if (cell.selector(inputs)) {
       return random.nextInt(SELECTOR_CHOICES);
     }
     int kind = random.nextInt(10);

@@ -88,6 +88,8 @@ public final class TestNames {
     Optional<Fact> rarest =
         facts.stream()
             .filter(fact -> !cause.containsAll(fact.conditions()))
+            // A variable that is assigned several times may have been the opposite earlier.
+            .filter(fact -> Wording.joined(fact.conditions(), cause).containsAll(fact.conditions()))
             .min(Comparator.comparingLong(fact -> sharing(rivals, fact)))
             .filter(fact -> sharing(rivals, fact) < rivals.size());
     rivals.add(new Named(call, all));
@@ -101,9 +103,6 @@ public final class TestNames {
   /** The difference, and as much of the end of the common cause as fits. */
   private static List<String> shortened(List<String> difference, List<String> cause) {
     List<String> all = Wording.joined(difference, cause);
-    if (!all.containsAll(difference)) {
-      return difference;
-    }
     return cause.isEmpty() || Wording.length(all) <= MAX_CAUSE_LENGTH
         ? all
         : shortened(difference, cause.subList(1, cause.size()));

@@ -1,4 +1,7 @@
 package org.farkas.frontend.clang.mutants;
+import static org.bytedeco.llvm.global.clang.CXCursor_VarDecl;
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
 
 import static org.bytedeco.llvm.global.clang.CXBinaryOperator_Assign;
 import static org.bytedeco.llvm.global.clang.CXBinaryOperator_EQ;
@@ -56,6 +59,8 @@ public final class MutantFinder {
 
   /** A longer initialiser is a table, whose constants would outnumber all other mutants. */
   private static final int MAX_INITIALISERS = 16;
+
+  private static final int MAX_SHOWN = 60;
 
   /** No test can see that these calls are missing. */
   private static final Set<String> UNSEEN_CALLS = Set.of("free", "fflush", "__builtin_va_end");
@@ -178,13 +183,29 @@ public final class MutantFinder {
         && Mutations.number(node)
         && Mutations.number(converted(node))
         && !isBuiltIn(user)
+        && !node.spelling().startsWith("memory_order")
+        && !(user.kind() == CXCursor_VarDecl && DeadInitialisers.isOverwritten(user))
         && !(clang_isExpression(user.kind()) != 0 && original.spelledInSystemHeader(user))
         && !holds(node, each -> each.kind() == CXCursor_UnaryExpr)) {
       boolean limit =
           Expressions.comparison(user)
               && !user.binary(CXBinaryOperator_EQ)
               && !user.binary(CXBinaryOperator_NE);
-      mutations.ofConstant(node, limit).forEach(each -> add(node, each));
+      mutations.ofConstant(node, limit).forEach(each -> addConstant(node, user, each));
+    }
+  }
+
+  /** A bare number does not tell which one is meant, so it is shown in its expression. */
+  private void addConstant(AstNode node, AstNode user, Mutation mutation) {
+    String own = original.ownText(node);
+    String around =
+        user.kind() == CXCursor_VarDecl ? user.spelling() + " = " + own : original.ownText(user);
+    Matcher place = Pattern.compile("(?<![\\w.])" + Pattern.quote(own) + "(?![\\w.])").matcher(around);
+    if (mutation.shown().matches("-?\\d+") && around.length() <= MAX_SHOWN && place.results().count() == 1) {
+      String shown = place.replaceFirst(Matcher.quoteReplacement(mutation.shown()));
+      add(node, around, new Mutation(mutation.kind(), shown, mutation.pieces()));
+    } else {
+      add(node, mutation);
     }
   }
 
@@ -220,6 +241,10 @@ public final class MutantFinder {
   }
 
   private void add(AstNode node, Mutation mutation) {
+    add(node, original.ownText(node), mutation);
+  }
+
+  private void add(AstNode node, String shown, Mutation mutation) {
     // A copy of a block or a lambda would have other labels, variables and types.
     boolean repeatable =
         mutation.pieces().isEmpty()
@@ -238,7 +263,7 @@ public final class MutantFinder {
               function,
               mutation.kind(),
               original.where(node),
-              original.ownText(node),
+              shown,
               mutation.shown());
       changes.add(new Change(mutant, node.start(), node.end(), mutation.pieces()));
       found.put(changes.getLast(), node);

@@ -87,7 +87,11 @@ final class Mutations {
     for (String step : limit ? List.of(" + 1", " - 1") : List.of(" + 1")) {
       // Unsigned arithmetic, so that the greatest value wraps instead of being undefined.
       String cast = Expressions.floating(node) ? "(" : "(unsigned long long)(";
-      all.add(constant(node, shown + step, cast, ")" + step));
+      String next =
+          shown.matches("0|[1-9]\\d{0,8}")
+              ? Long.toString(Long.parseLong(shown) + (step.contains("+") ? 1 : -1))
+              : shown + step;
+      all.add(constant(node, next, cast, ")" + step));
     }
     return all;
   }
@@ -131,13 +135,28 @@ final class Mutations {
     AstNode right = node.child(1);
     return new Mutation(
         kind,
-        original.ownText(left) + " " + operator + " " + original.ownText(right),
+        side(kind, left) + " " + operator + " " + side(kind, right),
         List.of(
             new Words("("),
             excerpt(left),
             new Words(") " + operator + " ("),
             excerpt(right),
             new Words(")")));
+  }
+
+  /** An operand keeps its grouping, although the new operator may have another precedence. */
+  private String side(Mutant.Kind kind, AstNode operand) {
+    AstNode inner = operand;
+    while (Expressions.implicitCast(inner)) {
+      inner = inner.child(0);
+    }
+    boolean regroups =
+        inner.kind() == CXCursor_BinaryOperator
+            && (kind == Mutant.Kind.LOGICAL
+                ? LOGICAL.containsKey(binaryOperator(inner))
+                : kind == Mutant.Kind.ARITHMETIC && operand.parent().kind() == CXCursor_BinaryOperator);
+    String shown = original.ownText(operand);
+    return regroups ? "(" + shown + ")" : shown;
   }
 
   private List<Mutation> unary(AstNode node) {

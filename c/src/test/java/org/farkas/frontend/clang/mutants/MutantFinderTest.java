@@ -117,7 +117,7 @@ class MutantFinderTest {
                 """))
         .contains(
             "n + 1 replaced by n - 1",
-            "7 replaced by 7 + 1",
+            "{7} replaced by {8}",
             "Mode::On replaced by Mode::On + 1",
             "to = *this deleted",
             "true replaced by !true");

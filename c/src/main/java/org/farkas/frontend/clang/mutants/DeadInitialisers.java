@@ -1,0 +1,64 @@
+package org.farkas.frontend.clang.mutants;
+import org.farkas.frontend.clang.ast.AstNode;
+
+import static org.bytedeco.llvm.global.clang.CXBinaryOperator_Assign;
+import static org.bytedeco.llvm.global.clang.CXCursor_CaseStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_CompoundStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_DeclRefExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_DefaultStmt;
+import static org.bytedeco.llvm.global.clang.CXCursor_LabelStmt;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Recognises local variables that are assigned before their first use. Many coding standards demand
+ * an initialiser for them, and no test can depend on its value.
+ */
+@NullMarked
+final class DeadInitialisers {
+  private DeadInitialisers() {}
+
+  /** Whether the first mention is an assignment that every path to the other mentions passes. */
+  static boolean isOverwritten(AstNode variable) {
+    AstNode scope = variable.parent() == null ? null : variable.parent().parent();
+    if (scope == null) {
+      return false;
+    }
+    List<AstNode> uses =
+        within(
+            scope,
+            each ->
+                each.kind() == CXCursor_DeclRefExpr && each.spelling().equals(variable.spelling()));
+    if (uses.isEmpty()) {
+      return false;
+    }
+    AstNode assignment = uses.getFirst().parent();
+    AstNode block = assignment.parent();
+    return assignment.binary(CXBinaryOperator_Assign)
+        && assignment.child(0).equals(uses.getFirst())
+        && block.kind() == CXCursor_CompoundStmt
+        && uses.stream()
+            .skip(1)
+            .allMatch(use -> use.start() >= assignment.end() && use.end() <= block.end())
+        && within(block, each -> isEntry(each, block)).isEmpty();
+  }
+
+  /** Whether a jump can enter the block at this node. */
+  private static boolean isEntry(AstNode node, AstNode block) {
+    return node.kind() == CXCursor_LabelStmt
+        || ((node.kind() == CXCursor_CaseStmt || node.kind() == CXCursor_DefaultStmt)
+            && block.equals(node.parent()));
+  }
+
+  private static List<AstNode> within(AstNode node, Predicate<AstNode> wanted) {
+    List<AstNode> found = new ArrayList<>();
+    if (wanted.test(node)) {
+      found.add(node);
+    }
+    node.children().forEach(child -> found.addAll(within(child, wanted)));
+    return found;
+  }
+}
