@@ -43,6 +43,20 @@ class SuitePlanTest {
   }
 
   @Test
+  void aTestThatShowsNoResultIsChosenOnlyForWhatOthersDoNotCover() {
+    Ledger ledger = ledger("a", "b");
+    ledger.credit(1, trace("c0+ c1+"));
+    ledger.credit(2, trace("c0+"));
+    ledger.credit(3, trace("c1+"));
+    ledger.credit(4, trace("c0-"));
+    SuitePlan.Sets sets = new SuitePlan.Sets(Set.of(), Set.of(), Set.of(), Set.of(1, 4));
+    SuitePlan plan =
+        SuitePlan.of(
+            ledger, sets, ledger.source().decisions(), _ -> 1, List.of(), Optional.empty());
+    assertThat(plan.tests()).extracting(PlannedTest::test).containsExactlyInAnyOrder(2, 3, 4);
+  }
+
+  @Test
   void aTestThatOnlyCompletesAUniqueCausePairIsKept() {
     Ledger ledger = ledger("(a || b) && (c || e)");
     ledger.credit(1, trace("b0 c0+ c2+ e0+")); // T-T-

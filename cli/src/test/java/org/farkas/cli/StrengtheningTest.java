@@ -83,6 +83,72 @@ class StrengtheningTest extends ProjectFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
+  void pointersUntypedBuffersAndArraysForStubsShowSlips() throws Exception {
+    file(
+        "a.c",
+        """
+        #include <string.h>
+        struct box { unsigned char bytes[4]; int *owner, *last; void (*done)(void); };
+        struct pin { int port, mode; };
+        int configure(const struct pin *pins, int count);
+        void *take(unsigned size);
+        int put(struct box *b, const void *data) {
+          if (b == NULL || data == NULL) return 0;
+          memcpy(b->bytes, data, 4);
+          b->last = NULL;
+          return 1;
+        }
+        int *owner(const struct box *b) { return b->owner; }
+        int start(int port) {
+          struct pin pins[2] = {{port, 1}, {port + 1, 2}};
+          return configure(pins, 2);
+        }
+        struct box *copy(const struct box *from) {
+          struct box *to = take(sizeof *to);
+          if (to) to->done = from->done;
+          return to;
+        }
+        """);
+
+    assertThat(run()).as(said()).isZero();
+
+    List<List<String>> slips =
+        List.of(
+            List.of("memcpy(b->bytes, data, 4)", "memset(b->bytes, 0, 4)"),
+            List.of("b->last = NULL;", ";"),
+            List.of("return b->owner;", "return NULL;"),
+            List.of("port + 1", "port - 1"),
+            List.of("= from->done", "= NULL"));
+    assertThat(missed("a.c", slips)).isEmpty();
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void aNameTellsWhichOfSeveralCallsFails() throws IOException {
+    String text =
+        """
+        int open_bus(void), power_on(void), set_mode(void);
+        int start(void) {
+          int res = open_bus();
+          if (res != 0) return 1;
+          res = power_on();
+          if (res != 0) return 1;
+          res = set_mode();
+          if (res != 0) return 1;
+          return 0;
+        }
+        """;
+
+    assertThat(generate(text, "--function=start")).as(said()).isZero();
+
+    assertThat(suite("start"))
+        .containsPattern("returns_1_when_power_on_is_[1-9]")
+        .containsPattern("returns_1_when_set_mode_is_[1-9]")
+        .doesNotContain("returns_1_when_res_is_0");
+  }
+
+  @Test
   void valuesImproveBeforeATestIsAdded() throws IOException {
     String text = "int f(short a, short b) { if (a > 500) return a - b; return a * b; }\n";
 

@@ -68,6 +68,27 @@ class MutantFinderTest {
   }
 
   @Test
+  void descriptionsKeepTheGroupingAndOnlyLiveInitialisersHaveMutants() throws IOException {
+    assertThat(
+            mutants(
+                "a.c",
+                """
+                int f(int a, int b, int c) {
+                  int dead = 10, sum = 20, maybe = 30;
+                  dead = a || b || c;
+                  sum = sum + a;
+                  if (b) { maybe = c; }
+                  return dead + sum + maybe;
+                }
+                """))
+        .contains(
+            "a || b || c replaced by (a || b) && c",
+            "sum = 20 replaced by sum = 21",
+            "maybe = 30 replaced by maybe = 31")
+        .noneMatch(each -> each.contains("10"));
+  }
+
+  @Test
   void idiomsAndCompileTimeCodeHaveNone() throws IOException {
     assertThat(
             mutants(
