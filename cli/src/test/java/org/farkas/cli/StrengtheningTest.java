@@ -104,6 +104,12 @@ class StrengtheningTest extends ProjectFixture {
           struct pin pins[2] = {{port, 1}, {port + 1, 2}};
           return configure(pins, 2);
         }
+        int read_register(int number, unsigned char *to, int size);
+        int enabled(void) {
+          unsigned char bits[1] = {0};
+          read_register(5, bits, 1);
+          return bits[0] >> 1;
+        }
         struct box *copy(const struct box *from) {
           struct box *to = take(sizeof *to);
           if (to) to->done = from->done;
@@ -118,6 +124,7 @@ class StrengtheningTest extends ProjectFixture {
             List.of("memcpy(b->bytes, data, 4)", "memset(b->bytes, 0, 4)"),
             List.of("b->last = NULL;", ";"),
             List.of("return b->owner;", "return NULL;"),
+            List.of("bits[0] >> 1", "bits[0] >> 2"),
             List.of("port + 1", "port - 1"),
             List.of("= from->done", "= NULL"));
     assertThat(missed("a.c", slips)).isEmpty();

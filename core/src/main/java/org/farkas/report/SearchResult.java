@@ -87,7 +87,11 @@ public record SearchResult(
    * @param exact the budget for a minimum cover; empty for a greedy one
    */
   public SuitePlan plan(
-      Ledger ledger, List<Decision> decisions, Set<Integer> leftOut, Set<Integer> silent, Optional<Budget> exact) {
+      Ledger ledger,
+      List<Decision> decisions,
+      Set<Integer> leftOut,
+      Set<Integer> silent,
+      Optional<Budget> exact) {
     Set<Integer> lastResort = new HashSet<>(leftOut);
     lastResort.addAll(unwritable(ledger.source()));
     SuitePlan plan = choose(ledger, decisions, lastResort, silent, exact);
@@ -108,14 +112,19 @@ public record SearchResult(
   }
 
   private SuitePlan choose(
-      Ledger ledger, List<Decision> decisions, Set<Integer> lastResort, Set<Integer> silent, Optional<Budget> exact) {
+      Ledger ledger,
+      List<Decision> decisions,
+      Set<Integer> lastResort,
+      Set<Integer> silent,
+      Optional<Budget> exact) {
     Map<Integer, Long> costs = tests.stream().collect(Collectors.toMap(Test::number, Test::cost));
     return SuitePlan.of(
         ledger,
         new SuitePlan.Sets(
             numbers(test -> test.fault().isPresent() || lastResort.contains(test.number())),
             numbers(test -> test.run().instrumented()),
-            numbers(test -> test.stored() && !lastResort.contains(test.number())), silent),
+            numbers(test -> test.stored() && !lastResort.contains(test.number())),
+            silent),
         decisions,
         number -> Objects.requireNonNull(costs.get(number)),
         findingKinds(),

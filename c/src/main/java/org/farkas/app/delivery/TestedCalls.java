@@ -1,8 +1,7 @@
 package org.farkas.app.delivery;
-import org.farkas.testcase.StubCall;
-import java.util.Arrays;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -34,6 +33,7 @@ import org.farkas.testcase.PointerTarget;
 import org.farkas.testcase.PreparedInputs;
 import org.farkas.testcase.Repetitions;
 import org.farkas.testcase.ScalarCell;
+import org.farkas.testcase.StubCall;
 import org.jspecify.annotations.NullMarked;
 
 /** Says what the unit does in a test of C or C++, and with which inputs, for the test's name. */

@@ -1,18 +1,16 @@
 package org.farkas.app.generate;
-import org.farkas.model.RunEnd;
-import org.farkas.job.Work;
-import org.farkas.testcase.PointerTarget;
-import org.farkas.testcase.ObjectValue;
-import java.util.stream.IntStream;
-import java.util.stream.Collectors;
-import java.util.Arrays;
 
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.farkas.app.search.ReadSearch;
 import org.farkas.certificate.Certificate;
+import org.farkas.job.Work;
+import org.farkas.model.RunEnd;
 import org.farkas.report.Report;
 import org.farkas.report.SearchResult;
 import org.farkas.search.Candidate;
@@ -22,6 +20,8 @@ import org.farkas.search.StrategyResult;
 import org.farkas.testcase.CppObstacles;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
+import org.farkas.testcase.ObjectValue;
+import org.farkas.testcase.PointerTarget;
 import org.farkas.testcase.Repetitions;
 import org.jspecify.annotations.NullMarked;
 

@@ -50,7 +50,12 @@ record StrongerSuite(UnitEngine.Outcome outcome, Optional<SuitePlan> plan) {
     result.candidates().forEach(it -> unit.ledger().expectedKills().add(it.number(), it.kills()));
     SuitePlan stronger =
         SearchResults.of(result, stored, Optional.empty())
-            .plan(unit.ledger(), unit.decisions(), raw, SearchResults.silent(result, work), work.coverBudget(unit.whole()));
+            .plan(
+                unit.ledger(),
+                unit.decisions(),
+                raw,
+                SearchResults.silent(result, work),
+                work.coverBudget(unit.whole()));
     // A suite with tests for mutants is not the smallest one for its targets.
     boolean minimal = plan.get().minimal() && stronger.tests().size() <= suite.size();
     return new StrongerSuite(

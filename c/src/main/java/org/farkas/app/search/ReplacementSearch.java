@@ -1,6 +1,4 @@
 package org.farkas.app.search;
-import org.farkas.base.Budget;
-import org.farkas.search.shrink.UnusedInputs;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -9,6 +7,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.UnitEngine;
+import org.farkas.base.Budget;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
@@ -17,6 +16,7 @@ import org.farkas.job.Work;
 import org.farkas.schedule.Progress;
 import org.farkas.search.Candidate;
 import org.farkas.search.StrategyResult;
+import org.farkas.search.shrink.UnusedInputs;
 import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
 

@@ -153,7 +153,9 @@ public record CallChecks(
         case TEXT -> text(member, Arrays.copyOf(pointee.value().bytes(), length), conditions);
         case COUNTED_BYTES, BYTES -> contents.knownBytes(member, 0, length);
         case VALUE -> {
-          if (number < CALLS_WITH_STRUCTURES || !(recorded.pointee(i) instanceof CType.Record || recorded.pointee(i) instanceof CType.Array)) {
+          if (number < CALLS_WITH_STRUCTURES
+              || !(recorded.pointee(i) instanceof CType.Record
+                  || recorded.pointee(i) instanceof CType.Array)) {
             contents.value(recorded.pointee(i), member);
           }
         }

@@ -76,7 +76,12 @@ record KeptPointee(Kind kind, int sizeBytes) {
           };
       return plain && !RunTimeLengths.in(pointee) && Declarators.spell(pointee).isPresent()
           ? List.of(
-              new KeptPointee(Kind.VALUE, (int) Math.min(elements(pointee, type, parameter, calls) * pointee.sizeBytes(), Integer.MAX_VALUE)))
+              new KeptPointee(
+                  Kind.VALUE,
+                  (int)
+                      Math.min(
+                          elements(pointee, type, parameter, calls) * pointee.sizeBytes(),
+                          Integer.MAX_VALUE)))
           : List.of();
     }
     KeptPointee text = new KeptPointee(Kind.TEXT, TEXT_BYTES);
@@ -141,7 +146,8 @@ record KeptPointee(Kind kind, int sizeBytes) {
                   ? Optional.of(Math.min(contents.stringLength(0).orElse(sizeBytes), sizeBytes - 1))
                   : contents.stringLength(0);
           case COUNTED_BYTES ->
-              nextNumber(call, parameter).map(count -> count < 0 || count > sizeBytes ? sizeBytes : count.intValue());
+              nextNumber(call, parameter)
+                  .map(count -> count < 0 || count > sizeBytes ? sizeBytes : count.intValue());
           case BYTES, VALUE -> Optional.of(sizeBytes);
         };
     return length.filter(bytes -> bytes <= contents.value().sizeBytes());

@@ -1,6 +1,7 @@
 package org.farkas.exec.machine;
 
 import java.math.BigInteger;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +11,7 @@ import org.farkas.exec.library.LibraryResults;
 import org.farkas.exec.library.LibraryVariables;
 import org.farkas.exec.library.StreamFunctions;
 import org.farkas.exec.memory.MemoryObject;
+import org.farkas.exec.memory.ValueSlot;
 import org.farkas.expr.Footprints;
 import org.farkas.expr.Term;
 import org.farkas.expr.eval.Assignment;
@@ -34,6 +36,8 @@ final class Stubs {
    * cut.
    */
   private static final long COST_OF_A_CALL = 100;
+
+  private static final int MAX_CLEARED_BYTES = 32;
 
   private final Execution x;
   private final Pointers pointers;
@@ -290,18 +294,39 @@ final class Stubs {
     } else {
       // The stub of the test writes nothing, which the function that it stands for may well do.
       Map<Integer, StubBuffers.Extent> unset = new TreeMap<>();
+      Map<Integer, StubBuffers.Extent> cleared = new TreeMap<>();
       for (int i = 0; i < targets.size(); i++) {
         Optional<UnknownEffects.Place> place =
             targets.get(i).flatMap(target -> effects.unset(name, target.operand()));
         if (place.isPresent()) {
           unset.put(i, targets.get(i).orElseThrow());
           effects.happen(List.of(place.get()));
+        } else if (x.accessed != null && targets.get(i).filter(this::holdsZeros).isPresent()) {
+          // Writing zeros there changes nothing, and gives strengthening values to vary.
+          cleared.put(i, targets.get(i).orElseThrow());
         }
       }
       inputs
           .unplanned()
-          .add(name, inputs.callsOf(name) - 1, objects.typed(name, type.result()), unset);
+          .add(name, inputs.callsOf(name) - 1, objects.typed(name, type.result()), unset, cleared);
     }
+  }
+
+  /** Whether an output is a few numbers in a local variable that the caller has cleared. */
+  private boolean holdsZeros(StubBuffers.Extent output) {
+    if (!(output.element() instanceof CType.Int)
+        || output.bytes() > MAX_CLEARED_BYTES
+        || !(x.reference(output.operand()) instanceof MemoryObject object)
+        || object.kind() != MemoryObject.Kind.STACK) {
+      return false;
+    }
+    ValueSlot pointer = new ValueSlot();
+    pointer.set(x.bits(output.operand()), object);
+    return new Snapshots(x, x.state)
+        .pointee(pointer, (int) output.bytes())
+        .filter(it -> it.knownBytes(0) == output.bytes())
+        .filter(it -> BitSet.valueOf(it.value().bytes()).isEmpty())
+        .isPresent();
   }
 
   /** What a test plans to be written is written, unless there is no place for it: NULL. */

@@ -32,15 +32,25 @@ final class UnplannedCalls {
    * One call.
    *
    * @param unset by parameter, the outputs that held no value
+   * @param cleared by parameter, the outputs that held zeros
    */
   private record Call(
-      String function, int number, CType result, Map<Integer, StubBuffers.Extent> unset) {}
+      String function,
+      int number,
+      CType result,
+      Map<Integer, StubBuffers.Extent> unset,
+      Map<Integer, StubBuffers.Extent> cleared) {}
 
   private final List<Call> calls = new ArrayList<>();
 
-  void add(String function, int number, CType result, Map<Integer, StubBuffers.Extent> unset) {
+  void add(
+      String function,
+      int number,
+      CType result,
+      Map<Integer, StubBuffers.Extent> unset,
+      Map<Integer, StubBuffers.Extent> cleared) {
     if (number < MAX_CALLS_PER_FUNCTION) {
-      calls.add(new Call(function, number, result, unset));
+      calls.add(new Call(function, number, result, unset, cleared));
     }
   }
 
@@ -53,11 +63,15 @@ final class UnplannedCalls {
     return lastNeeded.isEmpty() ? Optional.empty() : Optional.of(planned(inputs, lastNeeded));
   }
 
-  /** The inputs with a result of zero for the first calls of each function that gives a number. */
+  /** The inputs with zeros planned for the first calls of each function that gives numbers. */
   InputVector withResults(InputVector inputs) {
     Map<String, Integer> lastNeeded = new HashMap<>();
     calls.stream()
-        .filter(call -> call.number() < MAX_RESULTS_PER_FUNCTION && isNumber(call.result()))
+        .filter(call -> call.number() < MAX_RESULTS_PER_FUNCTION)
+        .filter(
+            call ->
+                isNumber(call.result())
+                    || (call.result() instanceof CType.Void && !call.cleared().isEmpty()))
         .forEach(call -> lastNeeded.put(call.function(), call.number()));
     return lastNeeded.isEmpty() ? inputs : planned(inputs, lastNeeded);
   }
@@ -100,14 +114,15 @@ final class UnplannedCalls {
                         call.function(), call.number(), call.result(), room(), false)));
       }
       SortedMap<Integer, Integer> outputs = new TreeMap<>();
-      call.unset()
-          .forEach(
-              (parameter, extent) ->
-                  outputs.put(
-                      parameter,
-                      add(
-                          StubObjects.output(
-                              call.function(), call.number(), parameter, extent, room()))));
+      SortedMap<Integer, StubBuffers.Extent> written = new TreeMap<>(call.unset());
+      written.putAll(call.cleared());
+      written.forEach(
+          (parameter, extent) ->
+              outputs.put(
+                  parameter,
+                  add(
+                      StubObjects.output(
+                          call.function(), call.number(), parameter, extent, room()))));
       planned.add(new StubCall(call.function(), call.number(), result, outputs));
     }
 

@@ -438,7 +438,8 @@ public final class VectorShrinker {
       return false;
     }
     return attempt(
-        best.withValue(place.object(), put(best.values().get(place.object()), place.cell(), stored)));
+        best.withValue(
+            place.object(), put(best.values().get(place.object()), place.cell(), stored)));
   }
 
   private static ObjectValue put(ObjectValue object, ScalarCell cell, long bits) {

@@ -1,6 +1,5 @@
 package org.farkas.strategy.evolve;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.random.RandomGenerator;

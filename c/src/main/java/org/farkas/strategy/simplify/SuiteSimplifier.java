@@ -1,5 +1,4 @@
 package org.farkas.strategy.simplify;
-import org.farkas.search.shrink.UnusedInputs;
 
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -27,6 +26,7 @@ import org.farkas.search.UnknownBytes;
 import org.farkas.search.confirm.BoundaryMutants;
 import org.farkas.search.confirm.RunComparison;
 import org.farkas.search.shrink.PlainValues;
+import org.farkas.search.shrink.UnusedInputs;
 import org.farkas.search.shrink.VectorShrinker;
 import org.farkas.source.Postcondition;
 import org.farkas.testcase.InputObject;

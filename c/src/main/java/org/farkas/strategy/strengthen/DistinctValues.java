@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.farkas.source.CType;
 import org.farkas.strategy.strengthen.Judge.Baseline;
 import org.farkas.testcase.InputObject;
@@ -27,15 +28,21 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class DistinctValues {
   /** None is the sum, the product or the double of its neighbours. */
-  private static final long[] NUMBERS = {3, 7, 5, 11, 9, 13, 6, 17, 19, 14, 23, 29, 21, 31, 37, 26};
+  private static final long[] NUMBERS = {3, 7, 5, 13, 9, 19, 6, 17, 14, 11, 23, 29, 21, 31, 37, 26};
 
   private static final long[] SECOND_CHOICES = {2, 3, 1};
 
   /** Each round may reach inputs that the last did not, such as the next character of a string. */
   private static final int ROUNDS = 3;
 
+  /**
+   * A byte that a stub writes is often a register, whose upper bits matter as much as the lower.
+   */
+  private static final long HIGH_BITS = 0xb0;
+
   private static final int SMALL = 127;
   private static final int ROOM = 8;
+  private static final int MAX_POINTERS = 8;
   private static final int MAX_VALUES = 32;
   private static final int MAX_VALUES_PER_OBJECT = 16;
 
@@ -70,7 +77,7 @@ final class DistinctValues {
         new DistinctValues(
             judge, used, entry, holds, grown.equals(inputs) || holds.test(grown) ? grown : inputs);
     search.giveObjects();
-    search.giveResult();
+    search.giveCopiedPointers();
     for (int round = 0; round < ROUNDS && search.round(); round++) {}
     if (!search.changed) {
       return inputs;
@@ -100,21 +107,27 @@ final class DistinctValues {
     }
   }
 
-  /** A pointer that the function merely returns points to something. */
-  private void giveResult() {
-    Optional<Baseline> test = judge.baseline(best).filter(DistinctValues::returnsNull);
-    for (UsedInputs.Pointer pointer : test.map(used::nullPointers).orElse(List.of())) {
-      InputVector set = pointer.filled(test.orElseThrow().original.planned());
-      if (entry.task.budget().exhausted()
-          || (judge.baseline(set).filter(run -> !returnsNull(run)).isPresent() && attempt(set))) {
-        return;
+  /** A pointer that the function merely returns or copies points to something. */
+  private void giveCopiedPointers() {
+    Optional<Baseline> start = judge.baseline(best);
+    List<UsedInputs.Pointer> pointers = start.map(used::nullPointers).orElse(List.of());
+    long addresses = start.map(DistinctValues::addresses).orElse(0L);
+    for (UsedInputs.Pointer pointer : pointers.stream().limit(MAX_POINTERS).toList()) {
+      if (pointer.object() < best.objectCount() && !entry.task.budget().exhausted()) {
+        InputVector filled = pointer.filled(best);
+        long more = judge.baseline(filled).map(DistinctValues::addresses).orElse(0L);
+        // One more is the pointer itself.
+        addresses = more > addresses + 1 && attempt(filled) ? more : addresses;
       }
     }
   }
 
-  private static boolean returnsNull(Baseline test) {
-    return test.result().returned().stream()
-        .anyMatch(it -> it.value().pointers().get(0L) instanceof PointerTarget.Null);
+  /** How many pointers are not NULL after a run. */
+  private static long addresses(Baseline test) {
+    return Stream.concat(test.result().returned().stream(), test.result().after().stream())
+        .flatMap(snapshot -> snapshot.value().pointers().values().stream())
+        .filter(target -> !(target instanceof PointerTarget.Null))
+        .count();
   }
 
   /** Returns whether there were new cells. */
@@ -164,7 +177,9 @@ final class DistinctValues {
     return List.of(cell.object(), cell.cell().bitOffset());
   }
 
-  /** Numbers in all structures that stubs write would fill a test; survivors get those they need. */
+  /**
+   * Numbers in all structures that stubs write would fill a test; survivors get those they need.
+   */
   private static boolean isInWrittenStructure(InputCell cell, InputVector inputs) {
     InputObject object = inputs.object(cell.object());
     return object.origin() instanceof InputObject.StubOutput
@@ -218,6 +233,10 @@ final class DistinctValues {
     }
     if (cell.character()) {
       return 'a' + cell.cell().bitOffset() / Byte.SIZE % 26;
+    }
+    if (cell.cell().valueBits() == Byte.SIZE
+        && best.object(cell.object()).origin() instanceof InputObject.StubOutput) {
+      return cell.encode(HIGH_BITS + NUMBERS[index % NUMBERS.length]);
     }
     double value = NUMBERS[index % NUMBERS.length] + 40L * (index / NUMBERS.length);
     value = cell.real(best) < 0 ? -value : value;

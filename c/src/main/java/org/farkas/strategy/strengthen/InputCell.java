@@ -1,10 +1,9 @@
 package org.farkas.strategy.strengthen;
-import org.farkas.testcase.InputObject;
 
-import java.util.ArrayList;
 import java.util.List;
 import org.farkas.search.shrink.PlainValues;
 import org.farkas.source.CType;
+import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.ScalarCell;

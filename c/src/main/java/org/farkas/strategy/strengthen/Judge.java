@@ -131,7 +131,9 @@ final class Judge {
     boolean garbled =
         after.end() instanceof PathEnd.Undefined undefined
             ? undefined.kind() == UndefinedKind.INDETERMINATE_VALUE
-            : RunComparison.isClean(after.end()) && (AssertedResults.losesResult(before, after) || unknownBytes(mutated.calls()) > unknownBytes(test.calls()));
+            : RunComparison.isClean(after.end())
+                && (AssertedResults.losesResult(before, after)
+                    || unknownBytes(mutated.calls()) > unknownBytes(test.calls()));
     if (garbled) {
       return Fate.GARBLED;
     }

@@ -1,6 +1,4 @@
 package org.farkas.strategy.strengthen;
-import org.farkas.testcase.PointerTarget;
-import org.farkas.search.shrink.UnusedInputs;
 
 import java.util.HashMap;
 import java.util.List;
@@ -10,10 +8,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.farkas.base.Budget;
+import org.farkas.search.shrink.UnusedInputs;
 import org.farkas.search.shrink.VectorShrinker;
 import org.farkas.strategy.strengthen.Judge.Fate;
 import org.farkas.strategy.strengthen.SurvivorSearch.Sample;
 import org.farkas.testcase.InputVector;
+import org.farkas.testcase.PointerTarget;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -73,8 +73,7 @@ final class Killers {
           if (suite.isAlive(mutant) && !budget.exhausted()) {
             InputVector inputs = tidied(sample, mutant, Fate.KILLED);
             // One more kill does not pay for raw inputs of hundreds of lines.
-            boolean raw =
-                sample.root().isEmpty() && UnusedInputs.values(inputs) > MAX_RAW_VALUES;
+            boolean raw = sample.root().isEmpty() && UnusedInputs.values(inputs) > MAX_RAW_VALUES;
             if (!raw
                 && !fit(sample.entry(), inputs, mutant)
                 && !transplant(sample, inputs, mutant)) {

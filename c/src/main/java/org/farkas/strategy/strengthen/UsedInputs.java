@@ -1,5 +1,4 @@
 package org.farkas.strategy.strengthen;
-import org.farkas.testcase.PointerTarget;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -12,6 +11,7 @@ import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.PointerSlot;
+import org.farkas.testcase.PointerTarget;
 import org.farkas.testcase.ScalarCell;
 import org.jspecify.annotations.NullMarked;
 

@@ -96,9 +96,7 @@ final class Variations {
     UsedInputs.Pointer pointer = any(pointers);
     // Later choices share memory with other inputs, which a reader does not expect.
     PointerTarget target = pointer.slot().choices().get(random.nextInt(2));
-    return target instanceof PointerTarget.Beyond
-        ? inputs
-        : pointer.with(inputs, target);
+    return target instanceof PointerTarget.Beyond ? inputs : pointer.with(inputs, target);
   }
 
   private long value(InputCell cell, InputVector inputs, List<InputCell> cells, InputVector other) {

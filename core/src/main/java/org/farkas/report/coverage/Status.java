@@ -11,8 +11,12 @@ public enum Status {
   OPEN("open", "✗", "no test was found, and no proof"),
   NOT_IN_SUITE("not in suite", "◐", "reached only by tests that the suite does not run"),
   JUSTIFIED("justified", "§", "not covered, with a reason in farkas.yaml"),
-  INFEASIBLE("infeasible", "∅", "proved unreachable, or an equivalent mutant, under the listed assumptions"),
-  COVERED("covered", "✓", "a test of the suite reaches it in the real program, or kills the mutant"),
+  INFEASIBLE(
+      "infeasible",
+      "∅",
+      "proved unreachable, or an equivalent mutant, under the listed assumptions"),
+  COVERED(
+      "covered", "✓", "a test of the suite reaches it in the real program, or kills the mutant"),
   /** Never the status of a target. */
   NOT_REQUIRED("not required", "–", "the criterion does not ask for it");
 

@@ -1,5 +1,4 @@
 package org.farkas.app.project.module;
-import java.util.stream.IntStream;
 
 import java.util.HashSet;
 import java.util.List;
@@ -7,6 +6,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.UnitEngine;
@@ -176,7 +176,9 @@ final class FunctionSearch implements SearchPasses.Unit {
           StrategyResult more =
               ReplacementSearch.run(
                   module.engine, task, before.asStrategyResult(), refusedAmong(before.tests()));
-          adopt(PassMerge.of(before, more, scope.only(List.of()), chosen(more.candidates(), Set.of()), true));
+          adopt(
+              PassMerge.of(
+                  before, more, scope.only(List.of()), chosen(more.candidates(), Set.of()), true));
           store.write(result);
         });
     return !result.equals(before);

@@ -35,7 +35,10 @@ public final class ModuleRun {
   private static final long REPLACEMENT_MILLIS = 2_000;
 
   /** Of a total budget, searches leave this fraction for strengthening. */
-  private static final int STRENGTHENING_DIVISOR = 6;
+  private static final int STRENGTHENING_DIVISOR = 5;
+
+  /** Less is spent on setting up, so it is better to strengthen fewer functions. */
+  private static final long LEAST_MILLIS_PER_TEST = 60;
 
   private final OpenModule module;
   private final ProjectOptions options;
@@ -138,7 +141,8 @@ public final class ModuleRun {
         searched,
         each -> {
           int own = each.result().tests().size();
-          long share = left.get() / Math.max(1, tests.getAndAdd(-own)) * own;
+          long even = left.get() / Math.max(1, tests.getAndAdd(-own));
+          long share = Math.min(left.get(), Math.max(even, LEAST_MILLIS_PER_TEST) * own);
           left.addAndGet(-share);
           left.addAndGet(share - each.strengthen(share));
         });

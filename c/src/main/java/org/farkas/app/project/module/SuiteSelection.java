@@ -63,7 +63,12 @@ final class SuiteSelection {
             .map(Candidate::number)
             .collect(Collectors.toSet());
     return SearchResults.of(result, kept, Optional.empty())
-        .plan(ledger, decisions(ledger), leftOut, SearchResults.silent(result, work), work.coverBudget(whole));
+        .plan(
+            ledger,
+            decisions(ledger),
+            leftOut,
+            SearchResults.silent(result, work),
+            work.coverBudget(whole));
   }
 
   /** The decisions of the functions that a ledger is about. */

@@ -1,5 +1,4 @@
 package org.farkas.frontend.clang.mutants;
-import org.farkas.frontend.clang.ast.AstNode;
 
 import static org.bytedeco.llvm.global.clang.CXBinaryOperator_Assign;
 import static org.bytedeco.llvm.global.clang.CXCursor_CaseStmt;
@@ -11,6 +10,7 @@ import static org.bytedeco.llvm.global.clang.CXCursor_LabelStmt;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import org.farkas.frontend.clang.ast.AstNode;
 import org.jspecify.annotations.NullMarked;
 
 /**

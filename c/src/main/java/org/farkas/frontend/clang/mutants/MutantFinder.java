@@ -1,7 +1,4 @@
 package org.farkas.frontend.clang.mutants;
-import static org.bytedeco.llvm.global.clang.CXCursor_VarDecl;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
 
 import static org.bytedeco.llvm.global.clang.CXBinaryOperator_Assign;
 import static org.bytedeco.llvm.global.clang.CXBinaryOperator_EQ;
@@ -21,6 +18,7 @@ import static org.bytedeco.llvm.global.clang.CXCursor_ParenExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_StmtExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_SwitchStmt;
 import static org.bytedeco.llvm.global.clang.CXCursor_UnaryExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_VarDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_WhileStmt;
 import static org.bytedeco.llvm.global.clang.CXType_Dependent;
 import static org.bytedeco.llvm.global.clang.CXType_Pointer;
@@ -39,6 +37,8 @@ import java.util.List;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.Expressions;
 import org.farkas.frontend.clang.ast.OriginalText;
@@ -200,8 +200,11 @@ public final class MutantFinder {
     String own = original.ownText(node);
     String around =
         user.kind() == CXCursor_VarDecl ? user.spelling() + " = " + own : original.ownText(user);
-    Matcher place = Pattern.compile("(?<![\\w.])" + Pattern.quote(own) + "(?![\\w.])").matcher(around);
-    if (mutation.shown().matches("-?\\d+") && around.length() <= MAX_SHOWN && place.results().count() == 1) {
+    Matcher place =
+        Pattern.compile("(?<![\\w.])" + Pattern.quote(own) + "(?![\\w.])").matcher(around);
+    if (mutation.shown().matches("-?\\d+")
+        && around.length() <= MAX_SHOWN
+        && place.results().count() == 1) {
       String shown = place.replaceFirst(Matcher.quoteReplacement(mutation.shown()));
       add(node, around, new Mutation(mutation.kind(), shown, mutation.pieces()));
     } else {

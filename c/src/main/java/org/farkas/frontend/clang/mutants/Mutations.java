@@ -154,7 +154,8 @@ final class Mutations {
         inner.kind() == CXCursor_BinaryOperator
             && (kind == Mutant.Kind.LOGICAL
                 ? LOGICAL.containsKey(binaryOperator(inner))
-                : kind == Mutant.Kind.ARITHMETIC && operand.parent().kind() == CXCursor_BinaryOperator);
+                : kind == Mutant.Kind.ARITHMETIC
+                    && operand.parent().kind() == CXCursor_BinaryOperator);
     String shown = original.ownText(operand);
     return regroups ? "(" + shown + ")" : shown;
   }
