@@ -19,6 +19,15 @@ public final class MutantSwitch {
   /** In the text with all mutants: tells whether the mutant of a number is to run. */
   public static final String FUNCTION = "__farkas_mutant";
 
+  /** An entry passes this to {@link #FUNCTION} before code whose calls no test asserts. */
+  public static final int SET_UP = -2;
+
+  /** It passes this before the call of the unit. */
+  public static final int UNIT = -3;
+
+  /** The variable to which a C++ entry copies the private members that tests compare. */
+  public static final String PRIVATE_STATE = "__farkas_private_state";
+
   private MutantSwitch() {}
 
   /** The mutant for a probe in a function, by the probe's condition number. */

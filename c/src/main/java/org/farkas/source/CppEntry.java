@@ -68,6 +68,7 @@ public record CppEntry(
    * What the tests of a file can look at. A recording run of the suite finds the values.
    *
    * @param members by the name of a class
+   * @param privates by the name of a class, what tests read of it through accessors
    * @param enumerations the types of such values, by name
    * @param variables the public variables of class types
    * @param withInitialisers the plain structures in which {@code = {}} may not give zeros
@@ -75,6 +76,7 @@ public record CppEntry(
    */
   public record Observers(
       Map<String, List<Observer>> members,
+      Map<String, List<PrivateMember>> privates,
       Map<String, CType.Enumeration> enumerations,
       List<String> variables,
       Set<String> withInitialisers,
@@ -88,6 +90,14 @@ public record CppEntry(
    * @param reads the names of the data members that it depends on
    */
   public record Observer(String text, boolean constant, Set<String> reads) {}
+
+  /**
+   * A private or protected data member that no getter returns.
+   *
+   * @param owner the class that declares it
+   * @param type as which tests read it
+   */
+  public record PrivateMember(String owner, String name, String type) {}
 
   /** The same without one call. */
   public CppEntry without(int call) {

@@ -45,6 +45,7 @@ public record CppSuite(
           "EXPECT_ELEMENTS", "elements.cpp",
           "EXPECT_THROW_MESSAGE", "message.cpp",
           "FARKAS_FILL", "fill.cpp",
+          "FARKAS_PRIVATE", "private.cpp",
           "farkas_ignore_leaks", "leaks.cpp");
 
   /**
@@ -125,10 +126,10 @@ public record CppSuite(
    */
   public EmittedFile recorder(Set<String> refused, boolean withClasses) {
     Map<String, String> parts = new HashMap<>();
-    String helpers = resource("plain.cpp") + resource("fill.cpp") + resource("recorder.cpp");
+    String helpers = resource("plain.cpp") + resource("fill.cpp") + resource("private.cpp") + resource("recorder.cpp");
     StringBuilder out = head("", WAIT, helpers, parts);
     if (withClasses) {
-      out.append(RecorderText.members(tests.getFirst().observers().members(), refused, parts));
+      out.append(RecorderText.members(tests.getFirst().observers(), refused, parts));
     }
     out.append(
         "#pragma clang attribute push(__attribute__((uninitialized)), apply_to ="
@@ -166,12 +167,27 @@ public record CppSuite(
                 .mapToObj(
                     i -> new SharedAssignments.Body(texts.get(i).lines(), tests.get(i).locals()))
                 .toList());
-    StringBuilder out = new StringBuilder(shared.functions());
+    StringBuilder out = new StringBuilder(accessors(texts)).append(shared.functions());
     for (int i = 0; i < tests.size(); i++) {
       String text = text(texts.get(i).comments(), start.apply(tests.get(i)), shared.lines(i), end);
       add(SuiteParts.test(tests.get(i).test()), text, out, parts);
     }
     return out.toString();
+  }
+
+  /** The definitions that the tests need to read private members. */
+  private String accessors(List<SuiteStatements.Text> texts) {
+    Set<String> words =
+        WordsOfText.of(
+            texts.stream().flatMap(it -> it.lines().stream()).collect(Collectors.joining("\n")));
+    String definitions =
+        tests.stream()
+            .limit(1)
+            .flatMap(test -> PrivateAccess.all(test.observers()).stream())
+            .filter(each -> words.contains(PrivateAccess.accessor(each)))
+            .map(PrivateAccess::definition)
+            .collect(Collectors.joining());
+    return definitions.isEmpty() ? "" : "\n" + definitions;
   }
 
   private static String helpersOf(String bodies) {

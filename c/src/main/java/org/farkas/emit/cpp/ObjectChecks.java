@@ -40,6 +40,9 @@ final class ObjectChecks {
         .flatMap(List::stream)
         .filter(each -> !Collections.disjoint(each.reads(), effects.written()))
         .forEach(each -> affected.add(each.text()));
+    PrivateAccess.all(effects.observers()).stream()
+        .filter(each -> effects.written().contains(each.name()))
+        .forEach(each -> affected.add(PrivateAccess.step(each)));
   }
 
   List<String> names() {

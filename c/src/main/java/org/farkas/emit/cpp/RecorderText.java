@@ -1,5 +1,6 @@
 package org.farkas.emit.cpp;
 
+import java.util.stream.Stream;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,27 +22,38 @@ final class RecorderText {
    * @param parts gets a part for each function and each observer
    */
   static String members(
-      Map<String, List<CppEntry.Observer>> classes,
-      Set<String> refused,
-      Map<String, String> parts) {
+      CppEntry.Observers observers, Set<String> refused, Map<String, String> parts) {
     StringBuilder out = new StringBuilder("\n");
-    classes.forEach(
-        (name, observers) -> {
-          List<CppEntry.Observer> constant =
-              observers.stream().filter(CppEntry.Observer::constant).toList();
-          out.append(function("const ::" + name, constant, refused, parts));
-          if (constant.size() < observers.size()) {
-            out.append(function("::" + name, observers, refused, parts));
-          }
-        });
+    add(PrivateAccess.all(observers).stream().map(PrivateAccess::definition), refused, parts, out);
+    observers
+        .members()
+        .forEach(
+            (name, all) -> {
+              List<String> hidden =
+                  observers.privates().getOrDefault(name, List.of()).stream()
+                      .filter(each -> !refused.contains(PrivateAccess.definition(each)))
+                      .map(each -> "FARKAS_PRIVATE_MEMBER(%s)".formatted(each.name()))
+                      .toList();
+              List<CppEntry.Observer> constant =
+                  all.stream().filter(CppEntry.Observer::constant).toList();
+              out.append(function("const ::" + name, looks(constant, hidden), refused, parts));
+              if (constant.size() < all.size()) {
+                out.append(function("::" + name, looks(all, hidden), refused, parts));
+              }
+            });
     return out.toString();
   }
 
+  private static Stream<String> looks(List<CppEntry.Observer> observers, List<String> hidden) {
+    return Stream.concat(
+        observers.stream()
+            .limit(MOST_OBSERVERS)
+            .map(each -> "FARKAS_MEMBER(%s)".formatted(each.text())),
+        hidden.stream());
+  }
+
   private static String function(
-      String type,
-      List<CppEntry.Observer> observers,
-      Set<String> refused,
-      Map<String, String> parts) {
+      String type, Stream<String> looks, Set<String> refused, Map<String, String> parts) {
     String head =
         "template <class FarkasClass = %s> void farkas_members(%1$s *farkas_given, const farkas_recorder::Place &farkas_place, farkas_global) {\n"
             .formatted(type);
@@ -51,15 +63,15 @@ final class RecorderText {
     parts.put(head, head);
     StringBuilder out =
         new StringBuilder(head).append("  FarkasClass *farkas_object = farkas_given;\n");
-    observers.stream()
-        .limit(MOST_OBSERVERS)
-        .map(each -> "  FARKAS_MEMBER(%s) // of %s\n".formatted(each.text(), type))
-        .filter(line -> !refused.contains(line))
-        .forEach(
-            line -> {
-              parts.put(line, line);
-              out.append(line);
-            });
+    add(looks.map(each -> "  %s // of %s\n".formatted(each, type)), refused, parts, out);
     return out.append("}\n").toString();
+  }
+
+  private static void add(
+      Stream<String> lines, Set<String> refused, Map<String, String> parts, StringBuilder out) {
+    for (String line : lines.filter(each -> !refused.contains(each)).toList()) {
+      parts.put(line, line);
+      out.append(line);
+    }
   }
 }

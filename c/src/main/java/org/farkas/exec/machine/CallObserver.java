@@ -94,7 +94,7 @@ final class CallObserver {
       }
       at += count;
     }
-    calls.add(new ObservedCall(name, arguments, values, pointees, inSetUp()));
+    calls.add(new ObservedCall(name, arguments, values, pointees, x.marks.inSetUp() || inSetUp()));
   }
 
   /** Notes the call of an output function that is being made. */

@@ -1,5 +1,6 @@
 package org.farkas.exec.machine;
 
+import org.farkas.ir.MutantSwitch;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -27,6 +28,7 @@ final class Marks {
   private TraceReader reader;
 
   private int mutant = -1;
+  private boolean setUp;
   private BitSet reachedMutants = new BitSet();
 
   Marks(Execution x) {
@@ -36,8 +38,14 @@ final class Marks {
   /** Switches to a mutant, or to none for -1. The result collects those that runs then reach. */
   BitSet select(int number) {
     mutant = number;
+    setUp = false;
     reachedMutants = new BitSet();
     return reachedMutants;
+  }
+
+  /** Whether the entry has said that its {@linkplain MutantSwitch#SET_UP set-up} runs. */
+  boolean inSetUp() {
+    return setUp;
   }
 
   void sendTo(MarkListener newListener) {
@@ -74,7 +82,11 @@ final class Marks {
       }
       case SWITCH -> switchOn(number, op.arguments()[1]);
       case MUTANT -> {
-        reachedMutants.set(number);
+        if (number < 0) {
+          setUp = number == MutantSwitch.SET_UP;
+        } else {
+          reachedMutants.set(number);
+        }
         x.set(op.result(), number == mutant ? 1 : 0, null);
       }
       case ITERATION -> {

@@ -200,7 +200,7 @@ public final class ClangFrontEnd {
                 driver,
                 compilerFlags(flags, model),
                 DEFINES,
-                text.substring(source.instrumented().length()),
+                () -> List.of(text.substring(source.instrumented().length())),
                 link.andThen(ModuleLinker.Linked::module)),
             scratchDir.resolve(stem + ".mutated.c"),
             scratchDir.resolve(stem + ".mutated.c" + BitcodeFile.SUFFIX)));

@@ -107,7 +107,7 @@ final class CppFrontEnd {
         new MutatedProgram(
             source.mutated(),
             new MutatedProgram.Recipe(
-                driver, flags, DEFINES, source.entries(), link.andThen(Startup::module)),
+                driver, flags, DEFINES, source::entriesForMutants, link.andThen(Startup::module)),
             scratch.resolve(stem + ".mutated.cpp"),
             scratch.resolve(stem + ".mutated" + BitcodeFile.CPP_SUFFIX)));
   }

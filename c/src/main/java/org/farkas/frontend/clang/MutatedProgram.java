@@ -1,5 +1,6 @@
 package org.farkas.frontend.clang;
 
+import java.util.function.Supplier;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -22,20 +23,22 @@ public final class MutatedProgram {
   /**
    * How the instrumented text was compiled.
    *
-   * @param entries the text that the front end adds behind the user's
+   * @param entries the text that the front end adds behind the user's; each further one replaces it if it does not compile
    * @param link makes the whole program of the file's bitcode
    */
   record Recipe(
       ClangDriver driver,
       List<String> flags,
       List<String> defines,
-      String entries,
+      Supplier<List<String>> entries,
       BiFunction<Path, Columns, Module> link) {}
 
   private final MutatedText text;
   private final Recipe recipe;
   private final Path file;
   private final Path bitcode;
+  private List<String> entries = List.of();
+  private int attempt;
   private @Nullable Module module;
 
   MutatedProgram(MutatedText text, Recipe recipe, Path file, Path bitcode) {
@@ -64,10 +67,11 @@ public final class MutatedProgram {
    */
   public synchronized Module module() {
     if (module == null) {
+      entries = recipe.entries().get();
       Instrumenter.Instrumented written;
       do {
         written = text.write();
-        write(written.text() + recipe.entries());
+        write(written.text() + entries.get(attempt));
       } while (!recipe
           .driver()
           .compileOrRepair(file, recipe.flags(), recipe.defines(), bitcode, this::repair));
@@ -78,7 +82,7 @@ public final class MutatedProgram {
 
   private boolean repair(String messages) {
     DebugLog.log("some mutants do not compile: %s", messages);
-    return text.dropRefused(messages);
+    return text.dropRefused(messages) || ++attempt < entries.size();
   }
 
   private void write(String all) {

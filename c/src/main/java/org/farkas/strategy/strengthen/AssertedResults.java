@@ -1,5 +1,7 @@
 package org.farkas.strategy.strengthen;
 
+import java.util.HashSet;
+import org.farkas.ir.MutantSwitch;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
@@ -40,7 +42,8 @@ final class AssertedResults {
                 each ->
                     each.enclosingFunction().isEmpty() && !each.hidden() && !each.leftToLibrary())
             .map(VariableInfo::irName)
-            .collect(Collectors.toSet());
+            .collect(Collectors.toCollection(HashSet::new));
+    variables.add(MutantSwitch.PRIVATE_STATE);
   }
 
   /** Whether some check fails. The cheap comparisons come first. */

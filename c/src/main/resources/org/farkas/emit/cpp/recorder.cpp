@@ -355,6 +355,9 @@ static void record(int number, void (*body)()) {
   else { FARKAS_SEE(value) }
 #define FARKAS_MEMBER(member) \
   FARKAS_GUARDED(farkas_recorder::see(farkas_object->member, farkas_place.then("." #member)))
+#define FARKAS_PRIVATE_MEMBER(member) \
+  if (farkas_place.depth == 0) \
+    FARKAS_GUARDED(farkas_recorder::see(private_##member(*farkas_object), farkas_place.then(".?" #member)))
 #define FARKAS_THROWING(...) \
   try { __VA_ARGS__; } \
   catch (const std::exception &farkas_thrown) { FARKAS_SEE_AS("what()", std::string(farkas_thrown.what())) } \

@@ -116,6 +116,14 @@ final class CppClasses {
         .toList();
   }
 
+  /** The same with only the bases that are public. */
+  List<CXType> publicHierarchy(CXType type) {
+    return Stream.concat(
+            Stream.of(type),
+            bases(type, true).stream().flatMap(each -> publicHierarchy(each).stream()))
+        .toList();
+  }
+
   /** The public members of one kind, with the inherited ones that no name hides. */
   List<AstNode> visible(CXType type, int kind) {
     String key = kind + " " + CppNames.unqualified(type);

@@ -10,19 +10,4 @@ record CppFile(
     CppClasses classes,
     MemberUses uses,
     StubPlan stubs,
-    ObserverPlan observers) {
-  CppFile(
-      CppDeclarations declarations,
-      PlainTypes types,
-      CppClasses classes,
-      MemberUses uses,
-      StubPlan stubs) {
-    this(
-        declarations,
-        types,
-        classes,
-        uses,
-        stubs,
-        new ObserverPlan(declarations, types, classes, uses));
-  }
-}
+    ObserverPlan observers) {}

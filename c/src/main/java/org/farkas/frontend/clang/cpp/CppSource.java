@@ -1,5 +1,7 @@
 package org.farkas.frontend.clang.cpp;
 
+import java.util.stream.Stream;
+import java.util.function.BiFunction;
 import static org.bytedeco.llvm.global.clang.CXCursor_FriendDecl;
 import static org.bytedeco.llvm.global.clang.CXLinkage_External;
 import static org.bytedeco.llvm.global.clang.CXTLS_None;
@@ -87,6 +89,7 @@ public final class CppSource {
   private final Map<String, String> storage = new LinkedHashMap<>();
   private final Map<CppStub, FunctionInfo> stubs;
   private final Map<String, String> fakes;
+  private final Map<String, List<CppEntry.PrivateMember>> privates;
   private final DecisionFinder finder;
   private final Instrumenter.Instrumented instrumented;
   private final List<Mutant> mutants;
@@ -161,7 +164,10 @@ public final class CppSource {
         new StubPlan(
             types, classes, text, uses.usedAnywhere(), thrown.caught(), seen.seesUnwinding());
     declarations.undefined().forEach(plan::declared);
-    CppFile file = new CppFile(declarations, types, classes, uses, plan);
+    ObserverPlan observers =
+        new ObserverPlan(declarations, types, classes, uses, onRequest.mutants());
+    privates = observers.privates();
+    CppFile file = new CppFile(declarations, types, classes, uses, plan, observers);
     functions = new ArrayList<>();
     for (Map.Entry<String, AstNode> each : named.entrySet()) {
       AstNode node = each.getValue();
@@ -329,30 +335,41 @@ public final class CppSource {
 
   /** The instrumented text, the run-time functions and the entries, with one byte a char. */
   public String text() {
-    return instrumented.text() + entries();
+    return instrumented.text() + entries("", EntryText::of);
   }
 
-  /** The text with all mutants, to which the {@link #entries} must be added. */
+  /** The text with all mutants, to which the {@link #entriesForMutants} must be added. */
   public MutatedText mutated() {
     return mutated;
   }
 
-  /** The run-time functions and the entries. */
-  public String entries() {
+  /**
+   * The run-time functions, and entries that show the machine what tests assert. The second text is
+   * for the case that the first does not compile; it shows no private members.
+   */
+  public List<String> entriesForMutants() {
+    return Stream.of(privates, Map.<String, List<CppEntry.PrivateMember>>of())
+        .distinct()
+        .map(members -> entries(PrivateMembers.keepers(members), EntryText::forMutants))
+        .toList();
+  }
+
+  private String entries(String helpers, BiFunction<FunctionInfo, CppEntry, String> writer) {
     StringBuilder added =
         new StringBuilder("\n# 1 \"farkas-runtime\"\n")
             .append(Resources.text(CppSource.class, "runtime.cpp"));
     added.append(CppRuntime.libraryModels());
     added
         .append(Resources.text(CppSource.class, "entries.cpp"))
-        .append(StubText.of(doubles(), stubs));
+        .append(StubText.of(doubles(), stubs))
+.append(helpers);
     StringBuilder unhashed = new StringBuilder(UnhashedText.REST + CppRuntime.streamChecks());
     for (FunctionInfo function : functions) {
       StringBuilder part = function.name().equals("main") ? unhashed : added;
       function
           .cpp()
           .flatMap(CppFunction::entry)
-          .ifPresent(entry -> part.append(EntryText.of(function, entry)));
+          .ifPresent(entry -> part.append(writer.apply(function, entry)));
     }
     added.append(unhashed);
     return new String(

@@ -1,5 +1,6 @@
 package org.farkas.frontend.clang.cpp;
 
+import org.farkas.ir.MutantSwitch;
 import static org.farkas.frontend.clang.cpp.EntryExpressions.parameter;
 import static org.farkas.frontend.clang.cpp.EntryExpressions.pointer;
 import static org.farkas.frontend.clang.cpp.EntryExpressions.slot;
@@ -36,20 +37,27 @@ final class EntryText {
 
   private final FunctionInfo function;
   private final CppEntry entry;
+  private final boolean forMutants;
   private final CType.Record outcome;
   private final StringBuilder out = new StringBuilder();
 
   /** The suffix of the last marker. */
   private String current = "";
 
-  private EntryText(FunctionInfo function, CppEntry entry) {
+  private EntryText(FunctionInfo function, CppEntry entry, boolean forMutants) {
+    this.forMutants = forMutants;
     this.function = function;
     this.entry = entry;
     this.outcome = (CType.Record) function.type().result();
   }
 
   static String of(FunctionInfo function, CppEntry entry) {
-    return new EntryText(function, entry).write();
+    return new EntryText(function, entry, false).write();
+  }
+
+  /** The entry also tells the set-up from the unit, and keeps the private members of objects. */
+  static String forMutants(FunctionInfo function, CppEntry entry) {
+    return new EntryText(function, entry, true).write();
   }
 
   @SuppressWarnings("AnnotateFormatMethod") // the annotation is no dependency of Farkas
@@ -79,6 +87,7 @@ final class EntryText {
     line("%s __farkas_out = {}; __farkas_cxx_start();", outcome.spelling());
     line("#ifdef __cpp_exceptions\ntry\n#endif\n{");
     entry.unit().inOrder().forEach(each -> declare(each, ""));
+    phase(MutantSwitch.SET_UP);
     buildArguments(entry.unit());
     unit();
     line("}\n#ifdef __cpp_exceptions");
@@ -139,13 +148,23 @@ final class EntryText {
   private void unit() {
     CppCall unit = entry.unit();
     line("__farkas_out.step = %d;", unit.id());
-    if (entry.result().isEmpty()) {
+    phase(MutantSwitch.UNIT);
+    if (entry.result().isEmpty() && !(forMutants && entry.effects().returnsValue())) {
       line("(void)%s;", text(unit));
-    } else if (entry.result().getFirst().pattern().equals(CppEntry.View.WHOLE)) {
+    } else if (!entry.result().isEmpty() && entry.result().getFirst().pattern().equals(CppEntry.View.WHOLE)) {
       keep(entry.result(), text(unit));
     } else {
       line("auto &&__farkas_result = %s;", text(unit));
       keep(entry.result(), "__farkas_result");
+      keepPrivate("__builtin_addressof(__farkas_result)");
+    }
+    phase(MutantSwitch.SET_UP);
+    for (CppArgument argument : unit.arguments()) {
+      if (argument instanceof Instance object
+          && object.passing().owner().isEmpty()
+          && object.passing().use() != CppArgument.Use.MOVED) {
+        keepPrivate(pointer(object.id()));
+      }
     }
     for (Instance each : entry.instances()) {
       if (!each.views().isEmpty()) {
@@ -153,6 +172,19 @@ final class EntryText {
         keep(each.views(), "(*%s)".formatted(pointer(each.id())));
         line("}");
       }
+    }
+  }
+
+  /** A constructor or destructor runs among the other statements. */
+  private void phase(int phase) {
+    if (forMutants && entry.unit().form() != CppCall.Form.VALUE) {
+      line("%s(%d);", MutantSwitch.FUNCTION, phase);
+    }
+  }
+
+  private void keepPrivate(String pointer) {
+    if (forMutants) {
+      line("if (%s) %s(%1$s);", pointer, PrivateMembers.KEEP);
     }
   }
 

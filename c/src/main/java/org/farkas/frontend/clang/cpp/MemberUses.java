@@ -1,5 +1,6 @@
 package org.farkas.frontend.clang.cpp;
 
+import java.util.function.Predicate;
 import static org.bytedeco.llvm.global.clang.CXCursor_ArraySubscriptExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_BinaryOperator;
 import static org.bytedeco.llvm.global.clang.CXCursor_CStyleCastExpr;
@@ -197,6 +198,14 @@ final class MemberUses {
           }
           return all;
         });
+  }
+
+  /** The members that are assigned to by functions which call one of some names. */
+  Set<String> assignedByCallersOf(Predicate<String> callee) {
+    return direct.values().stream()
+        .filter(each -> each.callees().stream().anyMatch(callee))
+        .flatMap(each -> each.assigned().stream())
+        .collect(Collectors.toSet());
   }
 
   /** The members that any function of the file mentions. */

@@ -1,5 +1,6 @@
 package org.farkas.frontend.clang.cpp;
 
+import java.util.Optional;
 import static org.bytedeco.llvm.global.clang.CXCursor_FieldDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_UnionDecl;
 import static org.bytedeco.llvm.global.clang.CXType_ConstantArray;
@@ -47,8 +48,8 @@ final class ObserverPlan {
   /** Callees whose results change between runs, or that may read beyond a test's buffer. */
   private static final Pattern UNRELIABLE =
       Pattern.compile(
-          "now|time|clock|clock_gettime|gettimeofday|rand|random|getenv|getpid|get_id|capacity"
-              + "|mem(cpy|cmp|chr|move)|strn?(len|cmp|cpy|chr)|"
+          PrivateMembers.UNSTABLE
+              + "|capacity|mem(cpy|cmp|chr|move)|strn?(len|cmp|cpy|chr)|"
               + Pattern.quote(MemberUses.BUFFER_ACCESS));
 
   private final CppDeclarations declarations;
@@ -58,10 +59,19 @@ final class ObserverPlan {
   private final Map<String, Integer> depths = new HashMap<>();
   private final Map<String, List<CppEntry.Observer>> members = new LinkedHashMap<>();
   private final Map<String, CType.Enumeration> enumerations = new HashMap<>();
+  private final Map<String, List<CppEntry.PrivateMember>> privates = new LinkedHashMap<>();
+  private final Optional<PrivateMembers> privateMembers;
   private final CppEntry.Observers observers;
 
+  /**
+   * Starts with the file's variables.
+   *
+   * @param withPrivate whether tests compare private members
+   */
   ObserverPlan(
-      CppDeclarations declarations, PlainTypes types, CppClasses classes, MemberUses uses) {
+      CppDeclarations declarations, PlainTypes types, CppClasses classes, MemberUses uses, boolean withPrivate) {
+    this.privateMembers =
+        withPrivate ? Optional.of(new PrivateMembers(types, classes, uses)) : Optional.empty();
     this.declarations = declarations;
     this.types = types;
     this.classes = classes;
@@ -72,10 +82,15 @@ final class ObserverPlan {
     this.observers =
         new CppEntry.Observers(
             members,
+            privates,
             enumerations,
             variables.stream().map(each -> "::" + CppNames.qualified(each.cursor())).toList(),
             types.withInitialisers(),
             uses.discarded());
+  }
+
+  Map<String, List<CppEntry.PrivateMember>> privates() {
+    return privates;
   }
 
   /** Whether it is a public variable of a class, which is no input. */
@@ -127,6 +142,11 @@ final class ObserverPlan {
       }
     } else if (clang_getTypeDeclaration(type).kind() != CXCursor_UnionDecl) {
       members.put(name, observersOf(type, depth));
+      if (depth == 0 && privateMembers.isPresent()) {
+        List<PrivateMembers.Found> found = privateMembers.get().of(type);
+        privates.put(name, found.stream().map(PrivateMembers.Found::member).toList());
+        found.forEach(each -> add(each.type(), 1));
+      }
     }
   }
 

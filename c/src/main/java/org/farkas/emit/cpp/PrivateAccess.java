@@ -1,0 +1,40 @@
+package org.farkas.emit.cpp;
+
+import java.util.List;
+import java.util.regex.Pattern;
+import org.farkas.source.CppEntry;
+import org.farkas.source.CppEntry.PrivateMember;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * How tests read private members, with the macro of private.cpp. A recording has the path {@code
+ * object.?count} for what a test writes as {@code private_count(object)}.
+ */
+@NullMarked
+final class PrivateAccess {
+  private static final Pattern PATH = Pattern.compile("([\\w:]+)\\.\\?(\\w+)");
+
+  private PrivateAccess() {}
+
+  static List<PrivateMember> all(CppEntry.Observers observers) {
+    return observers.privates().values().stream().flatMap(List::stream).distinct().toList();
+  }
+
+  /** What follows the dot in a path. */
+  static String step(PrivateMember member) {
+    return "?" + member.name();
+  }
+
+  static String accessor(PrivateMember member) {
+    return "private_" + member.name();
+  }
+
+  static String definition(PrivateMember member) {
+    return "FARKAS_PRIVATE(%s, %s, %s);\n".formatted(member.owner(), member.name(), member.type());
+  }
+
+  /** The expression for a path. */
+  static String spelled(String path) {
+    return PATH.matcher(path).replaceFirst("private_$2($1)");
+  }
+}
