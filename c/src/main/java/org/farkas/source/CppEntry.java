@@ -19,6 +19,7 @@ import org.jspecify.annotations.NullMarked;
  * @param earlier by id, the results of calls that prepare an object
  * @param exceptions the types that are told apart, derived classes before their bases
  * @param omitted the ids of calls that the compiler has refused
+ * @param idle the ids of assignments that tests leave out, because no code reads their values
  * @param effects what tests can observe beyond the views
  */
 @NullMarked
@@ -28,6 +29,7 @@ public record CppEntry(
     Map<Integer, View> earlier,
     List<String> exceptions,
     Set<Integer> omitted,
+    Set<Integer> idle,
     Effects effects) {
   /** The member with the id of the last call that began. */
   public static final String STEP = "step";
@@ -103,7 +105,7 @@ public record CppEntry(
   public CppEntry without(int call) {
     Set<Integer> more = new HashSet<>(omitted);
     more.add(call);
-    return new CppEntry(unit, result, earlier, exceptions, Set.copyOf(more), effects);
+    return new CppEntry(unit, result, earlier, exceptions, Set.copyOf(more), idle, effects);
   }
 
   /** The objects that it may build, each after those that it needs. */

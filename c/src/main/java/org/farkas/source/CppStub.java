@@ -1,5 +1,6 @@
 package org.farkas.source;
 
+import java.util.regex.Pattern;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -42,6 +43,12 @@ public record CppStub(
 
   /** The stub of C that says whether an incomplete stub stands for more than it does. */
   public static final String BEYOND = PREFIX + "other.effects";
+
+  /** A word of a name, in any style. */
+  private static final Pattern LOGGING =
+      Pattern.compile(
+          "((?<![A-Za-z])(log|logger|debug|trace)|Log|Logger|Debug|Trace)(?![a-z])"
+              + "|(?<![A-Z])(LOG|DEBUG|TRACE)(?![A-Z])");
 
   /**
    * An argument of the stub of C.
@@ -99,6 +106,15 @@ public record CppStub(
   /** Whether it is a constructor or a destructor. */
   public boolean isSpecialMember() {
     return qualifiedName().matches("(.*::)?(\\w+)::~?\\2");
+  }
+
+  /**
+   * Whether a stub seems to write a log, which is no result of a unit that is not about logging.
+   *
+   * @param unit the name of an entry
+   */
+  public static boolean logs(String symbol, String unit) {
+    return symbol.startsWith(PREFIX) && LOGGING.matcher(symbol).find() && !LOGGING.matcher(unit).find();
   }
 
   public String symbol() {

@@ -15,6 +15,7 @@ import org.jspecify.annotations.NullMarked;
  * <em>query</em> only returns a value, and the unit may call it as often as it likes.
  *
  * @param all whether every stub is a command
+ * @param unit the name of the entry
  * @param discarded the names of the functions whose result some call ignores
  */
 @NullMarked
@@ -23,6 +24,7 @@ record CheckedStubs(
     CppRecording recording,
     Function<CppStub, StubChecks> checks,
     boolean all,
+    String unit,
     Set<String> discarded) {
   private static final int MOST_ABSENT = 3;
 
@@ -34,6 +36,10 @@ record CheckedStubs(
             && discarded.contains(stub.qualifiedName().replaceFirst(".*::", "")));
   }
 
+  private boolean isChecked(CppStub stub) {
+    return all || !stub.procedure() || !CppStub.logs(stub.symbol(), unit);
+  }
+
   private Optional<Integer> calls(CppStub stub) {
     return plans.made(stub) == 0 ? Optional.of(0) : recording.calls(plans.name(stub));
   }
@@ -41,7 +47,7 @@ record CheckedStubs(
   /** The symbols of the commands that the unit calls. */
   List<String> commands() {
     return plans.called().stream()
-        .filter(each -> isCommand(each) && calls(each).orElse(0) > 0)
+        .filter(each -> isChecked(each) && isCommand(each) && calls(each).orElse(0) > 0)
         .map(CppStub::symbol)
         .toList();
   }
@@ -56,7 +62,7 @@ record CheckedStubs(
   Map<CppStub, List<String>> of(List<CppStub> stubs, Set<String> watched, boolean onlyRun) {
     Map<CppStub, List<String>> lines = new LinkedHashMap<>();
     List<CppStub> absent = new ArrayList<>();
-    for (CppStub stub : stubs) {
+    for (CppStub stub : stubs.stream().filter(this::isChecked).toList()) {
       Optional<Integer> calls =
           calls(stub).or(() -> Optional.of(plans.made(stub)).filter(_ -> onlyRun));
       if (calls.orElse(0) > 0) {
@@ -77,7 +83,7 @@ record CheckedStubs(
     return lines;
   }
 
-  /** For a test that has no other check: the queries that it makes are made at all. */
+  /** For a test that has no other check: the queries and logs that it calls are called at all. */
   Map<CppStub, List<String>> ofQueries() {
     Map<CppStub, List<String>> lines = new LinkedHashMap<>();
     plans.called().stream()

@@ -1,5 +1,6 @@
 package org.farkas.emit.cpp;
 
+import java.util.HashSet;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -34,6 +35,10 @@ final class CppCalls {
   private final Map<Integer, String> selves = new HashMap<>();
   private final Set<String> doubles = new LinkedHashSet<>();
   private final Map<Integer, String> classes = new HashMap<>();
+
+  /** The id of an instance and the name of a member, for each assignment that is left out. */
+  private final Set<String> unset = new HashSet<>();
+
   private Optional<String> throwing = Optional.empty();
 
   /**
@@ -85,6 +90,13 @@ final class CppCalls {
     return Optional.ofNullable(variables.get(instance.id()));
   }
 
+  /** Its views, without those of members that the entry sets and the test does not. */
+  List<CppEntry.View> views(Instance object) {
+    return object.views().stream()
+        .filter(it -> !unset.contains(object.id() + " " + it.pattern().replaceFirst("^@\\.(\\w+).*", "$1")))
+        .toList();
+  }
+
   /** Whether the call is the one that throws; then this keeps its text. */
   boolean throwsIn(CppCall call, String text) {
     if (thrown == 0 || call.id() != lastCall) {
@@ -126,8 +138,15 @@ final class CppCalls {
   private void build(Instance object, Recipe recipe) {
     CppCall construction =
         chosen(recipe.construction()).orElse(recipe.construction().choices().getFirst());
-    List<CppCall> preparation =
-        recipe.preparation().stream().flatMap(step -> chosen(step).stream()).toList();
+    List<CppCall> preparation = new ArrayList<>();
+    for (CppCall call : recipe.preparation().stream().flatMap(it -> chosen(it).stream()).toList()) {
+      // The plan of a stub that throws counts the calls of constructors, too.
+      if (entry.idle().contains(call.id()) && thrown == 0) {
+        unset.add(object.id() + " " + call.callee().replaceFirst("\\[.*", ""));
+      } else {
+        preparation.add(call);
+      }
+    }
     classes.put(object.id(), recipe.fake() ? object.type() : recipe.type());
     buildArguments(construction);
     preparation.forEach(this::buildArguments);

@@ -87,6 +87,7 @@ final class CppScenario {
             recording,
             stub -> new StubChecks(stub, plans.name(stub), test, objects, values),
             context.allCalls(),
+            function.name(),
             observers.discarded());
   }
 
@@ -109,7 +110,7 @@ final class CppScenario {
               name ->
                   new ObjectChecks.Root(
                       name,
-                      returns ? views.of(each.views(), name) : List.of(),
+                      returns ? views.of(calls.views(each), name) : List.of(),
                       own && !each.passing().parameterType().startsWith("const "),
                       own && constructs))
           .ifPresent(roots::add);

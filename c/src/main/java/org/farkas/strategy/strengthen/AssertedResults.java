@@ -1,5 +1,6 @@
 package org.farkas.strategy.strengthen;
 
+import org.farkas.source.CppStub;
 import java.util.HashSet;
 import org.farkas.ir.MutantSwitch;
 import java.util.BitSet;
@@ -99,9 +100,9 @@ final class AssertedResults {
       InputVector inputs, String stub, List<ObservedCall> before, List<ObservedCall> after) {
     int checked = Math.min(before.size(), CHECKED_CALLS);
     if (calls.isCommand(stub, inputs)) {
-      return before.size() != after.size()
+      return (calls.all() || !CppStub.logs(stub, inputs.layout().function())) && (before.size() != after.size()
           || IntStream.range(0, checked)
-              .anyMatch(i -> argumentsDiffer(before.get(i), after.get(i)));
+              .anyMatch(i -> argumentsDiffer(before.get(i), after.get(i))));
     }
     return before.stream()
         .limit(checked)

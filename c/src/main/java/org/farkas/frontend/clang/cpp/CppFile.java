@@ -10,4 +10,4 @@ record CppFile(
     CppClasses classes,
     MemberUses uses,
     StubPlan stubs,
-    ObserverPlan observers) {}
+    ObserverPlan observers, IdleAssignments idle) {}

@@ -167,7 +167,7 @@ public final class CppSource {
     ObserverPlan observers =
         new ObserverPlan(declarations, types, classes, uses, onRequest.mutants());
     privates = observers.privates();
-    CppFile file = new CppFile(declarations, types, classes, uses, plan, observers);
+    CppFile file = new CppFile(declarations, types, classes, uses, plan, observers, new IdleAssignments(declarations, text, types, classes));
     functions = new ArrayList<>();
     for (Map.Entry<String, AstNode> each : named.entrySet()) {
       AstNode node = each.getValue();

@@ -62,6 +62,7 @@ final class EntryPlan {
                     signature.earlier(),
                     exceptions,
                     Set.of(),
+                    Set.copyOf(signature.idle()),
                     file.observers().effects(function)));
   }
 

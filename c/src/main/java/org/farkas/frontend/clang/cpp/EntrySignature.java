@@ -1,5 +1,7 @@
 package org.farkas.frontend.clang.cpp;
 
+import java.util.HashSet;
+import java.util.Set;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -33,6 +35,7 @@ final class EntrySignature {
   private final List<CType> passed = new ArrayList<>();
   private final Map<String, CType> results = new LinkedHashMap<>();
   private final Map<Integer, CppEntry.View> earlier = new HashMap<>();
+  private final Set<Integer> idle = new HashSet<>();
   private int ids;
 
   /**
@@ -93,6 +96,11 @@ final class EntrySignature {
 
   Map<Integer, CppEntry.View> earlier() {
     return Map.copyOf(earlier);
+  }
+
+  /** Collects the ids of {@link IdleAssignments}. */
+  Set<Integer> idle() {
+    return idle;
   }
 
   boolean hasRoom() {

@@ -203,12 +203,16 @@ final class RecipePlan {
           place.uses().used().contains(field.spelling())
               || (aggregate && fields.size() <= MOST_FIELDS);
       if (wanted && isAssignable(field) && !field.spelling().isEmpty()) {
+        int first = calls.size();
         assign(
             self,
             field.spelling(),
             CppTypes.within(type, CppTypes.of(field.cursor())),
             place.within(name, 0),
             calls);
+        calls.subList(first, calls.size()).stream()
+            .filter(call -> file.idle().has(type, field, call.arguments().getLast()))
+            .forEach(call -> signature.idle().add(call.id()));
       }
     }
     building.remove(CppNames.unqualified(type));

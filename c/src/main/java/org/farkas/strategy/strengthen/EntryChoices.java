@@ -1,0 +1,154 @@
+package org.farkas.strategy.strengthen;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import org.farkas.source.CppArgument;
+import org.farkas.source.CppArgument.Instance;
+import org.farkas.source.CppArgument.Recipe;
+import org.farkas.source.CppArgument.Step;
+import org.farkas.source.CppCall;
+import org.farkas.source.CppEntry;
+import org.farkas.source.CppFunction;
+import org.farkas.source.FunctionInfo;
+import org.farkas.source.SourceModel;
+import org.farkas.testcase.InputObject;
+import org.farkas.testcase.InputVector;
+import org.farkas.testcase.ScalarCell;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The parameters of a C++ entry that one test uses. Most of them belong to calls that its selectors
+ * do not choose.
+ */
+@NullMarked
+final class EntryChoices {
+  private final InputVector inputs;
+  private final Optional<CppEntry> entry;
+
+  /** By the index of a parameter, the id of its object. */
+  private final Map<Integer, Integer> objects = new HashMap<>();
+
+  /** Ids of objects; those of the unit's own arguments are first. */
+  private final List<Integer> used = new ArrayList<>();
+
+  private final Map<Integer, List<Long>> choices = new HashMap<>();
+  private final List<Integer> pointless = new ArrayList<>();
+
+  /** Inputs of other entries than those of C++ have no selectors, and use all parameters. */
+  EntryChoices(SourceModel source, InputVector inputs) {
+    this.inputs = inputs;
+    this.entry =
+        source
+            .function(inputs.layout().function())
+            .flatMap(FunctionInfo::cpp)
+            .flatMap(CppFunction::entry);
+    for (InputObject each : inputs.layout().objects()) {
+      if (each.origin() instanceof InputObject.Parameter(int index)) {
+        objects.put(index, each.id());
+      }
+    }
+    entry.ifPresent(it -> add(it.unit()));
+  }
+
+  /** The values that a selector can take; empty for any other object. */
+  List<Long> of(int object) {
+    return choices.getOrDefault(object, List.of());
+  }
+
+  /** The cells without those of unused parameters, the most important first. */
+  List<InputCell> relevant(List<InputCell> cells) {
+    if (entry.isEmpty()) {
+      return cells;
+    }
+    return cells.stream()
+        .filter(cell -> used.contains(cell.object()) || !objects.containsValue(cell.object()))
+        .sorted(Comparator.comparingInt(cell -> rank(cell.object())))
+        .toList();
+  }
+
+  private int rank(int object) {
+    return used.contains(object) ? used.indexOf(object) : used.size();
+  }
+
+  /** The selectors of calls such as {@code init()} that go to a fake, or repeat the unit. */
+  List<InputCell> pointlessCalls() {
+    return pointless.stream()
+        .map(id -> new InputCell(id, ScalarCell.of(inputs.object(id)).getFirst()))
+        .toList();
+  }
+
+  private void add(CppCall call) {
+    call.inOrder().forEach(this::add);
+  }
+
+  private void add(CppArgument argument) {
+    switch (argument) {
+      case CppArgument.Value it -> use(it.parameter());
+      case CppArgument.Reference it -> use(it.parameter());
+      case CppArgument.Text it -> use(it.parameter());
+      case CppArgument.Span it -> {
+        use(it.parameter());
+        select(it.size(), upTo(it.capacity()));
+      }
+      case CppArgument.Elements it -> {
+        long size = select(it.size(), upTo(it.elements().size()));
+        it.elements().stream().limit(it.size() < 0 ? Long.MAX_VALUE : size).forEach(this::add);
+      }
+      case CppArgument.Callback it -> select(it.selector(), upTo(1));
+      case Instance it -> {
+        List<Long> values = upTo(it.recipes().size() - 1);
+        if (it.passing().nullable()) {
+          values.add((long) Instance.NULL);
+        }
+        it.chosen(select(it.selector(), values)).ifPresent(this::add);
+      }
+      case CppArgument.Self _ -> {}
+    }
+  }
+
+  private void add(Recipe recipe) {
+    Step construction = recipe.construction();
+    List<Long> constructors = upTo(construction.choices().size());
+    constructors.remove(1); // 0 means the first, too
+    add(
+        construction
+            .chosen(select(construction.selector(), constructors))
+            .orElse(construction.choices().getFirst()));
+    for (Step step : recipe.preparation()) {
+      List<Long> values = step.usual() ? List.of() : upTo(step.choices().size());
+      Optional<CppCall> call = step.chosen(select(step.selector(), values));
+      call.ifPresent(this::add);
+      String unit = entry.orElseThrow().unit().callee();
+      if (step.usual()
+          && step.selector() >= 0
+          && call.filter(it -> recipe.fake() || it.callee().equals(unit)).isPresent()) {
+        pointless.add(objects.get(step.selector()));
+      }
+    }
+  }
+
+  private void use(int parameter) {
+    Optional.ofNullable(objects.get(parameter)).ifPresent(used::add);
+  }
+
+  /** Returns the selector's value. One without a choice does not count as used. */
+  private long select(int selector, List<Long> values) {
+    Integer object = objects.get(selector);
+    if (object == null) {
+      return 0;
+    }
+    if (values.size() > 1 && choices.put(object, values) == null) {
+      used.add(object);
+    }
+    return inputs.values().get(object).bits(0, Byte.SIZE);
+  }
+
+  private static List<Long> upTo(int last) {
+    return new ArrayList<>(LongStream.rangeClosed(0, last).boxed().toList());
+  }
+}
