@@ -25,8 +25,8 @@ public final class MutantSwitch {
   /** It passes this before the call of the unit. */
   public static final int UNIT = -3;
 
-  /** The variable to which a C++ entry copies the private members that tests compare. */
-  public static final String PRIVATE_STATE = "__farkas_private_state";
+  /** The variable to which a C++ entry copies the members that tests compare. */
+  public static final String OBJECT_STATE = "__farkas_object_state";
 
   private MutantSwitch() {}
 

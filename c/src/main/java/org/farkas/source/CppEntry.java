@@ -70,7 +70,7 @@ public record CppEntry(
    * What the tests of a file can look at. A recording run of the suite finds the values.
    *
    * @param members by the name of a class
-   * @param privates by the name of a class, what tests read of it through accessors
+   * @param state by the name of a class
    * @param enumerations the types of such values, by name
    * @param variables the public variables of class types
    * @param withInitialisers the plain structures in which {@code = {}} may not give zeros
@@ -78,7 +78,7 @@ public record CppEntry(
    */
   public record Observers(
       Map<String, List<Observer>> members,
-      Map<String, List<PrivateMember>> privates,
+      Map<String, List<DataMember>> state,
       Map<String, CType.Enumeration> enumerations,
       List<String> variables,
       Set<String> withInitialisers,
@@ -94,12 +94,13 @@ public record CppEntry(
   public record Observer(String text, boolean constant, Set<String> reads) {}
 
   /**
-   * A private or protected data member that no getter returns.
+   * A member that tests compare and that the views of an entry may lack.
    *
    * @param owner the class that declares it
    * @param type as which tests read it
+   * @param hidden whether it is private or protected, and no getter returns it
    */
-  public record PrivateMember(String owner, String name, String type) {}
+  public record DataMember(String owner, String name, String type, boolean hidden) {}
 
   /** The same without one call. */
   public CppEntry without(int call) {

@@ -45,10 +45,9 @@ public record CppStub(
   public static final String BEYOND = PREFIX + "other.effects";
 
   /** A word of a name, in any style. */
-  private static final Pattern LOGGING =
+  private static final Pattern DEBUGGING =
       Pattern.compile(
-          "((?<![A-Za-z])(log|logger|debug|trace)|Log|Logger|Debug|Trace)(?![a-z])"
-              + "|(?<![A-Z])(LOG|DEBUG|TRACE)(?![A-Z])");
+          "((?<![A-Za-z])(debug|trace)|Debug|Trace)(?![a-z])|(?<![A-Z])(DEBUG|TRACE)(?![A-Z])");
 
   /**
    * An argument of the stub of C.
@@ -109,12 +108,12 @@ public record CppStub(
   }
 
   /**
-   * Whether a stub seems to write a log, which is no result of a unit that is not about logging.
+   * Whether its name says that a stub writes debug output, and the unit has another purpose.
    *
    * @param unit the name of an entry
    */
-  public static boolean logs(String symbol, String unit) {
-    return symbol.startsWith(PREFIX) && LOGGING.matcher(symbol).find() && !LOGGING.matcher(unit).find();
+  public static boolean isDebugOutput(String symbol, String unit) {
+    return symbol.startsWith(PREFIX) && DEBUGGING.matcher(symbol).find() && !DEBUGGING.matcher(unit).find();
   }
 
   public String symbol() {

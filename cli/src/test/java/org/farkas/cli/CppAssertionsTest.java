@@ -60,6 +60,27 @@ class CppAssertionsTest extends CppFixture {
       };
       """;
 
+  private static final String FILTER =
+      """
+      #include <vector>
+      class Counted { protected: int errors_{}; };
+      class Filter : public Counted {
+       public:
+        void step(int value) {
+          last_ = value; errors_++; count_++; mode_ = Busy; history_.push_back(value);
+        }
+        void reset() {
+          last_ = 0; errors_ = 0; count_ = 0; cache_ = 0; mode_ = Idle; history_.clear();
+        }
+        int count() const { return count_; }
+       private:
+        enum Mode { Idle, Busy } mode_{};
+        int last_{}, count_{};
+        mutable int cache_{};
+        std::vector<int> history_;
+      };
+      """;
+
   private String output = "";
 
   private void generated(String text, String... options) throws IOException {
@@ -136,6 +157,58 @@ class CppAssertionsTest extends CppFixture {
       String[] words = change.split("=>", 2);
       assertThat(passes(suite, TILL.replace(words[0], words[1]), "-O0")).as(change).isFalse();
     }
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void privateStateIsComparedAfterCallsThatSetIt() throws Exception {
+    generated(FILTER, "--function", "Filter::reset", "--deterministic", "--", "-std=c++11");
+    Path suite = results().resolve("Filter_reset/tests/test_Filter_reset.cpp");
+
+    assertThat(suite("Filter_reset"))
+        .contains("EXPECT_EQ(private_last_(object), 0);", "EXPECT_EQ(object.count(), 0);")
+        .doesNotContain("private_count_", "private_cache_");
+    assertThat(passes(suite, FILTER, SANITIZERS)).as(output).isTrue();
+    for (String statement :
+        List.of("last_ = 0;", "errors_ = 0;", "mode_ = Idle;", "history_.clear();")) {
+      assertThat(passes(suite, FILTER.replace(statement, ""), "-std=c++11")).as(statement).isFalse();
+    }
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void withoutStrengtheningTestsUseOnlyPublicMembers() throws IOException {
+    generated(FILTER, "--function", "Filter::reset", "--strengthen", "off");
+
+    assertThat(suite("Filter_reset")).contains("object.count()").doesNotContain("private_");
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void debugOutputAndMembersThatNoCodeReadsAreLeftOut() throws IOException {
+    generated(
+        """
+        void debugPrint(const char *text);
+        struct Driver { virtual int read() = 0; int gain, spare; };
+        struct Loop { Loop(float p); void clear(); float factor; };
+        struct Motor {
+          Motor() : loop(1) {}
+          int run(Driver &driver) {
+            debugPrint("run");
+            loop.clear();
+            return limit == 77 ? driver.read() * driver.gain : 0;
+          }
+          Loop loop;
+          int limit = 0;
+        };
+        """,
+        "--function",
+        "Motor::run");
+
+    assertThat(suite("Motor_run"))
+        .contains("driver.gain = ", "object.limit = 77;", "Loop_clear_stub.calls(), 1u")
+        .doesNotContain("driver.spare", "object.loop = ", "debugPrint_stub");
+    assertThat(words()).doesNotContain("left out");
   }
 
   @Test

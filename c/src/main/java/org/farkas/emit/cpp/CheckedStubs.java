@@ -37,7 +37,7 @@ record CheckedStubs(
   }
 
   private boolean isChecked(CppStub stub) {
-    return all || !stub.procedure() || !CppStub.logs(stub.symbol(), unit);
+    return all || !stub.procedure() || !CppStub.isDebugOutput(stub.symbol(), unit);
   }
 
   private Optional<Integer> calls(CppStub stub) {
@@ -83,7 +83,7 @@ record CheckedStubs(
     return lines;
   }
 
-  /** For a test that has no other check: the queries and logs that it calls are called at all. */
+  /** For a test that has no other check: the stubs that it calls are called at all. */
   Map<CppStub, List<String>> ofQueries() {
     Map<CppStub, List<String>> lines = new LinkedHashMap<>();
     plans.called().stream()

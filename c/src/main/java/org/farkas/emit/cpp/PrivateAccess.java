@@ -3,7 +3,7 @@ package org.farkas.emit.cpp;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.farkas.source.CppEntry;
-import org.farkas.source.CppEntry.PrivateMember;
+import org.farkas.source.CppEntry.DataMember;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -16,20 +16,25 @@ final class PrivateAccess {
 
   private PrivateAccess() {}
 
-  static List<PrivateMember> all(CppEntry.Observers observers) {
-    return observers.privates().values().stream().flatMap(List::stream).distinct().toList();
+  static List<DataMember> all(CppEntry.Observers observers) {
+    return observers.state().keySet().stream().flatMap(name -> of(observers, name).stream()).distinct().toList();
+  }
+
+  /** The members of one class that need an accessor. */
+  static List<DataMember> of(CppEntry.Observers observers, String name) {
+    return observers.state().getOrDefault(name, List.of()).stream().filter(DataMember::hidden).toList();
   }
 
   /** What follows the dot in a path. */
-  static String step(PrivateMember member) {
+  static String step(DataMember member) {
     return "?" + member.name();
   }
 
-  static String accessor(PrivateMember member) {
+  static String accessor(DataMember member) {
     return "private_" + member.name();
   }
 
-  static String definition(PrivateMember member) {
+  static String definition(DataMember member) {
     return "FARKAS_PRIVATE(%s, %s, %s);\n".formatted(member.owner(), member.name(), member.type());
   }
 

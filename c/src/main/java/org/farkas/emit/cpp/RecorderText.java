@@ -30,7 +30,7 @@ final class RecorderText {
         .forEach(
             (name, all) -> {
               List<String> hidden =
-                  observers.privates().getOrDefault(name, List.of()).stream()
+                  PrivateAccess.of(observers, name).stream()
                       .filter(each -> !refused.contains(PrivateAccess.definition(each)))
                       .map(each -> "FARKAS_PRIVATE_MEMBER(%s)".formatted(each.name()))
                       .toList();

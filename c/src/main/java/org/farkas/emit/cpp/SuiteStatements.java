@@ -98,7 +98,7 @@ record SuiteStatements(CppScenario test) {
   }
 
   private static String excuse(boolean checksCalls) {
-    return "%s It is the only test of its target."
+    return "%s No other test of the suite covers its target."
         .formatted(
             checksCalls
                 ? "This test asserts only the calls of stubs."

@@ -44,7 +44,7 @@ final class AssertedResults {
                     each.enclosingFunction().isEmpty() && !each.hidden() && !each.leftToLibrary())
             .map(VariableInfo::irName)
             .collect(Collectors.toCollection(HashSet::new));
-    variables.add(MutantSwitch.PRIVATE_STATE);
+    variables.add(MutantSwitch.OBJECT_STATE);
   }
 
   /** Whether some check fails. The cheap comparisons come first. */
@@ -100,7 +100,7 @@ final class AssertedResults {
       InputVector inputs, String stub, List<ObservedCall> before, List<ObservedCall> after) {
     int checked = Math.min(before.size(), CHECKED_CALLS);
     if (calls.isCommand(stub, inputs)) {
-      return (calls.all() || !CppStub.logs(stub, inputs.layout().function())) && (before.size() != after.size()
+      return (calls.all() || !CppStub.isDebugOutput(stub, inputs.layout().function())) && (before.size() != after.size()
           || IntStream.range(0, checked)
               .anyMatch(i -> argumentsDiffer(before.get(i), after.get(i))));
     }

@@ -27,6 +27,9 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class EntryChoices {
+  /** It is odd, like those that follow, so that truth values become true. */
+  private static final int FIRST_ARGUMENT = 3;
+
   private final InputVector inputs;
   private final Optional<CppEntry> entry;
 
@@ -55,9 +58,9 @@ final class EntryChoices {
     entry.ifPresent(it -> add(it.unit()));
   }
 
-  /** The values that a selector can take; empty for any other object. */
-  List<Long> of(int object) {
-    return choices.getOrDefault(object, List.of());
+  /** The values that a used selector can take; empty for any other number. */
+  List<Long> of(InputCell cell) {
+    return choices.getOrDefault(cell.object(), List.of());
   }
 
   /** The cells without those of unused parameters, the most important first. */
@@ -75,10 +78,32 @@ final class EntryChoices {
     return used.contains(object) ? used.indexOf(object) : used.size();
   }
 
+  /** The inputs with numbers other than zero in the calls that earlier inputs did not choose. */
+  InputVector withArgumentsSince(EntryChoices earlier) {
+    InputVector result = inputs;
+    int next = FIRST_ARGUMENT;
+    for (int id : used) {
+      if (!earlier.used.contains(id)
+          && !choices.containsKey(id)
+          && UsedInputs.isNumber(inputs.object(id).elementType())) {
+        InputCell cell = cell(id);
+        if (cell.cell().bitWidth() <= Long.SIZE && cell.bits(inputs) == 0) {
+          result = cell.with(result, cell.encode(next));
+          next += 2;
+        }
+      }
+    }
+    return result;
+  }
+
+  private InputCell cell(int object) {
+    return new InputCell(object, ScalarCell.of(inputs.object(object)).getFirst());
+  }
+
   /** The selectors of calls such as {@code init()} that go to a fake, or repeat the unit. */
   List<InputCell> pointlessCalls() {
     return pointless.stream()
-        .map(id -> new InputCell(id, ScalarCell.of(inputs.object(id)).getFirst()))
+        .map(this::cell)
         .toList();
   }
 

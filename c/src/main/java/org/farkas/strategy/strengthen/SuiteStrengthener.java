@@ -1,5 +1,6 @@
 package org.farkas.strategy.strengthen;
 
+import org.farkas.source.CppArgument;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
@@ -191,8 +192,13 @@ public final class SuiteStrengthener {
       return;
     }
     InputVector inputs = test.candidate.inputs();
+    InputVector shorter = inputs;
+    for (InputCell selector : new EntryChoices(task.source(), inputs).pointlessCalls()) {
+      InputVector without = selector.with(shorter, CppArgument.Step.SKIP);
+      shorter = suite.keeps(test, without) ? without : shorter;
+    }
     InputVector distinct =
-        DistinctValues.of(inputs, judge, used, test.entry, each -> suite.keeps(test, each));
+        DistinctValues.of(shorter, judge, used, test.entry, each -> suite.keeps(test, each));
     if (!distinct.equals(inputs)) {
       suite.replace(test, distinct);
     }

@@ -23,6 +23,14 @@ public final class Makefile {
       CLANG ?= clang
       """;
 
+  /** The recording of a C++ suite has shown that its tests do not depend on such values. */
+  private static final String FILL =
+      """
+      # Fills uninitialised variables with a pattern, so that a missing initialisation fails a test.
+      FILL_FLAG = -ftrivial-auto-var-init=pattern
+      FILL := $(shell $(CXX) -Werror $(FILL_FLAG) -x c++ -E /dev/null >/dev/null 2>&1 && echo $(FILL_FLAG))
+      """;
+
   private static final String RULES =
       """
 
@@ -74,7 +82,8 @@ public final class Makefile {
                         + (folder.isEmpty() ? "unity" : word(folder).replace("#", "\\#"))
                         + "\n")
             .orElse("");
-    StringBuilder out = new StringBuilder(HEAD).append(unityLines).append("PROGRAMS =");
+    StringBuilder out = new StringBuilder(HEAD).append(unityLines);
+    out.append(suites.stream().anyMatch(Makefile::isOfCpp) ? FILL : "").append("PROGRAMS =");
     suites.forEach(suite -> out.append(' ').append(suite.program()));
     out.append('\n').append(RULES);
     String checksums =
@@ -84,6 +93,11 @@ public final class Makefile {
     out.append(checksums.isEmpty() ? "" : copiesRule(checksums));
     suites.forEach(suite -> rules(suite, out));
     return out.toString();
+  }
+
+  /** The suite of a C file may have a part in C++ for its framework. */
+  private static boolean isOfCpp(SuiteBuild suite) {
+    return suite.parts().stream().allMatch(SuiteBuild.Part::cpp);
   }
 
   private static void rules(SuiteBuild suite, StringBuilder out) {
@@ -100,7 +114,7 @@ public final class Makefile {
           "\n%s: Makefile | obj\n\t%s%s%s%s -MMD -MP -c %s -o $@\n"
               .formatted(
                   object,
-                  part.cpp() ? cpp : compiler,
+                  (part.cpp() ? cpp : compiler) + (isOfCpp(suite) ? " $(FILL)" : ""),
                   words(suite.flagsOf(part)),
                   headers,
                   // The last -O counts, so the user's comes after the suite's -O0.

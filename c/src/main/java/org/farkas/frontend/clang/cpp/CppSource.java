@@ -89,7 +89,7 @@ public final class CppSource {
   private final Map<String, String> storage = new LinkedHashMap<>();
   private final Map<CppStub, FunctionInfo> stubs;
   private final Map<String, String> fakes;
-  private final Map<String, List<CppEntry.PrivateMember>> privates;
+  private final Map<String, List<CppEntry.DataMember>> state;
   private final DecisionFinder finder;
   private final Instrumenter.Instrumented instrumented;
   private final List<Mutant> mutants;
@@ -166,7 +166,7 @@ public final class CppSource {
     declarations.undefined().forEach(plan::declared);
     ObserverPlan observers =
         new ObserverPlan(declarations, types, classes, uses, onRequest.mutants());
-    privates = observers.privates();
+    state = observers.state();
     CppFile file = new CppFile(declarations, types, classes, uses, plan, observers, new IdleAssignments(declarations, text, types, classes));
     functions = new ArrayList<>();
     for (Map.Entry<String, AstNode> each : named.entrySet()) {
@@ -348,9 +348,9 @@ public final class CppSource {
    * for the case that the first does not compile; it shows no private members.
    */
   public List<String> entriesForMutants() {
-    return Stream.of(privates, Map.<String, List<CppEntry.PrivateMember>>of())
+    return Stream.of(state, Map.<String, List<CppEntry.DataMember>>of())
         .distinct()
-        .map(members -> entries(PrivateMembers.keepers(members), EntryText::forMutants))
+        .map(members -> entries(ObjectState.keepers(members), EntryText::forMutants))
         .toList();
   }
 

@@ -156,14 +156,14 @@ final class EntryText {
     } else {
       line("auto &&__farkas_result = %s;", text(unit));
       keep(entry.result(), "__farkas_result");
-      keepPrivate("__builtin_addressof(__farkas_result)");
+      keepState("__builtin_addressof(__farkas_result)");
     }
     phase(MutantSwitch.SET_UP);
     for (CppArgument argument : unit.arguments()) {
       if (argument instanceof Instance object
           && object.passing().owner().isEmpty()
           && object.passing().use() != CppArgument.Use.MOVED) {
-        keepPrivate(pointer(object.id()));
+        keepState(pointer(object.id()));
       }
     }
     for (Instance each : entry.instances()) {
@@ -182,9 +182,9 @@ final class EntryText {
     }
   }
 
-  private void keepPrivate(String pointer) {
+  private void keepState(String pointer) {
     if (forMutants) {
-      line("if (%s) %s(%1$s);", pointer, PrivateMembers.KEEP);
+      line("if (%s) %s(%1$s);", pointer, ObjectState.KEEP);
     }
   }
 

@@ -48,7 +48,7 @@ final class ObserverPlan {
   /** Callees whose results change between runs, or that may read beyond a test's buffer. */
   private static final Pattern UNRELIABLE =
       Pattern.compile(
-          PrivateMembers.UNSTABLE
+          ObjectState.UNSTABLE
               + "|capacity|mem(cpy|cmp|chr|move)|strn?(len|cmp|cpy|chr)|"
               + Pattern.quote(MemberUses.BUFFER_ACCESS));
 
@@ -59,8 +59,8 @@ final class ObserverPlan {
   private final Map<String, Integer> depths = new HashMap<>();
   private final Map<String, List<CppEntry.Observer>> members = new LinkedHashMap<>();
   private final Map<String, CType.Enumeration> enumerations = new HashMap<>();
-  private final Map<String, List<CppEntry.PrivateMember>> privates = new LinkedHashMap<>();
-  private final Optional<PrivateMembers> privateMembers;
+  private final Map<String, List<CppEntry.DataMember>> state = new LinkedHashMap<>();
+  private final Optional<ObjectState> objectState;
   private final CppEntry.Observers observers;
 
   /**
@@ -70,8 +70,8 @@ final class ObserverPlan {
    */
   ObserverPlan(
       CppDeclarations declarations, PlainTypes types, CppClasses classes, MemberUses uses, boolean withPrivate) {
-    this.privateMembers =
-        withPrivate ? Optional.of(new PrivateMembers(types, classes, uses)) : Optional.empty();
+    this.objectState =
+        withPrivate ? Optional.of(new ObjectState(types, classes, uses)) : Optional.empty();
     this.declarations = declarations;
     this.types = types;
     this.classes = classes;
@@ -82,15 +82,15 @@ final class ObserverPlan {
     this.observers =
         new CppEntry.Observers(
             members,
-            privates,
+            state,
             enumerations,
             variables.stream().map(each -> "::" + CppNames.qualified(each.cursor())).toList(),
             types.withInitialisers(),
             uses.discarded());
   }
 
-  Map<String, List<CppEntry.PrivateMember>> privates() {
-    return privates;
+  Map<String, List<CppEntry.DataMember>> state() {
+    return state;
   }
 
   /** Whether it is a public variable of a class, which is no input. */
@@ -142,10 +142,10 @@ final class ObserverPlan {
       }
     } else if (clang_getTypeDeclaration(type).kind() != CXCursor_UnionDecl) {
       members.put(name, observersOf(type, depth));
-      if (depth == 0 && privateMembers.isPresent()) {
-        List<PrivateMembers.Found> found = privateMembers.get().of(type);
-        privates.put(name, found.stream().map(PrivateMembers.Found::member).toList());
-        found.forEach(each -> add(each.type(), 1));
+      if (depth == 0 && objectState.isPresent()) {
+        List<ObjectState.Found> found = objectState.get().of(type);
+        state.put(name, found.stream().map(ObjectState.Found::member).toList());
+        found.stream().filter(each -> each.member().hidden()).forEach(each -> add(each.type(), 1));
       }
     }
   }

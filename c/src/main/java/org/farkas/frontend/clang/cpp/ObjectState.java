@@ -1,5 +1,6 @@
 package org.farkas.frontend.clang.cpp;
 
+import java.util.Comparator;
 import static org.bytedeco.llvm.global.clang.CXCursor_FieldDecl;
 import static org.bytedeco.llvm.global.clang.CXType_ConstantArray;
 import static org.bytedeco.llvm.global.clang.CXType_Enum;
@@ -23,14 +24,17 @@ import java.util.stream.IntStream;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.base.Resources;
 import org.farkas.frontend.clang.ast.AstNode;
-import org.farkas.source.CppEntry.PrivateMember;
+import org.farkas.source.CppEntry.DataMember;
 import org.jspecify.annotations.NullMarked;
 
-/** Finds the private and protected members that tests compare, because no getter returns them. */
+/**
+ * Finds the data members that tests compare beyond an entry's views: private and protected ones, and
+ * public arrays and containers.
+ */
 @NullMarked
-final class PrivateMembers {
+final class ObjectState {
   /** The function that copies the members of an object; it takes any pointer. */
-  static final String KEEP = "__farkas_keep_private";
+  static final String KEEP = "__farkas_keep_state";
 
   private static final int MOST_MEMBERS = 24;
 
@@ -44,7 +48,7 @@ final class PrivateMembers {
   private final Set<String> used;
   private final Set<String> unstable;
 
-  PrivateMembers(PlainTypes types, CppClasses classes, MemberUses uses) {
+  ObjectState(PlainTypes types, CppClasses classes, MemberUses uses) {
     this.types = types;
     this.classes = classes;
     this.uses = uses;
@@ -53,16 +57,17 @@ final class PrivateMembers {
   }
 
   /** A member with the type of its field. */
-  record Found(PrivateMember member, CXType type) {}
+  record Found(DataMember member, CXType type) {}
 
   /** Those of a class and its public bases that the file uses. */
   List<Found> of(CXType type) {
     Set<String> names = new HashSet<>(unstable);
+    Set<String> returned = new HashSet<>();
     classes.methods(type).stream()
         .filter(CppClasses::isGetter)
         .map(getter -> uses.of(getter.spelling()).used())
         .filter(members -> members.size() == 1)
-        .forEach(names::addAll);
+        .forEach(returned::addAll);
     List<CXType> owners = classes.publicHierarchy(type);
     List<String> ownerNames = owners.stream().map(CppNames::unqualified).toList();
     List<Found> found = new ArrayList<>();
@@ -77,20 +82,24 @@ final class PrivateMembers {
       for (AstNode field : classes.own(owner, CXCursor_FieldDecl)) {
         CXType declared = CppTypes.of(field.cursor());
         CXType own = CppTypes.within(owner, declared);
-        if (names.add(field.spelling()) && isState(field) && !CppTypes.isReference(declared)) {
+        boolean open = CppNames.isPublic(field.cursor());
+        if (names.add(field.spelling())
+            && isState(field)
+            && !CppTypes.isReference(declared)
+            && !(open && types.number(own).isPresent())) {
+          boolean hidden = !open && !returned.contains(field.spelling());
           spelling(own)
-              .map(it -> new Found(new PrivateMember(name, field.spelling(), it), own))
+              .map(it -> new Found(new DataMember(name, field.spelling(), it, hidden), own))
               .ifPresent(found::add);
         }
       }
     }
-    return found.stream().limit(MOST_MEMBERS).toList();
+    return found.stream().sorted(Comparator.comparing(each -> !each.member().hidden())).limit(MOST_MEMBERS).toList();
   }
 
   /** A mutable member is a cache or a lock. */
   private boolean isState(AstNode field) {
-    return !CppNames.isPublic(field.cursor())
-        && used.contains(field.spelling())
+    return used.contains(field.spelling())
         && field.spelling().matches("\\w+")
         && clang_Cursor_isBitField(field.cursor()) == 0
         && clang_CXXField_isMutable(field.cursor()) == 0;
@@ -126,12 +135,12 @@ final class PrivateMembers {
    *
    * @param members by the name of a class
    */
-  static String keepers(Map<String, List<PrivateMember>> members) {
+  static String keepers(Map<String, List<DataMember>> members) {
     StringBuilder out =
-        new StringBuilder("\n# 1 \"farkas-private\"\n")
-            .append(Resources.text(PrivateMembers.class, "private.cpp"));
-    List<PrivateMember> all = members.values().stream().flatMap(List::stream).distinct().toList();
-    for (PrivateMember each : all) {
+        new StringBuilder("\n# 1 \"farkas-state\"\n")
+            .append(Resources.text(ObjectState.class, "state.cpp"));
+    List<DataMember> all = members.values().stream().flatMap(List::stream).distinct().toList();
+    for (DataMember each : all) {
       out.append(
           """
           void __farkas_keep%1$d(const ::%2$s &);

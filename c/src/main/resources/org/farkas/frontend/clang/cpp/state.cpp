@@ -1,7 +1,7 @@
-/* In the text with all mutants, entries copy the private members that tests compare to a variable.
+/* In the text with all mutants, entries copy the members that tests compare to a variable.
    Like tests, they keep the size and the first elements of a container. */
-char __farkas_private_state[768] __asm__("__farkas_private_state");
-static unsigned __farkas_private_size;
+char __farkas_object_state[768] __asm__("__farkas_object_state");
+static unsigned __farkas_state_size;
 
 template <int rank> struct __farkas_rank : __farkas_rank<rank - 1> {};
 template <> struct __farkas_rank<0> {};
@@ -9,11 +9,11 @@ template <bool> struct __farkas_if {};
 template <> struct __farkas_if<true> { typedef void type; };
 
 static void __farkas_keep_bytes(const volatile void *start, unsigned size) {
-  unsigned at = (__farkas_private_size + 7) & ~7u;
+  unsigned at = (__farkas_state_size + 7) & ~7u;
   size = size < 128 ? size : 128;
-  if (at + size > sizeof __farkas_private_state) return;
-  __builtin_memcpy(__farkas_private_state + at, (const void *)start, size);
-  __farkas_private_size = at + size;
+  if (at + size > sizeof __farkas_object_state) return;
+  __builtin_memcpy(__farkas_object_state + at, (const void *)start, size);
+  __farkas_state_size = at + size;
 }
 template <class T> static void __farkas_keep_number(T value) { __farkas_keep_bytes(&value, sizeof value); }
 
@@ -44,5 +44,8 @@ static auto __farkas_keep(const T &value, __farkas_rank<5>) -> decltype(void(val
 }
 template <class T> static void __farkas_keep(const T &value) { __farkas_keep(value, __farkas_rank<5>()); }
 
-/* Each class has an overload. */
-static void __farkas_keep_private(const volatile void *) {}
+/* Each class of the source has one more overload. */
+template <class T, class = typename T::allocator_type> static void __farkas_keep_state(const T *value) {
+  __farkas_keep(*value);
+}
+static void __farkas_keep_state(const volatile void *) {}
