@@ -20,6 +20,7 @@ import org.jspecify.annotations.NullMarked;
  * @param exceptions the types that are told apart, derived classes before their bases
  * @param omitted the ids of calls that the compiler has refused
  * @param idle the ids of assignments that tests leave out, because no code reads their values
+ * @param procedures the ids of the preparing calls that return nothing
  * @param effects what tests can observe beyond the views
  */
 @NullMarked
@@ -30,6 +31,7 @@ public record CppEntry(
     List<String> exceptions,
     Set<Integer> omitted,
     Set<Integer> idle,
+    Set<Integer> procedures,
     Effects effects) {
   /** The member with the id of the last call that began. */
   public static final String STEP = "step";
@@ -106,7 +108,7 @@ public record CppEntry(
   public CppEntry without(int call) {
     Set<Integer> more = new HashSet<>(omitted);
     more.add(call);
-    return new CppEntry(unit, result, earlier, exceptions, Set.copyOf(more), idle, effects);
+    return new CppEntry(unit, result, earlier, exceptions, Set.copyOf(more), idle, procedures, effects);
   }
 
   /** The objects that it may build, each after those that it needs. */

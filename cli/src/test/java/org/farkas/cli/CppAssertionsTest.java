@@ -162,7 +162,7 @@ class CppAssertionsTest extends CppFixture {
   @Test
   @InTier(Tier.ALL)
   void privateStateIsComparedAfterCallsThatSetIt() throws Exception {
-    generated(FILTER, "--function", "Filter::reset", "--deterministic", "--", "-std=c++11");
+    generated(FILTER, "--function", "Filter::reset", "--strengthen=on", "--", "-std=c++11");
     Path suite = results().resolve("Filter_reset/tests/test_Filter_reset.cpp");
 
     assertThat(suite("Filter_reset"))

@@ -94,9 +94,11 @@ final class CppScenario {
   private String preparing(CppCall preparation, String text) {
     CppEntry.View result = entry.earlier().get(preparation.id());
     List<CppCheck> checks = views.of(result == null ? List.of() : List.of(result), text);
+    boolean unused =
+        preparation.form() == CppCall.Form.METHOD && !entry.procedures().contains(preparation.id());
     return CppCheck.statements(checks.stream().filter(CppCheck::isKnown).toList()).stream()
         .findFirst()
-        .orElse((preparation.form() == CppCall.Form.METHOD ? "(void)" : "") + text + ";");
+        .orElse((unused ? "(void)" : "") + text + ";");
   }
 
   private List<ObjectChecks.Root> roots(boolean returns) {

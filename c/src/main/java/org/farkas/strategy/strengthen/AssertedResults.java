@@ -147,10 +147,16 @@ final class AssertedResults {
       ObjectValue one, BitSet unknown, ObjectValue other, BitSet unknownInOther) {
     IntPredicate known = at -> !unknown.get(at) && !unknownInOther.get(at);
     return IntStream.range(0, Math.min(one.sizeBytes(), other.sizeBytes()))
-            .anyMatch(at -> one.byteAt(at) != other.byteAt(at) && known.test(at))
+            .anyMatch(at -> one.byteAt(at) != other.byteAt(at) && known.test(at) && !(mayBeZero(one, at) && mayBeZero(other, at)))
         || Stream.concat(one.pointers().keySet().stream(), other.pointers().keySet().stream())
             .filter(at -> known.test(Math.toIntExact(at)))
             .anyMatch(at -> !pointer(one, at).equals(pointer(other, at)));
+  }
+
+  /** Whether a byte may hold the sign of a floating-point zero, which checks ignore. */
+  private static boolean mayBeZero(ObjectValue value, int at) {
+    int start = at + 1 - Float.BYTES;
+    return start % Float.BYTES == 0 && value.bits((long) start * Byte.SIZE, Float.SIZE - 1) == 0;
   }
 
   private static PointerTarget pointer(ObjectValue value, long offset) {

@@ -63,6 +63,7 @@ final class EntryPlan {
                     exceptions,
                     Set.of(),
                     Set.copyOf(signature.idle()),
+Set.copyOf(signature.procedures()),
                     file.observers().effects(function)));
   }
 

@@ -36,6 +36,7 @@ final class EntrySignature {
   private final Map<String, CType> results = new LinkedHashMap<>();
   private final Map<Integer, CppEntry.View> earlier = new HashMap<>();
   private final Set<Integer> idle = new HashSet<>();
+  private final Set<Integer> procedures = new HashSet<>();
   private int ids;
 
   /**
@@ -101,6 +102,11 @@ final class EntrySignature {
   /** Collects the ids of {@link IdleAssignments}. */
   Set<Integer> idle() {
     return idle;
+  }
+
+  /** Collects the ids of the preparing calls that return nothing. */
+  Set<Integer> procedures() {
+    return procedures;
   }
 
   boolean hasRoom() {

@@ -34,7 +34,10 @@ final class IdleAssignments {
   IdleAssignments(CppDeclarations declarations, String text, PlainTypes types, CppClasses classes) {
     this.types = types;
     this.classes = classes;
-    Stream.concat(declarations.definitions().stream(), declarations.initialised().stream())
+    Stream<AstNode> initialisers =
+        declarations.initialised().stream().flatMap(each -> each.children().stream());
+    Stream.concat(declarations.definitions().stream(), initialisers)
+        .filter(each -> each.start() < each.end() && each.end() <= text.length())
         .flatMap(each -> WORD.matcher(text).region(each.start(), each.end()).results())
         .forEach(word -> words.add(word.group()));
   }

@@ -352,6 +352,9 @@ final class RecipePlan {
     file.types()
         .number(CppTypes.within(type, CppTypes.result(method)))
         .ifPresent(result -> signature.compare(call, result));
+    if (CppTypes.result(method).kind() == CXType_Void) {
+      signature.procedures().add(call.id());
+    }
     return call;
   }
 

@@ -23,6 +23,16 @@ template <class T> static auto __farkas_keep(const T &value, __farkas_rank<1>)
     -> typename __farkas_if<!__is_class(T) || __is_pod(T)>::type {
   __farkas_keep_bytes(__builtin_addressof(value), sizeof value);
 }
+/* Tests compare these with a tolerance, so only the first digits count. */
+static void __farkas_keep_real(const void *start, unsigned size, unsigned ignored) {
+  char bytes[8] = {};
+  __builtin_memcpy(bytes + ignored, (const char *)start + ignored, size - ignored);
+  __farkas_keep_bytes(bytes, size);
+}
+template <class T> static auto __farkas_keep(const T &value, __farkas_rank<2>)
+    -> typename __farkas_if<__is_same(T, float) || __is_same(T, double)>::type {
+  __farkas_keep_real(&value, sizeof value, sizeof value == 4 ? 2 : 5);
+}
 template <class T, class = typename T::element_type>
 static auto __farkas_keep(const T &value, __farkas_rank<2>) -> decltype(void(value.get())) {
   __farkas_keep_number(value.get() != nullptr);
