@@ -108,7 +108,8 @@ public record CppEntry(
   public CppEntry without(int call) {
     Set<Integer> more = new HashSet<>(omitted);
     more.add(call);
-    return new CppEntry(unit, result, earlier, exceptions, Set.copyOf(more), idle, procedures, effects);
+    return new CppEntry(
+        unit, result, earlier, exceptions, Set.copyOf(more), idle, procedures, effects);
   }
 
   /** The objects that it may build, each after those that it needs. */

@@ -1,9 +1,9 @@
 package org.farkas.source;
 
-import java.util.regex.Pattern;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -113,7 +113,9 @@ public record CppStub(
    * @param unit the name of an entry
    */
   public static boolean isDebugOutput(String symbol, String unit) {
-    return symbol.startsWith(PREFIX) && DEBUGGING.matcher(symbol).find() && !DEBUGGING.matcher(unit).find();
+    return symbol.startsWith(PREFIX)
+        && DEBUGGING.matcher(symbol).find()
+        && !DEBUGGING.matcher(unit).find();
   }
 
   public String symbol() {

@@ -171,8 +171,31 @@ class CppAssertionsTest extends CppFixture {
     assertThat(passes(suite, FILTER, SANITIZERS)).as(output).isTrue();
     for (String statement :
         List.of("last_ = 0;", "errors_ = 0;", "mode_ = Idle;", "history_.clear();")) {
-      assertThat(passes(suite, FILTER.replace(statement, ""), "-std=c++11")).as(statement).isFalse();
+      assertThat(passes(suite, FILTER.replace(statement, ""), "-std=c++11"))
+          .as(statement)
+          .isFalse();
     }
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void numbersThatAnObjectKeepsOnTheHeapAreCompared() throws IOException {
+    generated(
+        """
+        class Pair {
+         public:
+          Pair() : values_(new int[3]) { values_[0] = 4; }
+          ~Pair() { delete[] values_; }
+          void fill() { values_[1] = 5; }
+         private:
+          int *values_;
+        };
+        """,
+        "--function",
+        "Pair::fill",
+        "--strengthen=on");
+
+    assertThat(suite("Pair_fill")).contains("EXPECT_ELEMENTS(private_values_(object), 4, 5);");
   }
 
   @Test

@@ -229,7 +229,7 @@ public final class CppDelivery {
         result.problem().map(it -> file.partsAt(it.lines())).orElse(Map.of());
     boolean weakened = false;
     for (EmissionTest test : tests.among(chosen)) {
-      String reason = parts.get(SuiteParts.test(test));
+      String reason = parts.getOrDefault(SuiteParts.test(test), parts.get(CppSuite.ACCESSORS));
       weakened |= reason != null && recordings.weaken(test, reason);
     }
     return weakened;

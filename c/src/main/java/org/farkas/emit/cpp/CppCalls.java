@@ -1,8 +1,8 @@
 package org.farkas.emit.cpp;
 
-import java.util.HashSet;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -93,7 +93,10 @@ final class CppCalls {
   /** Its views, without those of members that the entry sets and the test does not. */
   List<CppEntry.View> views(Instance object) {
     return object.views().stream()
-        .filter(it -> !unset.contains(object.id() + " " + it.pattern().replaceFirst("^@\\.(\\w+).*", "$1")))
+        .filter(
+            it ->
+                !unset.contains(
+                    object.id() + " " + it.pattern().replaceFirst("^@\\.(\\w+).*", "$1")))
         .toList();
   }
 

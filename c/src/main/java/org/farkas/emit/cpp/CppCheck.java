@@ -123,7 +123,8 @@ record CppCheck(String path, Kind kind, String expected) {
   }
 
   private static String readable(String path) {
-    return PrivateAccess.spelled(path).replaceFirst("^\\(\\*([\\w.:]+)\\)\\.", "$1->")
+    return PrivateAccess.spelled(path)
+        .replaceFirst("^\\(\\*([\\w.:]+)\\)\\.", "$1->")
         .replaceFirst("^\\((\\*[\\w.:]+)\\)$", "$1");
   }
 }

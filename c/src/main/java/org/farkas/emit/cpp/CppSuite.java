@@ -37,6 +37,9 @@ public record CppSuite(
   public static final Pattern OWN_MACRO =
       Pattern.compile("TEST|(EXPECT|ASSERT)_(TRUE|FALSE|EQ|NEAR|STREQ|THROW|ANY_THROW)");
 
+  /** The part of a suite that lets tests read private members. */
+  public static final String ACCESSORS = "accessors";
+
   private static final String WAIT = "#include <sys/wait.h>\n";
 
   /** The files that define what only some suites use. */
@@ -126,7 +129,11 @@ public record CppSuite(
    */
   public EmittedFile recorder(Set<String> refused, boolean withClasses) {
     Map<String, String> parts = new HashMap<>();
-    String helpers = resource("plain.cpp") + resource("fill.cpp") + resource("private.cpp") + resource("recorder.cpp");
+    String helpers =
+        resource("plain.cpp")
+            + resource("fill.cpp")
+            + resource("private.cpp")
+            + resource("recorder.cpp");
     StringBuilder out = head("", WAIT, helpers, parts);
     if (withClasses) {
       out.append(RecorderText.members(tests.getFirst().observers(), refused, parts));
@@ -167,7 +174,9 @@ public record CppSuite(
                 .mapToObj(
                     i -> new SharedAssignments.Body(texts.get(i).lines(), tests.get(i).locals()))
                 .toList());
-    StringBuilder out = new StringBuilder(accessors(texts)).append(shared.functions());
+    StringBuilder out = new StringBuilder();
+    add(ACCESSORS, accessors(texts), out, parts);
+    out.append(shared.functions());
     for (int i = 0; i < tests.size(); i++) {
       String text = text(texts.get(i).comments(), start.apply(tests.get(i)), shared.lines(i), end);
       add(SuiteParts.test(tests.get(i).test()), text, out, parts);
@@ -180,14 +189,12 @@ public record CppSuite(
     Set<String> words =
         WordsOfText.of(
             texts.stream().flatMap(it -> it.lines().stream()).collect(Collectors.joining("\n")));
-    String definitions =
-        tests.stream()
-            .limit(1)
-            .flatMap(test -> PrivateAccess.all(test.observers()).stream())
-            .filter(each -> words.contains(PrivateAccess.accessor(each)))
-            .map(PrivateAccess::definition)
-            .collect(Collectors.joining());
-    return definitions.isEmpty() ? "" : "\n" + definitions;
+    return tests.stream()
+        .limit(1)
+        .flatMap(test -> PrivateAccess.all(test.observers()).stream())
+        .filter(each -> words.contains(PrivateAccess.accessor(each)))
+        .map(PrivateAccess::definition)
+        .collect(Collectors.joining());
   }
 
   private static String helpersOf(String bodies) {

@@ -17,12 +17,17 @@ final class PrivateAccess {
   private PrivateAccess() {}
 
   static List<DataMember> all(CppEntry.Observers observers) {
-    return observers.state().keySet().stream().flatMap(name -> of(observers, name).stream()).distinct().toList();
+    return observers.state().keySet().stream()
+        .flatMap(name -> of(observers, name).stream())
+        .distinct()
+        .toList();
   }
 
   /** The members of one class that need an accessor. */
   static List<DataMember> of(CppEntry.Observers observers, String name) {
-    return observers.state().getOrDefault(name, List.of()).stream().filter(DataMember::hidden).toList();
+    return observers.state().getOrDefault(name, List.of()).stream()
+        .filter(DataMember::hidden)
+        .toList();
   }
 
   /** What follows the dot in a path. */

@@ -1,9 +1,9 @@
 package org.farkas.emit.cpp;
 
-import java.util.stream.Stream;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.farkas.source.CppEntry;
 import org.jspecify.annotations.NullMarked;
 

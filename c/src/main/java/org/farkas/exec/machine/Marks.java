@@ -1,6 +1,5 @@
 package org.farkas.exec.machine;
 
-import org.farkas.ir.MutantSwitch;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -9,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
+import org.farkas.ir.MutantSwitch;
 import org.farkas.model.SwitchInfo;
 import org.farkas.source.SourceModel;
 import org.farkas.trace.EvaluationTree;

@@ -1,6 +1,5 @@
 package org.farkas.frontend.clang;
 
-import java.util.function.Supplier;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -8,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import org.farkas.base.DebugLog;
 import org.farkas.frontend.clang.driver.ClangDriver;
 import org.farkas.frontend.clang.instrument.Instrumenter;
@@ -23,7 +23,8 @@ public final class MutatedProgram {
   /**
    * How the instrumented text was compiled.
    *
-   * @param entries the text that the front end adds behind the user's; each further one replaces it if it does not compile
+   * @param entries the text that the front end adds behind the user's; each further one replaces it
+   *     if it does not compile
    * @param link makes the whole program of the file's bitcode
    */
   record Recipe(

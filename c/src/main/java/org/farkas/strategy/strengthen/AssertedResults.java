@@ -1,9 +1,7 @@
 package org.farkas.strategy.strengthen;
 
-import org.farkas.source.CppStub;
-import java.util.HashSet;
-import org.farkas.ir.MutantSwitch;
 import java.util.BitSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntPredicate;
@@ -15,6 +13,8 @@ import org.farkas.exec.machine.MutantRuns;
 import org.farkas.exec.machine.Snapshot;
 import org.farkas.exec.observe.AssertedCalls;
 import org.farkas.exec.observe.Observation;
+import org.farkas.ir.MutantSwitch;
+import org.farkas.source.CppStub;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
 import org.farkas.testcase.InputObject;
@@ -100,9 +100,10 @@ final class AssertedResults {
       InputVector inputs, String stub, List<ObservedCall> before, List<ObservedCall> after) {
     int checked = Math.min(before.size(), CHECKED_CALLS);
     if (calls.isCommand(stub, inputs)) {
-      return (calls.all() || !CppStub.isDebugOutput(stub, inputs.layout().function())) && (before.size() != after.size()
-          || IntStream.range(0, checked)
-              .anyMatch(i -> argumentsDiffer(before.get(i), after.get(i))));
+      return (calls.all() || !CppStub.isDebugOutput(stub, inputs.layout().function()))
+          && (before.size() != after.size()
+              || IntStream.range(0, checked)
+                  .anyMatch(i -> argumentsDiffer(before.get(i), after.get(i))));
     }
     return before.stream()
         .limit(checked)
@@ -147,7 +148,11 @@ final class AssertedResults {
       ObjectValue one, BitSet unknown, ObjectValue other, BitSet unknownInOther) {
     IntPredicate known = at -> !unknown.get(at) && !unknownInOther.get(at);
     return IntStream.range(0, Math.min(one.sizeBytes(), other.sizeBytes()))
-            .anyMatch(at -> one.byteAt(at) != other.byteAt(at) && known.test(at) && !(mayBeZero(one, at) && mayBeZero(other, at)))
+            .anyMatch(
+                at ->
+                    one.byteAt(at) != other.byteAt(at)
+                        && known.test(at)
+                        && !(mayBeZero(one, at) && mayBeZero(other, at)))
         || Stream.concat(one.pointers().keySet().stream(), other.pointers().keySet().stream())
             .filter(at -> known.test(Math.toIntExact(at)))
             .anyMatch(at -> !pointer(one, at).equals(pointer(other, at)));

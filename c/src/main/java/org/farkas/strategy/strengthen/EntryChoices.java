@@ -102,9 +102,7 @@ final class EntryChoices {
 
   /** The selectors of calls such as {@code init()} that go to a fake, or repeat the unit. */
   List<InputCell> pointlessCalls() {
-    return pointless.stream()
-        .map(this::cell)
-        .toList();
+    return pointless.stream().map(this::cell).toList();
   }
 
   private void add(CppCall call) {

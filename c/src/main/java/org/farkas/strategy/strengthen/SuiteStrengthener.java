@@ -1,6 +1,5 @@
 package org.farkas.strategy.strengthen;
 
-import org.farkas.source.CppArgument;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
@@ -26,6 +25,7 @@ import org.farkas.search.Candidate;
 import org.farkas.search.ReplayMismatch;
 import org.farkas.search.StrategyResult;
 import org.farkas.search.UnitTask;
+import org.farkas.source.CppArgument;
 import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
 
@@ -55,7 +55,7 @@ public final class SuiteStrengthener {
   private final UnitTask task;
   private final Function<Candidate, Optional<UnitTask>> taskOf;
   private final Map<String, Entry> entries = new LinkedHashMap<>();
-  private final UsedInputs used = new UsedInputs();
+  private final UsedInputs used;
   private final Module mutated;
   private final Judge judge;
   private final Suite suite;
@@ -73,6 +73,7 @@ public final class SuiteStrengthener {
       AssertedCalls asserted) {
     this.task = task;
     this.taskOf = taskOf;
+    this.used = new UsedInputs(task.source());
     this.mutated = mutated;
     MachineOptions options = MachineOptions.DEFAULT.withWrap(task.wrap());
     this.judge =
@@ -193,7 +194,7 @@ public final class SuiteStrengthener {
     }
     InputVector inputs = test.candidate.inputs();
     InputVector shorter = inputs;
-    for (InputCell selector : new EntryChoices(task.source(), inputs).pointlessCalls()) {
+    for (InputCell selector : used.choices(inputs).pointlessCalls()) {
       InputVector without = selector.with(shorter, CppArgument.Step.SKIP);
       shorter = suite.keeps(test, without) ? without : shorter;
     }

@@ -1,5 +1,4 @@
 package org.farkas.strategy.strengthen;
-import org.farkas.testcase.PointerTarget;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -7,11 +6,13 @@ import java.util.BitSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import org.farkas.source.CType;
+import org.farkas.source.SourceModel;
 import org.farkas.strategy.strengthen.Judge.Baseline;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.PointerSlot;
+import org.farkas.testcase.PointerTarget;
 import org.farkas.testcase.ScalarCell;
 import org.jspecify.annotations.NullMarked;
 
@@ -43,6 +44,15 @@ final class UsedInputs {
   }
 
   private final IdentityHashMap<InputObject, List<ScalarCell>> cellsOf = new IdentityHashMap<>();
+  private final SourceModel source;
+
+  UsedInputs(SourceModel source) {
+    this.source = source;
+  }
+
+  EntryChoices choices(InputVector inputs) {
+    return new EntryChoices(source, inputs);
+  }
 
   /** The numbers, parameters first. They include the results of calls that had no plan. */
   List<InputCell> cells(Baseline test) {
@@ -67,7 +77,7 @@ final class UsedInputs {
         }
       }
     }
-    return used;
+    return choices(inputs).relevant(used);
   }
 
   /** The numbers that differ from those of earlier inputs, or from zero where these lack them. */

@@ -86,6 +86,10 @@ final class Variations {
         }
       }
     } while (random.nextInt(5) < 2);
+    if (changed.stream().anyMatch(cell -> cell.selector(test.original.planned()))) {
+      return new Variation(
+          used.choices(inputs).withArgumentsSince(used.choices(test.inputs)), Optional.empty());
+    }
     return new Variation(inputs, steps == 1 ? changed.stream().findFirst() : Optional.empty());
   }
 
@@ -96,9 +100,7 @@ final class Variations {
     UsedInputs.Pointer pointer = any(pointers);
     // Later choices share memory with other inputs, which a reader does not expect.
     PointerTarget target = pointer.slot().choices().get(random.nextInt(2));
-    return target instanceof PointerTarget.Beyond
-        ? inputs
-        : pointer.with(inputs, target);
+    return target instanceof PointerTarget.Beyond ? inputs : pointer.with(inputs, target);
   }
 
   private long value(InputCell cell, InputVector inputs, List<InputCell> cells, InputVector other) {
@@ -109,7 +111,8 @@ final class Variations {
       return cell.encode(any(cell.enumerators()));
     }
     if (cell.selector(inputs)) {
-      return random.nextInt(SELECTOR_CHOICES);
+      List<Long> choices = used.choices(inputs).of(cell);
+      return choices.isEmpty() ? random.nextInt(SELECTOR_CHOICES) : any(choices);
     }
     int kind = random.nextInt(10);
     if (kind == 0 && cell.isAlike(inputs, other)) {

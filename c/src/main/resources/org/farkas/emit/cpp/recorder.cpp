@@ -167,7 +167,7 @@ template <class T, std::size_t size = sizeof(T)> bool is_whole(T *, const Block 
 }
 template <class T> bool is_whole(T *, const Block &, Rank<0>) { return false; }
 
-/* Only the pointers that a test holds itself are followed to other things than strings. */
+/* Pointers are followed to strings, members also to numbers on the heap, and variables to anything. */
 template <class T> auto look(T &value, const Place &place, Rank<9>) -> If<std::is_pointer<T>::value> {
   Block *block = block_of((const void *)value);
   if ((block && block->origin == observer) || std::size_t(value) == std::size_t(0xaaaaaaaaaaaaaaaa)) return;
@@ -175,7 +175,8 @@ template <class T> auto look(T &value, const Place &place, Rank<9>) -> If<std::i
   if (block && block->name && block->start == (const char *)value &&
       is_whole(value, *block, Rank<1>())) return place.say("address", block->name, std::strlen(block->name));
   see(value != nullptr, place.inner("(", " != nullptr)"));
-  if (value && place.depth == 0) follow(value, place, Rank<1>());
+  bool numbers = block && block->origin >= from_malloc && std::is_arithmetic<typename std::remove_pointer<T>::type>::value;
+  if (value && place.depth <= (numbers ? 1 : 0)) follow(value, place, Rank<1>());
 }
 
 /* The classes of the source. */

@@ -10,4 +10,5 @@ record CppFile(
     CppClasses classes,
     MemberUses uses,
     StubPlan stubs,
-    ObserverPlan observers, IdleAssignments idle) {}
+    ObserverPlan observers,
+    IdleAssignments idle) {}

@@ -1,7 +1,5 @@
 package org.farkas.frontend.clang.cpp;
 
-import java.util.stream.Stream;
-import java.util.function.BiFunction;
 import static org.bytedeco.llvm.global.clang.CXCursor_FriendDecl;
 import static org.bytedeco.llvm.global.clang.CXLinkage_External;
 import static org.bytedeco.llvm.global.clang.CXTLS_None;
@@ -22,9 +20,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bytedeco.javacpp.PointerScope;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.farkas.base.DebugLog;
@@ -167,7 +167,15 @@ public final class CppSource {
     ObserverPlan observers =
         new ObserverPlan(declarations, types, classes, uses, onRequest.mutants());
     state = observers.state();
-    CppFile file = new CppFile(declarations, types, classes, uses, plan, observers, new IdleAssignments(declarations, text, types, classes));
+    CppFile file =
+        new CppFile(
+            declarations,
+            types,
+            classes,
+            uses,
+            plan,
+            observers,
+            new IdleAssignments(declarations, text, types, classes));
     functions = new ArrayList<>();
     for (Map.Entry<String, AstNode> each : named.entrySet()) {
       AstNode node = each.getValue();
@@ -362,7 +370,7 @@ public final class CppSource {
     added
         .append(Resources.text(CppSource.class, "entries.cpp"))
         .append(StubText.of(doubles(), stubs))
-.append(helpers);
+        .append(helpers);
     StringBuilder unhashed = new StringBuilder(UnhashedText.REST + CppRuntime.streamChecks());
     for (FunctionInfo function : functions) {
       StringBuilder part = function.name().equals("main") ? unhashed : added;

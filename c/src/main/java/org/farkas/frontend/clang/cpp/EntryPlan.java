@@ -63,7 +63,7 @@ final class EntryPlan {
                     exceptions,
                     Set.of(),
                     Set.copyOf(signature.idle()),
-Set.copyOf(signature.procedures()),
+                    Set.copyOf(signature.procedures()),
                     file.observers().effects(function)));
   }
 

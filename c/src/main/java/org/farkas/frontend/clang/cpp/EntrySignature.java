@@ -1,13 +1,13 @@
 package org.farkas.frontend.clang.cpp;
 
-import java.util.HashSet;
-import java.util.Set;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.farkas.source.CType;
 import org.farkas.source.CppCall;

@@ -1,6 +1,5 @@
 package org.farkas.frontend.clang.cpp;
 
-import org.farkas.ir.MutantSwitch;
 import static org.farkas.frontend.clang.cpp.EntryExpressions.parameter;
 import static org.farkas.frontend.clang.cpp.EntryExpressions.pointer;
 import static org.farkas.frontend.clang.cpp.EntryExpressions.slot;
@@ -12,6 +11,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.farkas.base.ContentHash;
+import org.farkas.ir.MutantSwitch;
 import org.farkas.source.AbiTypes;
 import org.farkas.source.CType;
 import org.farkas.source.CppArgument;
@@ -151,7 +151,8 @@ final class EntryText {
     phase(MutantSwitch.UNIT);
     if (entry.result().isEmpty() && !(forMutants && entry.effects().returnsValue())) {
       line("(void)%s;", text(unit));
-    } else if (!entry.result().isEmpty() && entry.result().getFirst().pattern().equals(CppEntry.View.WHOLE)) {
+    } else if (!entry.result().isEmpty()
+        && entry.result().getFirst().pattern().equals(CppEntry.View.WHOLE)) {
       keep(entry.result(), text(unit));
     } else {
       line("auto &&__farkas_result = %s;", text(unit));

@@ -66,7 +66,8 @@ final class IdleAssignments {
             .allMatch(each -> hasNoBody(each) || clang_CXXMethod_isDefaulted(each.cursor()) != 0)
         && classes.own(type, CXCursor_CXXMethod).stream().allMatch(IdleAssignments::hasNoBody)
         && classes.own(type, CXCursor_FieldDecl).stream()
-            .allMatch(each -> types.number(each.type()).isPresent() && !words.contains(each.spelling()));
+            .allMatch(
+                each -> types.number(each.type()).isPresent() && !words.contains(each.spelling()));
   }
 
   private static boolean hasNoBody(AstNode function) {

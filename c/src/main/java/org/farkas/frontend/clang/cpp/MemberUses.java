@@ -1,6 +1,5 @@
 package org.farkas.frontend.clang.cpp;
 
-import java.util.function.Predicate;
 import static org.bytedeco.llvm.global.clang.CXCursor_ArraySubscriptExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_BinaryOperator;
 import static org.bytedeco.llvm.global.clang.CXCursor_CStyleCastExpr;
@@ -33,6 +32,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,5 @@
 package org.farkas.frontend.clang.cpp;
 
-import java.util.Comparator;
 import static org.bytedeco.llvm.global.clang.CXCursor_FieldDecl;
 import static org.bytedeco.llvm.global.clang.CXType_ConstantArray;
 import static org.bytedeco.llvm.global.clang.CXType_Enum;
@@ -14,6 +13,7 @@ import static org.bytedeco.llvm.global.clang.clang_getArrayElementType;
 import static org.bytedeco.llvm.global.clang.clang_getPointeeType;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +28,8 @@ import org.farkas.source.CppEntry.DataMember;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Finds the data members that tests compare beyond an entry's views: private and protected ones, and
- * public arrays and containers.
+ * Finds the data members that tests compare beyond an entry's views: private and protected ones,
+ * and public arrays and containers.
  */
 @NullMarked
 final class ObjectState {
@@ -94,7 +94,10 @@ final class ObjectState {
         }
       }
     }
-    return found.stream().sorted(Comparator.comparing(each -> !each.member().hidden())).limit(MOST_MEMBERS).toList();
+    return found.stream()
+        .sorted(Comparator.comparing(each -> !each.member().hidden()))
+        .limit(MOST_MEMBERS)
+        .toList();
   }
 
   /** A mutable member is a cache or a lock. */

@@ -1,6 +1,5 @@
 package org.farkas.frontend.clang.cpp;
 
-import java.util.Optional;
 import static org.bytedeco.llvm.global.clang.CXCursor_FieldDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_UnionDecl;
 import static org.bytedeco.llvm.global.clang.CXType_ConstantArray;
@@ -23,6 +22,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.bytedeco.llvm.clang.CXCursor;
@@ -69,7 +69,11 @@ final class ObserverPlan {
    * @param withPrivate whether tests compare private members
    */
   ObserverPlan(
-      CppDeclarations declarations, PlainTypes types, CppClasses classes, MemberUses uses, boolean withPrivate) {
+      CppDeclarations declarations,
+      PlainTypes types,
+      CppClasses classes,
+      MemberUses uses,
+      boolean withPrivate) {
     this.objectState =
         withPrivate ? Optional.of(new ObjectState(types, classes, uses)) : Optional.empty();
     this.declarations = declarations;

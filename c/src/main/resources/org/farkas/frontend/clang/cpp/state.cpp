@@ -11,7 +11,7 @@ template <> struct __farkas_if<true> { typedef void type; };
 static void __farkas_keep_bytes(const volatile void *start, unsigned size) {
   unsigned at = (__farkas_state_size + 7) & ~7u;
   size = size < 128 ? size : 128;
-  if (at + size > sizeof __farkas_object_state) return;
+  if (size == 0 || at + size > sizeof __farkas_object_state) return;
   __builtin_memcpy(__farkas_object_state + at, (const void *)start, size);
   __farkas_state_size = at + size;
 }
