@@ -19,6 +19,8 @@ import org.jspecify.annotations.NullMarked;
  * @param earlier by id, the results of calls that prepare an object
  * @param exceptions the types that are told apart, derived classes before their bases
  * @param omitted the ids of calls that the compiler has refused
+ * @param idle the ids of assignments that tests leave out, because no code reads their values
+ * @param procedures the ids of the preparing calls that return nothing
  * @param effects what tests can observe beyond the views
  */
 @NullMarked
@@ -28,6 +30,8 @@ public record CppEntry(
     Map<Integer, View> earlier,
     List<String> exceptions,
     Set<Integer> omitted,
+    Set<Integer> idle,
+    Set<Integer> procedures,
     Effects effects) {
   /** The member with the id of the last call that began. */
   public static final String STEP = "step";
@@ -68,6 +72,7 @@ public record CppEntry(
    * What the tests of a file can look at. A recording run of the suite finds the values.
    *
    * @param members by the name of a class
+   * @param state by the name of a class
    * @param enumerations the types of such values, by name
    * @param variables the public variables of class types
    * @param withInitialisers the plain structures in which {@code = {}} may not give zeros
@@ -75,6 +80,7 @@ public record CppEntry(
    */
   public record Observers(
       Map<String, List<Observer>> members,
+      Map<String, List<DataMember>> state,
       Map<String, CType.Enumeration> enumerations,
       List<String> variables,
       Set<String> withInitialisers,
@@ -89,11 +95,21 @@ public record CppEntry(
    */
   public record Observer(String text, boolean constant, Set<String> reads) {}
 
+  /**
+   * A member that tests compare and that the views of an entry may lack.
+   *
+   * @param owner the class that declares it
+   * @param type as which tests read it
+   * @param hidden whether it is private or protected, and no getter returns it
+   */
+  public record DataMember(String owner, String name, String type, boolean hidden) {}
+
   /** The same without one call. */
   public CppEntry without(int call) {
     Set<Integer> more = new HashSet<>(omitted);
     more.add(call);
-    return new CppEntry(unit, result, earlier, exceptions, Set.copyOf(more), effects);
+    return new CppEntry(
+        unit, result, earlier, exceptions, Set.copyOf(more), idle, procedures, effects);
   }
 
   /** The objects that it may build, each after those that it needs. */

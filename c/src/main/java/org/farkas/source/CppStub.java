@@ -3,6 +3,7 @@ package org.farkas.source;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -42,6 +43,11 @@ public record CppStub(
 
   /** The stub of C that says whether an incomplete stub stands for more than it does. */
   public static final String BEYOND = PREFIX + "other.effects";
+
+  /** A word of a name, in any style. */
+  private static final Pattern DEBUGGING =
+      Pattern.compile(
+          "((?<![A-Za-z])(debug|trace)|Debug|Trace)(?![a-z])|(?<![A-Z])(DEBUG|TRACE)(?![A-Z])");
 
   /**
    * An argument of the stub of C.
@@ -99,6 +105,17 @@ public record CppStub(
   /** Whether it is a constructor or a destructor. */
   public boolean isSpecialMember() {
     return qualifiedName().matches("(.*::)?(\\w+)::~?\\2");
+  }
+
+  /**
+   * Whether its name says that a stub writes debug output, and the unit has another purpose.
+   *
+   * @param unit the name of an entry
+   */
+  public static boolean isDebugOutput(String symbol, String unit) {
+    return symbol.startsWith(PREFIX)
+        && DEBUGGING.matcher(symbol).find()
+        && !DEBUGGING.matcher(unit).find();
   }
 
   public String symbol() {

@@ -87,15 +87,18 @@ final class CppScenario {
             recording,
             stub -> new StubChecks(stub, plans.name(stub), test, objects, values),
             context.allCalls(),
+            function.name(),
             observers.discarded());
   }
 
   private String preparing(CppCall preparation, String text) {
     CppEntry.View result = entry.earlier().get(preparation.id());
     List<CppCheck> checks = views.of(result == null ? List.of() : List.of(result), text);
+    boolean unused =
+        preparation.form() == CppCall.Form.METHOD && !entry.procedures().contains(preparation.id());
     return CppCheck.statements(checks.stream().filter(CppCheck::isKnown).toList()).stream()
         .findFirst()
-        .orElse((preparation.form() == CppCall.Form.METHOD ? "(void)" : "") + text + ";");
+        .orElse((unused ? "(void)" : "") + text + ";");
   }
 
   private List<ObjectChecks.Root> roots(boolean returns) {
@@ -109,7 +112,7 @@ final class CppScenario {
               name ->
                   new ObjectChecks.Root(
                       name,
-                      returns ? views.of(each.views(), name) : List.of(),
+                      returns ? views.of(calls.views(each), name) : List.of(),
                       own && !each.passing().parameterType().startsWith("const "),
                       own && constructs))
           .ifPresent(roots::add);

@@ -25,6 +25,7 @@ import org.farkas.search.Candidate;
 import org.farkas.search.ReplayMismatch;
 import org.farkas.search.StrategyResult;
 import org.farkas.search.UnitTask;
+import org.farkas.source.CppArgument;
 import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
 
@@ -54,7 +55,7 @@ public final class SuiteStrengthener {
   private final UnitTask task;
   private final Function<Candidate, Optional<UnitTask>> taskOf;
   private final Map<String, Entry> entries = new LinkedHashMap<>();
-  private final UsedInputs used = new UsedInputs();
+  private final UsedInputs used;
   private final Module mutated;
   private final Judge judge;
   private final Suite suite;
@@ -72,6 +73,7 @@ public final class SuiteStrengthener {
       AssertedCalls asserted) {
     this.task = task;
     this.taskOf = taskOf;
+    this.used = new UsedInputs(task.source());
     this.mutated = mutated;
     MachineOptions options = MachineOptions.DEFAULT.withWrap(task.wrap());
     this.judge =
@@ -191,8 +193,13 @@ public final class SuiteStrengthener {
       return;
     }
     InputVector inputs = test.candidate.inputs();
+    InputVector shorter = inputs;
+    for (InputCell selector : used.choices(inputs).pointlessCalls()) {
+      InputVector without = selector.with(shorter, CppArgument.Step.SKIP);
+      shorter = suite.keeps(test, without) ? without : shorter;
+    }
     InputVector distinct =
-        DistinctValues.of(inputs, judge, used, test.entry, each -> suite.keeps(test, each));
+        DistinctValues.of(shorter, judge, used, test.entry, each -> suite.keeps(test, each));
     if (!distinct.equals(inputs)) {
       suite.replace(test, distinct);
     }

@@ -86,6 +86,10 @@ final class Variations {
         }
       }
     } while (random.nextInt(5) < 2);
+    if (changed.stream().anyMatch(cell -> cell.selector(test.original.planned()))) {
+      return new Variation(
+          used.choices(inputs).withArgumentsSince(used.choices(test.inputs)), Optional.empty());
+    }
     return new Variation(inputs, steps == 1 ? changed.stream().findFirst() : Optional.empty());
   }
 
@@ -107,7 +111,8 @@ final class Variations {
       return cell.encode(any(cell.enumerators()));
     }
     if (cell.selector(inputs)) {
-      return random.nextInt(SELECTOR_CHOICES);
+      List<Long> choices = used.choices(inputs).of(cell);
+      return choices.isEmpty() ? random.nextInt(SELECTOR_CHOICES) : any(choices);
     }
     int kind = random.nextInt(10);
     if (kind == 0 && cell.isAlike(inputs, other)) {

@@ -10,19 +10,5 @@ record CppFile(
     CppClasses classes,
     MemberUses uses,
     StubPlan stubs,
-    ObserverPlan observers) {
-  CppFile(
-      CppDeclarations declarations,
-      PlainTypes types,
-      CppClasses classes,
-      MemberUses uses,
-      StubPlan stubs) {
-    this(
-        declarations,
-        types,
-        classes,
-        uses,
-        stubs,
-        new ObserverPlan(declarations, types, classes, uses));
-  }
-}
+    ObserverPlan observers,
+    IdleAssignments idle) {}

@@ -62,6 +62,8 @@ final class EntryPlan {
                     signature.earlier(),
                     exceptions,
                     Set.of(),
+                    Set.copyOf(signature.idle()),
+                    Set.copyOf(signature.procedures()),
                     file.observers().effects(function)));
   }
 

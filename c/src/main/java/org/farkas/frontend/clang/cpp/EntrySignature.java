@@ -2,10 +2,12 @@ package org.farkas.frontend.clang.cpp;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.farkas.source.CType;
 import org.farkas.source.CppCall;
@@ -33,6 +35,8 @@ final class EntrySignature {
   private final List<CType> passed = new ArrayList<>();
   private final Map<String, CType> results = new LinkedHashMap<>();
   private final Map<Integer, CppEntry.View> earlier = new HashMap<>();
+  private final Set<Integer> idle = new HashSet<>();
+  private final Set<Integer> procedures = new HashSet<>();
   private int ids;
 
   /**
@@ -93,6 +97,16 @@ final class EntrySignature {
 
   Map<Integer, CppEntry.View> earlier() {
     return Map.copyOf(earlier);
+  }
+
+  /** Collects the ids of {@link IdleAssignments}. */
+  Set<Integer> idle() {
+    return idle;
+  }
+
+  /** Collects the ids of the preparing calls that return nothing. */
+  Set<Integer> procedures() {
+    return procedures;
   }
 
   boolean hasRoom() {

@@ -32,6 +32,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.jspecify.annotations.NullMarked;
@@ -197,6 +198,14 @@ final class MemberUses {
           }
           return all;
         });
+  }
+
+  /** The members that are assigned to by functions which call one of some names. */
+  Set<String> assignedByCallersOf(Predicate<String> callee) {
+    return direct.values().stream()
+        .filter(each -> each.callees().stream().anyMatch(callee))
+        .flatMap(each -> each.assigned().stream())
+        .collect(Collectors.toSet());
   }
 
   /** The members that any function of the file mentions. */

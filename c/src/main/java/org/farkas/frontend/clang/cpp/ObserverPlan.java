@@ -22,6 +22,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.bytedeco.llvm.clang.CXCursor;
@@ -47,8 +48,8 @@ final class ObserverPlan {
   /** Callees whose results change between runs, or that may read beyond a test's buffer. */
   private static final Pattern UNRELIABLE =
       Pattern.compile(
-          "now|time|clock|clock_gettime|gettimeofday|rand|random|getenv|getpid|get_id|capacity"
-              + "|mem(cpy|cmp|chr|move)|strn?(len|cmp|cpy|chr)|"
+          ObjectState.UNSTABLE
+              + "|capacity|mem(cpy|cmp|chr|move)|strn?(len|cmp|cpy|chr)|"
               + Pattern.quote(MemberUses.BUFFER_ACCESS));
 
   private final CppDeclarations declarations;
@@ -58,10 +59,23 @@ final class ObserverPlan {
   private final Map<String, Integer> depths = new HashMap<>();
   private final Map<String, List<CppEntry.Observer>> members = new LinkedHashMap<>();
   private final Map<String, CType.Enumeration> enumerations = new HashMap<>();
+  private final Map<String, List<CppEntry.DataMember>> state = new LinkedHashMap<>();
+  private final Optional<ObjectState> objectState;
   private final CppEntry.Observers observers;
 
+  /**
+   * Starts with the file's variables.
+   *
+   * @param withPrivate whether tests compare private members
+   */
   ObserverPlan(
-      CppDeclarations declarations, PlainTypes types, CppClasses classes, MemberUses uses) {
+      CppDeclarations declarations,
+      PlainTypes types,
+      CppClasses classes,
+      MemberUses uses,
+      boolean withPrivate) {
+    this.objectState =
+        withPrivate ? Optional.of(new ObjectState(types, classes, uses)) : Optional.empty();
     this.declarations = declarations;
     this.types = types;
     this.classes = classes;
@@ -72,10 +86,15 @@ final class ObserverPlan {
     this.observers =
         new CppEntry.Observers(
             members,
+            state,
             enumerations,
             variables.stream().map(each -> "::" + CppNames.qualified(each.cursor())).toList(),
             types.withInitialisers(),
             uses.discarded());
+  }
+
+  Map<String, List<CppEntry.DataMember>> state() {
+    return state;
   }
 
   /** Whether it is a public variable of a class, which is no input. */
@@ -127,6 +146,11 @@ final class ObserverPlan {
       }
     } else if (clang_getTypeDeclaration(type).kind() != CXCursor_UnionDecl) {
       members.put(name, observersOf(type, depth));
+      if (depth == 0 && objectState.isPresent()) {
+        List<ObjectState.Found> found = objectState.get().of(type);
+        state.put(name, found.stream().map(ObjectState.Found::member).toList());
+        found.stream().filter(each -> each.member().hidden()).forEach(each -> add(each.type(), 1));
+      }
     }
   }
 
