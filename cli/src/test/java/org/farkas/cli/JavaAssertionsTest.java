@@ -2,6 +2,11 @@ package org.farkas.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.spi.ToolProvider;
+import java.util.stream.Collectors;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
@@ -120,6 +125,124 @@ class JavaAssertionsTest extends JavaFixture {
     assertThat(failuresWith("\"started\"", "\"ready\""))
         .as("only the constructor's test")
         .isLessThan(2);
+  }
+
+  @Test
+  void everyPropertyThatTheCodeSetsIsAssertedEvenDeepInTheCallOfAFake() throws Exception {
+    List<String> names = List.of("A", "B", "C", "D", "E", "F", "G", "H", "I", "J", "K", "L");
+
+    String suite =
+        suiteFor(
+            "Importer",
+            8,
+            """
+            public class Importer {
+              public interface Store { void save(String key, Entry entry); }
+              public static final class Row { private Row() {} %s }
+              public static final class Entry {
+                private final Row row = new Row();
+                private Entry() {}
+                public Row getRow() { return row; }
+              }
+              public static void load(Store store, int n) {
+                Entry entry = new Entry();
+                %s
+                store.save("key", entry);
+              }
+            }
+            """
+                .formatted(
+                    forEach(
+                        names,
+                        "private int f#; public int get#() { return f#; } private void set#(int n)"
+                            + " { f# = n; }"),
+                    forEach(names, "entry.row.set#(n + '#');")),
+            "--strengthen",
+            "on",
+            "--deterministic");
+    for (String each : List.of("A", "K", "L")) {
+      assertThat(failuresWith("entry.row.set%s(n + '%1$s');".formatted(each), ""))
+          .as(suite)
+          .isPositive();
+    }
+  }
+
+  private static String forEach(List<String> names, String template) {
+    return names.stream()
+        .map(each -> template.replace("#", each))
+        .collect(Collectors.joining("\n"));
+  }
+
+  @Test
+  void hashCodesAreComparedAndNamesSayWhichFieldDiffers() throws Exception {
+    String suite =
+        suiteFor(
+            "Size",
+            8,
+            """
+            public final class Size {
+              private final float width;
+              private final double height;
+              public Size(float width, double height) { this.width = width; this.height = height; }
+              @Override public boolean equals(Object o) {
+                if (!(o instanceof Size)) return false;
+                Size other = (Size) o;
+                if (Float.floatToIntBits(width) != Float.floatToIntBits(other.width)) return false;
+                return Double.compare(height, other.height) == 0;
+              }
+              @Override public int hashCode() { return java.util.Objects.hash(width, height); }
+              public String text() { return "size"; }
+              public String text(boolean quoted) { return "size"; }
+            }
+            """,
+            "--strengthen",
+            "on",
+            "--deterministic");
+    assertThat(suite)
+        .contains("WhenWidthIsNotOtherWidth", "WhenHeightIsNotOtherHeight", "WithQuotedSetTo");
+    assertThat(failuresWith("java.util.Objects.hash(width, height)", "0")).isPositive();
+    assertThat(failuresWith("hash(width, height)", "hash(height, width, 7)")).isZero();
+  }
+
+  @Test
+  void anObjectOfALibraryIsNullOrMadeInOneWay() throws Exception {
+    Path library =
+        compiled(
+            8,
+            Map.of(
+                "Font.java",
+                """
+                public class Font {
+                  public Font() {}
+                  public Font(int size) {}
+                  public Font(String name, int size) {}
+                  public int scale() { return 2; }
+                }
+                """));
+    String jar = folder.resolve("font.jar").toString();
+    ToolProvider.findFirst("jar")
+        .orElseThrow()
+        .run(System.out, System.err, "cf", jar, "-C", library.toString(), ".");
+    Path subject =
+        java(
+            "Label",
+            """
+            public class Label {
+              private final Font font;
+              public Label(Font font) { this.font = font; }
+              public int lines(int n) { return n == 4 ? 1 : n == 5 ? 2 : 3; }
+              public int width(int n) { return font.scale() * (n == 4 ? 5 : n == 5 ? 7 : 9); }
+            }
+            """);
+    assertThat(generateFor(subject, "--class-path", jar, "--strengthen", "on", "--deterministic"))
+        .as(said())
+        .isZero();
+    assertThat(tests("Label", "Test").split("new Font\\(", -1))
+        .filteredOn(each -> !each.contains("import "))
+        .extracting(each -> each.substring(0, each.indexOf(')')))
+        .isNotEmpty()
+        .containsOnly("");
+    assertThat(tests("Label", "Test")).contains("new Label(null)");
   }
 
   @Test

@@ -104,6 +104,10 @@ public final class Views {
     return value.equals(twin) && value.hashCode() == twin.hashCode();
   }
 
+  public static boolean differentHashes(Object value, Object other) {
+    return !value.equals(other) && value.hashCode() != other.hashCode();
+  }
+
   public static Object cast(Object value, String className) throws ClassNotFoundException {
     return Class.forName(className, false, value.getClass().getClassLoader()).cast(value);
   }

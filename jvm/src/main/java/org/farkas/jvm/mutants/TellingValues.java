@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.generate.Choices;
 import org.farkas.jvm.generate.Numbers;
 import org.farkas.jvm.generate.SequenceBuilder;
@@ -183,6 +184,12 @@ public final class TellingValues {
 
   private void replaceObject(int id, int position) {
     Step step = step(id);
+    // A library's object in the set-up is costly to read; a mutant that needs one gets it later.
+    if (!step.equals(best.steps().getLast())
+        && step.operation().kind() == Messages.Kind.CONSTRUCTOR
+        && catalog.isOfLibrary(step.parameters().get(position).raw())) {
+      return;
+    }
     for (int i = 0; i < OBJECT_ATTEMPTS; i++) {
       SequenceBuilder builder = new SequenceBuilder(catalog, choices, best, best.indexOf(id));
       Value object =
@@ -243,6 +250,8 @@ public final class TellingValues {
             .allMatch(
                 each ->
                     each.operation().fakedMethods().size() <= 1
+                        && !(each.operation().hasReceiver()
+                            && each.operation().name().startsWith("get"))
                         && (!each.operation().hasElements()
                             || each.arguments().size() <= 2 * ELEMENTS));
   }

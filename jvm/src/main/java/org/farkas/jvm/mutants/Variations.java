@@ -5,6 +5,8 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -77,6 +79,10 @@ final class Variations {
     if (roll < 35) {
       return mutator.create(method);
     }
+    Optional<Sequence> twins = roll < 50 ? withTwin(test) : Optional.empty();
+    if (twins.isPresent()) {
+      return random.nextBoolean() ? twins.get() : ofValues(twins.get(), closest);
+    }
     if (roll < (closest.distance() == 0 ? 65 : 35)) {
       Sequence longer = observed(test, method);
       return choices.chance(0.25) ? observed(longer, method) : longer;
@@ -86,6 +92,36 @@ final class Variations {
         test,
         method,
         new Messages.Comparison(-1, closest.distance(), closest.left(), closest.right()));
+  }
+
+  /**
+   * The test with a copy of the receiver as the argument of its last call, if that takes one. A
+   * comparison shows a mistake in one field only if the other fields are equal.
+   */
+  private Optional<Sequence> withTwin(Sequence test) {
+    Step last = test.steps().getLast();
+    if (!last.operation().hasReceiver()
+        || last.arguments().size() != 2
+        || !(last.arguments().getFirst() instanceof Value.Reference receiver)
+        || !test.step(receiver).type().fits(last.parameters().getLast())) {
+      return Optional.empty();
+    }
+    Sequence creation =
+        test.prefix(test.size() - 1)
+            .retaining(
+                each ->
+                    each.result().equals(receiver)
+                        || (each.operation().hasReceiver()
+                            && each.arguments().getFirst().equals(receiver)));
+    SequenceBuilder builder = new SequenceBuilder(catalog, choices, creation, creation.size());
+    // Parts such as identifiers may be equal only to themselves, so the copy may share them.
+    boolean shares = random.nextBoolean();
+    int skipped = shares ? creation.indexOf(receiver.step()) : 0;
+    Map<Integer, Step> copies =
+        builder.append(new Sequence(creation.steps().subList(skipped, creation.size())));
+    Value twin = Objects.requireNonNull(copies.get(receiver.step())).result();
+    builder.insert(last.operation(), last.type(), last.parameters(), List.of(receiver, twin));
+    return Optional.of(builder.sequence());
   }
 
   private static List<Place> places(Sequence test) {

@@ -38,6 +38,13 @@ public final class ConditionWords {
           "this\\$(?=\\D)|\\.(int|long|double|float|char|boolean)Value\\(\\)|(?<![\\w.\"'])[a-z]\\.(?!(is[A-Z]\\w*|length|size)\\b)(?=\\w+(\\(\\))?("
               + " |$))");
 
+  /** How {@code equals} methods compare floating numbers. */
+  private static final Pattern BITS =
+      Pattern.compile("(?:\\w+\\.)*\\w+To(?:Int|Long)Bits\\((" + PATH + ")\\)");
+
+  private static final Pattern COMPARE =
+      Pattern.compile("(?:\\w+\\.)?compare\\((" + PATH + "), (" + PATH + ")\\) (\\S+) 0");
+
   private static final List<String> OPERATORS = List.of("==", "!=", "<", ">=", ">", "<=");
   private static final List<String> RELATIONS =
       List.of("Is", "IsNot", "IsBelow", "IsAtLeast", "IsAbove", "IsAtMost");
@@ -99,7 +106,9 @@ public final class ConditionWords {
   }
 
   private Optional<String> condition(Goal branch, String text, boolean holds) {
-    Matcher comparison = COMPARISON.matcher(text);
+    Matcher comparison =
+        COMPARISON.matcher(
+            COMPARE.matcher(BITS.matcher(text).replaceAll("$1")).replaceAll("$1 $3 $2"));
     if (comparison.matches() && OPERATORS.contains(comparison.group(2))) {
       return Optional.of(comparison(branch, comparison, holds));
     }
@@ -109,7 +118,10 @@ public final class ConditionWords {
     }
     Matcher call = CALL.matcher(text);
     if (call.matches()) {
-      return Optional.of(call(call, holds));
+      // Such as super.equals(other), whose first operand has no name.
+      boolean incomplete =
+          call.group(2).equals("equals") && call.group(1) == null && call.group(4) == null;
+      return Optional.of(call(call, holds)).filter(_ -> !incomplete);
     }
     return Optional.of(text)
         .filter(_ -> text.matches(PATH))

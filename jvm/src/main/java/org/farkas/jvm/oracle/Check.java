@@ -2,6 +2,7 @@ package org.farkas.jvm.oracle;
 
 import java.util.Objects;
 import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.sequence.Sequence;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -29,6 +30,11 @@ public record Check(int step, Expected expected, Moment moment, boolean changed)
       case END -> Expected.of(run.finalStates().get(step), regular);
       case MESSAGE -> new Expected.Literal(Objects.requireNonNull(run.thrown()).message(), 0);
     };
+  }
+
+  /** The same check in another sequence that has its step. */
+  public Check moved(Sequence from, Sequence to) {
+    return new Check(to.indexOf(from.steps().get(step).id()), expected, moment, changed);
   }
 
   Check with(Expected other) {

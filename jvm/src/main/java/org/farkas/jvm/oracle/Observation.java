@@ -2,6 +2,7 @@ package org.farkas.jvm.oracle;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +25,12 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class Observation {
-  private static final int MAX_ROUNDS = 4;
+  private static final int MAX_DEPTH = 4;
+
+  /** The arguments of a fake's call lie up to four steps deep themselves. */
+  private static final int MAX_DEPTH_OF_CALLS = 6;
+
+  /** For each source, so that a large state does not hide the result or the calls. */
   private static final int MAX_PROBES = 160;
 
   private final Catalog catalog;
@@ -39,11 +45,18 @@ public final class Observation {
   }
 
   /**
-   * What a test asserts.
+   * Assertions on a test.
    *
    * @param sequence its steps, followed by the observers that the checks need
    */
-  public record Result(Sequence sequence, List<Check> checks) {}
+  public record Assertions(Sequence sequence, List<Check> checks) {}
+
+  /**
+   * What a test asserts, and what else it could assert.
+   *
+   * @param spare its sequence includes that of {@code chosen}
+   */
+  public record Result(Assertions chosen, Assertions spare) {}
 
   /** With {@code writable}, it asks whether a test can write a value as one expression. */
   public Observation(
@@ -63,16 +76,19 @@ public final class Observation {
   public Result of(Sequence test, Messages.Result setUp, Runs runs) {
     Messages.Result first = runs.run(test, test.size());
     if (first.end() != Messages.End.RETURNED || setUp.end() != Messages.End.RETURNED) {
-      return new Result(test, List.of());
+      Assertions none = new Assertions(test, List.of());
+      return new Result(none, none);
     }
     ProbeExpander expander = new ProbeExpander(catalog, observers, calls, writable, test);
     List<Probe> roots = roots(test, first, setUp);
     List<Probe> open = List.copyOf(roots);
     roots.addAll(expander.staticState());
     List<Probe> known = new ArrayList<>();
-    for (int round = 0; round < MAX_ROUNDS; round++) {
+    for (int round = 0; round < MAX_DEPTH_OF_CALLS; round++) {
       for (Probe each : open) {
-        if (each.children.isEmpty() && roots.stream().flatMap(Probe::all).count() < MAX_PROBES) {
+        if (each.children.isEmpty()
+            && (round < MAX_DEPTH || each.source == Source.CALL)
+            && hasRoom(each, roots)) {
           expander.expand(each);
         }
       }
@@ -87,7 +103,59 @@ public final class Observation {
     }
     List<Probe> chosen =
         new ProbeSelection(observers, test, roots, each -> asserted(each, test)).chosen();
-    return checked(test, first, roots, chosen, runs);
+    Assertions spare = spare(test, roots, chosen);
+    return new Result(checked(test, first, roots, chosen, runs), spare);
+  }
+
+  private static boolean hasRoom(Probe probe, List<Probe> roots) {
+    return View.CALLS.is(probe.step)
+        || probe.step.operation().kind() == Messages.Kind.FAKE
+        || roots.stream().flatMap(Probe::all).filter(each -> each.source == probe.source).count()
+            < MAX_PROBES;
+  }
+
+  /** The checks that were not chosen, nearest first, except those of distant, unchanged state. */
+  private Assertions spare(Sequence test, List<Probe> roots, List<Probe> chosen) {
+    Step last = test.steps().getLast();
+    List<Probe> spare =
+        roots.stream()
+            .flatMap(
+                root -> {
+                  boolean near =
+                      root.depth > 0
+                          || last.arguments().contains(root.step.result())
+                          || catalog.isUnderTest(root.step.type().raw());
+                  return root.all()
+                      .filter(
+                          each ->
+                              each.source != Source.STATE
+                                  || each.changed()
+                                  || (near && each.depth == 1));
+                })
+            .filter(each -> !chosen.contains(each) && asserted(each, test).isPresent())
+            .sorted(Comparator.comparingInt(each -> each.depth))
+            .toList();
+    Sequence observed =
+        observing(test, roots, Stream.concat(chosen.stream(), spare.stream()).toList());
+    return new Assertions(
+        observed, spare.stream().flatMap(each -> check(each, test, observed).stream()).toList());
+  }
+
+  /** The test, followed by the observers that some probes need. */
+  private static Sequence observing(Sequence test, List<Probe> roots, List<Probe> wanted) {
+    Set<Integer> ids =
+        Stream.concat(test.steps().stream(), wanted.stream().map(each -> each.step))
+            .map(Step::id)
+            .collect(Collectors.toSet());
+    return joined(test, roots.stream().flatMap(Probe::all).filter(each -> each.depth > 0).toList())
+        .retaining(each -> ids.contains(each.id()));
+  }
+
+  private Optional<Check> check(Probe probe, Sequence test, Sequence observed) {
+    Check.Moment moment =
+        probe.depth == 0 && probe.source == Source.STATE ? Check.Moment.END : Check.Moment.RESULT;
+    return asserted(probe, test)
+        .map(value -> new Check(observed.indexOf(probe.step.id()), value, moment, probe.changed()));
   }
 
   /** The result, then the receiver and the arguments, then the other objects. */
@@ -148,7 +216,7 @@ public final class Observation {
       return Optional.empty();
     }
     Class<?> type = probe.step.type().raw();
-    if (View.EQUAL_HASHES.is(probe.step)) {
+    if (View.comparesHashes(probe.step)) {
       return Optional.of(value).filter(each -> !each.isDefault());
     }
     if (View.CAST.is(probe.step)) {
@@ -178,29 +246,18 @@ public final class Observation {
   }
 
   /** The checks, with the values of a run that has only the chosen observers. */
-  private Result checked(
+  private Assertions checked(
       Sequence test, Messages.Result first, List<Probe> roots, List<Probe> chosen, Runs runs) {
-    Set<Integer> ids =
-        Stream.concat(test.steps().stream(), chosen.stream().map(each -> each.step))
-            .map(Step::id)
-            .collect(Collectors.toSet());
-    List<Probe> all = roots.stream().flatMap(Probe::all).toList();
-    Sequence observed =
-        joined(test, all.stream().filter(each -> each.depth > 0).toList())
-            .retaining(each -> ids.contains(each.id()));
+    Sequence observed = observing(test, roots, chosen);
     Messages.Result run = observed.size() == test.size() ? first : runs.run(observed, test.size());
     List<Check> checks = new ArrayList<>(ofSetUp(test, first));
-    for (Probe each : all.stream().filter(chosen::contains).toList()) {
-      int index = observed.indexOf(each.step.id());
-      boolean changed = each.changed();
+    for (Probe each : roots.stream().flatMap(Probe::all).filter(chosen::contains).toList()) {
       if (each.depth > 0) {
-        each.after = value(run.results(), index, test.size());
+        each.after = value(run.results(), observed.indexOf(each.step.id()), test.size());
       }
-      Check.Moment moment =
-          each.depth == 0 && each.source == Source.STATE ? Check.Moment.END : Check.Moment.RESULT;
-      asserted(each, test).ifPresent(value -> checks.add(new Check(index, value, moment, changed)));
+      check(each, test, observed).ifPresent(checks::add);
     }
-    return new Result(observed, checks);
+    return new Assertions(observed, checks);
   }
 
   /** The plain results of earlier calls of the class under test, which may have no other test. */
@@ -220,14 +277,6 @@ public final class Observation {
       }
     }
     return checks;
-  }
-
-  /** The check of the last step of a sequence, which is an observer that gave this value. */
-  public Optional<Check> ofObserver(Sequence test, int regular, Messages.Snapshot value) {
-    Probe probe = new Probe(test.steps().getLast(), Source.STATE, 1);
-    probe.after = value(List.of(value), 0, regular);
-    return asserted(probe, test)
-        .map(each -> new Check(test.size() - 1, each, Check.Moment.RESULT, false));
   }
 
   /** A check or a weaker one, if it also holds in another run. */

@@ -71,15 +71,18 @@ final class ObserverSteps {
     view(probe, view, type);
   }
 
-  /** The further arguments are {@link Value}s or literals. */
   Probe view(Probe probe, View view, JavaType type, Object... further) {
-    List<Value> arguments = new ArrayList<>(List.of(probe.step.result()));
+    return probe.add(viewOf(probe.step, view, type, further), probe.source);
+  }
+
+  /** The further arguments are {@link Value}s or literals. */
+  Step viewOf(Step object, View view, JavaType type, Object... further) {
+    List<Value> arguments = new ArrayList<>(List.of(object.result()));
     Stream.of(further)
         .forEach(
             each -> arguments.add(each instanceof Value value ? value : new Value.Literal(each)));
     List<JavaType> parameters = Collections.nCopies(arguments.size(), JavaType.OBJECT);
-    return probe.add(
-        new Step(nextId++, view.operation(catalog), type, parameters, arguments), probe.source);
+    return new Step(nextId++, view.operation(catalog), type, parameters, arguments);
   }
 
   /** A type argument of a type as one of its supertypes. */

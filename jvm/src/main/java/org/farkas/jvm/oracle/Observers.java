@@ -39,7 +39,8 @@ public final class Observers {
           "\\w+\\.(hasNext|size|getMessage)|(\\w*Entry\\.get(Key|Value))|Atomic\\w+\\.get|Date\\.getTime"
               + "|ByteArrayOutputStream\\.toByteArray|ByteArrayInputStream\\.available"
               + "|Buffer\\.(position|limit)|ByteBuffer\\.array|\\w+Statistics\\.get\\w+"
-              + "|(Point|Rectangle|Dimension|Double|Float)\\.get(X|Y|Width|Height)|Color\\.getRGB");
+              + "|(Point|Rectangle|Dimension|Double|Float|\\w+2D|RectangularShape)\\.get([XY][12]?|Width|Height)"
+              + "|AffineTransform\\.get(Scale|Shear|Translate)[XY]|Color\\.getRGB");
 
   private final Catalog catalog;
   private final Map<Class<?>, List<Operation>> byType = new HashMap<>();

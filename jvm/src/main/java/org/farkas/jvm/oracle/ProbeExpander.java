@@ -87,6 +87,9 @@ final class ProbeExpander {
         && last.arguments().equals(List.of(step.result()))) {
       compareWithTwin(probe);
     }
+    if (probe.depth == 0 && isOperandOfEquals(step)) {
+      compareHashes(probe, last.arguments().getFirst());
+    }
     switch (probe.after) {
       case Expected.Parts parts when parts.shape() == Shape.RECORD -> {
         if (!writable.test(parts)) {
@@ -112,7 +115,26 @@ final class ProbeExpander {
         || (step.operation().kind() == Messages.Kind.METHOD && !step.operation().hasReceiver())) {
       Probe twin = object.add(steps.repeated(step), Source.RESULT);
       twin.delegates = true;
-      steps.view(twin, View.EQUAL_HASHES, JavaType.of(boolean.class), step.result());
+      compareHashes(twin, step.result());
+    }
+  }
+
+  /** Whether the last call compares another object of its class, which has a hash code, with it. */
+  private boolean isOperandOfEquals(Step step) {
+    return last.operation().name().equals("equals")
+        && last.operation().hasReceiver()
+        && last.arguments().size() == 2
+        && last.arguments().indexOf(step.result()) == 1
+        && last.operation().owner().isAssignableFrom(step.type().raw())
+        && catalog.entryPoints().all().stream()
+            .anyMatch(
+                each -> each.name().equals("hashCode") && each.owner() == last.operation().owner());
+  }
+
+  /** At most one of the two comparisons holds. */
+  private void compareHashes(Probe object, Value other) {
+    for (View each : List.of(View.EQUAL_HASHES, View.DIFFERENT_HASHES)) {
+      object.add(steps.viewOf(object.step, each, JavaType.of(boolean.class), other), Source.RESULT);
     }
   }
 
@@ -164,9 +186,7 @@ final class ProbeExpander {
     } else if (Collection.class.isAssignableFrom(raw) && size == 1) {
       steps.view(probe, View.ONLY_ELEMENT, steps.argument(type, Iterable.class, 0));
     } else if (Map.class.isAssignableFrom(raw)) {
-      parts.stream()
-          .limit(2 * MAX_ELEMENTS)
-          .forEach(each -> mapValue(probe, ((Expected.Parts) each).parts().getFirst()));
+      parts.stream().forEach(each -> mapValue(probe, ((Expected.Parts) each).parts().getFirst()));
     } else if (shape == Shape.OPTIONAL) {
       steps.named(probe.step, "get|getAs\\w+").forEach(each -> probe.add(each, probe.source));
     }

@@ -61,6 +61,10 @@ final class ProbeSelection {
       roots.stream()
           .filter(
               each -> each.source == Source.STATE && last.arguments().contains(each.step.result()))
+          .filter(
+              each ->
+                  each.step.operation().kind() != Messages.Kind.GET_FIELD
+                      || each.step.type().raw() == last.operation().owner())
           .flatMap(
               each -> Stream.concat(each.children.stream(), Stream.of(each).filter(this::isOutput)))
           .filter(

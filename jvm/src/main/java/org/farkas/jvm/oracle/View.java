@@ -32,6 +32,8 @@ public enum View {
   COLLECTED("collected", Collectors.class, "%1$s.collect(%3$s.toList())"),
   /** The arguments of {@code assertEquals}, for the contract of {@code hashCode}. */
   EQUAL_HASHES("equalHashes", null, "%2$s.hashCode(), %1$s.hashCode()"),
+  /** The arguments of {@code assertNotEquals}, for objects that are not equal. */
+  DIFFERENT_HASHES("differentHashes", null, "%2$s.hashCode(), %1$s.hashCode()"),
   CAST("cast", null, "(%3$s) %1$s");
 
   private final String method;
@@ -54,6 +56,10 @@ public enum View {
 
   public boolean is(Step step) {
     return step.operation().owner() == Views.class && method.equals(step.operation().name());
+  }
+
+  public static boolean comparesHashes(Step step) {
+    return EQUAL_HASHES.is(step) || DIFFERENT_HASHES.is(step);
   }
 
   Operation operation(Catalog catalog) {

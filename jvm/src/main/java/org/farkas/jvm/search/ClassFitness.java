@@ -269,6 +269,10 @@ public final class ClassFitness implements Fitness<Candidate> {
     return fuel;
   }
 
+  public Catalog catalog() {
+    return catalog;
+  }
+
   public Findings findings() {
     return findings;
   }

@@ -2,6 +2,7 @@ package org.farkas.jvm.sequence;
 
 import java.lang.reflect.Executable;
 import java.lang.reflect.Member;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -10,11 +11,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.farkas.base.DebugLog;
 import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.classes.ClassPath;
 import org.farkas.jvm.classes.ClassUnit;
 import org.farkas.jvm.classes.TypeIndex;
 import org.jspecify.annotations.NullMarked;
@@ -78,6 +81,16 @@ public final class Catalog {
 
   public boolean isUnderTest(Class<?> type) {
     return unit.classNames().contains(type.getName());
+  }
+
+  /** Whether a class lies in a jar other than that of the unit. */
+  public boolean isOfLibrary(Class<?> type) {
+    ClassPath classPath = unit.classPath();
+    return classPath
+        .entryOf(type.getName())
+        .filter(each -> !classPath.entryOf(unit.name()).equals(Optional.of(each)))
+        .filter(each -> !Files.isDirectory(each))
+        .isPresent();
   }
 
   /**

@@ -90,6 +90,7 @@ public final class JdkTypes {
           Map.entry("java.awt.Graphics", "java.awt.image.BufferedImage#createGraphics"),
           Map.entry("java.awt.Graphics2D", "java.awt.image.BufferedImage#createGraphics"),
           Map.entry("java.awt.Image", "java.awt.image.BufferedImage"),
+          Map.entry("java.awt.geom.Point2D", "java.awt.geom.Point2D$Double"),
           Map.entry("java.awt.Paint", "java.awt.Color"),
           Map.entry("java.awt.Shape", "java.awt.Rectangle"));
 

@@ -45,8 +45,8 @@ public final class AssertionSource {
    * @param actual the expression of the step's result
    */
   public String of(Expected expected, Step step, String actual) {
-    if (View.EQUAL_HASHES.is(step)) {
-      return call("assertEquals", actual);
+    if (View.comparesHashes(step)) {
+      return call(View.EQUAL_HASHES.is(step) ? "assertEquals" : "assertNotEquals", actual);
     }
     Class<?> type = step.type().raw();
     return switch (expected) {

@@ -2,6 +2,7 @@ package org.farkas.jvm.source;
 
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import org.farkas.jvm.oracle.View;
 import org.farkas.jvm.sequence.Operation;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Step;
+import org.farkas.jvm.sequence.Value;
 import org.jspecify.annotations.NullMarked;
 
 /** Names the variables of one test after the parameters that take them, or after their types. */
@@ -55,6 +57,11 @@ public final class Variables {
     Operation operation = step.operation();
     if (View.CALLS.is(step)) {
       return View.calledMethod(step).replaceFirst("\\(.*", "Calls");
+    }
+    if (View.LIST_ELEMENT.is(step)
+        && step.type().raw() == List.class
+        && View.CALLS.is(sequence.step((Value.Reference) step.arguments().getFirst()))) {
+      return "arguments";
     }
     String property = operation.name().replaceFirst("^get(?=[A-Z][a-z])", "");
     boolean getter =

@@ -43,7 +43,7 @@ final class BehaviourNames {
     if (last.operation().kind() != Messages.Kind.METHOD) {
       return last.arguments().isEmpty() ? "CreatesDefaultInstance" : "CreatesInstance";
     }
-    if (test.written().steps().stream().anyMatch(View.EQUAL_HASHES::is)) {
+    if (test.comparesHashes()) {
       return "AgreesWithEquals";
     }
     if (test.assertsNothing()) {

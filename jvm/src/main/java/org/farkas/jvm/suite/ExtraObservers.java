@@ -1,10 +1,10 @@
 package org.farkas.jvm.suite;
 
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.generate.Choices;
 import org.farkas.jvm.generate.SequenceBuilder;
@@ -16,18 +16,19 @@ import org.farkas.jvm.sequence.Step;
 import org.farkas.jvm.sequence.Value;
 import org.jspecify.annotations.NullMarked;
 
-/** The observers of all objects of a test. A test gets one of them if only that shows a mutant. */
+/** The observers that a test does not assert. It gets one of them if only that shows a mutant. */
 @NullMarked
 final class ExtraObservers {
   private static final int MAX_CALLS = 24;
 
+  /** The most spare checks that are tried for one mutant. */
+  private static final int MAX_TRIES = 3;
+
   private final Catalog catalog;
   private final Choices choices;
   private final Observers observers;
-  private final RegressionOracle oracle;
 
-  ExtraObservers(Catalog catalog, Choices choices, RegressionOracle oracle) {
-    this.oracle = oracle;
+  ExtraObservers(Catalog catalog, Choices choices) {
     this.catalog = catalog;
     this.choices = choices;
     this.observers = new Observers(catalog);
@@ -57,8 +58,8 @@ final class ExtraObservers {
   }
 
   /**
-   * A test followed by the observers that another one has for the objects of the same last call.
-   * They may look deeper into those objects.
+   * A test followed by the observers, also the spare ones, that another test of the same method has
+   * for the objects of the last call, and for like fakes.
    */
   Sequence appendedLike(Sequence test, TestCase model) {
     Step last = test.steps().getLast();
@@ -66,8 +67,16 @@ final class ExtraObservers {
     for (int i = 0; i < Math.min(last.arguments().size(), model.last().arguments().size()); i++) {
       copies.put(model.last().arguments().get(i), last.arguments().get(i));
     }
+    Sequence all = model.spare().sequence();
+    for (Step each : all.prefix(model.regular()).steps()) {
+      test.steps().stream()
+          .filter(own -> own.operation().equals(each.operation()))
+          .filter(own -> own.id() == each.id() || own.operation().kind() == Messages.Kind.FAKE)
+          .min(Comparator.comparing(own -> own.id() != each.id()))
+          .ifPresent(own -> copies.putIfAbsent(each.result(), own.result()));
+    }
     SequenceBuilder builder = new SequenceBuilder(catalog, choices, test, test.size());
-    for (Step each : model.sequence().steps().subList(model.regular(), model.sequence().size())) {
+    for (Step each : all.steps().subList(model.regular(), all.size())) {
       if (each.uses().allMatch(id -> copies.containsKey(new Value.Reference(id)))) {
         List<Value> arguments =
             each.arguments().stream().map(it -> copies.getOrDefault(it, it)).toList();
@@ -79,27 +88,23 @@ final class ExtraObservers {
     return builder.sequence();
   }
 
-  /** The test with an assertion on the first observer that a mutant changes. */
-  Optional<TestCase> showing(TestCase test, int mutant, MutantRunner runner, long fuel) {
-    Sequence all = appendedTo(test.sequence(), test.regular());
-    Messages.Run request = new Messages.Run(all.calls(), fuel, test.regular());
-    Messages.Result original = runner.original(request, new BitSet());
-    List<Messages.Snapshot> expected = original.results();
-    List<Messages.Snapshot> actual =
-        runner
-            .run(List.of(new MutantRunner.Attempt(request, original, mutant)))
-            .getFirst()
-            .results();
-    for (int i = test.sequence().size(); i < Math.min(expected.size(), actual.size()); i++) {
-      Messages.Snapshot value = expected.get(i);
-      Optional<TestCase> observing =
-          value.equals(actual.get(i))
-              ? Optional.empty()
-              : oracle.withObserver(test, all.steps().get(i), value);
-      if (observing.isPresent()) {
-        return observing;
-      }
+  /** Versions of a test, each with one more check that fails on a mutant. */
+  static List<TestCase> showing(TestCase test, int mutant, MutantRunner runner, long fuel) {
+    if (test.spare().checks().isEmpty()) {
+      return List.of();
     }
-    return Optional.empty();
+    Messages.Run request = new Messages.Run(test.spare().sequence().calls(), fuel, test.regular());
+    Messages.Result original = runner.original(request, new BitSet());
+    Messages.Result mutated =
+        runner.run(List.of(new MutantRunner.Attempt(request, original, mutant))).getFirst();
+    if (!test.endsAlike(original) || !test.endsAlike(mutated)) {
+      return List.of();
+    }
+    return test.spare().checks().stream()
+        .filter(each -> each.expected().accepts(each.actualIn(original, test.regular())))
+        .filter(each -> !each.expected().accepts(each.actualIn(mutated, test.regular())))
+        .limit(MAX_TRIES)
+        .map(test::with)
+        .toList();
   }
 }

@@ -18,6 +18,7 @@ import org.jspecify.annotations.NullMarked;
 final class InputFacts {
   static final String FOR = "For";
   static final String WITH = "With";
+  private static final String SET_TO = "SetTo";
 
   private final Catalog catalog;
   private final ParameterNames parameters;
@@ -39,8 +40,9 @@ final class InputFacts {
     List<String> facts = new ArrayList<>();
     for (int i : positions) {
       constant(test, last, i)
-          .or(() -> special(test, i).map(each -> each + parameter(last, i)))
-          .ifPresent(each -> facts.add(FOR + each));
+          .map(each -> FOR + each)
+          .or(() -> special(test, i).map(each -> unusual(parameter(last, i), each)))
+          .ifPresent(facts::add);
     }
     test.sequence().prefix(test.regular() - 1).steps().reversed().stream()
         .filter(
@@ -55,11 +57,24 @@ final class InputFacts {
         Optional<String> name = parameters.of(step.operation(), i).map(Words::capital);
         constant(test, step, i).ifPresent(each -> facts.add(WITH + each));
         if (name.isPresent() && step.arguments().get(i) instanceof Value.Literal(Object value)) {
-          Words.exact(value).ifPresent(each -> facts.add(WITH + name.get() + each));
+          Words.exact(value)
+              .filter(each -> !each.matches(".*\\dPoint\\d+"))
+              .ifPresent(each -> facts.add(WITH + name.get() + each));
         }
       }
     }
     return facts;
+  }
+
+  private static String unusual(String parameter, String value) {
+    return value.matches("True|False")
+        ? WITH + parameter + SET_TO + value
+        : FOR + value + parameter;
+  }
+
+  /** Whether a fact is about the set-up, and so only tells tests with equal names apart. */
+  static boolean isDetail(String fact) {
+    return fact.startsWith(WITH) && !fact.matches(".*" + SET_TO + "(True|False)");
   }
 
   private Optional<String> constant(TestCase test, Step call, int position) {
@@ -102,6 +117,7 @@ final class InputFacts {
     return switch (test.last().arguments().get(position)) {
       case Value.Literal(Object value) ->
           Words.exact(value)
+              .filter(_ -> !(value instanceof Boolean))
               .map(each -> name + each)
               .or(
                   () ->

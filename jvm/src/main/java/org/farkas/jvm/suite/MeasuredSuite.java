@@ -67,6 +67,12 @@ final class MeasuredSuite {
       return asked;
     }
 
+    /** Takes over the kills of the same test with fewer checks. */
+    void inherit(Entry weaker) {
+      killed.or(weaker.killed);
+      tried.or(weaker.killed);
+    }
+
     boolean kills(int mutant) {
       BitSet one = new BitSet();
       one.set(mutant);

@@ -34,6 +34,10 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class MethodNames {
   private static final int MAX_TRAITS = 2;
+
+  /** A second circumstance or a detail is left out if the name would be longer. */
+  private static final int MAX_LENGTH = 80;
+
   private static final String WHEN = "When";
   private static final Pattern NULL_CAUSE =
       Pattern.compile(
@@ -78,7 +82,8 @@ final class MethodNames {
                       .toList();
               Stream<String> details =
                   all.get(i).traits.stream()
-                      .filter(each -> !names.get(i).contains(each.replaceFirst("^(When|For)", "")));
+                      .filter(each -> !names.get(i).contains(each.replaceFirst("^(When|For)", "")))
+                      .filter(each -> names.get(i).length() + each.length() <= MAX_LENGTH);
               return unique.fresh(names.get(i) + rarest(details, namesakes).orElse(""));
             })
         .toList();
@@ -96,8 +101,15 @@ final class MethodNames {
     rivals.removeIf(
         each -> !each.behaviour.equals(own.behaviour) || !each.traits.containsAll(chosen));
     while (!rivals.isEmpty() && chosen.size() < MAX_TRAITS) {
+      int room =
+          chosen.isEmpty()
+              ? MAX_LENGTH
+              : MAX_LENGTH - (own.subject + own.behaviour + joined(chosen)).length();
       Optional<String> trait =
-          rarest(own.traits.stream().filter(each -> !each.startsWith(InputFacts.WITH)), rivals);
+          rarest(
+              own.traits.stream()
+                  .filter(each -> !InputFacts.isDetail(each) && each.length() <= room),
+              rivals);
       if (trait.isEmpty()) {
         break;
       }

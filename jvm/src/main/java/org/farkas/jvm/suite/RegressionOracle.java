@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.ToIntFunction;
-import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.oracle.Accidents;
 import org.farkas.jvm.oracle.AssertedCalls;
@@ -21,7 +20,6 @@ import org.farkas.jvm.oracle.PlainInputs;
 import org.farkas.jvm.run.ChildJvm;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.Sequence;
-import org.farkas.jvm.sequence.Step;
 import org.farkas.jvm.source.TypeNames;
 import org.farkas.jvm.source.ValueSource;
 import org.jspecify.annotations.NullMarked;
@@ -83,8 +81,7 @@ final class RegressionOracle {
             Causes.of(catalog, plain, Objects.requireNonNull(test.run().result()), setUp, runs));
     Optional<Messages.Thrown> thrown = test.run().thrown();
     if (thrown.isEmpty()) {
-      Observation.Result observed = observation.of(plain, setUp, runs);
-      return explained.with(observed.sequence(), observed.checks());
+      return explained.with(observation.of(plain, setUp, runs));
     }
     if (test.fault()) {
       return explained;
@@ -95,17 +92,6 @@ final class RegressionOracle {
       checks.add(new Check(last, message, Check.Moment.MESSAGE, false));
     }
     return explained.with(plain, checks);
-  }
-
-  /** The test with one more observer, if an assertion can be made on the value that it gave. */
-  Optional<TestCase> withObserver(TestCase test, Step observer, Messages.Snapshot value) {
-    Sequence longer =
-        new Sequence(Stream.concat(test.sequence().steps().stream(), Stream.of(observer)).toList());
-    return observation
-        .ofObserver(longer, test.regular(), value)
-        .map(
-            each ->
-                test.with(longer, Stream.concat(test.checks().stream(), Stream.of(each)).toList()));
   }
 
   /**

@@ -3,6 +3,7 @@ package org.farkas.jvm.suite;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -21,6 +22,8 @@ import org.jspecify.annotations.NullMarked;
 /** Makes a test shorter and its literals plainer, as long as it still does its job. */
 @NullMarked
 final class Shrinker {
+  private static final int MAX_CONSTANTS = 3;
+
   private final ClassFitness fitness;
   private final Budget budget;
   private final Predicate<Evaluation<Candidate>> acceptable;
@@ -42,11 +45,14 @@ final class Shrinker {
       ClassFitness fitness,
       Budget budget,
       SuitableStrings strings,
+      LibraryObjects objects,
       Evaluation<Candidate> test,
       Predicate<Evaluation<Candidate>> acceptable) {
     Shrinker shrinker = new Shrinker(fitness, budget, test, acceptable);
     if (shrinker.attempt(test.test().sequence())) {
       shrinker.removeSteps();
+      objects.simplify(
+          shrinker.current(), shrinker.best.test().thrown().isEmpty(), shrinker::attemptAlike);
       shrinker.simplifyArguments();
       shrinker.removeSteps();
       strings.improve(shrinker.current(), shrinker::attempt);
@@ -66,6 +72,16 @@ final class Shrinker {
     boolean accepted = run.test().sequence().size() == smaller.size() && acceptable.test(run);
     best = accepted ? run : best;
     return accepted;
+  }
+
+  /** Accepts only a test that covers at least the same. */
+  private boolean attemptAlike(Sequence other) {
+    Evaluation<Candidate> before = best;
+    if (attempt(other) && before.covered().stream().allMatch(best.covered()::get)) {
+      return true;
+    }
+    best = before;
+    return false;
   }
 
   private void removeSteps() {
@@ -104,6 +120,36 @@ final class Shrinker {
         return;
       }
     }
+    if (step.operation().hasReceiver()) {
+      inline(step);
+    }
+  }
+
+  /** Passes null or a constant of its class instead of an object that a getter returns. */
+  private void inline(Step getter) {
+    Sequence before = current();
+    int index = before.indexOf(getter.id());
+    if (!Objects.requireNonNull(best.test().result()).present().get(index)) {
+      List<Step> steps =
+          before.steps().stream().map(each -> each.replacing(getter.result(), Value.NULL)).toList();
+      if (steps.stream()
+          .noneMatch(
+              each ->
+                  each.operation().needsObject()
+                      && each.arguments().getFirst().equals(Value.NULL))) {
+        attempt(new Sequence(steps).without(index));
+      }
+      return;
+    }
+    Class<?> type = getter.type().raw();
+    var _ =
+        getter.type().arguments().isEmpty()
+            && fitness.catalog().operations().of(type).stream()
+                .filter(each -> each.result() == type && !fitness.catalog().isDeprecated(each))
+                .map(each -> new Step(getter.id(), each, getter.type(), List.of(), List.of()))
+                .filter(TestBodySource::isConstant)
+                .limit(MAX_CONSTANTS)
+                .anyMatch(each -> attempt(before.with(index, each)));
   }
 
   private void simplifyArguments() {
@@ -135,15 +181,10 @@ final class Shrinker {
   }
 
   private void simplify(int index, int position) {
-    Predicate<Object> works =
-        value ->
-            attempt(
-                current()
-                    .with(
-                        index,
-                        current().steps().get(index).with(position, new Value.Literal(value))));
     Step step = current().steps().get(index);
     Value argument = step.arguments().get(position);
+    Predicate<Object> works = value -> replace(index, position, new Value.Literal(value));
+
     if (argument instanceof Value.Literal(String text)) {
       simplifyText(text, works);
     } else if (argument instanceof Value.Literal(Object value) && value != null) {
@@ -159,6 +200,26 @@ final class Shrinker {
         && (position > 0 || !step.operation().needsObject())) {
       var _ = works.test("abc"); // instead of null or an object
     }
+  }
+
+  /** Equal literals in other calls change too, if the test needs them equal. */
+  private boolean replace(int index, int position, Value other) {
+    Sequence before = current();
+    Step step = before.steps().get(index);
+    Value old = step.arguments().get(position);
+    Sequence alone = before.with(index, step.with(position, other));
+    Sequence together =
+        old instanceof Value.Literal(Object value) && value != null
+            ? new Sequence(
+                before.steps().stream()
+                    .map(
+                        each ->
+                            JdkTypes.texts(each.operation().owner()).isEmpty()
+                                ? each.replacing(old, other)
+                                : each)
+                    .toList())
+            : alone;
+    return attempt(alone) || (!together.equals(alone) && attempt(together));
   }
 
   private static void simplifyText(String text, Predicate<Object> works) {

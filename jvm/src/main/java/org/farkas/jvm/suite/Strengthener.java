@@ -41,6 +41,7 @@ final class Strengthener implements MutantSearch.Client {
   private final ClassFitness fitness;
   private final RegressionOracle oracle;
   private final SuitableStrings strings;
+  private final LibraryObjects objects;
   private final ExtraObservers observers;
   private final MutantRunner runner;
   private final ChildJvm jvm;
@@ -58,6 +59,7 @@ final class Strengthener implements MutantSearch.Client {
       ClassSearch search,
       RegressionOracle oracle,
       SuitableStrings strings,
+      LibraryObjects objects,
       MutantRunner runner,
       ChildJvm jvm) {
     this.catalog = catalog;
@@ -65,7 +67,8 @@ final class Strengthener implements MutantSearch.Client {
     this.fitness = search.fitness();
     this.oracle = oracle;
     this.strings = strings;
-    this.observers = new ExtraObservers(catalog, search.choices(), oracle);
+    this.objects = objects;
+    this.observers = new ExtraObservers(catalog, search.choices());
     this.runner = runner;
     this.jvm = jvm;
     this.fuel = 10 * fitness.fuel();
@@ -198,7 +201,9 @@ final class Strengthener implements MutantSearch.Client {
         suite.entries().stream()
             .map(each -> each.test)
             .filter(each -> each.last().operation().equals(test.steps().getLast().operation()))
-            .max(Comparator.comparingInt(each -> each.sequence().size() - each.regular()))
+            .max(
+                Comparator.<TestCase, Boolean>comparing(each -> each.run().sequence().equals(test))
+                    .thenComparingInt(each -> each.spare().sequence().size() - each.regular()))
             .map(each -> observers.appendedLike(test, each))
             .orElse(test);
     return new Messages.Run(
@@ -228,10 +233,13 @@ final class Strengthener implements MutantSearch.Client {
   }
 
   private Optional<MeasuredSuite.Entry> withObserver(MeasuredSuite.Entry entry, int mutant) {
-    return observers
-        .showing(entry.test, mutant, runner, fuel)
-        .flatMap(this::measured)
-        .filter(each -> each.kills(mutant));
+    Optional<MeasuredSuite.Entry> stronger =
+        ExtraObservers.showing(entry.test, mutant, runner, fuel).stream()
+            .flatMap(each -> measured(each).stream())
+            .filter(each -> each.kills(mutant))
+            .findFirst();
+    stronger.ifPresent(each -> each.inherit(entry));
+    return stronger;
   }
 
   /** The test takes the place of those that it makes redundant. */
@@ -289,7 +297,9 @@ final class Strengthener implements MutantSearch.Client {
           return run.test().sequence().size() == other.size() && acceptable.test(run);
         };
     Sequence small =
-        Shrinker.shrink(fitness, runner.budget(), strings, start, acceptable).test().sequence();
+        Shrinker.shrink(fitness, runner.budget(), strings, objects, start, acceptable)
+            .test()
+            .sequence();
     return Optional.of(small)
         .filter(_ -> !runner.budget().exhausted())
         .flatMap(_ -> asserted(telling(small, works)));

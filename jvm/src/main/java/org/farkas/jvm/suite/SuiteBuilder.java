@@ -86,7 +86,11 @@ public final class SuiteBuilder {
               oracle.stable(
                   oracle.stable(oracle.stable(some, jvm, true), east, false), west, false);
       List<TestCase> chosen =
-          new TestSelection(fitness, budget, new SuitableStrings(parameters))
+          new TestSelection(
+                  fitness,
+                  budget,
+                  new SuitableStrings(parameters),
+                  new LibraryObjects(catalog, archive.values()))
               .choose(archive, goals.targets()).stream()
                   .map(test -> oracle.assertions(test, jvm))
                   .toList();
@@ -127,7 +131,14 @@ public final class SuiteBuilder {
       runner.start(how.budget());
       strong =
           new Strengthener(
-                  catalog, goals, search, oracle, new SuitableStrings(parameters), runner, jvm)
+                  catalog,
+                  goals,
+                  search,
+                  oracle,
+                  new SuitableStrings(parameters),
+                  new LibraryObjects(catalog, archive.values()),
+                  runner,
+                  jvm)
               .strengthen(
                   regular,
                   archive.values().stream().map(each -> each.test().sequence()).toList(),

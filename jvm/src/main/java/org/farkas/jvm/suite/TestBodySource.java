@@ -186,7 +186,7 @@ final class TestBodySource {
         checks.stream()
             .filter(each -> each.step() == index && each.moment() == Check.Moment.RESULT)
             .findFirst();
-    if (index == test.regular() - 1 && written.stream().anyMatch(View.EQUAL_HASHES::is)) {
+    if (index == test.regular() - 1 && test.comparesHashes()) {
       return; // the assertion makes the call
     }
     if (View.CALLS.is(step)) {

@@ -5,9 +5,12 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.oracle.Causes;
 import org.farkas.jvm.oracle.Check;
+import org.farkas.jvm.oracle.Observation;
+import org.farkas.jvm.oracle.View;
 import org.farkas.jvm.search.Candidate;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Step;
@@ -18,6 +21,7 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param sequence its steps, followed by the observers that its checks need
  * @param regular the number of steps before the observers
+ * @param spare further checks that hold, for mutants that the others do not show
  * @param fault whether it belongs to the findings
  * @param erased whether to write raw types, because the compiler refused the generic ones
  */
@@ -27,6 +31,7 @@ record TestCase(
     Sequence sequence,
     int regular,
     List<Check> checks,
+    Observation.Assertions spare,
     Causes causes,
     boolean fault,
     boolean erased) {
@@ -34,7 +39,14 @@ record TestCase(
   /** A test without assertions. */
   static TestCase of(Candidate run, boolean fault) {
     return new TestCase(
-        run, run.sequence(), run.sequence().size(), List.of(), Causes.UNKNOWN, fault, false);
+        run,
+        run.sequence(),
+        run.sequence().size(),
+        List.of(),
+        new Observation.Assertions(run.sequence(), List.of()),
+        Causes.UNKNOWN,
+        fault,
+        false);
   }
 
   /** The call that the test is about. */
@@ -45,6 +57,12 @@ record TestCase(
   /** Whether it expects neither a value nor a failure of its last call. */
   boolean assertsNothing() {
     return checks.isEmpty() && run.thrown().isEmpty() && !run.crashes();
+  }
+
+  /** Whether it is a test of {@code hashCode} whose assertion makes the last call. */
+  boolean comparesHashes() {
+    return last().operation().name().equals("hashCode")
+        && written().steps().stream().anyMatch(View::comparesHashes);
   }
 
   /** The run whose result {@link #passesIn} judges. */
@@ -86,11 +104,32 @@ record TestCase(
   }
 
   TestCase with(Sequence observed, List<Check> others) {
-    return new TestCase(run, observed, regular, others, causes, fault, erased);
+    return new TestCase(run, observed, regular, others, spare, causes, fault, erased);
+  }
+
+  TestCase with(Observation.Result observed) {
+    Observation.Assertions chosen = observed.chosen();
+    return new TestCase(
+        run, chosen.sequence(), regular, chosen.checks(), observed.spare(), causes, fault, erased);
+  }
+
+  /** The test with one of its spare checks. */
+  TestCase with(Check extra) {
+    Sequence all = spare.sequence();
+    Step observer = all.steps().get(extra.step());
+    Sequence longer =
+        all.retaining(each -> each.equals(observer) || sequence.steps().contains(each));
+    List<Check> more =
+        Stream.concat(
+                checks.stream().map(each -> each.moved(sequence, longer)),
+                Stream.of(extra.moved(all, longer)))
+            .distinct()
+            .toList();
+    return with(longer, more);
   }
 
   TestCase with(Causes found) {
-    return new TestCase(run, sequence, regular, checks, found, fault, erased);
+    return new TestCase(run, sequence, regular, checks, spare, found, fault, erased);
   }
 
   TestCase without(Check check) {
@@ -98,6 +137,6 @@ record TestCase(
   }
 
   TestCase withRawTypes() {
-    return new TestCase(run, sequence, regular, checks, causes, fault, true);
+    return new TestCase(run, sequence, regular, checks, spare, causes, fault, true);
   }
 }

@@ -25,10 +25,13 @@ final class TestSelection {
   private final Findings findings;
   private final Budget budget;
   private final SuitableStrings strings;
+  private final LibraryObjects objects;
   private final List<Evaluation<Candidate>> chosen = new ArrayList<>();
   private final BitSet covered = new BitSet();
 
-  TestSelection(ClassFitness fitness, Budget budget, SuitableStrings strings) {
+  TestSelection(
+      ClassFitness fitness, Budget budget, SuitableStrings strings, LibraryObjects objects) {
+    this.objects = objects;
     this.strings = strings;
     this.fitness = fitness;
     this.findings = fitness.findings();
@@ -62,6 +65,7 @@ final class TestSelection {
                           fitness,
                           budget,
                           strings,
+                          objects,
                           run,
                           smaller -> findings.keyOf(smaller.test()).equals(Optional.of(key))));
             });
@@ -83,6 +87,7 @@ final class TestSelection {
               fitness,
               budget,
               strings,
+              objects,
               test,
               smaller -> smaller.covered().get(goal) && severity(smaller) <= severity(test)));
     }
