@@ -71,6 +71,11 @@ public final class Accidents {
     this.approximates = calls.stream().anyMatch(APPROXIMATE.asMatchPredicate());
   }
 
+  /** Two objects that hold the time of their creation may be equal in one run and not in the next. */
+  boolean readsClock() {
+    return readsClock;
+  }
+
   /** Whether the result of a step of a test must not be asserted. */
   boolean isAccident(Step step, Expected value, Sequence test) {
     String name = step.operation().name();

@@ -30,7 +30,7 @@ public final class Observation {
   /** The arguments of a fake's call lie up to four steps deep themselves. */
   private static final int MAX_DEPTH_OF_CALLS = 6;
 
-  /** For each source, so that a large state does not hide the result or the calls. */
+  /** For each source, and again for changed state, so that a large object hides none of them. */
   private static final int MAX_PROBES = 160;
 
   private final Catalog catalog;
@@ -110,7 +110,7 @@ public final class Observation {
   private static boolean hasRoom(Probe probe, List<Probe> roots) {
     return View.CALLS.is(probe.step)
         || probe.step.operation().kind() == Messages.Kind.FAKE
-        || roots.stream().flatMap(Probe::all).filter(each -> each.source == probe.source).count()
+        || roots.stream().flatMap(Probe::all).filter(each -> each.source == probe.source && each.changed() == probe.changed()).count()
             < MAX_PROBES;
   }
 
@@ -217,7 +217,7 @@ public final class Observation {
     }
     Class<?> type = probe.step.type().raw();
     if (View.comparesHashes(probe.step)) {
-      return Optional.of(value).filter(each -> !each.isDefault());
+      return Optional.of(value).filter(each -> !each.isDefault()).filter(_ -> View.EQUAL_HASHES.is(probe.step) || !accidents.readsClock());
     }
     if (View.CAST.is(probe.step)) {
       return Optional.of(new Expected.Present(type.getName()));

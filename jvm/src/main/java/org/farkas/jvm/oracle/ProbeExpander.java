@@ -186,7 +186,7 @@ final class ProbeExpander {
     } else if (Collection.class.isAssignableFrom(raw) && size == 1) {
       steps.view(probe, View.ONLY_ELEMENT, steps.argument(type, Iterable.class, 0));
     } else if (Map.class.isAssignableFrom(raw)) {
-      parts.stream().forEach(each -> mapValue(probe, ((Expected.Parts) each).parts().getFirst()));
+      parts.forEach(each -> mapValue(probe, ((Expected.Parts) each).parts().getFirst()));
     } else if (shape == Shape.OPTIONAL) {
       steps.named(probe.step, "get|getAs\\w+").forEach(each -> probe.add(each, probe.source));
     }
