@@ -58,7 +58,7 @@ final class ClassSubject implements Subject, JobOptions {
   private static final double STRENGTHENING_SHARE = 0.35;
 
   /** The most variations for one mutant; there are more if mutants are targets. */
-  private static final int ROUNDS = 150, ROUNDS_FOR_TARGETS = 1_000;
+  private static final int ROUNDS = 400, ROUNDS_FOR_TARGETS = 1_000;
 
   /** Running the suite on the mutants may take the budget again, but at least this. */
   private static final long MIN_MUTANT_TRIAL_MILLIS = 30_000;

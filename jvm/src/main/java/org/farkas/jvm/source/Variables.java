@@ -1,5 +1,6 @@
 package org.farkas.jvm.source;
 
+import org.farkas.jvm.names.Words;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -21,7 +22,9 @@ import org.jspecify.annotations.NullMarked;
 /** Names the variables of one test after the parameters that take them, or after their types. */
 @NullMarked
 public final class Variables {
-  /** These would hide a package or a field of the test class. */
+  private static final int MAX_LENGTH = 20;
+
+/** These would hide a package or a field of the test class. */
   private final Set<String> used =
       new HashSet<>(
           Set.of("java", "javax", "org", "com", "net", "io", "thrown", StaticStateSource.FIELD));
@@ -81,7 +84,13 @@ public final class Variables {
             () ->
                 Optional.of(uncapitalised(property))
                     .filter(each -> getter && SourceVersion.isName(each)))
-        .orElse(after(step.type().raw()));
+        .orElse(shortened(after(step.type().raw())));
+  }
+
+  /** A long name becomes its last word: {@code messageQueueConnection} gives {@code connection}. */
+  public static String shortened(String name) {
+    String word = Words.split(name).getLast();
+    return name.length() > MAX_LENGTH && word.length() > 2 && SourceVersion.isName(word) ? word : name;
   }
 
   public static String after(Class<?> type) {
@@ -108,7 +117,7 @@ public final class Variables {
   public String fresh(String wanted) {
     String name = wanted;
     for (int number = 2; !used.add(name); number++) {
-      name = wanted + number;
+      name = wanted + (wanted.matches(".*\\d") ? "_" : "") + number;
     }
     return name;
   }

@@ -86,7 +86,7 @@ final class SharedSetUp {
                       take(
                           group,
                           List.of(),
-                          Variables.after(group.getFirst().root().type().raw()),
+                          Variables.shortened(Variables.after(group.getFirst().root().type().raw())),
                           true));
     }
     List<List<Use>> groups = new ArrayList<>(groups(all, false));
