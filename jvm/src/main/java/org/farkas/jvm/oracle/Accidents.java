@@ -71,7 +71,9 @@ public final class Accidents {
     this.approximates = calls.stream().anyMatch(APPROXIMATE.asMatchPredicate());
   }
 
-  /** Two objects that hold the time of their creation may be equal in one run and not in the next. */
+  /**
+   * Two objects that hold the time of their creation may be equal in one run and not in the next.
+   */
   boolean readsClock() {
     return readsClock;
   }

@@ -110,7 +110,10 @@ public final class Observation {
   private static boolean hasRoom(Probe probe, List<Probe> roots) {
     return View.CALLS.is(probe.step)
         || probe.step.operation().kind() == Messages.Kind.FAKE
-        || roots.stream().flatMap(Probe::all).filter(each -> each.source == probe.source && each.changed() == probe.changed()).count()
+        || roots.stream()
+                .flatMap(Probe::all)
+                .filter(each -> each.source == probe.source && each.changed() == probe.changed())
+                .count()
             < MAX_PROBES;
   }
 
@@ -217,7 +220,9 @@ public final class Observation {
     }
     Class<?> type = probe.step.type().raw();
     if (View.comparesHashes(probe.step)) {
-      return Optional.of(value).filter(each -> !each.isDefault()).filter(_ -> View.EQUAL_HASHES.is(probe.step) || !accidents.readsClock());
+      return Optional.of(value)
+          .filter(each -> !each.isDefault())
+          .filter(_ -> View.EQUAL_HASHES.is(probe.step) || !accidents.readsClock());
     }
     if (View.CAST.is(probe.step)) {
       return Optional.of(new Expected.Present(type.getName()));

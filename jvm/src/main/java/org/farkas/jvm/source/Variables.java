@@ -1,6 +1,5 @@
 package org.farkas.jvm.source;
 
-import org.farkas.jvm.names.Words;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -12,6 +11,7 @@ import java.util.stream.Stream;
 import javax.lang.model.SourceVersion;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.names.ParameterNames;
+import org.farkas.jvm.names.Words;
 import org.farkas.jvm.oracle.View;
 import org.farkas.jvm.sequence.Operation;
 import org.farkas.jvm.sequence.Sequence;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.NullMarked;
 public final class Variables {
   private static final int MAX_LENGTH = 20;
 
-/** These would hide a package or a field of the test class. */
+  /** These would hide a package or a field of the test class. */
   private final Set<String> used =
       new HashSet<>(
           Set.of("java", "javax", "org", "com", "net", "io", "thrown", StaticStateSource.FIELD));
@@ -90,7 +90,9 @@ public final class Variables {
   /** A long name becomes its last word: {@code messageQueueConnection} gives {@code connection}. */
   public static String shortened(String name) {
     String word = Words.split(name).getLast();
-    return name.length() > MAX_LENGTH && word.length() > 2 && SourceVersion.isName(word) ? word : name;
+    return name.length() > MAX_LENGTH && word.length() > 2 && SourceVersion.isName(word)
+        ? word
+        : name;
   }
 
   public static String after(Class<?> type) {

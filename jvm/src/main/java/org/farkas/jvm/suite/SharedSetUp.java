@@ -86,7 +86,8 @@ final class SharedSetUp {
                       take(
                           group,
                           List.of(),
-                          Variables.shortened(Variables.after(group.getFirst().root().type().raw())),
+                          Variables.shortened(
+                              Variables.after(group.getFirst().root().type().raw())),
                           true));
     }
     List<List<Use>> groups = new ArrayList<>(groups(all, false));
