@@ -2,6 +2,7 @@ package org.farkas.jvm.source;
 
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -10,15 +11,19 @@ import java.util.stream.Stream;
 import javax.lang.model.SourceVersion;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.names.ParameterNames;
+import org.farkas.jvm.names.Words;
 import org.farkas.jvm.oracle.View;
 import org.farkas.jvm.sequence.Operation;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Step;
+import org.farkas.jvm.sequence.Value;
 import org.jspecify.annotations.NullMarked;
 
 /** Names the variables of one test after the parameters that take them, or after their types. */
 @NullMarked
 public final class Variables {
+  private static final int MAX_LENGTH = 20;
+
   /** These would hide a package or a field of the test class. */
   private final Set<String> used =
       new HashSet<>(
@@ -56,6 +61,11 @@ public final class Variables {
     if (View.CALLS.is(step)) {
       return View.calledMethod(step).replaceFirst("\\(.*", "Calls");
     }
+    if (View.LIST_ELEMENT.is(step)
+        && step.type().raw() == List.class
+        && View.CALLS.is(sequence.step((Value.Reference) step.arguments().getFirst()))) {
+      return "arguments";
+    }
     String property = operation.name().replaceFirst("^get(?=[A-Z][a-z])", "");
     boolean getter =
         operation.hasReceiver()
@@ -74,7 +84,15 @@ public final class Variables {
             () ->
                 Optional.of(uncapitalised(property))
                     .filter(each -> getter && SourceVersion.isName(each)))
-        .orElse(after(step.type().raw()));
+        .orElse(shortened(after(step.type().raw())));
+  }
+
+  /** A long name becomes its last word: {@code messageQueueConnection} gives {@code connection}. */
+  public static String shortened(String name) {
+    String word = Words.split(name).getLast();
+    return name.length() > MAX_LENGTH && word.length() > 2 && SourceVersion.isName(word)
+        ? word
+        : name;
   }
 
   public static String after(Class<?> type) {
@@ -101,7 +119,7 @@ public final class Variables {
   public String fresh(String wanted) {
     String name = wanted;
     for (int number = 2; !used.add(name); number++) {
-      name = wanted + number;
+      name = wanted + (wanted.matches(".*\\d") ? "_" : "") + number;
     }
     return name;
   }
