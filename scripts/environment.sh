@@ -88,16 +88,21 @@ stamp=$root/cli/target/farkas.stamp
 own_start_cache=$root/cli/target/farkas.aot
 start_cache=${FARKAS_START_CACHE:-$own_start_cache}
 
-# The heap's cap leaves room for native solvers and child processes within 1 GiB.
+processors=$(getconf _NPROCESSORS_ONLN 2>/dev/null || echo 4)
+
+# The heap may take 60 % of the memory of the machine or of its control group, whichever is less;
+# the rest is for native solvers and child processes. More than 1.5 GiB for each processor would
+# only make collections longer, and above 30 GiB references double in size. An -Xmx overrides this.
 java_options=(
-  -XX:+UseSerialGC -XX:+UseCompactObjectHeaders -Xmx700m
+  -XX:+UseSerialGC -XX:+UseCompactObjectHeaders -XX:+UseCompressedOops -XX:MaxRAMPercentage=60
+  "-XX:ErgoHeapSizeLimit=$((1536 * (processors < 2 ? 2 : processors > 20 ? 20 : processors)))m"
   --enable-native-access=ALL-UNNAMED -Dorg.bytedeco.javacpp.nopointergc=true
 )
 
 # With two processors the optimising compiler takes as much from the search as it gives back, and
 # twice the processor's time (benchmarks/strategies --compilers compares). With more it works beside.
 few_processors() {
-  [ "$(getconf _NPROCESSORS_ONLN 2>/dev/null || echo 4)" -le 2 ]
+  [ "$processors" -le 2 ]
 }
 if few_processors; then
   java_options+=(-XX:TieredStopAtLevel=1)

@@ -6,6 +6,10 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +30,24 @@ class LauncherTest {
     Path cache = Files.createFile(scratch.resolve("start.aot")); // as where Java can make none
     assertThat(output(cache, "")).isEqualTo("farkas 0.1.0\n");
     assertThat(output(cache, "-Xmx300m -XX:-UseCompactObjectHeaders")).isEqualTo("farkas 0.1.0\n");
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void theHeapFollowsTheMemoryUnlessTheUserGivesItsSize() throws Exception {
+    assertThat(heapMebibytes("-XX:MaxRAM=1000m")).isEqualTo(600);
+    assertThat(heapMebibytes("-XX:MaxRAM=4000m")).isEqualTo(2400);
+    assertThat(heapMebibytes("-XX:MaxRAM=64g")).isBetween(3L << 10, 30L << 10);
+    assertThat(heapMebibytes("-XX:MaxRAM=1000m -Xmx800m")).isEqualTo(800);
+  }
+
+  private long heapMebibytes(String javaOptions) throws IOException, InterruptedException {
+    Path noCache = Files.writeString(scratch.resolve("start.aot"), "");
+    Matcher size =
+        Pattern.compile(" MaxHeapSize += (\\d+)")
+            .matcher(output(noCache, "-XX:+PrintFlagsFinal " + javaOptions));
+    assertThat(size.find()).isTrue();
+    return Long.parseLong(size.group(1)) >> 20;
   }
 
   /** What is printed, standard error included. */

@@ -26,6 +26,7 @@ public final class CrashReport {
    */
   public static Diagnostic of(Throwable failure, List<String> arguments) {
     DebugLog.failure("reported", failure);
+    long heapBytes = Runtime.getRuntime().maxMemory();
     return switch (failure) {
       case DiagnosticException e when e.diagnostic().category() != Category.INTERNAL ->
           e.diagnostic();
@@ -34,8 +35,9 @@ public final class CrashReport {
               Category.RESOURCES,
               "out-of-memory",
               "Farkas ran out of memory",
-              "increase the heap, such as FARKAS_JAVA_OPTS=-Xmx2g; for C, a smaller --length"
-                  + " helps");
+              "the heap has %d MiB; increase it, such as FARKAS_JAVA_OPTS=-Xmx%dg; for C, a smaller"
+                  .formatted(heapBytes >> 20, Math.ceilDiv(2 * heapBytes, 1L << 30))
+                  + " --length helps");
       case DiagnosticException e -> internal(e.diagnostic().message(), failure, arguments);
       default -> internal("Farkas failed: " + summary(failure), failure, arguments);
     };

@@ -33,7 +33,7 @@ final class InitialiserReader {
           "variable-too-large",
           "a variable of %d bytes exceeds the memory limit of %d bytes"
               .formatted(sizeBytes, MAXIMUM_BYTES),
-          "make it smaller for the test build, or give more memory: FARKAS_JAVA_OPTS=-Xmx2g");
+          "make it smaller for the test build, or give more memory: FARKAS_JAVA_OPTS=-Xmx8g");
     }
     this.bytes = new byte[(int) sizeBytes];
   }
