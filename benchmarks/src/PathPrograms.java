@@ -148,6 +148,7 @@ final class PathPrograms {
       rows.add(order(n, "late", late[n - 3]));
     }
     rows.add(order(9, "late", ""));
+    rows.add(order(10, "late", ""));
     for (int n = 3; n <= 6; n++) {
       rows.add(order(n, "eager", eager[n - 3]));
     }

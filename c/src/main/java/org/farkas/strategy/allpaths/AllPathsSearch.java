@@ -312,7 +312,7 @@ public final class AllPathsSearch {
           }
         } else {
           refuted(next);
-          if (work.spentNanos() > DEAR_NANOS) {
+          if (work.spentNanos() > DEAR_NANOS && late.filter(LateAliases::lastByRows).isEmpty()) {
             refuteMore();
           }
         }

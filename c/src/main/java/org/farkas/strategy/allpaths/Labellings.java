@@ -1,13 +1,13 @@
 package org.farkas.strategy.allpaths;
 
 import java.math.BigInteger;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.farkas.base.WorkLimit;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
@@ -16,83 +16,201 @@ import org.farkas.solve.Answer;
 
 /**
  * All inputs that a precondition allows, written down once, where they are not too many: a relation
- * given by its extension. Paths keep the rows that follow them; a path's continuations choose among
- * its rows.
+ * given by its extension. Each condition of a path partitions the rows that reach it, so a row is
+ * evaluated once for each condition of its own path, and the other outcome costs nothing.
  */
 final class Labellings {
-  private static final int MAX_ROWS = 500_000;
+  private static final int MAX_BYTES = 48 << 20;
+  private static final int MAX_ROWS = 4_000_000;
   private static final int MAX_LABELS = 4_000_000;
-  private static final long MAX_KEPT = 20_000_000;
+  private static final int MAX_COMPILED = 1_000;
+
+  /** Labels that are only checked against pairs are so much cheaper. */
+  private static final int PAIR_LABELS_PER_LABEL = 10;
+
+  /** Of the rows that are made from pairs, one in so many is checked. */
+  private static final int SAMPLE_PERIOD = 499;
+
+  private static final int MAX_SURPLUS_OF_INVALID_SAMPLES = 16;
 
   private final List<Term> variables;
-  private final Map<Term, Integer> columns = new HashMap<>();
+  private final Map<Term, Integer> columns;
 
-  /** Row by row, one value for each variable. */
+  /** Row by row, one value for each variable. A few rows may violate the precondition. */
   private final byte[] rows;
 
-  private final Map<Term, TermValue> compiled = new HashMap<>();
+  private final TermValue precondition;
 
-  /** The constraints of the last query but its last, each with the rows that satisfy all so far. */
-  private final List<Level> levels = new ArrayList<>();
+  /** Where the rows start; those of a {@link Part} stand together. */
+  private final int[] order;
 
-  private record Level(Term constraint, int[] rows) {}
+  private final int[] rejected;
+  private final Part all;
+  private final Map<Term, Optional<TermValue>> compiled = new HashMap<>();
 
-  private Labellings(List<Term> variables, byte[] rows) {
-    this.variables = variables;
-    this.rows = rows;
-    for (int i = 0; i < variables.size(); i++) {
-      columns.put(variables.get(i), i);
+  /** The rows that follow a path prefix, and how the next condition divides them. */
+  private static final class Part {
+    final int from;
+    final int to;
+    Term condition;
+    Part whenTrue;
+    Part whenFalse;
+
+    Part(int from, int to) {
+      this.from = from;
+      this.to = to;
     }
+
+    /** The rows that satisfy a constraint; null unless it is an outcome of the condition. */
+    Part known(Term constraint) {
+      if (condition == null || constraint == condition) {
+        return whenTrue;
+      }
+      return negates(constraint, condition) || negates(condition, constraint) ? whenFalse : null;
+    }
+
+    void forgetCondition() {
+      condition = null;
+      whenTrue = null;
+      whenFalse = null;
+    }
+  }
+
+  private Labellings(Listing listing) {
+    this.variables = listing.variables;
+    this.columns = listing.columns;
+    this.precondition = listing.precondition;
+    this.rows = listing.rows;
+    this.order = new int[listing.size / variables.size()];
+    Arrays.setAll(order, row -> row * variables.size());
+    this.rejected = new int[order.length];
+    this.all = new Part(0, order.length);
+  }
+
+  private static boolean negates(Term one, Term other) {
+    return switch (one.operator()) {
+      case NOT -> one.operand(0) == other;
+      case ULT -> other.operator() == Operator.ULE && swapped(one, other);
+      case SLT -> other.operator() == Operator.SLE && swapped(one, other);
+      default -> false;
+    };
+  }
+
+  private static boolean swapped(Term one, Term other) {
+    return one.operand(0) == other.operand(1) && one.operand(1) == other.operand(0);
   }
 
   /** The inputs that satisfy a condition; empty if they are too many, or can't be listed. */
   static Optional<Labellings> of(Term base, WorkLimit limit) {
     return TermNetwork.of(List.of(base))
         .filter(network -> network.assign(network.number(base), 1))
-        .flatMap(network -> new Listing(network, limit).all());
+        .flatMap(network -> new Listing(network, limit).all(base));
   }
 
-  /** Writes down all solutions of a network. */
+  /**
+   * Writes down all solutions of a network. It first tries the rows in which every two values fit
+   * together, which is much quicker than to propagate each label, and exact for a permutation.
+   */
   private static final class Listing {
     private final TermNetwork network;
     private final WorkLimit limit;
-    private final List<Integer> nodes = new ArrayList<>();
+    private final List<Term> variables;
+    private final Map<Term, Integer> columns = new HashMap<>();
+    private final int[] nodes;
+    private final byte[] row;
+    private TermValue precondition;
     private byte[] rows = new byte[1 << 12];
     private int size;
     private int labels;
+    private int surplusOfInvalid;
+
+    /** By column and value: the values that remain for each column. */
+    private long[][][] remaining;
 
     Listing(TermNetwork network, WorkLimit limit) {
       this.network = network;
       this.limit = limit;
+      this.nodes =
+          IntStream.range(0, network.size())
+              .filter(node -> network.operator(node) == Operator.VARIABLE)
+              .toArray();
+      this.variables = Arrays.stream(nodes).mapToObj(network::term).toList();
+      variables.forEach(variable -> columns.put(variable, columns.size()));
+      this.row = new byte[nodes.length];
     }
 
-    Optional<Labellings> all() {
-      for (int node = 0; node < network.size(); node++) {
-        if (network.operator(node) == Operator.VARIABLE) {
-          if (!network.small(node)) {
-            return Optional.empty();
-          }
-          nodes.add(node);
-        }
-      }
-      if (nodes.isEmpty() || !list(0)) {
+    Optional<Labellings> all(Term base) {
+      precondition = TermValue.of(base, columns).orElse(null);
+      if (precondition == null
+          || nodes.length == 0
+          || !Arrays.stream(nodes).allMatch(network::small)
+          || !probePairs()) {
         return Optional.empty();
       }
-      List<Term> variables = nodes.stream().map(network::term).toList();
-      return Optional.of(new Labellings(variables, Arrays.copyOf(rows, size)));
+      long[][] domains = new long[nodes.length + 1][nodes.length];
+      domains[0] = domains();
+      if (!listByPairs(0, domains)) {
+        size = 0;
+        labels = 0;
+        if (!list(0)) {
+          return Optional.empty();
+        }
+      }
+      return Optional.of(new Labellings(this));
     }
 
-    private boolean list(int from) {
-      if (from == nodes.size()) {
-        return add();
-      }
-      int node = nodes.get(from);
-      for (long value : network.values(node)) {
-        if (++labels > MAX_LABELS || (labels & 255) == 0 && limit.passed()) {
+    private long[] domains() {
+      return Arrays.stream(nodes).mapToLong(network::set).toArray();
+    }
+
+    private boolean probePairs() {
+      remaining = new long[nodes.length][Long.SIZE][];
+      for (int column = 0; column < nodes.length; column++) {
+        for (long value : network.values(nodes[column])) {
+          int mark = network.mark();
+          remaining[column][(int) value] = network.assign(nodes[column], value) ? domains() : null;
+          network.undo(mark);
+        }
+        if (limit.passed()) {
           return false;
         }
+      }
+      return true;
+    }
+
+    private boolean listByPairs(int column, long[][] domains) {
+      if (column == nodes.length) {
+        if (size / row.length % SAMPLE_PERIOD == 0) {
+          boolean valid = precondition.holds(row, 0);
+          surplusOfInvalid = Math.max(0, surplusOfInvalid + (valid ? -1 : 1));
+        }
+        return surplusOfInvalid <= MAX_SURPLUS_OF_INVALID_SAMPLES && add();
+      }
+      long[] before = domains[column];
+      long[] after = domains[column + 1];
+      for (long rest = before[column]; rest != 0; rest &= rest - 1) {
+        row[column] = (byte) Long.numberOfTrailingZeros(rest);
+        long[] allowed = remaining[column][row[column]];
+        boolean possible = allowed != null;
+        for (int later = column + 1; possible && later < nodes.length; later++) {
+          after[later] = before[later] & allowed[later];
+          possible = after[later] != 0;
+        }
+        if (!mayLabel(PAIR_LABELS_PER_LABEL) || (possible && !listByPairs(column + 1, domains))) {
+          return false;
+        }
+      }
+      return true;
+    }
+
+    private boolean list(int column) {
+      if (column == nodes.length) {
+        return add();
+      }
+      for (long value : network.values(nodes[column])) {
+        row[column] = (byte) value;
         int mark = network.mark();
-        boolean listed = !network.assign(node, value) || list(from + 1);
+        boolean listed = mayLabel(1) && (!network.assign(nodes[column], value) || list(column + 1));
         network.undo(mark);
         if (!listed) {
           return false;
@@ -101,111 +219,87 @@ final class Labellings {
       return true;
     }
 
+    private boolean mayLabel(int cheaper) {
+      return ++labels <= cheaper * MAX_LABELS && (labels % (256 * cheaper) != 0 || !limit.passed());
+    }
+
     private boolean add() {
-      if (size / nodes.size() >= MAX_ROWS) {
+      if (size / row.length >= MAX_ROWS || size + row.length > MAX_BYTES) {
         return false;
       }
-      if (size + nodes.size() > rows.length) {
-        rows = Arrays.copyOf(rows, 2 * rows.length + nodes.size());
+      if (size + row.length > rows.length) {
+        rows = Arrays.copyOf(rows, Math.min(MAX_BYTES, 2 * rows.length + row.length));
       }
-      for (int node : nodes) {
-        rows[size++] = (byte) network.low(node);
-      }
+      System.arraycopy(row, 0, rows, size, row.length);
+      size += row.length;
       return true;
     }
   }
 
-  int size() {
-    return rows.length / variables.size();
-  }
-
   /**
-   * A row that satisfies all constraints, as a model; empty if they can't be read. The first one is
-   * the condition that the rows were made from.
+   * A row that satisfies all constraints, as a model; empty if they can't be read, or if time runs
+   * out. The first one is the condition that the rows were made from.
    */
-  Optional<Answer> answer(List<Term> constraints) {
-    int common = 0;
-    while (common < levels.size()
-        && common < constraints.size() - 1
-        && levels.get(common).constraint() == constraints.get(common)) {
-      common++;
-    }
-    levels.subList(common, levels.size()).clear();
-    for (int i = common; i < constraints.size() - 1; i++) {
-      Optional<TermValue> value = value(constraints.get(i));
-      if (value.isEmpty()) {
-        return Optional.empty();
+  Optional<Answer> answer(List<Term> constraints, WorkLimit limit) {
+    Part part = all;
+    Optional<TermValue> last = Optional.empty();
+    for (int i = 1; i < constraints.size() && part.from < part.to; i++) {
+      Term constraint = constraints.get(i);
+      boolean inPrefix = i < constraints.size() - 1;
+      if (part.known(constraint) == null) {
+        Optional<TermValue> value = value(constraint);
+        if (value.isEmpty() || limit.passed()) {
+          return Optional.empty();
+        }
+        if (!inPrefix && part.condition != null) {
+          last = value; // the path's own condition is still needed
+          break;
+        }
+        divide(part, constraint, value.get());
       }
-      levels.add(new Level(constraints.get(i), satisfying(value.get(), rowsSoFar())));
-      if (kept() > MAX_KEPT) {
-        levels.clear();
-        return Optional.empty();
+      Part next = part.known(constraint);
+      if (inPrefix) { // the enumeration is depth first, so it is done with the other outcome
+        (next == part.whenTrue ? part.whenFalse : part.whenTrue).forgetCondition();
       }
+      part = next;
     }
-    Optional<TermValue> last = value(constraints.getLast());
-    if (last.isEmpty()) {
-      return Optional.empty();
-    }
-    for (int row : rowsSoFar()) {
-      if (holds(last.get(), row)) {
-        return Optional.of(new Answer.Sat(model(row)));
+    for (int i = part.from; i < part.to; i++) {
+      int start = order[i];
+      if ((last.isEmpty() || last.get().holds(rows, start)) && precondition.holds(rows, start)) {
+        return Optional.of(new Answer.Sat(model(start)));
       }
     }
     return Optional.of(new Answer.Unsat(constraints));
   }
 
-  private int[] rowsSoFar() {
-    if (!levels.isEmpty()) {
-      return levels.getLast().rows();
-    }
-    int[] all = new int[size()];
-    Arrays.setAll(all, i -> i);
-    return all;
-  }
-
-  private long kept() {
-    long kept = 0;
-    for (int i = 0; i < levels.size(); i++) {
-      int[] own = levels.get(i).rows();
-      kept += i > 0 && levels.get(i - 1).rows() == own ? 0 : own.length;
-    }
-    return kept;
-  }
-
-  private int[] satisfying(TermValue value, int[] among) {
-    int[] kept = new int[among.length];
-    int size = 0;
-    for (int row : among) {
-      if (holds(value, row)) {
-        kept[size++] = row;
-      }
-    }
-    return size == among.length ? among : Arrays.copyOf(kept, size);
-  }
-
-  private boolean holds(TermValue value, int row) {
-    return value.of(rows, row * variables.size()) != 0;
-  }
-
   private Optional<TermValue> value(Term constraint) {
-    TermValue known = compiled.get(constraint);
-    if (known != null) {
-      return Optional.of(known);
-    }
-    Optional<TermValue> made =
-        TermNetwork.of(List.of(constraint))
-            .flatMap(network -> TermValue.of(network, constraint, columns));
-    if (compiled.size() > 2_000) {
+    if (compiled.size() > MAX_COMPILED) {
       compiled.clear();
     }
-    made.ifPresent(value -> compiled.put(constraint, value));
-    return made;
+    return compiled.computeIfAbsent(constraint, _ -> TermValue.of(constraint, columns));
   }
 
-  private Assignment model(int row) {
+  private void divide(Part part, Term condition, TermValue value) {
+    int middle = part.from;
+    int others = 0;
+    for (int i = part.from; i < part.to; i++) {
+      int start = order[i];
+      if (value.holds(rows, start)) {
+        order[middle++] = start;
+      } else {
+        rejected[others++] = start;
+      }
+    }
+    System.arraycopy(rejected, 0, order, middle, others);
+    part.condition = condition;
+    part.whenTrue = new Part(part.from, middle);
+    part.whenFalse = new Part(middle, part.to);
+  }
+
+  private Assignment model(int start) {
     Map<Term, BigInteger> model = new LinkedHashMap<>();
     for (int i = 0; i < variables.size(); i++) {
-      model.put(variables.get(i), BigInteger.valueOf(rows[row * variables.size() + i]));
+      model.put(variables.get(i), BigInteger.valueOf(rows[start + i]));
     }
     return new Assignment(model, Map.of());
   }

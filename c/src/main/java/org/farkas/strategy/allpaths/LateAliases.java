@@ -39,6 +39,7 @@ final class LateAliases implements Solver {
   private long passedOn;
   private long byRowsCount;
   private long labels;
+  private boolean lastByRows;
 
   LateAliases(Solver inner) {
     this(inner, DEAR_LABELS);
@@ -54,6 +55,11 @@ final class LateAliases implements Solver {
 
   PathsFound.LateStatistics statistics() {
     return new PathsFound.LateStatistics(decided, byRowsCount, passedOn, labels);
+  }
+
+  /** Whether the last query was a look-up in a table of all inputs. */
+  boolean lastByRows() {
+    return lastByRows;
   }
 
   private static final class Dear {
@@ -81,7 +87,8 @@ final class LateAliases implements Solver {
     Assignment before = query.prefixModel().orElse(Assignment.EMPTY);
     WorkLimit limit = query.limit().share(1, 2);
     Dear base = dear.computeIfAbsent(asked.getFirst(), _ -> new Dear());
-    Optional<Answer> byRows = answerByRows(base, asked, before, limit);
+    Optional<Answer> byRows = answerByRows(base, asked, before, query.limit());
+    lastByRows = byRows.isPresent();
     if (byRows.isPresent()) {
       byRowsCount++;
       return byRows;
@@ -112,10 +119,10 @@ final class LateAliases implements Solver {
     }
     if (!base.asked) {
       base.asked = true;
-      base.rows = Labellings.of(asked.getFirst(), limit);
+      base.rows = Labellings.of(asked.getFirst(), limit.share(1, 2));
     }
     return base.rows
-        .flatMap(rows -> rows.answer(asked))
+        .flatMap(rows -> rows.answer(asked, limit))
         .map(
             answer ->
                 answer instanceof Answer.Sat(Assignment model)

@@ -132,6 +132,34 @@ class LateAliasesTest {
     assertThat(solver.statistics().byRows()).isEqualTo(4);
   }
 
+  /** As the enumeration asks: the conditions of a path, and then the other outcome of each. */
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void findsTheOtherOutcomesInATableWhosePreconditionRelatesAllInputs(int seed) {
+    Generator generator = new Generator(seed);
+    TermContext terms = generator.terms;
+    List<Term> query = generator.query();
+    Term sum =
+        generator.inputs.stream().reduce((a, b) -> terms.make(Operator.ADD, a, b)).orElseThrow();
+    Term precondition =
+        terms.all(
+            List.of(
+                terms.all(query.subList(0, 2 * INPUTS)),
+                terms.not(terms.eq(generator.inputs.get(0), generator.inputs.get(1))),
+                terms.not(terms.eq(sum, terms.constant(32, seed % 12)))));
+    List<Term> path = new ArrayList<>(List.of(precondition));
+    path.addAll(query.subList(2 * INPUTS, query.size()));
+    LateAliases solver = new LateAliases(new Nobody(), 0);
+    for (int size = path.size(); size > 1; size--) {
+      List<Term> side = new ArrayList<>(path.subList(0, size - 1));
+      side.add(terms.not(path.get(size - 1)));
+      check(generator, side, solver);
+      side.add(generator.condition(1));
+      check(generator, side, solver);
+    }
+    assertThat(solver.statistics().byRows()).isEqualTo(6);
+  }
+
   private static void check(Generator generator, List<Term> constraints, LateAliases solver) {
     switch (solver.check(new Query(constraints, CountedWork.limit(10_000)))) {
       case Answer.Sat(Assignment model) ->
