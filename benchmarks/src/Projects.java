@@ -37,8 +37,8 @@ public final class Projects {
   }
 
   private String table(Optional<String> baseline) throws Exception {
-    Path small = module(30);
-    Path large = module(300);
+    Path small = module(scratch, 30);
+    Path large = module(scratch, 300);
     List<Measured> perFunctionRuns = new ArrayList<>();
     List<Measured> firstRuns = new ArrayList<>();
     List<Measured> secondRuns = new ArrayList<>();
@@ -105,7 +105,7 @@ public final class Projects {
   }
 
   /** Small functions of seven conditions each that share static helpers and one variable. */
-  private Path module(int functions) throws IOException {
+  static Path module(Path scratch, int functions) throws IOException {
     Random random = new Random(1);
     int helpers = functions / 10;
     StringBuilder text =
