@@ -65,7 +65,7 @@ public final class CodeDistances {
    */
   public boolean canReach(List<CodePoint> stack) {
     if (reach == null) {
-      reach = new TargetCosts(reaching, targets);
+      reach = new TargetCosts(reaching, targets).withoutDistances();
     }
     return reaching.distance(stack, reach) < CodeGraph.INFINITE
         || jumps.canReach(stack, reaching, reach);

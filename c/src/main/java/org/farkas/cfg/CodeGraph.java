@@ -98,7 +98,10 @@ final class CodeGraph {
       for (int i = 0; i < block.instructions().size(); i++) {
         Instruction instruction = block.instructions().get(i);
         if (instruction instanceof Instruction.Call call) {
-          filled.calls.add(site(module, call, i));
+          CallSite site = site(module, call, i);
+          if (!site.mayPass() || !site.callees().isEmpty()) { // most calls are marks, and cost 0
+            filled.calls.add(site);
+          }
         } else if (instruction instanceof Instruction.Unsupported && !reaching) {
           filled.calls.add(new CallSite(i, List.of(), false));
         }

@@ -1,6 +1,7 @@
 package org.farkas.cfg;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import org.farkas.ir.Block;
@@ -16,17 +17,16 @@ import org.farkas.ir.Value;
  */
 public final class LiveRegisters {
   private final Function function;
-  private final BitSet[] atEnd;
-  private final BitSet[] atStart;
+
+  /** By block, ascending. Bit sets would take the number of blocks times that of registers. */
+  private final int[][] atEnd;
+
+  private final int[][] atStart;
 
   private LiveRegisters(Function function) {
     this.function = function;
-    this.atEnd = new BitSet[function.blocks().size()];
-    this.atStart = new BitSet[function.blocks().size()];
-    for (int i = 0; i < atEnd.length; i++) {
-      atEnd[i] = new BitSet();
-      atStart[i] = new BitSet();
-    }
+    this.atEnd = new int[function.blocks().size()][0];
+    this.atStart = new int[function.blocks().size()][0];
   }
 
   public static LiveRegisters of(Function function) {
@@ -47,9 +47,9 @@ public final class LiveRegisters {
   }
 
   private boolean update(Block block, List<Integer> successors) {
-    BitSet end = atEnd[block.index()];
+    BitSet end = new BitSet();
     for (int successor : successors) {
-      BitSet from = (BitSet) atStart[successor].clone();
+      BitSet from = atStart(successor);
       for (Block.Phi phi : function.blocks().get(successor).phis()) {
         from.clear(phi.result().index());
       }
@@ -60,16 +60,39 @@ public final class LiveRegisters {
         }
       }
     }
-    BitSet start = at(block.index(), 0);
-    boolean changed = !start.equals(atStart[block.index()]);
+    atEnd[block.index()] = listOf(end);
+    int[] start = listOf(at(block.index(), 0));
+    boolean changed = !Arrays.equals(start, atStart[block.index()]);
     atStart[block.index()] = start;
     return changed;
+  }
+
+  /** The live registers just before a block's first instruction. */
+  public BitSet atStart(int block) {
+    return setOf(atStart[block]);
+  }
+
+  private static BitSet setOf(int[] registers) {
+    BitSet set = new BitSet();
+    for (int i = registers.length - 1; i >= 0; i--) {
+      set.set(registers[i]);
+    }
+    return set;
+  }
+
+  private static int[] listOf(BitSet set) {
+    int[] registers = new int[set.cardinality()];
+    for (int i = 0, register = -1; i < registers.length; i++) {
+      register = set.nextSetBit(register + 1);
+      registers[i] = register;
+    }
+    return registers;
   }
 
   /** The live registers just before an instruction; their number stands for the terminator. */
   public BitSet at(int block, int instruction) {
     Block code = function.blocks().get(block);
-    BitSet live = (BitSet) atEnd[block].clone();
+    BitSet live = setOf(atEnd[block]);
     Operands.of(code.terminator()).forEach(value -> use(value, live));
     for (int i = code.instructions().size() - 1; i >= instruction; i--) {
       Instruction each = code.instructions().get(i);

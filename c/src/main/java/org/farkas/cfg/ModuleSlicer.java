@@ -1,11 +1,14 @@
 package org.farkas.cfg;
 
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.farkas.ir.Function;
 import org.farkas.ir.Module;
 import org.jspecify.annotations.NullMarked;
@@ -20,6 +23,7 @@ public final class ModuleSlicer {
   private final Module module;
   private final CallGraph calls;
   private final Set<String> alwaysKept;
+  private final Map<String, Integer> positions = new HashMap<>();
 
   /**
    * Analyses a module once.
@@ -42,6 +46,7 @@ public final class ModuleSlicer {
         roots.add(function.name());
       }
     }
+    module.functions().keySet().forEach(name -> positions.put(name, positions.size()));
     this.module = module;
     this.calls = calls;
     this.alwaysKept = calls.reachableFrom(roots);
@@ -49,9 +54,11 @@ public final class ModuleSlicer {
 
   /** The module for runs that begin in these functions. */
   public Module slice(Collection<String> entries) {
-    Set<String> reached = calls.reachableFrom(entries);
-    SequencedMap<String, Function> kept = new LinkedHashMap<>(module.functions());
-    kept.keySet().removeIf(name -> !reached.contains(name) && !alwaysKept.contains(name));
+    SequencedMap<String, Function> kept = new LinkedHashMap<>();
+    Stream.concat(alwaysKept.stream(), calls.reachableFrom(entries).stream())
+        .filter(positions::containsKey)
+        .sorted(Comparator.comparingInt(name -> positions.getOrDefault(name, 0)))
+        .forEach(name -> kept.put(name, module.functions().get(name)));
     return new Module(kept, module.globals(), module.pointerBytes(), module.littleEndian());
   }
 }

@@ -3,9 +3,12 @@ package org.farkas.cfg;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.farkas.ir.CodePoint;
 
 /**
@@ -16,51 +19,80 @@ import org.farkas.ir.CodePoint;
 final class TargetCosts {
   private final CodeGraph graph;
 
-  /** Instructions that are targets, by function and block, in order; null where there are none. */
-  private final int[][][] targets;
+  /** By function: the {@link #key}s of the targets in it, ascending; null if it has none. */
+  private final long[][] targets;
 
   /** By function and block: the cost from the block's start; null for functions not visited. */
   private final int[][] fromStart;
+
+  /** Whether {@link #fromStart} holds runs instead of costs; see {@link #withoutDistances}. */
+  private boolean runs;
 
   private final Set<Integer> open = new LinkedHashSet<>();
 
   TargetCosts(CodeGraph graph, Set<CodePoint> points) {
     this.graph = graph;
     this.fromStart = new int[graph.functions().size()][];
-    this.targets = new int[fromStart.length][][];
+    this.targets = new long[fromStart.length][];
+    Map<Integer, LongStream.Builder> keys = new HashMap<>();
     for (CodePoint point : points) {
       Integer function = graph.indexOf(point.function());
       if (function != null && point.block() < graph.function(function).blocks.size()) {
-        add(function, point);
+        keys.computeIfAbsent(function, _ -> LongStream.builder())
+            .add(key(point.block(), point.instruction()));
         open.add(function);
       }
     }
+    keys.forEach((function, all) -> targets[function] = all.build().sorted().toArray());
     solve();
   }
 
-  private void add(int function, CodePoint point) {
-    if (targets[function] == null) {
-      targets[function] = new int[graph.function(function).blocks.size()][];
+  private static long key(int block, int instruction) {
+    return (long) block << Integer.SIZE | instruction;
+  }
+
+  /**
+   * Keeps only whether costs are finite, as the blocks at which that changes. Searches keep one of
+   * these for each target, so it must not have the size of the function.
+   */
+  TargetCosts withoutDistances() {
+    for (int function = 0; function < fromStart.length; function++) {
+      if (fromStart[function] != null) {
+        IntStream.Builder changes = IntStream.builder();
+        boolean finite = false;
+        for (int block = 0; block < fromStart[function].length; block++) {
+          if ((fromStart[function][block] < CodeGraph.INFINITE) != finite) {
+            finite = !finite;
+            changes.add(block);
+          }
+        }
+        fromStart[function] = changes.build().toArray();
+      }
     }
-    int[] before = targets[function][point.block()];
-    IntStream all =
-        before == null
-            ? IntStream.of(point.instruction())
-            : IntStream.concat(Arrays.stream(before), IntStream.of(point.instruction()));
-    targets[function][point.block()] = all.sorted().toArray();
+    runs = true;
+    return this;
+  }
+
+  private int fromStart(int function, int block) {
+    if (!runs) {
+      return fromStart[function][block];
+    }
+    int found = Arrays.binarySearch(fromStart[function], block);
+    int changes = found >= 0 ? found + 1 : -found - 1;
+    return changes % 2 == 1 ? 0 : CodeGraph.INFINITE;
   }
 
   /** The first target in a block from an instruction on, or the largest number. */
   private int firstAhead(int function, int block, int instruction) {
-    int[] inBlock = targets[function] == null ? null : targets[function][block];
-    if (inBlock != null) {
-      for (int target : inBlock) {
-        if (target >= instruction) {
-          return target;
-        }
-      }
+    long[] keys = targets[function];
+    if (keys == null) {
+      return Integer.MAX_VALUE;
     }
-    return Integer.MAX_VALUE;
+    int found = Arrays.binarySearch(keys, key(block, instruction));
+    int next = found >= 0 ? found : -found - 1;
+    return next < keys.length && keys[next] >> Integer.SIZE == block
+        ? (int) keys[next]
+        : Integer.MAX_VALUE;
   }
 
   private void solve() {
@@ -132,7 +164,7 @@ final class TargetCosts {
       return Math.min(best, spent);
     }
     for (int successor : node.successors) {
-      int onward = CodeGraph.add(1, fromStart[function][successor]);
+      int onward = CodeGraph.add(1, fromStart(function, successor));
       best = Math.min(best, CodeGraph.add(spent, onward));
     }
     return best;
@@ -142,7 +174,7 @@ final class TargetCosts {
     int best = CodeGraph.INFINITE;
     for (int callee : site.callees()) {
       if (fromStart[callee] != null) {
-        best = Math.min(best, CodeGraph.add(1, fromStart[callee][FunctionGraph.ENTRY]));
+        best = Math.min(best, CodeGraph.add(1, fromStart(callee, FunctionGraph.ENTRY)));
       }
     }
     return best;

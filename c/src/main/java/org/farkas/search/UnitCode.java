@@ -1,5 +1,6 @@
 package org.farkas.search;
 
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.farkas.ir.Module;
@@ -28,6 +29,30 @@ public record UnitCode(
     Set<String> variables,
     ShapeOptions options,
     Optional<Precondition> precondition) {
+  /** Searches prepare for a function of up to so many instructions within their first slice. */
+  private static final long FEW_INSTRUCTIONS = 10_000;
+
+  private static final long INSTRUCTIONS_PER_MILLI = 50;
+
+  /**
+   * About how long a search takes to decode the unit's largest function and to build its graphs; 0
+   * unless that function is large.
+   */
+  public long preparationMillis() {
+    long largest =
+        functions.stream()
+            .map(module.functions()::get)
+            .filter(Objects::nonNull)
+            .mapToLong(
+                each ->
+                    each.blocks().stream()
+                        .mapToLong(block -> block.instructions().size() + 1)
+                        .sum())
+            .max()
+            .orElse(0);
+    return largest <= FEW_INSTRUCTIONS ? 0 : largest / INSTRUCTIONS_PER_MILLI;
+  }
+
   /** The unit's input objects, with these guesses where nothing else gives a shape. */
   public InputLayout layout(ShapeGuess guess) {
     return LayoutBuilder.build(source, function, variables, options, guess);

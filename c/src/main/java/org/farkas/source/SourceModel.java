@@ -9,11 +9,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.farkas.model.Condition;
 import org.farkas.model.Decision;
 import org.farkas.model.DecisionModel;
 import org.farkas.model.EdgeModel;
+import org.farkas.model.GroupedList;
 import org.farkas.model.Mutant;
 import org.farkas.model.SwitchInfo;
 import org.farkas.source.Language.Trait;
@@ -67,7 +67,7 @@ public record SourceModel(
     implements DecisionModel {
 
   public SourceModel {
-    functions = List.copyOf(functions);
+    functions = GroupedList.of(functions, FunctionInfo::name);
     variables = List.copyOf(variables);
     decisions = List.copyOf(decisions);
     conditions = List.copyOf(conditions);
@@ -75,7 +75,7 @@ public record SourceModel(
     fixedMemory = List.copyOf(fixedMemory);
     otherFunctions = Set.copyOf(otherFunctions);
     hiddenVariables = Set.copyOf(hiddenVariables);
-    sequences = List.copyOf(sequences);
+    sequences = GroupedList.of(sequences, FunctionInfo::name);
   }
 
   /** A model of a file for which C's rule about effective types holds. */
@@ -123,10 +123,11 @@ public record SourceModel(
     return function(name)
         .map(
             own ->
-                functions.stream()
-                            .filter(it -> it.qualifiedName().equals(own.qualifiedName()))
-                            .count()
-                        > 1
+                language().has(Trait.GENERATED_ENTRIES)
+                        && functions.stream()
+                                .filter(it -> it.qualifiedName().equals(own.qualifiedName()))
+                                .count()
+                            > 1
                     ? own.signature()
                     : own.qualifiedName())
         .orElse(name);
@@ -145,6 +146,11 @@ public record SourceModel(
   public boolean defines(String irName) {
     return function(irName).filter(FunctionInfo::defined).isPresent()
         || (otherFunctions.contains(irName) && language().has(Trait.GENERATED_ENTRIES));
+  }
+
+  /** Whether one of {@link #functions} has this name and a body. */
+  public boolean definesItself(String name) {
+    return named(functions, name).filter(FunctionInfo::defined).isPresent();
   }
 
   /** Why proofs about runs of these functions would not hold for the embedded target, if so. */
@@ -306,8 +312,11 @@ public record SourceModel(
   /** The function, or sequence of calls, of this name. */
   @Override
   public Optional<FunctionInfo> function(String name) {
-    return Stream.concat(functions.stream(), sequences.stream())
-        .filter(f -> f.name().equals(name))
-        .findFirst();
+    return named(functions, name).or(() -> named(sequences, name));
+  }
+
+  private static Optional<FunctionInfo> named(List<FunctionInfo> some, String name) {
+    List<FunctionInfo> found = GroupedList.of(some, FunctionInfo::name).named(name);
+    return found.isEmpty() ? Optional.empty() : Optional.of(found.getFirst());
   }
 }

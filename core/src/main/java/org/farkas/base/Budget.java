@@ -102,6 +102,11 @@ public final class Budget {
 
   public boolean exhausted() {
     clock.spend(ASKING_NANOS);
+    return over();
+  }
+
+  /** The same as {@link #exhausted}, but to ask is no work. For the loops of a preparation. */
+  public boolean over() {
     return calledOff() || clock.wallNanos() - deadlineNanos >= 0;
   }
 

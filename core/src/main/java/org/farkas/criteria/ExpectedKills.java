@@ -3,9 +3,11 @@ package org.farkas.criteria;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.farkas.model.Mutant;
@@ -19,11 +21,14 @@ import org.jspecify.annotations.NullMarked;
 public final class ExpectedKills {
   private final Map<Integer, SortedSet<Mutant>> byTest = new HashMap<>();
 
+  private final Map<Integer, Set<Integer>> byMutant = new HashMap<>();
+
   /** Adds to what a test is expected to kill. */
   public synchronized void add(int test, Collection<Mutant> mutants) {
     byTest
         .computeIfAbsent(test, _ -> new TreeSet<>(Comparator.comparingInt(Mutant::id)))
         .addAll(mutants);
+    mutants.forEach(each -> byMutant.computeIfAbsent(each.id(), _ -> new HashSet<>()).add(test));
   }
 
   /** The mutants of a test, by number. */
@@ -33,14 +38,12 @@ public final class ExpectedKills {
   }
 
   /** The first mutant that a test kills and no other test of the suite does. */
-  public Optional<Mutant> onlyBy(int test, Collection<Integer> suite) {
+  public synchronized Optional<Mutant> onlyBy(int test, Set<Integer> suite) {
     return of(test).stream()
-        .filter(mutant -> suite.stream().noneMatch(other -> other != test && kills(other, mutant)))
+        .filter(
+            mutant ->
+                byMutant.getOrDefault(mutant.id(), Set.of()).stream()
+                    .noneMatch(other -> other != test && suite.contains(other)))
         .findFirst();
-  }
-
-  private synchronized boolean kills(int test, Mutant mutant) {
-    SortedSet<Mutant> killed = byTest.get(test);
-    return killed != null && killed.contains(mutant);
   }
 }

@@ -3,7 +3,10 @@ package org.farkas.criteria;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
 
 /**
  * Chooses few tests that together do what all do: greedy cover (most new obligations first, then
@@ -21,11 +24,14 @@ public final class SuiteMinimiser {
    * @param obligations what it fulfils, as numbers
    * @param cost the smaller the better among equals: size of its inputs, duration
    */
-  public record Offer(int test, BitSet obligations, long cost) {
-    public Offer {
-      obligations = (BitSet) obligations.clone();
+  public record Offer(int test, List<Integer> obligations, long cost) {
+    public Offer(int test, BitSet obligations, long cost) {
+      this(test, obligations.stream().boxed().toList(), cost);
     }
   }
+
+  /** An offer with the gain that it had when it was last looked at; gains only fall. */
+  private record Ranked(Offer offer, int gain) {}
 
   /** The tests to keep, in order of number. */
   public static List<Integer> minimise(List<Offer> offers) {
@@ -34,41 +40,38 @@ public final class SuiteMinimiser {
   }
 
   private static List<Offer> cover(List<Offer> offers) {
-    BitSet missing = new BitSet();
-    offers.forEach(offer -> missing.or(offer.obligations()));
-    List<Offer> rest = new ArrayList<>(offers);
-    rest.sort(Comparator.comparingLong(Offer::cost).thenComparingInt(Offer::test));
+    PriorityQueue<Ranked> rest =
+        new PriorityQueue<>(
+            Comparator.comparingInt((Ranked each) -> -each.gain())
+                .thenComparingLong(each -> each.offer().cost())
+                .thenComparingInt(each -> each.offer().test()));
+    offers.forEach(offer -> rest.add(new Ranked(offer, offer.obligations().size())));
+    BitSet done = new BitSet();
     List<Offer> chosen = new ArrayList<>();
-    while (!missing.isEmpty()) {
-      Offer best = null;
-      int bestGain = 0;
-      for (Offer offer : rest) {
-        int gain = gain(offer, missing);
-        if (gain > bestGain) {
-          best = offer;
-          bestGain = gain;
-        }
+    while (!rest.isEmpty() && rest.element().gain() > 0) {
+      Ranked best = rest.remove();
+      List<Integer> obligations = best.offer().obligations();
+      int gain = (int) obligations.stream().filter(each -> !done.get(each)).count();
+      if (gain == best.gain()) {
+        chosen.add(best.offer());
+        obligations.forEach(done::set);
+      } else {
+        rest.add(new Ranked(best.offer(), gain));
       }
-      chosen.add(best);
-      rest.remove(best);
-      missing.andNot(best.obligations());
     }
     return chosen;
   }
 
-  private static int gain(Offer offer, BitSet missing) {
-    BitSet gained = (BitSet) offer.obligations().clone();
-    gained.and(missing);
-    return gained.cardinality();
-  }
-
   private static List<Offer> dropSuperfluous(List<Offer> chosen) {
-    List<Offer> kept = new ArrayList<>(chosen);
+    Map<Integer, Integer> fulfilling = new HashMap<>();
+    chosen.forEach(
+        offer -> offer.obligations().forEach(each -> fulfilling.merge(each, 1, Integer::sum)));
+    List<Offer> kept = new ArrayList<>();
     for (Offer candidate : chosen.reversed()) {
-      BitSet others = new BitSet();
-      kept.stream().filter(offer -> offer != candidate).forEach(o -> others.or(o.obligations()));
-      if (gain(candidate, others) == candidate.obligations().cardinality()) {
-        kept.remove(candidate);
+      if (candidate.obligations().stream().allMatch(each -> fulfilling.get(each) > 1)) {
+        candidate.obligations().forEach(each -> fulfilling.merge(each, -1, Integer::sum));
+      } else {
+        kept.add(candidate);
       }
     }
     return kept;

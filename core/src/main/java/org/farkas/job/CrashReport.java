@@ -36,7 +36,7 @@ public final class CrashReport {
               "out-of-memory",
               "Farkas ran out of memory",
               "the heap has %d MiB; increase it, such as FARKAS_JAVA_OPTS=-Xmx%dg; for C, a smaller"
-                  .formatted(heapBytes >> 20, Math.ceilDiv(2 * heapBytes, 1L << 30))
+                      .formatted(heapBytes >> 20, Math.ceilDiv(2 * heapBytes, 1L << 30))
                   + " --length helps");
       case DiagnosticException e -> internal(e.diagnostic().message(), failure, arguments);
       default -> internal("Farkas failed: " + summary(failure), failure, arguments);

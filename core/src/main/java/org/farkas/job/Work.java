@@ -25,6 +25,13 @@ public record Work(
     int workers,
     Minimisation minimisation,
     boolean strengthen) {
+  /**
+   * With the next share, this leaves 3 % of a permitted overrun of 20 % for choosing and naming.
+   */
+  private static final double SIMPLIFICATION_SHARE = 0.1;
+
+  private static final double STRENGTHENING_SHARE = 0.07;
+
   /** With the default minimisation, and without strengthening. */
   public Work(long budgetMillis, boolean deterministic, long seed, int jobs, int workers) {
     this(budgetMillis, deterministic, seed, jobs, workers, Minimisation.DEFAULT, false);
@@ -48,6 +55,20 @@ public record Work(
   /** The budget of a unit, starting now, as a part of the budget of the whole run. */
   public Budget budget(Budget whole) {
     return deterministic ? whole.ofWork(budgetMillis) : whole.slice(budgetMillis);
+  }
+
+  /**
+   * How long tests may be compacted and simplified after the budget has ended. Time that the user
+   * has given to the minimisation comes on top. Counted work has no such limit.
+   */
+  public long simplificationOverrunMillis() {
+    long asked = minimisation.equals(Minimisation.DEFAULT) ? 0 : minimisation.exactMillis();
+    return deterministic ? Integer.MAX_VALUE : asked + (long) (SIMPLIFICATION_SHARE * budgetMillis);
+  }
+
+  /** How long tests may be strengthened beyond what the search has left of the budget. */
+  public long strengtheningOverrunMillis() {
+    return deterministic ? Integer.MAX_VALUE : (long) (STRENGTHENING_SHARE * budgetMillis);
   }
 
   /** The budget of a minimum set cover, always in counted work; empty if none is wanted. */

@@ -43,6 +43,7 @@ public final class ReportBuilder {
   private final Map<String, Remark> remarks;
   private final MissingRowExplanation missingRows;
   private final Map<Integer, String> names = new HashMap<>();
+  private final Map<Integer, Integer> positions = new HashMap<>();
   private final Map<Integer, SearchResult.Test> candidates = new HashMap<>();
 
   private ReportBuilder(
@@ -57,6 +58,7 @@ public final class ReportBuilder {
     this.remarks = remarks;
     this.missingRows = missingRows;
     plan.tests().forEach(test -> names.put(test.test(), test.name()));
+    plan.tests().forEach(test -> positions.put(test.test(), positions.size()));
     found.tests().forEach(candidate -> candidates.put(candidate.number(), candidate));
   }
 
@@ -182,9 +184,10 @@ public final class ReportBuilder {
 
   /** The names of those that are in the suite, in the suite's order. */
   private List<String> named(SortedSet<Integer> tests) {
-    return plan.tests().stream()
-        .filter(test -> tests.contains(test.test()))
-        .map(SuitePlan.PlannedTest::name)
+    return tests.stream()
+        .filter(positions::containsKey)
+        .sorted(Comparator.comparing(positions::get))
+        .map(names::get)
         .toList();
   }
 

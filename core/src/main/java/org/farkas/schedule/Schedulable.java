@@ -23,6 +23,14 @@ public interface Schedulable extends AutoCloseable {
     return false;
   }
 
+  /**
+   * Whether it starts to work at once, however large the unit is. On a large unit, the other
+   * searches wait until the cheap ones stall.
+   */
+  default boolean isCheap() {
+    return false;
+  }
+
   /** How much time each of the other searches gets before this one starts. */
   default long joinsAfterMillis() {
     return 0;

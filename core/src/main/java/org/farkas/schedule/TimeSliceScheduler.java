@@ -55,6 +55,8 @@ public final class TimeSliceScheduler<S extends Schedulable> implements AutoClos
   /** Why searches ended before their work did. */
   private final List<OpenReason> losses = new ArrayList<>();
 
+  private long preparationMillis;
+
   /**
    * Creates a scheduler without searches.
    *
@@ -89,6 +91,19 @@ public final class TimeSliceScheduler<S extends Schedulable> implements AutoClos
   /** Adds a search before {@link #run}; the scheduler closes it. */
   public void add(S search) {
     searches.add(search);
+  }
+
+  /**
+   * Says how long a search that is not {@linkplain Schedulable#isCheap cheap} takes to prepare for
+   * this unit. It joins that much later, and not at all if less time is left.
+   */
+  public void expectPreparation(long millis) {
+    preparationMillis = millis;
+  }
+
+  /** Whether the time that is left is enough to prepare a search that is not cheap. */
+  public boolean hasTimeToPrepare() {
+    return budget.remainingMillis() >= preparationMillis;
   }
 
   /** The searches that were added and not abandoned, in order. */
@@ -153,7 +168,7 @@ public final class TimeSliceScheduler<S extends Schedulable> implements AutoClos
         new Turns<>(
             Stream.concat(searches.stream().filter(each -> !each.goesFirst()), fillers.stream())
                 .toList(),
-            Schedulable::joinsAfterMillis,
+            each -> each.joinsAfterMillis() + (each.isCheap() ? 0 : preparationMillis),
             Schedulable::chargedInVain);
     runNextSlice(turns); // small units end in the first slice, which is fastest on one thread
     int helpers = Math.min(workers, turns.size()) - 1;
@@ -189,10 +204,10 @@ public final class TimeSliceScheduler<S extends Schedulable> implements AutoClos
     }
   }
 
-  /** Returns false if every search that has work left is already running. */
+  /** Returns false if every search that has work left is already running, or cannot start. */
   private boolean runNextSlice(Turns<S> turns) {
     turns.dropIfAll(Schedulable::onlyAssists);
-    Optional<Turns.Turn<S>> next = turns.next();
+    Optional<Turns.Turn<S>> next = turns.next(each -> each.isCheap() || hasTimeToPrepare());
     if (next.isEmpty()) {
       return false;
     }

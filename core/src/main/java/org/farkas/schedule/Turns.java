@@ -95,12 +95,17 @@ final class Turns<T> {
   }
 
   /** Who is next; empty if all who have something to do are at it. The turn must be taken. */
-  synchronized Optional<Turn<T>> next() {
+  Optional<Turn<T>> next() {
+    return next(_ -> true);
+  }
+
+  /** The same, without those who have had no turn yet and may not begin. */
+  synchronized Optional<Turn<T>> next(Predicate<T> mayBegin) {
     boolean opening = !opened;
     opened = true;
     Optional<Contender<T>> next =
         contenders.stream()
-            .filter(each -> !each.working)
+            .filter(each -> !each.working && (each.begun || mayBegin.test(each.who)))
             .min(Comparator.comparingDouble(each -> each.chargedMillis));
     next.ifPresent(
         each -> {

@@ -70,7 +70,7 @@ class SuiteMinimiserTest {
     BitSet result = new BitSet();
     offers.stream()
         .filter(o -> !without.contains(o.test()))
-        .forEach(o -> result.or(o.obligations()));
+        .forEach(o -> o.obligations().forEach(result::set));
     return result;
   }
 }

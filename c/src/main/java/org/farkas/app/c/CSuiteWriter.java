@@ -86,11 +86,12 @@ final class CSuiteWriter implements SuiteWriter {
                     .function("free")
                     .filter(each -> each.parameters().size() > 1)
                     .isEmpty());
+    Machine machine = machine(options);
     return new TestDelivery(
             program,
             options.format().map(format -> output(format, options.criterion())),
             engine.replaySource().endingStubs(),
-            inputs -> machine(options).observe(inputs, MAX_OBSERVED_INSTRUCTIONS),
+            inputs -> machine.observe(inputs, MAX_OBSERVED_INSTRUCTIONS),
             compilers,
             warnings,
             scratch)

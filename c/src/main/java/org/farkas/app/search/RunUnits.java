@@ -1,6 +1,8 @@
 package org.farkas.app.search;
 
+import java.util.Collection;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -33,19 +35,28 @@ public final class RunUnits {
   private final CallGraph calls;
   private final WrittenVariables written;
   private final ModuleSlicer slicer;
+  private final IdentityHashMap<Module, ModuleSlicer> slicers = new IdentityHashMap<>();
 
   public RunUnits(Program program, CallGraph calls) {
     this.program = program;
     this.calls = calls;
     this.written = WrittenVariables.of(program.module());
+    this.slicer = slicer(program.module(), calls);
+  }
+
+  private ModuleSlicer slicer(Module module, CallGraph graph) {
     // The machine enters library models by itself, so only the user's functions are left out.
-    Set<String> kept = new HashSet<>(program.module().functions().keySet());
+    Set<String> kept = new HashSet<>(module.functions().keySet());
     program.source().functions().stream()
         .filter(each -> each.defined() && !each.addressTaken())
         .map(FunctionInfo::name)
         .forEach(kept::remove);
+    return new ModuleSlicer(module, graph, kept);
+  }
 
-    this.slicer = new ModuleSlicer(program.module(), calls, kept);
+  /** The part of another build of the program, such as that with mutants, for some entries. */
+  synchronized Module slice(Module build, Collection<String> entries) {
+    return slicers.computeIfAbsent(build, _ -> slicer(build, CallGraph.of(build))).slice(entries);
   }
 
   /** The part of the program that a search of this unit needs. */

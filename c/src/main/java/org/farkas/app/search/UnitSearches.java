@@ -1,5 +1,6 @@
 package org.farkas.app.search;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import org.farkas.report.Report;
 import org.farkas.schedule.OptionalStep;
 import org.farkas.search.SolverFactory;
 import org.farkas.search.StrategyResult;
+import org.farkas.search.UnitCode;
 import org.farkas.search.UnitTask;
 import org.farkas.search.confirm.Confirmer;
 import org.farkas.solve.chain.SolverStatistics;
@@ -37,9 +39,15 @@ public final class UnitSearches {
   private static final long COUPLING_MILLIS = 500;
   private static final long BOUNDARY_MILLIS = 3_000;
 
+  /** The code with mutants takes about so many times as long to prepare. */
+  private static final int MUTATED_GROWTH = 3;
+
   private final UnitEngine.Task task;
   private final GenerateOptions options;
   private final UnitEntries entries;
+
+  /** For what follows the search, up to the simplification of the tests. */
+  private final Budget finishing;
 
   /** The whole task, for one call of the unit. */
   private final UnitTask direct;
@@ -53,6 +61,10 @@ public final class UnitSearches {
     this.task = task;
     this.options = task.options();
     this.entries = new UnitEntries(units, task.function(), options, request.entries().calls());
+    this.finishing =
+        task.simplification()
+            .budget()
+            .slice(task.budget().remainingMillis() + options.work().simplificationOverrunMillis());
     this.direct =
         new UnitTask(
             entries.calls(1, false),
@@ -82,6 +94,19 @@ public final class UnitSearches {
             .map(p -> Report.Paths.counted(p.feasible(), p.infeasible(), result.complete())));
   }
 
+  /** Whether the time for strengthening is more than it takes to prepare the mutated code. */
+  public static boolean hasTimeToStrengthen(RunUnits units, UnitEngine.Task task) {
+    UnitCode code = units.of(task.function(), 1, false, task.options().shapes(), Optional.empty());
+    return MUTATED_GROWTH * code.preparationMillis() <= strengtheningMillis(task);
+  }
+
+  /** Mutants that are targets keep their own time. */
+  private static long strengtheningMillis(UnitEngine.Task task) {
+    return task.ledger().mutants().isEmpty()
+        ? task.budget().remainingMillis() + task.options().work().strengtheningOverrunMillis()
+        : Long.MAX_VALUE;
+  }
+
   /** See {@link UnitEngine#strengthen}. */
   public StrategyResult strengthened(
       StrategyResult found,
@@ -90,14 +115,21 @@ public final class UnitSearches {
       Supplier<Budget> budget) {
     Map<Integer, UnitTask> tasks = Routes.of(entries).tasksOf(direct, found);
     AssertedCalls asserted = options.assertedCalls(direct.module(), direct.source());
+    Set<String> run = new HashSet<>(Set.of(direct.function().name()));
+    found.candidates().forEach(test -> run.add(test.inputs().layout().function()));
+    for (UnitTask each : tasks.values()) {
+      run.add(each.function().name());
+      each.precondition().ifPresent(precondition -> run.add(precondition.name()));
+    }
+    Module slice = entries.units().slice(mutated, run);
     return OptionalStep.get(
             "the strengthening of the tests",
             task.progress(),
             () ->
                 new SuiteStrengthener(
-                        direct.with(budget.get()),
+                        direct.with(budget.get().slice(strengtheningMillis(task))),
                         test -> Optional.ofNullable(tasks.get(test.number())),
-                        mutated,
+                        slice,
                         asserted)
                     .run(found, request))
         .orElse(found);
@@ -110,7 +142,7 @@ public final class UnitSearches {
             task.progress(),
             () ->
                 routes.simplify(
-                    direct.with(task.simplification().budget()),
+                    direct.with(finishing),
                     found,
                     (unit, tests) -> SuiteSimplifier.simplified(unit, tests, kept, unit.budget())))
         .orElse(found);
@@ -138,8 +170,12 @@ public final class UnitSearches {
   /** Searches with a ledger of their own find only a part of the suite, so they are left out. */
   private void compact(UnitTask unit, Confirmer confirmer, SolverStatistics statistics) {
     Minimisation minimisation = options.work().minimisation();
-    if (minimisation.exact() && unit.ledger() == task.ledger()) {
-      Budget budget = task.simplification().budget().slice(minimisation.compactionMillis());
+    long millis = minimisation.compactionMillis();
+    if (minimisation.equals(Minimisation.DEFAULT)) {
+      millis = Math.min(millis, finishing.remainingMillis() / 3); // simple tests matter more
+    }
+    if (millis > unit.code().preparationMillis() && unit.ledger() == task.ledger()) {
+      Budget budget = finishing.slice(millis);
       SuiteCompaction.run(unit.with(budget), confirmer, statistics);
     }
   }
@@ -147,13 +183,13 @@ public final class UnitSearches {
   private void observeBoundaries(UnitTask unit, Confirmer confirmer) {
     Budget budget =
         unit.budget().exhausted()
-            ? task.simplification().budget().slice(BOUNDARY_MILLIS / 4)
+            ? finishing.slice(BOUNDARY_MILLIS / 4)
             : unit.budget().slice(BOUNDARY_MILLIS);
     ObservableBoundaries.run(unit.with(budget), confirmer);
   }
 
   private void explainMissingPairs(StrategyResult found) {
-    Budget budget = task.simplification().budget().slice(COUPLING_MILLIS);
+    Budget budget = finishing.slice(COUPLING_MILLIS);
     UnitTask unit = direct.with(task.ledger(), budget, List.of());
     optional(
         "the analysis of unique-cause pairs",

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import org.farkas.cfg.DepthFirstOrder;
 import org.farkas.cfg.DirectedGraph;
 import org.farkas.cfg.FunctionGraph;
@@ -50,7 +51,8 @@ public final class RangeAnalysis {
 
   private final Set<Integer> headers = new HashSet<>();
   private final Collection<BigInteger> thresholds;
-  private final BitSet[] liveAtStart;
+  private final LiveRegisters live;
+  private final BooleanSupplier stop;
 
   /** By block, which of the keys is in use. */
   private final int[] given;
@@ -58,25 +60,27 @@ public final class RangeAnalysis {
   /** By block, rows by the truth values in them. */
   private List<Map<List<Numbers>, Row>> rows = new ArrayList<>();
 
-  private RangeAnalysis(Function function) {
+  private RangeAnalysis(Function function, BooleanSupplier stop) {
     this.function = function;
-    LiveRegisters live = LiveRegisters.of(function);
+    this.stop = stop;
+    this.live = LiveRegisters.of(function);
     BitSet truths = DiscreteRegisters.truths(function);
     BitSet all = DiscreteRegisters.states(function);
     all.or(truths);
     this.keys = List.of(all, truths, new BitSet());
     this.given = new int[function.blocks().size()];
     this.thresholds = new TreeSet<>(Thresholds.of(function));
-    this.liveAtStart = new BitSet[function.blocks().size()];
-    for (Block block : function.blocks()) {
-      liveAtStart[block.index()] = live.at(block.index(), 0);
-      rows.add(new LinkedHashMap<>());
-    }
+    function.blocks().forEach(_ -> rows.add(new LinkedHashMap<>()));
   }
 
   /** Analyses a function with a body; nothing if it takes too long to come to rest. */
   public static Optional<FunctionRanges> of(Function function) {
-    RangeAnalysis analysis = new RangeAnalysis(function);
+    return of(function, () -> false);
+  }
+
+  /** The same; nothing either if it is told to stop before it has an inductive result. */
+  public static Optional<FunctionRanges> of(Function function, BooleanSupplier stop) {
+    RangeAnalysis analysis = new RangeAnalysis(function, stop);
     if (!analysis.ascend()) {
       return Optional.empty();
     }
@@ -100,7 +104,7 @@ public final class RangeAnalysis {
     while (!open.isEmpty()) {
       int block = open.remove();
       waiting.clear(block);
-      if (++steps > (long) STEPS_PER_BLOCK * graph.size()) {
+      if (++steps > (long) STEPS_PER_BLOCK * graph.size() || stop.getAsBoolean()) {
         return false;
       }
       for (BlockRun.Edge edge : edges(block, rows.get(block).values())) {
@@ -117,7 +121,7 @@ public final class RangeAnalysis {
     List<BlockRun.Edge> result = new ArrayList<>();
     for (Row row : List.copyOf(from)) {
       for (BlockRun.Edge edge : BlockRun.of(function, function.blocks().get(block), row).edges()) {
-        result.add(new BlockRun.Edge(edge.to(), edge.row().only(liveAtStart[edge.to()])));
+        result.add(new BlockRun.Edge(edge.to(), edge.row().only(live.atStart(edge.to()))));
       }
     }
     return result;
@@ -157,7 +161,7 @@ public final class RangeAnalysis {
   /** What the registers that keep rows apart are in a row. */
   private List<Numbers> key(int block, Row row) {
     List<Numbers> result = new ArrayList<>();
-    BitSet here = (BitSet) liveAtStart[block].clone();
+    BitSet here = live.atStart(block);
     here.and(keys.get(given[block]));
     for (int r = here.nextSetBit(0); r >= 0; r = here.nextSetBit(r + 1)) {
       Numbers known = row.numbers().get(r);
@@ -171,6 +175,9 @@ public final class RangeAnalysis {
   private void narrow() {
     List<Map<List<Numbers>, Row>> next = follow(rows);
     for (int i = 0; i < NARROWINGS && !next.equals(rows) && contains(rows, next); i++) {
+      if (stop.getAsBoolean()) {
+        return;
+      }
       List<Map<List<Numbers>, Row>> after = follow(next);
       if (!contains(next, after)) {
         return;

@@ -51,7 +51,7 @@ public record EmissionRequest(
     Workarounds workarounds,
     AssertedCalls assertedCalls) {
   public EmissionRequest {
-    tests = List.copyOf(tests);
+    tests = TestList.of(tests);
     others = List.copyOf(others);
     compilerFlags = List.copyOf(compilerFlags);
     stubs = Collections.unmodifiableSet(new LinkedHashSet<>(stubs));
@@ -122,8 +122,12 @@ public record EmissionRequest(
 
   /** Whether the emitted file must replace the allocation functions. */
   public boolean replacesAllocations() {
-    return releasesMemory
-        || tests.stream().anyMatch(t -> !t.inputs().failingAllocations().isEmpty());
+    return releasesMemory || TestList.of(tests).failAllocations();
+  }
+
+  /** The tests of the function that a test calls, in their order. */
+  public List<EmissionTest> testsOfSameUnit(EmissionTest test) {
+    return TestList.of(tests).ofSameUnit(test);
   }
 
   /** Whether the suite tests all functions of a module. */

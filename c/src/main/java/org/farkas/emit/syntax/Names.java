@@ -2,6 +2,7 @@ package org.farkas.emit.syntax;
 
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
@@ -65,7 +66,10 @@ public final class Names {
   private final Set<String> taken;
   private final Set<String> atFileScope;
 
-  private Names(Set<String> taken, Set<String> atFileScope) {
+  private final Predicate<String> takenOutside;
+
+  private Names(Set<String> taken, Set<String> atFileScope, Predicate<String> takenOutside) {
+    this.takenOutside = takenOutside;
     this.taken = taken;
     this.atFileScope = atFileScope;
   }
@@ -82,7 +86,7 @@ public final class Names {
 
   /** For local names: they may hide what they do not refer to, but macros can't be hidden. */
   public static Names of(SourceModel source, SourceWords words) {
-    Names names = new Names(new HashSet<>(KEYWORDS), new HashSet<>());
+    Names names = new Names(new HashSet<>(KEYWORDS), new HashSet<>(), _ -> false);
     names.taken.addAll(words.macros());
     for (FunctionInfo function : source.functions()) {
       names.taken.add(function.name());
@@ -98,12 +102,12 @@ public final class Names {
 
   /** A scope inside this one: names given there stay free here. */
   public Names nested() {
-    return new Names(new HashSet<>(taken), Set.of());
+    return new Names(new HashSet<>(), Set.of(), takenOutside.or(taken::contains));
   }
 
   /** Whether a name can be given as it is. */
   public boolean free(String name) {
-    return !taken.contains(name) && !atFileScope.contains(name);
+    return !taken.contains(name) && !takenOutside.test(name) && !atFileScope.contains(name);
   }
 
   /** The wished name, or one made of it that is still free. */

@@ -198,7 +198,11 @@ public final class GuardedExecution {
   }
 
   private void add(Strand strand) {
-    waiting.computeIfAbsent(strand.standing(), _ -> new ArrayList<>()).add(strand);
+    List<Strand> met = waiting.computeIfAbsent(strand.standing(), _ -> new ArrayList<>());
+    if (met.size() > 1) {
+      strand.state().compact(); // the exits of a long function all wait at one place
+    }
+    met.add(strand);
   }
 
   /** Runs a strand until it may meet others, or ends. */
@@ -366,6 +370,7 @@ public final class GuardedExecution {
     if (loops.unseen(at)) {
       return; // what is first left there is left where it is seen, too
     }
+    state.compact();
     GuardedEnd end =
         new GuardedEnd(
             kind,

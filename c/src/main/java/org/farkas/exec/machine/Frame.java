@@ -1,14 +1,28 @@
 package org.farkas.exec.machine;
 
-import java.util.Arrays;
+import org.farkas.exec.memory.RegisterPages;
 import org.farkas.ir.CodePoint;
 
-/** A function's activation: its registers (and constants behind them) and where it stands. */
+/**
+ * A function's activation: its registers (and constants behind them) and where it stands. A large
+ * frame of a waiting state is <em>paged</em>: it cannot run, and has only {@link RegisterPages}.
+ */
 final class Frame {
+  /** Frames with more slots are paged when their state is copied. */
+  private static final int MOST_SLOTS_UNPAGED = 256;
+
   final Code code;
+
+  /** Null in a paged frame, as are the references. */
   final long[] bits;
+
   final Object[] references;
-  final Object owner;
+
+  /** The state that may change it; null in a paged frame. */
+  Object owner;
+
+  /** The registers when it was last paged; null if it never was. */
+  private RegisterPages pages;
 
   /** The next operation; in a waiting frame the one after the call. */
   int position;
@@ -27,10 +41,11 @@ final class Frame {
     this.owner = owner;
   }
 
-  private Frame(Frame source, Object owner) {
+  private Frame(Frame source, long[] bits, Object[] references, Object owner) {
     this.code = source.code;
-    this.bits = source.bits.clone();
-    this.references = source.references.clone();
+    this.bits = bits;
+    this.references = references;
+    this.pages = source.pages;
     this.position = source.position;
     this.variableArguments = source.variableArguments;
     this.stackMark = source.stackMark;
@@ -38,7 +53,38 @@ final class Frame {
   }
 
   Frame ownedBy(Object newOwner) {
-    return new Frame(this, newOwner);
+    if (!isPaged()) {
+      return new Frame(this, bits.clone(), references.clone(), newOwner);
+    }
+    Frame frame =
+        new Frame(this, code.templateBits().clone(), code.templateReferences().clone(), newOwner);
+    pages.copyTo(frame.bits, frame.references);
+    return frame;
+  }
+
+  boolean isLarge() {
+    return code.templateBits().length > MOST_SLOTS_UNPAGED;
+  }
+
+  boolean isPaged() {
+    return bits == null;
+  }
+
+  /** A paged copy of a frame that is not paged. */
+  Frame paged() {
+    RegisterPages before = pages == null ? RegisterPages.empty(code.slots().count()) : pages;
+    pages = before.updated(bits, references);
+    return new Frame(this, null, null, null);
+  }
+
+  /** The bits of a register, whether the frame is paged or not. */
+  long bits(int slot) {
+    return isPaged() ? pages.bits(slot) : bits[slot];
+  }
+
+  /** The reference of a register, whether the frame is paged or not. */
+  Object reference(int slot) {
+    return isPaged() ? pages.reference(slot) : references[slot];
   }
 
   /** Whether it stands at the same place with the same registers, whether they are live or not. */
@@ -46,12 +92,11 @@ final class Frame {
     if (position != other.position
         || code != other.code
         || stackMark != other.stackMark
-        || variableArguments != other.variableArguments
-        || !Arrays.equals(bits, other.bits)) {
+        || variableArguments != other.variableArguments) {
       return false;
     }
-    for (int i = 0; i < references.length; i++) {
-      if (references[i] != other.references[i]) {
+    for (int i = 0; i < code.slots().count(); i++) {
+      if (bits(i) != other.bits(i) || reference(i) != other.reference(i)) {
         return false;
       }
     }

@@ -2,7 +2,6 @@ package org.farkas.exec.machine;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,8 +64,7 @@ final class ProgramImage {
   private final Map<String, MemoryObject> opaqueTargets = new HashMap<>();
   private final Map<String, List<Integer>> streamParameters = new HashMap<>();
   private final Map<String, CType.Function> pointerStubs = new HashMap<>();
-  private final Set<String> userFunctions = new HashSet<>();
-  private final Map<String, Optional<FunctionInfo>> described = new HashMap<>();
+  private final boolean hasUserFunctions;
   private int objectsWithoutContents;
   private int undefinedConstants;
   private Set<String> escapingVariables;
@@ -90,10 +88,9 @@ final class ProgramImage {
           "big-endian targets are not supported",
           "choose a little-endian target");
     }
-    source.functions().stream()
-        .filter(FunctionInfo::defined)
-        .forEach(function -> userFunctions.add(function.name()));
-    userFunctions.addAll(source.otherFunctions());
+    this.hasUserFunctions =
+        !source.otherFunctions().isEmpty()
+            || source.functions().stream().anyMatch(FunctionInfo::defined);
     module.functions().keySet().forEach(this::functionObject);
     module.globals().values().forEach(this::place);
     module.globals().values().forEach(global -> initialise(global, access));
@@ -107,7 +104,11 @@ final class ProgramImage {
 
   /** Whether a function is defined in the user's file rather than in a library model. */
   boolean isUserCode(String function) {
-    return userFunctions.isEmpty() || userFunctions.contains(function);
+    return !hasUserFunctions || isUserFunction(function);
+  }
+
+  private boolean isUserFunction(String name) {
+    return source.otherFunctions().contains(name) || source.definesItself(name);
   }
 
   /**
@@ -144,7 +145,7 @@ final class ProgramImage {
 
   /** What the source says of a function, or of a sequence of calls. */
   Optional<FunctionInfo> function(String name) {
-    return described.computeIfAbsent(name, source::function);
+    return source.function(name);
   }
 
   TermContext terms() {
@@ -277,7 +278,7 @@ final class ProgramImage {
     Function function = module.functions().get(name);
     if (function != null && !function.declaration()) {
       Callee.Defined defined = new Callee.Defined(function, decoder);
-      return StreamFunctions.contains(name) && !userFunctions.contains(name)
+      return StreamFunctions.contains(name) && !isUserFunction(name)
           ? new Callee.Stream(defined, StreamFunctions.argument(name))
           : defined;
     }

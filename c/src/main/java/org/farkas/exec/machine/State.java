@@ -123,9 +123,26 @@ public final class State {
 
   /** An independent copy that shares what neither changes. */
   public State copy() {
+    Object before = owner;
     owner = new Object();
     ownsFrames = false;
-    return new State(this);
+    State copy = new State(this);
+    for (int i = 0; i < depth; i++) {
+      if (frames[i].owner == before && frames[i].isLarge()) {
+        copy.replace(i, frames[i].paged());
+        frames[i].owner = owner; // no other state has it
+      }
+    }
+    return copy;
+  }
+
+  /** Makes it small for the time that it waits. Not while it runs. */
+  public void compact() {
+    for (int i = 0; i < depth; i++) {
+      if (frames[i].owner == owner && frames[i].isLarge()) {
+        replace(i, frames[i].paged());
+      }
+    }
   }
 
   /**
@@ -481,17 +498,26 @@ public final class State {
     Frame frame = frames[index];
     if (frame.owner != owner) {
       frame = frame.ownedBy(owner);
-      if (!ownsFrames) {
-        frames = frames.clone();
-        ownsFrames = true;
-      }
-      frames[index] = frame;
+      replace(index, frame);
     }
     return frame;
   }
 
+  private void replace(int index, Frame frame) {
+    if (!ownsFrames) {
+      frames = frames.clone();
+      ownsFrames = true;
+    }
+    frames[index] = frame;
+  }
+
   /** A frame for reading; 0 is the outermost. */
   Frame frame(int index) {
+    return frames[index].isPaged() ? writableFrame(index) : frames[index];
+  }
+
+  /** The same, but it may be paged. */
+  Frame storedFrame(int index) {
     return frames[index];
   }
 }

@@ -1,7 +1,6 @@
 package org.farkas.exec.machine;
 
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -29,7 +28,7 @@ final class StateMerger {
   /** By identity: code is as long as its function, and there is one of each. */
   private final Map<Code, LiveRegisters> liveRegisters = new IdentityHashMap<>();
 
-  private final Map<CodePoint, BitSet> live = new HashMap<>();
+  private final Map<CodePoint, int[]> live = new HashMap<>();
 
   StateMerger(Execution x) {
     this.x = x;
@@ -144,8 +143,8 @@ final class StateMerger {
       return false;
     }
     for (int i = 0; i < one.depth(); i++) {
-      Frame a = one.frame(i);
-      Frame b = other.frame(i);
+      Frame a = one.storedFrame(i);
+      Frame b = other.storedFrame(i);
       if (a.code != b.code
           || a.position != b.position
           || a.stackMark != b.stackMark
@@ -157,21 +156,20 @@ final class StateMerger {
   }
 
   private boolean registers(State result, State other, int depth, Choice choice) {
-    Frame theirs = other.frame(depth);
-    Frame mine = result.frame(depth);
+    Frame theirs = other.storedFrame(depth);
+    Frame mine = result.storedFrame(depth);
     if (mine == theirs) {
       return true;
     }
     ValueSlot one = new ValueSlot();
     ValueSlot two = new ValueSlot();
-    BitSet alive = live(mine.code, mine.codePoint());
-    for (int number = alive.nextSetBit(0); number >= 0; number = alive.nextSetBit(number + 1)) {
+    for (int number : live(mine.code, mine.codePoint())) {
       int r = mine.code.slots().of(number);
-      if (mine.bits[r] == theirs.bits[r] && mine.references[r] == theirs.references[r]) {
+      if (mine.bits(r) == theirs.bits(r) && mine.reference(r) == theirs.reference(r)) {
         continue;
       }
-      one.set(mine.bits[r], mine.references[r]);
-      two.set(theirs.bits[r], theirs.references[r]);
+      one.set(mine.bits(r), mine.reference(r));
+      two.set(theirs.bits(r), theirs.reference(r));
       if (!choice.register(one, two, mine.code.registerWidth(number))) {
         return false;
       }
@@ -182,12 +180,14 @@ final class StateMerger {
     return true;
   }
 
-  private BitSet live(Code code, CodePoint point) {
+  private int[] live(Code code, CodePoint point) {
     return live.computeIfAbsent(
         point,
         p ->
             liveRegisters
                 .computeIfAbsent(code, c -> LiveRegisters.of(c.function()))
-                .at(p.block(), p.instruction()));
+                .at(p.block(), p.instruction())
+                .stream()
+                .toArray());
   }
 }

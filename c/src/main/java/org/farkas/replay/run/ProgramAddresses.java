@@ -1,5 +1,6 @@
 package org.farkas.replay.run;
 
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -9,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.WeakHashMap;
 import org.farkas.base.DiagnosticException;
 import org.farkas.frontend.clang.Program;
 import org.farkas.replay.build.Harness;
@@ -33,6 +35,10 @@ final class ProgramAddresses {
   private static final long MAX_SNAPSHOT_BYTES = 4L << 20;
   private static final long MAX_ALL_SNAPSHOTS_BYTES = 32L << 20;
 
+  /** By executable, while its program is in use: each function of a module starts a replay. */
+  private static final Map<Path, ProgramAddresses> READ =
+      Collections.synchronizedMap(new WeakHashMap<>());
+
   private final SymbolTable symbols;
   private final int pointerBytes;
   private final Map<String, String> wrapped = new HashMap<>();
@@ -55,7 +61,7 @@ final class ProgramAddresses {
   }
 
   static ProgramAddresses of(NativeProgram program) {
-    return new ProgramAddresses(program);
+    return READ.computeIfAbsent(program.executable(), _ -> new ProgramAddresses(program));
   }
 
   int pointerBytes() {

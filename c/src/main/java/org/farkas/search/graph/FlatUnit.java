@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import org.farkas.base.Budget;
 import org.farkas.cfg.regions.Activation;
 import org.farkas.cfg.regions.CallTree;
 import org.farkas.cfg.regions.MemoryRegions;
@@ -36,9 +37,12 @@ public record FlatUnit(
     Optional<ProgramGraph> precondition,
     Term ranges) {
 
-  /** With a label for each target; empty if it is too large, or for another machine. */
+  /**
+   * With a label for each target; empty if it is too large, if the budget ends first, or for
+   * another machine.
+   */
   public static Optional<FlatUnit> of(
-      UnitCode code, Collection<Target> targets, TermContext terms) {
+      UnitCode code, Collection<Target> targets, TermContext terms, Budget budget) {
     Module module = code.module();
     if (!module.littleEndian()) {
       return Optional.empty();
@@ -61,7 +65,7 @@ public record FlatUnit(
             new Labels(words, code.source(), targets),
             VerdictAssumptions.looksAtAddresses(code));
     Activation root = calls.root(module.functions().get(code.function().name()));
-    Optional<ProgramGraph> graph = ProgramGraph.of(root, segments);
+    Optional<ProgramGraph> graph = ProgramGraph.of(root, segments, budget);
     if (graph.isEmpty()) {
       return Optional.empty();
     }
@@ -71,7 +75,10 @@ public record FlatUnit(
         code.precondition()
             .map(each -> module.functions().get(each.name()))
             .filter(root.function()::takesTheSameAs)
-            .flatMap(each -> ProgramGraph.of(calls.root(each), segments));
+            .flatMap(each -> ProgramGraph.of(calls.root(each), segments, budget));
+    if (budget.over()) {
+      return Optional.empty(); // the precondition's graph may be missing
+    }
     precondition.ifPresent(
         each -> {
           definitions.add(each);

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.farkas.base.Budget;
 import org.farkas.cfg.regions.Activation;
 
 /** All places that a unit's code leads to, with the steps between them. */
@@ -23,8 +24,8 @@ public final class ProgramGraph {
     this.entry = entry;
   }
 
-  /** The graph of a unit; empty if it is too large. */
-  static Optional<ProgramGraph> of(Activation activation, Segments segments) {
+  /** The graph of a unit; empty if it is too large, or if time runs out. */
+  static Optional<ProgramGraph> of(Activation activation, Segments segments, Budget budget) {
     ProgramGraph graph = new ProgramGraph(new Place.Code(activation, 0, 0));
     Deque<Place.Code> open = new ArrayDeque<>(List.of(graph.entry));
     graph.in.put(graph.entry, new ArrayList<>());
@@ -43,7 +44,7 @@ public final class ProgramGraph {
         }
         graph.in.get(step.to()).add(step);
       }
-      if (graph.in.size() > MOST_PLACES) {
+      if (graph.in.size() > MOST_PLACES || budget.over()) {
         return Optional.empty();
       }
     }

@@ -55,6 +55,11 @@ public final class Questions {
     return refuted.contains(predicate);
   }
 
+  /** Whether the unit's budget has ended. */
+  public boolean outOfTime() {
+    return budget.over();
+  }
+
   /** Whether constraints hold together in some state. A core may hold further ones. */
   public Answer ask(List<Term> constraints, long millis) {
     List<Term> all = axioms(constraints);

@@ -56,6 +56,7 @@ public final class Portfolio {
     this.scheduler =
         new TimeSliceScheduler<>(
             task.ledger(), task.budget(), workers, heap, this::done, task.progress(), this::save);
+    scheduler.expectPreparation(task.code().preparationMillis());
     this.factories = List.copyOf(factories);
     this.confirmer = Confirmer.of(task);
   }
@@ -94,7 +95,9 @@ public final class Portfolio {
           scheduler.run(use == Strategy.RandomUse.NEVER ? List.of() : List.of(random));
       DebugLog.log(
           "searches of %s end%s", task.function().name(), complete ? "" : " with work left");
-      scheduler.finish("the search for faults and preconditions", Search::answerSideQuestions);
+      if (scheduler.hasTimeToPrepare()) {
+        scheduler.finish("the search for faults and preconditions", Search::answerSideQuestions);
+      }
       if (complete) {
         continueWithoutSolvers();
       }

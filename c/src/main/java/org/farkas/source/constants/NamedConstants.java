@@ -1,6 +1,7 @@
 package org.farkas.source.constants;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.farkas.source.constants.ConstantUse.Role;
 import org.farkas.source.constants.ValueSlot.Kind;
 import org.jspecify.annotations.NullMarked;
@@ -32,15 +34,18 @@ public final class NamedConstants {
   private final Map<ValueSlot, Set<ConstantUse>> uses;
   private final Map<ValueSlot, List<ValueSlot>> sources;
   private final Map<ValueSlot, List<ValueSlot>> sinks;
-  private final Predicate<String> hidden;
+  private final Set<String> hidden;
   private final Map<ValueSlot, SlotNames> known = new ConcurrentHashMap<>();
+
+  private final Map<Set<String>, NamedConstants> reduced = new ConcurrentHashMap<>();
+  private final Set<String> names;
 
   /** The source copies values from one slot to another. */
   public record Copy(ValueSlot from, ValueSlot to) {}
 
   /** Takes the collections over; their order decides the order of flags. */
   public NamedConstants(Map<ValueSlot, Set<ConstantUse>> uses, Set<Copy> copies) {
-    this(uses, new HashMap<>(), new HashMap<>(), _ -> false);
+    this(uses, new HashMap<>(), new HashMap<>(), Set.of());
     for (Copy copy : copies) {
       sources.computeIfAbsent(copy.to(), _ -> new ArrayList<>()).add(copy.from());
       sinks.computeIfAbsent(copy.from(), _ -> new ArrayList<>()).add(copy.to());
@@ -51,25 +56,30 @@ public final class NamedConstants {
       Map<ValueSlot, Set<ConstantUse>> uses,
       Map<ValueSlot, List<ValueSlot>> sources,
       Map<ValueSlot, List<ValueSlot>> sinks,
-      Predicate<String> hidden) {
+      Set<String> hidden) {
     this.uses = uses;
     this.sources = sources;
     this.sinks = sinks;
     this.hidden = hidden;
+    this.names =
+        uses.values().stream()
+            .flatMap(Set::stream)
+            .map(ConstantUse::name)
+            .filter(name -> !name.isEmpty() && !hidden.contains(name))
+            .collect(Collectors.toSet());
   }
 
   /** The names of all constants. */
   public Set<String> names() {
-    return uses.values().stream()
-        .flatMap(Set::stream)
-        .map(ConstantUse::name)
-        .filter(name -> !name.isEmpty() && !hidden.test(name))
-        .collect(Collectors.toSet());
+    return Collections.unmodifiableSet(names);
   }
 
   /** The same, but the constants with some names count as plain numbers. */
-  public NamedConstants without(Predicate<String> names) {
-    return new NamedConstants(uses, sources, sinks, hidden.or(names));
+  public NamedConstants without(Predicate<String> unwanted) {
+    // Each test of a suite asks for the same, and finds what the tests before have collected.
+    return reduced.computeIfAbsent(
+        Stream.concat(hidden.stream(), names.stream().filter(unwanted)).collect(Collectors.toSet()),
+        all -> new NamedConstants(uses, sources, sinks, all));
   }
 
   /** The names for the values of a slot. */
@@ -103,7 +113,9 @@ public final class NamedConstants {
         .filter(use -> !step.forward() || TESTS.contains(use.role()))
         .map(
             use ->
-                hidden.test(use.name()) ? new ConstantUse(use.role(), "", false, use.value()) : use)
+                hidden.contains(use.name())
+                    ? new ConstantUse(use.role(), "", false, use.value())
+                    : use)
         .toList();
   }
 

@@ -3,8 +3,11 @@ package org.farkas.source.constants;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.farkas.source.constants.ConstantUse.Role;
@@ -20,19 +23,32 @@ public final class SlotNames {
 
   private static final int MAX_FLAGS = 4;
 
-  private final List<List<ConstantUse>> byDistance;
-  private final List<ConstantUse> all;
+  private final List<Map<BigInteger, List<ConstantUse>>> byDistance = new ArrayList<>();
+  private final Set<Role> roles = EnumSet.noneOf(Role.class);
+
+  /** The values of the flags, the widest first. */
+  private final List<BigInteger> flags;
 
   /** The constants of the slot itself come first, then those one copy away, and so on. */
   SlotNames(List<List<ConstantUse>> byDistance) {
-    this.byDistance = byDistance;
-    this.all = byDistance.stream().flatMap(List::stream).distinct().toList();
+    for (List<ConstantUse> uses : byDistance) {
+      this.byDistance.add(uses.stream().collect(Collectors.groupingBy(ConstantUse::value)));
+      uses.forEach(use -> roles.add(use.role()));
+    }
+    this.flags =
+        byDistance.stream()
+            .flatMap(List::stream)
+            .filter(SlotNames::isFlag)
+            .map(ConstantUse::value)
+            .distinct()
+            .sorted(Comparator.comparingInt(BigInteger::bitCount).reversed())
+            .toList();
   }
 
   /** The value as {@code -EINVAL}, {@code MAX + 1} or {@code READ | WRITE}. */
   public Optional<String> spell(BigInteger value) {
     boolean accident = has(Role.COMPUTED) && value.signum() >= 0 && value.compareTo(SMALL) < 0;
-    return nearest(use -> use.value().equals(value) && namesValue(use, accident))
+    return nearest(List.of(value), use -> namesValue(use, accident))
         .map(ConstantUse::text)
         .or(() -> flags(value))
         .or(() -> besideLimit(value));
@@ -44,7 +60,7 @@ public final class SlotNames {
   }
 
   private boolean has(Role role) {
-    return all.stream().anyMatch(use -> use.role() == role);
+    return roles.contains(role);
   }
 
   /** A plain number competes with the names, unless it is only a limit, as in {@code rc < 0}. */
@@ -58,9 +74,14 @@ public final class SlotNames {
   }
 
   /** The nearest constant that fits, if it has a name and no other one as near has another. */
-  private Optional<ConstantUse> nearest(Predicate<ConstantUse> fits) {
+  private Optional<ConstantUse> nearest(List<BigInteger> values, Predicate<ConstantUse> fits) {
     return byDistance.stream()
-        .map(uses -> uses.stream().filter(fits).toList())
+        .map(
+            uses ->
+                values.stream()
+                    .flatMap(value -> uses.getOrDefault(value, List.of()).stream())
+                    .filter(fits)
+                    .toList())
         .filter(uses -> !uses.isEmpty())
         .findFirst()
         .filter(uses -> uses.stream().map(ConstantUse::text).distinct().count() == 1)
@@ -70,13 +91,13 @@ public final class SlotNames {
 
   /** Neighbours of tiny limits read better as numbers, and those of huge ones may overflow. */
   private Optional<String> besideLimit(BigInteger value) {
-    if (all.stream().anyMatch(use -> use.value().equals(value))) {
+    if (byDistance.stream().anyMatch(uses -> uses.containsKey(value))) {
       return Optional.empty();
     }
     return nearest(
+            List.of(value.subtract(BigInteger.ONE), value.add(BigInteger.ONE)),
             use ->
                 use.role() == Role.LIMIT
-                    && use.value().subtract(value).abs().equals(BigInteger.ONE)
                     && use.value().abs().compareTo(BigInteger.TWO) > 0
                     && value.abs().bitLength() < Integer.SIZE - 1)
         .map(limit -> limit.text() + (value.compareTo(limit.value()) > 0 ? " + 1" : " - 1"));
@@ -85,15 +106,8 @@ public final class SlotNames {
   private Optional<String> flags(BigInteger value) {
     List<ConstantUse> parts = new ArrayList<>();
     BigInteger rest = value;
-    List<BigInteger> widestFirst =
-        all.stream()
-            .filter(SlotNames::isFlag)
-            .map(ConstantUse::value)
-            .distinct()
-            .sorted(Comparator.comparingInt(BigInteger::bitCount).reversed())
-            .toList();
-    for (BigInteger bits : widestFirst) {
-      Optional<ConstantUse> flag = nearest(use -> isFlag(use) && use.value().equals(bits));
+    for (BigInteger bits : flags) {
+      Optional<ConstantUse> flag = nearest(List.of(bits), SlotNames::isFlag);
       if (flag.isPresent() && rest.and(bits).equals(bits)) {
         parts.add(flag.get());
         rest = rest.andNot(bits);

@@ -87,7 +87,7 @@ public final class BoundedSearch implements Search {
   /** What loops are known not to keep up. */
   private final Set<LoopFact> rejected = new HashSet<>();
 
-  private final RangeMemo ranges = new RangeMemo();
+  private final RangeMemo ranges;
 
   private final InductionRounds induction = new InductionRounds();
 
@@ -106,6 +106,7 @@ public final class BoundedSearch implements Search {
     this.statistics = statistics;
     this.firstGuess = FirstGuess.of(task);
     this.guess = firstGuess;
+    this.ranges = new RangeMemo(task.budget()::over);
   }
 
   /**

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.farkas.base.Budget;
@@ -31,6 +32,7 @@ import org.farkas.search.assume.VerdictAssumptions;
 import org.farkas.search.confirm.Confirmer;
 import org.farkas.search.entry.FirstGuess;
 import org.farkas.search.entry.GuessGrowth;
+import org.farkas.search.reach.ProofObstacles;
 import org.farkas.search.spi.Search;
 import org.farkas.solve.chain.SolverStatistics;
 import org.farkas.testcase.ShapeGuess;
@@ -305,6 +307,11 @@ public final class ExploreSearch implements Search {
   public void explainOpenTargets() {
     Ledger ledger = task.ledger();
     Map<Target, String> mismatched = confirmer.mismatchedTargets();
+    Map<Round, ProofObstacles> known = new IdentityHashMap<>();
+    Function<Round, ProofObstacles> obstacles =
+        round -> known.computeIfAbsent(round, _ -> round.obstacles(task));
+    // To name what blocked some paths takes a pass over the code for each target.
+    boolean namesBlockers = !rounds.isEmpty() && task.code().preparationMillis() == 0;
     for (Target target : ledger.undecided()) {
       List<Round> closed =
           rounds.stream()
@@ -314,23 +321,22 @@ public final class ExploreSearch implements Search {
         ledger.markOpen(
             target, new OpenReason.NativeMismatch(mismatched.get(target)), SourceSpan.UNKNOWN);
       } else if (closed.isEmpty()) {
+        String blocked =
+            namesBlockers ? blockedText(obstacles.apply(rounds.getFirst()), target) : "";
         ledger.markOpen(
             target,
             new OpenReason.OutOfBudget(
-                "time ran out before all paths to it were explored" + blockedText(target)),
+                "time ran out before all paths to it were explored" + blocked),
             SourceSpan.UNKNOWN);
       } else {
-        closed.getLast().obstacles(task).markOpen(target);
+        obstacles.apply(closed.getLast()).markOpen(target);
       }
     }
   }
 
-  private String blockedText(Target target) {
+  private static String blockedText(ProofObstacles obstacles, Target target) {
     Set<String> texts = new TreeSet<>();
-    if (rounds.isEmpty()) {
-      return "";
-    }
-    for (Blocker blocker : rounds.getFirst().obstacles(task).blocking(target)) {
+    for (Blocker blocker : obstacles.blocking(target)) {
       if (blocker.reason().kind() != OpenReason.Kind.BOUND) {
         texts.add(blocker.text());
       }

@@ -77,7 +77,7 @@ public final class IntervalSearch implements Search {
     if (!infeasible.isEmpty()) {
       claim(infeasible, ranges.values().stream().flatMap(Optional::stream).toList());
     }
-    return false;
+    return !goesFirst() && task.budget().over();
   }
 
   /** What the user fixed is named in every certificate, also where nothing rests on it. */
@@ -98,11 +98,13 @@ public final class IntervalSearch implements Search {
 
   /** What is known of a function whose instructions are all run one after the other. */
   private Optional<FunctionRanges> known(Function function) {
+    boolean large = function.blocks().size() > MOST_BLOCKS_AT_FIRST;
     return task.source().compilerChoices().ofTypes(function.name())
             || ReturnsTwice.mayIn(function)
-            || (function.blocks().size() > MOST_BLOCKS_AT_FIRST && hasProbes(function))
+            || (large && hasProbes(function))
         ? Optional.empty()
-        : RangeAnalysis.of(function).filter(FunctionRanges::supported);
+        : RangeAnalysis.of(function, () -> large && task.budget().over())
+            .filter(FunctionRanges::supported);
   }
 
   /** Probes add many variables that keep rows apart, so the analysis would outlast the budget. */

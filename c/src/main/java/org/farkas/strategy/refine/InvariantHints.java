@@ -27,7 +27,7 @@ public final class InvariantHints {
       UnitCode code, List<Target> targets, SolverFactory solvers, Budget budget) {
     TermContext terms = Simplifications.newContext();
     try (Solver solver = solvers.open(terms, new SolverStatistics())) {
-      return FlatUnit.of(code, targets, terms)
+      return FlatUnit.of(code, targets, terms, budget)
           .map(
               unit -> {
                 Set<Place> goals =

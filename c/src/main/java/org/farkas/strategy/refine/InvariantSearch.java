@@ -33,7 +33,7 @@ public final class InvariantSearch implements Search {
     this.task = task;
     this.solver = task.solvers().open(terms, statistics);
     this.work =
-        FlatUnit.of(task.code(), task.ledger().undecided(), terms)
+        FlatUnit.of(task.code(), task.ledger().undecided(), terms, task.budget())
             .map(
                 unit -> {
                   Goals goals = new Goals(task, confirmer, unit, Certificate.Method.INVARIANTS);
@@ -46,7 +46,7 @@ public final class InvariantSearch implements Search {
 
   @Override
   public boolean advance(Budget budget) {
-    return work.filter(each -> advance(each, budget)).isPresent();
+    return work.map(each -> advance(each, budget)).orElseGet(task.budget()::over);
   }
 
   private boolean advance(Work at, Budget budget) {

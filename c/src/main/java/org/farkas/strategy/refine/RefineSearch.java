@@ -117,7 +117,12 @@ public final class RefineSearch implements Search {
       return false;
     }
     if (progress.isEmpty() && !exhausted) {
-      progress = FlatUnit.of(task.code(), task.ledger().undecided(), terms).map(this::progress);
+      progress =
+          FlatUnit.of(task.code(), task.ledger().undecided(), terms, task.budget())
+              .map(this::progress);
+      if (progress.isEmpty() && task.budget().over()) {
+        return true;
+      }
       exhausted = progress.isEmpty();
       if (!exhausted) {
 
@@ -280,6 +285,9 @@ public final class RefineSearch implements Search {
   }
 
   private Blocker reason(Target target) {
+    if (progress.isEmpty() && !exhausted && task.source().language().has(Trait.REFINEMENT)) {
+      return Blocker.everywhere(new OpenReason.OutOfBudget("time ran out before refinement"));
+    }
     if (progress.isEmpty()) {
       return Blocker.everywhere(
           new OpenReason.Unsupported(

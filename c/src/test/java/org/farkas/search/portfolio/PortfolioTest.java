@@ -21,6 +21,7 @@ import org.farkas.certificate.Certificate;
 import org.farkas.criteria.BranchCriterion;
 import org.farkas.criteria.Verdict;
 import org.farkas.schedule.HeapWatch;
+import org.farkas.schedule.TimeSliceScheduler;
 import org.farkas.search.SearchedUnit;
 import org.farkas.search.StrategyResult;
 import org.farkas.search.UnitTask;
@@ -94,6 +95,11 @@ class PortfolioTest {
     }
 
     @Override
+    public boolean isCheap() {
+      return name.equals("q"); // as in "quick"
+    }
+
+    @Override
     public boolean release() {
       log.add(name + " released");
       turn = turns;
@@ -160,6 +166,48 @@ class PortfolioTest {
         .containsExactly("a 300", "b 150", "a 200", "b 200", "a 250", "b 250", "a 350", "a 450");
     assertThat(unit.result().complete()).isTrue();
     assertThat(unit.result().effort().states()).isEqualTo(20);
+  }
+
+  @Test
+  void onALargeUnitCostlySearchesWaitForTheCheapOnes() {
+    meanwhile = (_, budget) -> budget.spend(budget.remainingMillis() * 1_000_000L);
+
+    assertThat(runAfterPreparing(600, scripted("a", 1), scripted("q", 4))).isTrue();
+    assertThat(turns()).startsWith("q 300", "q 200", "q 250", "a 150");
+  }
+
+  @Test
+  void aSearchThatCannotPrepareInTimeDoesNotStart() {
+    assertThat(runAfterPreparing(BUDGET_MILLIS + 1, scripted("a", 1), scripted("q", 1))).isFalse();
+    assertThat(turns()).containsExactly("q 300");
+  }
+
+  /** Returns whether the search was complete. */
+  private boolean runAfterPreparing(long millis, Search.Factory... searches) {
+    boolean[] complete = new boolean[1];
+    SearchedUnit.of(
+        scratch,
+        UNIT,
+        new BranchCriterion(),
+        BUDGET_MILLIS,
+        false,
+        task -> {
+          try (TimeSliceScheduler<Search> scheduler =
+              new TimeSliceScheduler<>(
+                  task.ledger(),
+                  task.budget(),
+                  1,
+                  new HeapWatch(Optional::empty),
+                  () -> false,
+                  task.progress(),
+                  (_, _) -> {})) {
+            scheduler.expectPreparation(millis);
+            Stream.of(searches).forEach(each -> scheduler.add(each.open(task, null, null)));
+            complete[0] = scheduler.run(List.of());
+          }
+          return new Portfolio(task, List.of(), 1).run(Strategy.RandomUse.NEVER);
+        });
+    return complete[0];
   }
 
   @Test

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.SuitePlan;
@@ -46,7 +47,7 @@ public final class TestNames {
    */
   public static SuitePlan described(SuitePlan plan, Ledger ledger, IntFunction<TestedCall> calls) {
     TestNames names = new TestNames(ledger, calls);
-    List<Integer> suite = plan.tests().stream().map(PlannedTest::test).toList();
+    Set<Integer> suite = plan.tests().stream().map(PlannedTest::test).collect(Collectors.toSet());
     for (int test : suite) {
       ledger.coveredBy(test).forEach(each -> names.coveringTests.merge(each, 1, Integer::sum));
     }
@@ -56,7 +57,7 @@ public final class TestNames {
         plan.minimal());
   }
 
-  private PlannedTest described(PlannedTest test, List<Integer> suite) {
+  private PlannedTest described(PlannedTest test, Set<Integer> suite) {
     TestedCall call = calls.apply(test.test());
     List<String> cause = cause(test.test(), call);
     String behaviour = call.behaviour().isEmpty() && cause.isEmpty() ? "runs" : call.behaviour();
@@ -110,7 +111,7 @@ public final class TestNames {
   }
 
   /** The mutant for which alone the suite has a test. */
-  private Optional<Mutant> onlyPurpose(int test, List<Integer> suite) {
+  private Optional<Mutant> onlyPurpose(int test, Set<Integer> suite) {
     boolean covers =
         ledger.coveredBy(test).stream()
             .anyMatch(each -> each.kind() != Target.Kind.MUTANT && coveringTests.get(each) == 1);

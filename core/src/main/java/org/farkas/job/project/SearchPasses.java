@@ -15,6 +15,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class SearchPasses {
   private static final long FIRST_MILLIS = 800;
+  private static final long LONGEST_FIRST_MILLIS = 4_000;
   private static final long LEAST_MILLIS = 50;
   private static final int GROWTH = 3;
 
@@ -71,7 +72,7 @@ public final class SearchPasses {
     while (searched.getAndSet(false)) {
       List<? extends Unit> next =
           units.stream()
-              .filter(SearchPasses::deservesMore)
+              .filter(this::deservesMore)
               .sorted(Comparator.comparingInt(unit -> -unit.wanted()))
               .toList();
       time.forEach(next, unit -> searched.compareAndSet(false, further(unit)));
@@ -81,21 +82,26 @@ public final class SearchPasses {
 
   private void first(Unit unit, long waiting) {
     long fair = Math.max(LEAST_MILLIS, left.get() / Math.max(1, waiting));
-    long wished = unit.fixedMillis().orElse(FIRST_MILLIS);
+    long wished = unit.fixedMillis().orElseGet(() -> firstMillis(unit));
     if (unit.untried() && !time.over()) {
       search(unit, limited ? Math.min(wished, fair) : wished);
     }
   }
 
-  private static boolean deservesMore(Unit unit) {
+  /** A large function gets a millisecond for each target, since each pass prepares it anew. */
+  private static long firstMillis(Unit unit) {
+    return Math.clamp(unit.wanted(), FIRST_MILLIS, LONGEST_FIRST_MILLIS);
+  }
+
+  private boolean deservesMore(Unit unit) {
     return unit.fixedMillis().isEmpty()
         && unit.wanted() > 0
-        && (unit.passes() == 1 || unit.progressed());
+        && (unit.passes() == 1 || unit.progressed() || time.patient());
   }
 
   /** A pass that would not be longer than the one before is not worth its start. */
   private boolean further(Unit unit) {
-    long before = FIRST_MILLIS * (long) Math.pow(GROWTH, Math.min(unit.passes() - 1, 10));
+    long before = firstMillis(unit) * (long) Math.pow(GROWTH, Math.min(unit.passes() - 1, 10));
     long millis = Math.min(GROWTH * before, Math.min(left.get(), time.longestMillis()));
     boolean worth = millis > before && unit.wanted() > 0 && !time.over();
     if (worth) {

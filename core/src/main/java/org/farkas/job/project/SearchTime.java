@@ -31,9 +31,16 @@ public final class SearchTime {
   /** A short total budget keeps this much for the suites, but at most a quarter. */
   private static final long SUITE_MILLIS = 2_500;
 
+  /** The default total budget of a smaller project is that of so many functions. */
+  private static final int LEAST_FUNCTIONS = 10;
+
+  /** So long a run without a total budget does not give up a function that makes no progress. */
+  private static final long PATIENCE_MILLIS = 10_000;
+
   private final ProjectOptions options;
   private final Budget whole;
   private final Budget searching;
+  private final Budget patience;
   private final Semaphore cores;
   private final long totalWeight;
   private long weightLeft;
@@ -51,6 +58,8 @@ public final class SearchTime {
     this.searching =
         options.totalMillis().isPresent() && !options.deterministic() ? whole.slice(millis) : whole;
     this.byDefault = whole.slice(0);
+    boolean patient = options.totalMillis().isEmpty() && !options.deterministic();
+    this.patience = whole.slice(patient ? PATIENCE_MILLIS : 0);
     this.cores = new Semaphore(options.cores(), true);
     this.totalWeight = Math.max(1, totalWeight);
     this.weightLeft = this.totalWeight;
@@ -83,6 +92,17 @@ public final class SearchTime {
       return Long.MAX_VALUE;
     }
     return (options.totalMillis().isPresent() ? searching : byDefault).remainingMillis();
+  }
+
+  /** Whether the run has been so short that a pass without progress may be followed by another. */
+  boolean patient() {
+    return !patience.over();
+  }
+
+  /** As {@link #take}, but a project with few functions gets as much as one function by itself. */
+  public long takeForPasses(long weight, int functionsToSearch) {
+    int least = (int) Math.ceil((double) LEAST_FUNCTIONS * weight / totalWeight);
+    return take(weight, functionsToSearch == 0 ? 0 : Math.max(least, functionsToSearch));
   }
 
   /** Takes a module's share of the time, in core milliseconds. */

@@ -77,9 +77,12 @@ final class FunctionStrengthening {
             : SearchTime.MILLIS_PER_FUNCTION;
     StrengtheningTime wanted =
         StrengtheningTime.after(searchedMillis, budgetMillis, options.criterion());
-    return run(
-        result,
-        new StrengtheningTime(Math.min(wanted.millis(), mostMillis), wanted.triesPerMutant()));
+    long millis = Math.min(wanted.millis(), mostMillis);
+    if (module.options.hasFixedBudget(name) && scope.mutants().isEmpty()) {
+      long left = Math.max(0, budgetMillis - searchedMillis);
+      millis = Math.min(millis, left + options.work().strengtheningOverrunMillis());
+    }
+    return run(result, new StrengtheningTime(millis, wanted.triesPerMutant()));
   }
 
   /** The time that the last strengthening took. */

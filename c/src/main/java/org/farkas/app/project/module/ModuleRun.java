@@ -93,7 +93,7 @@ public final class ModuleRun {
                 Collectors.partitioningBy(
                     each -> module.helpers.isSearchedThroughCallers(each.name())));
     long millis =
-        time.take(
+        time.takeForPasses(
             weight, (int) all.stream().filter(each -> each.untried() || each.wanted() > 0).count());
     boolean limited = options.totalMillis().isPresent();
     long reserved =

@@ -59,7 +59,7 @@ public final class InvariantProver {
     this.goals = goals;
     this.questions = questions;
     invariants.allow(FIRST_QUERY_MILLIS);
-    agenda.add(system::grow);
+    agenda.add(() -> system.grow(questions::outOfTime));
     forEachGoal(this::exclusion);
     later(
         () -> {

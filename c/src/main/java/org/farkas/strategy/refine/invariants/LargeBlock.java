@@ -5,6 +5,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.farkas.cfg.DepthFirstOrder;
 import org.farkas.cfg.DirectedGraph;
 import org.farkas.expr.Remainders;
@@ -40,8 +42,7 @@ final class LargeBlock {
    * @param marks of the conditions that were evaluated on some of them
    * @param assigned registers that their last steps gave values
    */
-  private record Ways(
-      Term guard, MemoryState memory, Map<Term, Term> marks, Map<Term, Term> assigned) {}
+  private record Ways(Term guard, MemoryState memory, MarkValues marks, Map<Term, Term> assigned) {}
 
   private LargeBlock(FlatUnit unit, ProgramGraph graph) {
     this.unit = unit;
@@ -51,14 +52,24 @@ final class LargeBlock {
     this.remainders = new Remainders(terms, words::unknown);
   }
 
-  /** The transitions out of a place, for states of which something is given. */
-  static List<Transition> from(FlatUnit unit, ProgramGraph graph, Place start, Term given) {
-    return new LargeBlock(unit, graph).transitions(start, given);
+  /**
+   * The transitions out of a place, for states of which something is given; empty if it is told to
+   * stop.
+   */
+  static Optional<List<Transition>> from(
+      FlatUnit unit, ProgramGraph graph, Place start, Term given, BooleanSupplier stop) {
+    return new LargeBlock(unit, graph).transitions(start, given, stop);
   }
 
-  private List<Transition> transitions(Place start, Term given) {
-    arrived.put(start, new Ways(terms.bool(true), MemoryState.atStart(unit), Map.of(), Map.of()));
+  private Optional<List<Transition>> transitions(Place start, Term given, BooleanSupplier stop) {
+    arrived.put(
+        start,
+        new Ways(
+            terms.bool(true), MemoryState.atStart(unit), new MarkValues.Unchanged(), Map.of()));
     for (Place place : inOrder(start)) {
+      if (stop.getAsBoolean()) {
+        return Optional.empty();
+      }
       Ways ways = arrived.remove(place);
       if (ways != null) {
         registers.putAll(ways.assigned());
@@ -72,7 +83,7 @@ final class LargeBlock {
             result.add(
                 new Transition(
                     start, place, terms.and(given, ways.guard()), new Values(ways)::of)));
-    return result;
+    return Optional.of(result);
   }
 
   /** The block's places, each behind all that lead to it. */
@@ -102,7 +113,7 @@ final class LargeBlock {
     if (guard.isFalse()) {
       return;
     }
-    Map<Term, Term> marks = new LinkedHashMap<>(before.marks());
+    Map<Term, Term> marks = new LinkedHashMap<>();
     Map<Term, Term> assigned = new LinkedHashMap<>();
     step.assigned()
         .forEach(
@@ -111,14 +122,12 @@ final class LargeBlock {
               (mark ? marks : assigned).put(variable, values.of(value));
             });
     arrived.merge(
-        step.to(), new Ways(guard, values.behind(step.writes()), marks, assigned), this::joined);
+        step.to(),
+        new Ways(guard, values.behind(step.writes()), before.marks().with(marks), assigned),
+        this::joined);
   }
 
   private Ways joined(Ways others, Ways one) {
-    Map<Term, Term> marks = new LinkedHashMap<>(others.marks());
-    one.marks().keySet().forEach(mark -> marks.putIfAbsent(mark, mark));
-    marks.replaceAll(
-        (mark, value) -> terms.ite(one.guard(), one.marks().getOrDefault(mark, mark), value));
     Map<Term, Term> assigned = new LinkedHashMap<>(others.assigned());
     one.assigned()
         .forEach(
@@ -128,7 +137,7 @@ final class LargeBlock {
     return new Ways(
         terms.or(others.guard(), one.guard()),
         one.memory().or(one.guard(), others.memory()),
-        marks,
+        one.marks().or(terms, one.guard(), others.marks()),
         assigned);
   }
 
@@ -163,7 +172,7 @@ final class LargeBlock {
           Term value = ways.assigned().getOrDefault(variable, registers.get(variable));
           yield value != null ? value : unit.definitions().expanded(variable);
         }
-        case Vocabulary.Mark _ -> ways.marks().getOrDefault(variable, variable);
+        case Vocabulary.Mark _ -> ways.marks().of(variable);
         case Vocabulary.Read read -> ways.memory().read(read.at(of(read.address())));
         case Vocabulary.Late(List<Write> writes, Vocabulary.Read read) ->
             behind(writes).read(read.at(of(read.address())));

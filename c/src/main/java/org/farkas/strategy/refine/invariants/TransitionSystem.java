@@ -11,8 +11,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.farkas.cfg.DirectedGraph;
 import org.farkas.cfg.StronglyConnectedComponents;
 import org.farkas.expr.Term;
@@ -31,14 +33,22 @@ final class TransitionSystem {
     waiting.add(entry());
   }
 
-  /** Adds the transitions out of one more cut point; false if it was complete already. */
-  boolean grow() {
+  /**
+   * Adds the transitions out of one more cut point, unless it is told to stop; false if it was
+   * complete already.
+   */
+  boolean grow(BooleanSupplier stop) {
     if (waiting.isEmpty()) {
       return false;
     }
-    Place start = waiting.removeFirst();
+    Place start = waiting.getFirst();
     Term given = start.equals(entry()) ? meant() : unit.words().terms().bool(true);
-    out.put(start, LargeBlock.from(unit, unit.graph(), start, given));
+    Optional<List<Transition>> found = LargeBlock.from(unit, unit.graph(), start, given, stop);
+    if (found.isEmpty()) {
+      return true;
+    }
+    waiting.removeFirst();
+    out.put(start, found.get());
     for (Transition each : out.get(start)) {
       in.computeIfAbsent(each.to(), _ -> new ArrayList<>()).add(each);
       if (each.to() instanceof Place.Code && !out.containsKey(each.to())) {
@@ -53,7 +63,9 @@ final class TransitionSystem {
     return unit.precondition()
         .map(
             graph ->
-                LargeBlock.from(unit, graph, graph.entry(), unit.ranges()).stream()
+                LargeBlock.from(unit, graph, graph.entry(), unit.ranges(), () -> false)
+                    .orElseThrow()
+                    .stream()
                     .filter(each -> !(each.to() instanceof Place.Label))
                     .map(Transition::guard)
                     .toList())
