@@ -31,7 +31,6 @@ import org.farkas.solve.smt.BitwuzlaSolver;
 import org.farkas.solve.smt.Z3Solver;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.VariableInfo;
-import org.farkas.testcase.NativeRunner;
 import org.farkas.testcase.ShapeOptions;
 import org.farkas.testing.CountedWork;
 import org.farkas.testing.InTier;
@@ -69,6 +68,27 @@ public record SearchedUnit(Ledger ledger, StrategyResult result) {
       long budgetMillis,
       boolean countPaths,
       Function<UnitTask, StrategyResult> strategy) {
+    return of(scratch, text, criterion, budgetMillis, countPaths, false, strategy);
+  }
+
+  /** The same with the native build for searches, which is made when a search asks for it. */
+  public static SearchedUnit withFuzzer(
+      Path scratch,
+      String text,
+      Criterion criterion,
+      long budgetMillis,
+      Function<UnitTask, StrategyResult> strategy) {
+    return of(scratch, text, criterion, budgetMillis, false, true, strategy);
+  }
+
+  private static SearchedUnit of(
+      Path scratch,
+      String text,
+      Criterion criterion,
+      long budgetMillis,
+      boolean countPaths,
+      boolean searchBuild,
+      Function<UnitTask, StrategyResult> strategy) {
     try {
       Path file = Files.writeString(scratch.resolve("unit.c"), text);
       Program program = ClangFrontEnd.load(file, List.of(), scratch);
@@ -86,11 +106,15 @@ public record SearchedUnit(Ledger ledger, StrategyResult result) {
         }
       }
       Ledger ledger = new Ledger(program.source(), criterion.targets(program.source(), functions));
-      try (NativeRunner runner =
+      try (NativeReplay runner =
           NativeReplay.start(
               NativeBuild.build(ReplaySource.of(program), scratch),
               ReplayOptions.DEFAULT.withAllowUncontained(true),
               scratch)) {
+        if (searchBuild) {
+          runner.measuringWith(
+              () -> NativeBuild.buildForSearches(ReplaySource.of(program), scratch));
+        }
         FunctionInfo unit = program.source().function("unit").orElseThrow();
         Optional<Precondition> precondition =
             program

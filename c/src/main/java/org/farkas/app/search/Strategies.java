@@ -8,7 +8,6 @@ import org.farkas.app.GenerateOptions;
 import org.farkas.base.DiagnosticException;
 import org.farkas.search.portfolio.Strategy;
 import org.farkas.search.random.NumeralSearch;
-import org.farkas.search.random.TextSearch;
 import org.farkas.search.spi.LateSearch;
 import org.farkas.search.spi.Search;
 import org.farkas.strategy.bounded.BoundedSearch;
@@ -16,6 +15,7 @@ import org.farkas.strategy.bounded.PairSearch;
 import org.farkas.strategy.constraints.ConstraintSearch;
 import org.farkas.strategy.evolve.EvolveSearch;
 import org.farkas.strategy.explore.ExploreSearch;
+import org.farkas.strategy.fuzz.FuzzSearch;
 import org.farkas.strategy.intervals.IntervalSearch;
 import org.farkas.strategy.refine.InvariantSearch;
 import org.farkas.strategy.refine.RefineSearch;
@@ -50,6 +50,7 @@ public final class Strategies {
               DEFAULT,
               List.of(
                   IntervalSearch::new,
+                  FuzzSearch::new,
                   ExploreSearch::new,
                   RowSearch::new,
                   LateSearch.after(400, RowSearch::new),
@@ -58,7 +59,6 @@ public final class Strategies {
                   LateSearch.after(1_500, RefineSearch::new),
                   PairSearch::new,
                   NumeralSearch::new,
-                  TextSearch::new,
                   EvolveSearch::assisting)));
 
   /** CPA-STDG, with the provers that get the targets for which it finds no solution. */

@@ -38,6 +38,9 @@ import org.farkas.trace.TraceWord;
  * states; all of them share the machine's term context.
  */
 public final class Machine {
+  /** So many calls of each stub get a plan from {@link #withCalls}. */
+  public static final int MAX_ADDED_CALLS = 8;
+
   /** So many calls of functions without source are observed in a run. */
   public static final int MAX_OBSERVED_CALLS = 10_000;
 
@@ -279,6 +282,12 @@ public final class Machine {
     Ended run = end(inputs, maxInstructions, Optional.empty());
     return new Course(
         run.end(), run.state().trace(), run.vouchedWords(), completed(run.state()).isEmpty());
+  }
+
+  /** The inputs with a plan for the first calls of each stub in their run, all of it zeros. */
+  public InputVector withCalls(InputVector inputs, long maxInstructions) {
+    State state = end(inputs, maxInstructions, Optional.empty()).state();
+    return state.inputState().unplanned().withCalls(inputs);
   }
 
   /** The first calls of functions without source in a run on given inputs, in their order. */

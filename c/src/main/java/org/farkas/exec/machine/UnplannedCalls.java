@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.farkas.source.CType;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
@@ -26,7 +27,7 @@ final class UnplannedCalls {
   /** Later calls stay unplanned, so that a loop does not make a test of thousands of rows. */
   private static final int MAX_CALLS_PER_FUNCTION = 32;
 
-  private static final int MAX_RESULTS_PER_FUNCTION = 8;
+  private static final int MAX_RESULTS_PER_FUNCTION = Machine.MAX_ADDED_CALLS;
 
   /**
    * One call.
@@ -55,9 +56,18 @@ final class UnplannedCalls {
 
   /** The inputs with a result of zero for the first calls of each function that gives a number. */
   InputVector withResults(InputVector inputs) {
+    return withFirst(inputs, call -> isNumber(call.result()));
+  }
+
+  /** The same for the first calls of every function. */
+  InputVector withCalls(InputVector inputs) {
+    return withFirst(inputs, _ -> true);
+  }
+
+  private InputVector withFirst(InputVector inputs, Predicate<Call> wanted) {
     Map<String, Integer> lastNeeded = new HashMap<>();
     calls.stream()
-        .filter(call -> call.number() < MAX_RESULTS_PER_FUNCTION && isNumber(call.result()))
+        .filter(call -> call.number() < MAX_RESULTS_PER_FUNCTION && wanted.test(call))
         .forEach(call -> lastNeeded.put(call.function(), call.number()));
     return lastNeeded.isEmpty() ? inputs : planned(inputs, lastNeeded);
   }

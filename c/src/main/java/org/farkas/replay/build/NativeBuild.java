@@ -218,8 +218,12 @@ public final class NativeBuild {
     replaySource.flags().stream().filter(NativeBuild::harmless).forEach(command::add);
     command.addAll(Program.semanticsFlags(replaySource.source()));
     command.addAll(BUILD_FLAGS);
-    if (!forSearches && command.stream().noneMatch(flag -> flag.startsWith("-fsanitize"))) {
+    if (command.stream().noneMatch(flag -> flag.startsWith("-fsanitize"))) {
       command.addAll(sanitizerFlags());
+    }
+    if (forSearches) {
+      // Runs share a process, and must not see what earlier ones left on the stack.
+      command.add("-ftrivial-auto-var-init=zero");
     }
     command.addAll(mode);
     command.add(file.toString());
@@ -231,7 +235,11 @@ public final class NativeBuild {
   private List<String> sanitizerFlags() {
     // Checks for NULL would make the library of C++ slow to compile.
     boolean library = replaySource.source().language().has(Trait.CLASS_LIBRARY);
-    String checks = "shift-base,array-bounds,vla-bound" + (library ? "" : ",null,pointer-overflow");
+    boolean wraps = replaySource.flags().contains("-fwrapv");
+    String checks =
+        forSearches // the fuzzer avoids what the machine would refuse
+            ? "shift,array-bounds" + (wraps ? "" : ",signed-integer-overflow")
+            : "shift-base,array-bounds,vla-bound" + (library ? "" : ",null,pointer-overflow");
     return List.of(
         "-fsanitize=" + checks, "-fsanitize-recover=" + checks, "-fsanitize-minimal-runtime");
   }

@@ -1,87 +1,164 @@
 package org.farkas.replay.build;
 
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Makes a program tell the run-time the operands of each comparison that a branch tests, and of
- * {@code strcmp}, {@code strncmp} and {@code memcmp}. It edits the LLVM assembly that clang writes
- * without optimisation; clang's own {@code trace-cmp} leaves floats out.
+ * Makes a program tell the run-time the operands of its comparisons, including those of {@code
+ * strcmp} and {@code memcmp}, the addresses that it accesses, and its jumps backwards. It edits the
+ * LLVM assembly that clang writes without optimisation; clang's own {@code trace-cmp} leaves floats
+ * out.
  */
 @NullMarked
 final class OperandRecording {
+  private static final String VALUE = "([^,\\s)]+)";
   private static final Pattern COMPARISON =
       Pattern.compile(
-          "(?m)^  (%[\\w.]+) = [if]cmp (\\w+) (i1|i8|i16|i32|i64|float|double|x86_fp80) ([^,\\s]+),"
-              + " ([^,\\s]+)(?=.*\\n"
-              + "  br i1 \\1,)");
+          "  (%[\\w.]+) = [if]cmp (\\w+) (i1|i8|i16|i32|i64|float|double|x86_fp80) "
+              + (VALUE + ", " + VALUE + "(?=,|$)"));
   private static final Pattern BYTES =
       Pattern.compile(
-          "(?m)^  %[\\w.]+ = call i32 @(strcmp|strncmp|memcmp)\\(ptr noundef ([^,\\s]+), ptr"
-              + " noundef ([^,\\s)]+)(?:, (i32|i64) noundef ([^,\\s)]+))?\\)");
+          "  %[\\w.]+ = call i32 @(strn?(?:case)?cmp|memcmp|bcmp)\\(ptr noundef "
+              + (VALUE + ", ptr noundef " + VALUE + "(?:, (i32|i64) noundef " + VALUE + ")?\\)"));
+  private static final Pattern ACCESS =
+      Pattern.compile("  (?:%[\\w.]+ = load|store) .*, ptr (%[\\w.]+), align ");
+  private static final Pattern COPY =
+      Pattern.compile(
+          "  call void @llvm\\.mem(?:cpy|move|set)[\\w.]*\\((ptr .*), (i32|i64) "
+              + VALUE
+              + ", i1 ");
+  private static final Pattern POINTER = Pattern.compile("\\bptr (?:align \\d+ )?(%[\\w.]+)");
+  private static final Pattern LOCAL = Pattern.compile("  (%[\\w.]+) = alloca ");
+  private static final Pattern LABEL = Pattern.compile("([\\w.]+):");
+  private static final Pattern JUMP = Pattern.compile("  br label %([\\w.]+)");
 
+  /** The flags of {@code coverage.h}, above the order of a comparison. */
+  private static final int LITERAL = 4;
+
+  private static final int NO_BRANCH = 8;
+
+  private final StringBuilder out = new StringBuilder();
+
+  /** Of the current function: its local variables, and its labels so far. */
+  private final Set<String> locals = new HashSet<>();
+
+  private final Set<String> labels = new HashSet<>();
   private int temporaries;
 
   private OperandRecording() {}
 
   static String added(String assembly) {
     OperandRecording recording = new OperandRecording();
-    String compared =
-        COMPARISON
-            .matcher(assembly)
-            .replaceAll(match -> before(match, recording.comparison(match)));
-    return BYTES.matcher(compared).replaceAll(match -> before(match, recording.bytes(match)))
+    List<String> lines = List.of(assembly.split("\n", -1));
+    for (int i = 0; i < lines.size(); i++) {
+      recording.copy(lines.get(i), lines.get(Math.min(i + 1, lines.size() - 1)));
+    }
+    return recording.out
         + """
-
-        declare void @__farkas_compare_integers(i64, i64, i32)
-        declare void @__farkas_compare_floats(double, double)
+        declare void @__farkas_compare_integers(i64, i64, i32, i1 zeroext)
+        declare void @__farkas_compare_floats(double, double, i32, i1 zeroext)
         declare void @__farkas_compare_bytes(ptr, ptr, i64, i32)
+        declare void @__farkas_access(ptr)
+        declare void @__farkas_access_bytes(ptr, i64)
+        declare void @__farkas_loop()
         """;
   }
 
-  private static String before(MatchResult match, String instructions) {
-    return Matcher.quoteReplacement(instructions + match.group());
-  }
-
-  private String comparison(MatchResult match) {
-    String type = match.group(3);
-    StringBuilder out = new StringBuilder();
-    if (!type.startsWith("i")) {
-      String conversion = type.equals("float") ? "fpext" : "fptrunc";
-      String left = converted(conversion, type, match.group(4), "double", out);
-      String right = converted(conversion, type, match.group(5), "double", out);
-      return out + "  call void @__farkas_compare_floats(%s, %s)\n".formatted(left, right);
+  private void copy(String line, String next) {
+    if (line.startsWith("define ")) {
+      locals.clear();
+      labels.clear();
     }
-    int kind = match.group(2).startsWith("s") ? 1 : match.group(2).startsWith("u") ? 2 : 0;
-    String conversion = kind == 2 ? "zext" : "sext";
-    String left = converted(conversion, type, match.group(4), "i64", out);
-    String right = converted(conversion, type, match.group(5), "i64", out);
-    return out
-        + "  call void @__farkas_compare_integers(%s, %s, i32 %d)\n".formatted(left, right, kind);
+    on(LOCAL, line, match -> locals.add(match.group(1)));
+    on(LABEL, line, match -> labels.add(match.group(1)));
+    on(JUMP, line, this::jump);
+    on(ACCESS, line, this::access);
+    on(COPY, line, this::accessBytes);
+    on(BYTES, line, this::compareBytes);
+    out.append(line).append('\n');
+    on(
+        COMPARISON,
+        line,
+        match -> compare(match, next.startsWith("  br i1 " + match.group(1) + ",")));
   }
 
-  private String bytes(MatchResult match) {
-    StringBuilder out = new StringBuilder();
-    String size =
+  /** The checks of UBSan are no part of the program. */
+  private static void on(Pattern pattern, String line, Consumer<MatchResult> action) {
+    Matcher matcher = pattern.matcher(line);
+    if (matcher.lookingAt() && !line.contains("!nosanitize")) {
+      action.accept(matcher);
+    }
+  }
+
+  private void call(String hook, String... arguments) {
+    out.append("  call void @__farkas_").append(hook);
+    out.append('(').append(String.join(", ", arguments)).append(")\n");
+  }
+
+  private void jump(MatchResult match) {
+    if (labels.contains(match.group(1))) {
+      call("loop");
+    }
+  }
+
+  private void access(MatchResult match) {
+    if (!locals.contains(match.group(1))) {
+      call("access", "ptr " + match.group(1));
+    }
+  }
+
+  private void accessBytes(MatchResult match) {
+    String size = converted("zext", match.group(2), match.group(3), "i64");
+    POINTER
+        .matcher(match.group(1))
+        .results()
+        .forEach(pointer -> call("access_bytes", "ptr " + pointer.group(1), size));
+  }
+
+  private void compare(MatchResult match, boolean branches) {
+    String type = match.group(3);
+    boolean integer = type.startsWith("i");
+    int order = match.group(2).startsWith("s") ? 1 : match.group(2).startsWith("u") ? 2 : 0;
+    String conversion =
+        integer ? (order == 2 ? "zext" : "sext") : type.equals("float") ? "fpext" : "fptrunc";
+    // Distances are symmetric, so a literal can always be the second operand.
+    int left = match.group(4).startsWith("%") ? 4 : 5;
+    int right = left == 4 ? 5 : 4;
+    int flags =
+        order | (match.group(right).startsWith("%") ? 0 : LITERAL) | (branches ? 0 : NO_BRANCH);
+    call(
+        integer ? "compare_integers" : "compare_floats",
+        converted(conversion, type, match.group(left), integer ? "i64" : "double"),
+        converted(conversion, type, match.group(right), integer ? "i64" : "double"),
+        "i32 " + flags,
+        "i1 zeroext " + match.group(1));
+  }
+
+  private void compareBytes(MatchResult match) {
+    call(
+        "compare_bytes",
+        "ptr " + match.group(2),
+        "ptr " + match.group(3),
         match.group(4) == null
             ? "i64 -1"
-            : converted("zext", match.group(4), match.group(5), "i64", out);
-    return out
-        + "  call void @__farkas_compare_bytes(ptr %s, ptr %s, %s, i32 %d)\n"
-            .formatted(
-                match.group(2), match.group(3), size, match.group(1).equals("memcmp") ? 0 : 1);
+            : converted("zext", match.group(4), match.group(5), "i64"),
+        match.group(1).startsWith("str") ? "i32 1" : "i32 0");
   }
 
   /** An operand with its type, after a conversion if one is needed. */
-  private String converted(
-      String conversion, String from, String value, String to, StringBuilder out) {
+  private String converted(String conversion, String from, String value, String to) {
     if (from.equals(to)) {
       return to + " " + value;
     }
     String name = "%farkas.operand" + temporaries++;
-    out.append("  %s = %s %s %s to %s\n".formatted(name, conversion, from, value, to));
+    out.append("  ").append(String.join(" ", name, "=", conversion, from, value, "to", to));
+    out.append('\n');
     return to + " " + name;
   }
 }

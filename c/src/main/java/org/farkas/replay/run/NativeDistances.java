@@ -8,7 +8,6 @@ import java.util.List;
 import org.farkas.proof.query.Outcome;
 import org.farkas.replay.build.NativeProgram;
 import org.farkas.testcase.DistanceRunner;
-import org.farkas.testcase.InputObject;
 import org.jspecify.annotations.NullMarked;
 
 /** Runs batches on a build for searches; the protocol is in {@code batch.h}. */
@@ -55,6 +54,7 @@ final class NativeDistances implements DistanceRunner {
     RunAddresses addresses = new RunAddresses(symbols, batch.base());
     MessageWriter message =
         new RunRequest(program, symbols, batch.base(), addresses).writer(TIMEOUT_MILLIS);
+    message.number(0); // not the fuzzer
     message.number(batch.precondition().flatMap(symbols::wrapper).orElse(0L));
     message.number(batch.forced() ? 1 : 0).number(batch.outcomes().size());
     for (Outcome outcome : batch.outcomes()) {
@@ -70,12 +70,7 @@ final class NativeDistances implements DistanceRunner {
           .number(addresses.address(batch.base().object(cell.object())) + cell.offsetBytes())
           .number(cell.sizeBytes());
     }
-    message.number(
-        batch.base().layout().objects().stream()
-            .filter(each -> each.origin() instanceof InputObject.StandardInput)
-            .mapToLong(addresses::address)
-            .findFirst()
-            .orElse(0));
+    message.number(addresses.standardInput());
     message.number(candidates.size());
     for (long[] candidate : candidates) {
       for (long bits : candidate) {

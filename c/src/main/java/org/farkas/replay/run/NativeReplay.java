@@ -14,6 +14,7 @@ import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.NativeRunner;
+import org.farkas.testcase.fuzz.Fuzzer;
 
 /**
  * Runs input vectors on a native program through its fork server. If the server is lost (it was
@@ -22,7 +23,7 @@ import org.farkas.testcase.NativeRunner;
  * <p>A run that wrote over its own recorder ends as {@code CRASHED} with code 0 and an empty trace
  * marked as truncated.
  */
-public final class NativeReplay implements NativeRunner {
+public final class NativeReplay implements NativeRunner, Fuzzer.Provider {
   private final NativeProgram program;
   private final ReplayOptions options;
   private final Path scratch;
@@ -87,6 +88,11 @@ public final class NativeReplay implements NativeRunner {
   @Override
   public Optional<DistanceRunner> distances() {
     return forSearches.get().map(build -> new NativeDistances(build, options, scratch));
+  }
+
+  @Override
+  public Optional<Fuzzer> fuzzer() {
+    return forSearches.get().map(build -> new NativeFuzzer(build, options, scratch));
   }
 
   /** What stands around each run. */

@@ -90,6 +90,15 @@ final class RunAddresses {
     return object.variable().map(program::variable).orElseGet(() -> area.address(object.id()));
   }
 
+  /** The address of standard input's object, or 0 if there is none. */
+  long standardInput() {
+    return objects.stream()
+        .filter(each -> each.origin() instanceof InputObject.StandardInput)
+        .mapToLong(this::address)
+        .findFirst()
+        .orElse(0);
+  }
+
   long number(PointerTarget target) {
     return switch (target) {
       case PointerTarget.Null _ -> 0;

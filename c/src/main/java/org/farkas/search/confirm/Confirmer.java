@@ -119,6 +119,23 @@ public final class Confirmer {
     return task.machine(Simplifications.newContext());
   }
 
+  /**
+   * Whether a native run reaches an open target or a row that an open pair may need. It credits
+   * nothing, and costs far less than {@link #confirm} of a long run.
+   */
+  public synchronized boolean mayCover(InputVector inputs) {
+    NativeRun run = spins ? endless.probe(inputs) : runNatively(inputs, FIRST_MILLIS);
+    Ledger.Credit credit = task.ledger().preview(run.trace());
+    return !credit.newlyCovered().isEmpty()
+        || !credit.newRows().isEmpty()
+            && task.ledger().openPairs().stream()
+                .filter(pair -> !pair.listed())
+                .anyMatch(
+                    pair ->
+                        credit.newRows().stream()
+                            .anyMatch(row -> row.decision() == pair.decision()));
+  }
+
   /** Runs a candidate; returns whether it covered a target that was open. */
   public synchronized boolean confirm(InputVector inputs) {
     return confirm(inputs, false);

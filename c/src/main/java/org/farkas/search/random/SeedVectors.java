@@ -160,9 +160,15 @@ public final class SeedVectors {
         || texts.known() && layout.objects().stream().anyMatch(InputObject::terminated);
   }
 
-  /** Whether a unit reads what may be made of lines. */
-  boolean writesLines() {
-    return streams.givesInput() || layout.objects().stream().anyMatch(InputObject::holdsInput);
+  /** Whether a unit reads standard input or another stream. */
+  public static boolean readsLines(UnitTask task) {
+    return StreamSeeds.of(task, new SplittableRandom(0)).givesInput()
+        || task.layout(ShapeGuess.FIRST).objects().stream().anyMatch(InputObject::holdsInput);
+  }
+
+  /** The string literals of a unit's own functions. */
+  public static List<String> literals(UnitTask task) {
+    return TextSeeds.literals(task.module(), usersFunctions(task));
   }
 
   /** A candidate did something new: what it gave to be read is worth varying. */

@@ -56,6 +56,15 @@ public final class TextSeeds {
    */
   public static TextSeeds of(
       Module module, Set<String> functions, ProgramConstants constants, SplittableRandom random) {
+    return new TextSeeds(
+        literals(module, functions),
+        constants,
+        Numerals.of(module, functions, constants, random),
+        random);
+  }
+
+  /** The short, printable string literals of some functions. */
+  static List<String> literals(Module module, Set<String> functions) {
     Set<String> literals = new LinkedHashSet<>();
     for (Function function : module.functions().values()) {
       if (functions.contains(function.name())) {
@@ -69,11 +78,7 @@ public final class TextSeeds {
         }
       }
     }
-    return new TextSeeds(
-        List.copyOf(literals),
-        constants,
-        Numerals.of(module, functions, constants, random),
-        random);
+    return List.copyOf(literals);
   }
 
   /** A constant that is a string of printable characters. */

@@ -1,6 +1,6 @@
 /*
  * Runs many candidates in one child of a build for searches. After the request of an ordinary run
- * come: the wrapper of the precondition or 0, whether to force runs, the branches (count, then three
+ * come: 0 (1 is for fuzzer.h), the wrapper of the precondition or 0, whether to force runs, the branches (count, then three
  * numbers each), the cells (count, then address and size), the address of standard input's object
  * or 0, the candidates (count, then a number for each cell). The trace holds the number of marks
  * that were passed, then a double for each candidate and branch. If the child dies, the trace ends
@@ -73,9 +73,6 @@ static void farkas_complete(const uint64_t *candidate, double *distances) {
 }
 
 static __attribute__((noreturn)) void farkas_run_batch(void) {
-  for (uint64_t i = 0; i < farkas_environment_count; i++) {
-    farkas_cursor += 2 + farkas_padded(farkas_cursor[1]) / 8;
-  }
   void (*precondition)(void **) = (void (*)(void **))farkas_next();
   uint64_t force = farkas_next();
   farkas_branch_count = farkas_next();

@@ -33,7 +33,7 @@ static int farkas_returned_value;
 /* As org.farkas.testcase.ObjectAddresses has it. */
 #define farkas_arena_base (sizeof(void *) == 8 ? UINT64_C(0x100000000000) : UINT64_C(0x7a000000))
 
-static void farkas_die(enum farkas_end end) {
+static __attribute__((noreturn)) void farkas_die(enum farkas_end end) {
   farkas_recorder.shared->end = end;
   farkas_exit(1);
 }
@@ -85,7 +85,10 @@ static __attribute__((noreturn)) void farkas_finish(enum farkas_end end, int cod
     farkas_call3(__NR_setitimer, 1 /* ITIMER_VIRTUAL */, off, 0);
   }
 #ifdef FARKAS_SEARCH
-  if (farkas_distances != 0) {
+  if (farkas_fuzzing && end == farkas_end_aborted) {
+    farkas_end_as(farkas_faulty);
+  }
+  if (farkas_fuzzing || farkas_distances != 0) {
     farkas_end_run();
   }
 #endif
@@ -113,6 +116,13 @@ farkas_count_failures_of(out_of_bounds)
 farkas_count_failures_of(type_mismatch)
 farkas_count_failures_of(pointer_overflow)
 farkas_count_failures_of(vla_bound_not_positive)
+#ifdef FARKAS_SEARCH
+farkas_count_failures_of(add_overflow)
+farkas_count_failures_of(sub_overflow)
+farkas_count_failures_of(mul_overflow)
+farkas_count_failures_of(negate_overflow)
+farkas_count_failures_of(divrem_overflow)
+#endif
 
 static void farkas_stop(int signal) {
   (void)signal;
@@ -217,8 +227,21 @@ static void farkas_forget_calls(void) {
   farkas_allocation_count = 0;
 }
 
+/* Input objects count as allocated: they may be freed (nothing happens) and reallocated. */
+static int farkas_in_arena(const void *block) {
+  return (uint64_t)block - farkas_arena_base < farkas_arena_size;
+}
+
 #ifdef FARKAS_SEARCH
 #include "batch.h"
+#include "image.h"
+#include "mutations.h"
+#include "fuzzer.h"
+#define farkas_read_input(address, size) __farkas_access_bytes(address, size)
+#define farkas_allocate(size) (farkas_handle_bytes(size), farkas_allocated_bytes += (size))
+#else
+#define farkas_read_input(address, size)
+#define farkas_allocate(size)
 #endif
 
 /* Every start file's reference to main comes here (--wrap=main); only children get so far. */
@@ -229,6 +252,12 @@ int __wrap_main(void) {
   farkas_forget_calls();
   farkas_clear_stack();
 #ifdef FARKAS_SEARCH
+  for (uint64_t i = 0; i < farkas_environment_count; i++) {
+    farkas_cursor += 2 + farkas_padded(farkas_cursor[1]) / 8;
+  }
+  if (farkas_next() != 0) {
+    farkas_fuzz();
+  }
   farkas_run_batch();
 #endif
   farkas_recorder.shared->word_count = 0;
@@ -249,6 +278,12 @@ void __farkas_stub(int stub, void *result, unsigned long size, void **arguments)
     farkas_stop(0);
   }
   farkas_fill(result, 0, size);
+#ifdef FARKAS_SEARCH
+  if (farkas_give_result(stub, call, result, size)) {
+    return;
+  }
+  farkas_work += farkas_stub_call_count;
+#endif
   for (uint64_t i = 0; i < farkas_stub_call_count; i++) {
     uint64_t index = (farkas_stub_cursor + i) % farkas_stub_call_count;
     const uint64_t *entry = farkas_stub_calls + 6 * index;
@@ -256,10 +291,12 @@ void __farkas_stub(int stub, void *result, unsigned long size, void **arguments)
       continue;
     }
     farkas_stub_cursor = index + 1;
+    farkas_read_input((void *)entry[2], entry[3]);
     farkas_copy(result, (void *)entry[2], entry[3] < size ? entry[3] : size);
     for (uint64_t k = 0; k < entry[5]; k++) {
       const uint64_t *output = farkas_outputs + 3 * (entry[4] + k);
       if (arguments[output[0]] != 0) {
+        farkas_read_input((void *)output[1], output[2]);
         farkas_copy(arguments[output[0]], (void *)output[1], output[2]);
       }
     }

@@ -1,7 +1,8 @@
 /*
  * The marks of a build for searches (FARKAS_SEARCH). They write no trace. For each branch that the
  * search asks for they keep the smallest distance of the run: positive if it was not taken, and
- * negative, by the distance to the other outcome, if it was.
+ * negative, by the distance to the other outcome, if it was. While the fuzzer runs, they pass on to
+ * coverage.h instead.
  */
 enum { farkas_kind_enter = 4, farkas_most_marks = 20000 };
 #define farkas_far 1e300
@@ -21,6 +22,11 @@ static void *farkas_run_end[5];
 static double farkas_pending = 1; /* how far the last comparison was from its other result */
 static double farkas_bytes_apart; /* of the last strings or blocks that were compared */
 
+#include "coverage.h"
+
+/* The comparison that called a hook. Calls are at least 16 bytes apart. */
+#define farkas_caller ((uint32_t)((uintptr_t)__builtin_return_address(0) >> 4) % farkas_site_space)
+
 static void farkas_log_word(uint32_t kind, uint32_t payload) {
   (void)kind;
   (void)payload;
@@ -36,8 +42,15 @@ static void farkas_keep(uint64_t branch, double distance) {
   }
 }
 
-/* `kind`: 0 for == and !=, 1 for a signed order, 2 for an unsigned one. */
-void __farkas_compare_integers(uint64_t a, uint64_t b, int kind) {
+/* The order in `flags` is 0 for == and !=, 1 for a signed one, 2 for an unsigned one. */
+void __farkas_compare_integers(uint64_t a, uint64_t b, int flags, _Bool result) {
+  if (farkas_fuzzing) {
+    farkas_pass_integers(farkas_caller, a, b, flags, result);
+  }
+  if (farkas_fuzzing || flags & farkas_no_branch) {
+    return;
+  }
+  int kind = flags & farkas_order;
   int less = kind == 2 ? a < b : (int64_t)a < (int64_t)b;
   double apart = (double)(less ? b - a : a - b);
   if (kind == 0 && a != b && farkas_bytes_apart > 0) {
@@ -47,7 +60,13 @@ void __farkas_compare_integers(uint64_t a, uint64_t b, int kind) {
   farkas_bytes_apart = 0;
 }
 
-void __farkas_compare_floats(double a, double b) {
+void __farkas_compare_floats(double a, double b, int flags, _Bool result) {
+  if (farkas_fuzzing) {
+    farkas_pass_floats(farkas_caller, a, b, flags, result);
+  }
+  if (farkas_fuzzing || flags & farkas_no_branch) {
+    return;
+  }
   double apart = a < b ? b - a : a - b;
   farkas_pending = a == b ? 0x1p-60 : apart < farkas_far ? apart : farkas_far;
 }
@@ -58,12 +77,20 @@ void __farkas_compare_bytes(const unsigned char *a, const unsigned char *b, uint
   while (i < size && i < 255 && a[i] == b[i] && !(text && a[i] == 0)) {
     i++;
   }
+  if (farkas_fuzzing) {
+    farkas_pass_strings(farkas_caller, a, b, size, text, i);
+    return;
+  }
   int apart = i == size ? 0 : a[i] < b[i] ? b[i] - a[i] : a[i] - b[i];
   farkas_bytes_apart = apart == 0 ? 0 : 256.0 * (double)(255 - i) + apart;
 }
 
 int __farkas_condition(int id_and_outcome) {
   int outcome = id_and_outcome & 1;
+  if (farkas_fuzzing) {
+    farkas_pass_condition((uint32_t)id_and_outcome);
+    return outcome;
+  }
   for (uint64_t i = 0; i < farkas_branch_count; i++) {
     if (farkas_branches[i].mark >> 1 == id_and_outcome >> 1) {
       farkas_keep(i, farkas_branches[i].mark == id_and_outcome ? -farkas_pending : farkas_pending);
@@ -81,15 +108,23 @@ int __farkas_condition(int id_and_outcome) {
 }
 
 int __farkas_begin(int decision) {
-  (void)decision;
+  if (farkas_fuzzing && farkas_rows_of != 0) {
+    farkas_seen->rows[decision] = 0;
+  }
   return 0;
 }
 
 int __farkas_end(int id_and_outcome) {
+  if (farkas_fuzzing) {
+    farkas_pass_decision((uint32_t)id_and_outcome);
+  }
   return id_and_outcome & 1;
 }
 
 void __farkas_switch(int id, long long value) {
+  if (farkas_fuzzing) {
+    farkas_pass_switch(farkas_caller, (uint32_t)id, value);
+  }
   for (uint64_t i = 0; i < farkas_branch_count; i++) {
     const struct farkas_branch *label = &farkas_branches[i];
     if (label->mark == ~(int64_t)id) {

@@ -61,11 +61,6 @@ static int farkas_allocation_fails(void) {
   return 0;
 }
 
-/* Input objects count as allocated: they may be freed (nothing happens) and reallocated. */
-static int farkas_in_arena(const void *block) {
-  return (uint64_t)block - farkas_arena_base < farkas_arena_size;
-}
-
 static uint64_t farkas_arena_object_size(const void *block) {
   for (uint64_t i = 0; i < farkas_read_count; i++) {
     if (farkas_reads[2 * i] == (uint64_t)block) {
@@ -76,10 +71,12 @@ static uint64_t farkas_arena_object_size(const void *block) {
 }
 
 FARKAS_WRAP void *__wrap_malloc(size_t size) {
+  farkas_allocate(size);
   return farkas_allocation_fails() ? 0 : __real_malloc(size);
 }
 
 FARKAS_WRAP void *__wrap_calloc(size_t count, size_t size) {
+  farkas_allocate(count * size);
   return farkas_allocation_fails() ? 0 : __real_calloc(count, size);
 }
 
@@ -91,6 +88,7 @@ static void farkas_release(void *block) {
 
 /* To size 0 as in glibc: the block is freed, and that is no allocation. */
 FARKAS_WRAP void *__wrap_realloc(void *block, size_t size) {
+  farkas_allocate(size);
   if (block != 0 && size == 0) {
     farkas_release(block);
     return 0;

@@ -125,6 +125,12 @@ static void farkas_set_up(void) {
     farkas_copy(copy, farkas_variables[i].address, farkas_variables[i].size);
     copy += farkas_padded(farkas_variables[i].size);
   }
+#ifdef FARKAS_SEARCH
+  farkas_campaign = farkas_map(0, sizeof *farkas_campaign, farkas_map_shared | farkas_map_no_reserve);
+  if (farkas_campaign == 0) {
+    farkas_exit(3);
+  }
+#endif
   farkas_landlock_prepare();
   farkas_filter_build();
   uint64_t answer[3] = {2 * 8 + total, 0, (uint64_t)farkas_landlock_version};

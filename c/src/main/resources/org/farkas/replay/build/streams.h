@@ -52,6 +52,11 @@ static int farkas_source_seek(void *which, int64_t *offset, int from) {
   return 0;
 }
 
+static int farkas_source_close(void *which) {
+  ((struct farkas_source *)which)->stream = 0;
+  return 0;
+}
+
 /* Called by the harness: the library's stream for one of the inputs'; 0 for all others. */
 void *__farkas_stream(const void *stream) {
   for (uint64_t i = 0; i < farkas_stream_count; i++) {
@@ -63,7 +68,8 @@ void *__farkas_stream(const void *stream) {
     }
     struct farkas_source *source = &farkas_sources[i];
     if (source->stream == 0) {
-      struct farkas_source_functions functions = {farkas_source_read, 0, farkas_source_seek, 0};
+      struct farkas_source_functions functions = {
+          farkas_source_read, 0, farkas_source_seek, farkas_source_close};
       source->contents = stream;
       source->stream = fopencookie(source, "r", functions);
     }
@@ -76,6 +82,17 @@ void *__farkas_stream(const void *stream) {
 extern void *stdin;
 extern void __fpurge(void *stream);
 extern void clearerr_unlocked(void *stream);
+extern int _IO_fclose(void *stream); /* fclose may be a stub */
+
+static void farkas_close_streams(void) {
+  for (uint64_t i = 0; i < farkas_stream_count && i < farkas_most_streams; i++) {
+    if (farkas_sources[i].stream != 0) {
+      _IO_fclose(farkas_sources[i].stream);
+      farkas_work += 1000;
+    }
+    farkas_sources[i].position = 0;
+  }
+}
 
 /* In a batch, standard input is a stream over its object, so that each run reads it anew. */
 static void farkas_rewind_input(void) {

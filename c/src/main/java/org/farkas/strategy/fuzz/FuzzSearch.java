@@ -1,0 +1,259 @@
+package org.farkas.strategy.fuzz;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+import org.farkas.base.Budget;
+import org.farkas.base.Category;
+import org.farkas.base.DebugLog;
+import org.farkas.base.DiagnosticException;
+import org.farkas.exec.machine.Machine;
+import org.farkas.exec.machine.PathEnd;
+import org.farkas.exec.semantics.UndefinedKind;
+import org.farkas.expr.simplify.Simplifications;
+import org.farkas.search.Candidate;
+import org.farkas.search.OpenLabels;
+import org.farkas.search.Precondition;
+import org.farkas.search.UnitTask;
+import org.farkas.search.confirm.Confirmer;
+import org.farkas.search.random.SeedVectors;
+import org.farkas.search.spi.Search;
+import org.farkas.solve.chain.SolverStatistics;
+import org.farkas.testcase.ContractWalk;
+import org.farkas.testcase.InputVector;
+import org.farkas.testcase.fuzz.Fuzzer;
+import org.farkas.testcase.fuzz.ImageFormat;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the native fuzzer in batches. Before each, the tests that any search has confirmed join its
+ * corpus; after each, its finds are confirmed if they cover an open target. When it stalls, a
+ * solver continues its tests. It proves nothing.
+ */
+@NullMarked
+public final class FuzzSearch implements Search {
+  /** With so many open targets, the solvers will not finish at once. */
+  private static final int MANY_TARGETS = 200;
+
+  private static final long JOINS_AFTER_MILLIS = 200;
+  private static final long BATCH_NANOS = 30_000_000;
+  private static final long BATCH_OVERHEAD_NANOS = 1_500_000;
+  private static final long HANG_NANOS = 1_000_000_000;
+  private static final long FLIP_AFTER_NANOS = 150_000_000;
+  private static final int GUESSED_SEEDS = 48;
+
+  /** It keeps a unit's search going for so long after its last gain, or as long as that took. */
+  private static final long MIN_PATIENCE_NANOS = 300_000_000;
+
+  /** It goes on for this many times as long while other searches still work. */
+  private static final int ASSISTING_PATIENCE = 8;
+
+  /** Confirming a run that does not end takes long, so only a few may be in vain. */
+  private static final int MAX_FUTILE_LONG_RUNS = 4;
+
+  private static final long MAX_INSTRUCTIONS = 1_000_000;
+
+  private final UnitTask task;
+  private final Confirmer confirmer;
+  private final Deque<ImageDecoder> finds = new ArrayDeque<>();
+  private final List<InputVector> seeds = new ArrayList<>();
+  private final BranchFlipper flipper;
+  private @Nullable Tools tools;
+  private @Nullable Boolean essential;
+  private boolean unavailable;
+  private int sharedTests;
+  private int futileLongRuns;
+  private int flips;
+  private long batches;
+  private long workNanos;
+  private long workAtLastGain;
+
+  /** What is prepared in the first time slice; most units never need it. */
+  private record Tools(Fuzzer fuzzer, FuzzedInputs inputs, Machine machine) {}
+
+  public FuzzSearch(UnitTask task, Confirmer confirmer, SolverStatistics statistics) {
+    this.task = task;
+    this.confirmer = confirmer;
+    this.flipper = new BranchFlipper(task, confirmer, statistics);
+  }
+
+  @Override
+  public long joinsAfterMillis() {
+    return isLarge() ? 0 : JOINS_AFTER_MILLIS;
+  }
+
+  private boolean isLarge() {
+    return task.ledger().undecided().size() >= MANY_TARGETS;
+  }
+
+  /** A unit that the solvers finish before the fuzzer starts needs no second native build. */
+  @Override
+  public boolean onlyAssists() {
+    if (essential == null) {
+      essential = isLarge() || SeedVectors.readsLines(task);
+    }
+    return tools == null ? !essential : isStale(1);
+  }
+
+  @Override
+  public double chargedInVain() {
+    return isStale(2) ? 1 : 0.5;
+  }
+
+  private boolean isStale(int patience) {
+    return workNanos - workAtLastGain > patience * Math.max(MIN_PATIENCE_NANOS, workAtLastGain);
+  }
+
+  @Override
+  public boolean advance(Budget budget) {
+    while (!unavailable && !task.ledger().undecided().isEmpty()) {
+      if (budget.exhausted()) {
+        return true;
+      }
+      if (tools == null) {
+        withFuzzer(this::start);
+      } else if (!finds.isEmpty()) {
+        // Later finds often cover what earlier ones do.
+        confirm(tools, finds.removeLast());
+      } else if (flipper.hasTests()
+          && workNanos - workAtLastGain > FLIP_AFTER_NANOS * (flips + 1)) {
+        flip();
+      } else if (isStale(ASSISTING_PATIENCE)) {
+        break;
+      } else {
+        Tools ready = tools;
+        withFuzzer(() -> runBatch(ready));
+      }
+    }
+    return false;
+  }
+
+  /** Without memory for its process, the search ends, and the others go on. */
+  private void withFuzzer(Runnable step) {
+    try {
+      step.run();
+    } catch (DiagnosticException e) {
+      if (e.diagnostic().category() == Category.INTERNAL) {
+        throw e;
+      }
+      DebugLog.failure("the fuzzer ends", e);
+      unavailable = true;
+    }
+  }
+
+  /** The longer the fuzzer finds nothing, the more of its tests the solver gets. */
+  private void flip() {
+    flips++;
+    if (flipper.flipNext()) {
+      noteGain();
+    }
+  }
+
+  private void noteGain() {
+    workAtLastGain = workNanos;
+    flips = 0;
+  }
+
+  private void start() {
+    if (!(task.runner() instanceof Fuzzer.Provider provider)) {
+      unavailable = true;
+      return;
+    }
+    FuzzedInputs inputs = new FuzzedInputs(task);
+    Machine machine = task.machine(Simplifications.newContext());
+    Optional<Fuzzer> fuzzer = provider.fuzzer();
+    unavailable = fuzzer.isEmpty();
+    if (fuzzer.isPresent()) {
+      tools = new Tools(fuzzer.get(), inputs, machine);
+      Stream.generate(inputs::guess).limit(GUESSED_SEEDS).forEach(seeds::add);
+    }
+  }
+
+  private void runBatch(Tools ready) {
+    shareTests(ready);
+    seeds.forEach(ready.inputs()::addCallsOf);
+    ImageFormat format = ready.inputs().format();
+    Fuzzer.Result result =
+        ready
+            .fuzzer()
+            .run(
+                new Fuzzer.Batch(
+                    format,
+                    task.precondition().map(Precondition::name),
+                    seeds.stream().map(seed -> ImageEncoder.of(format, seed)).toList(),
+                    OpenLabels.of(task.ledger()),
+                    new SplittableRandom(task.seed() + batches++).nextLong(),
+                    BATCH_NANOS));
+    seeds.clear();
+    long nanos = BATCH_OVERHEAD_NANOS + (result.hung() ? HANG_NANOS : result.workNanos());
+    task.budget().spend(nanos);
+    workNanos += nanos;
+    unavailable = format.fields().isEmpty() && result.finds().isEmpty();
+    result.finds().forEach(find -> finds.add(new ImageDecoder(task.source(), format, find)));
+    DebugLog.log(
+        "the fuzzer ran %d inputs: %d joined its corpus, %d may cover a target",
+        result.runs(), result.newEntries(), result.finds().size());
+  }
+
+  /** The new tests of all searches become seeds, with a plan for the stub calls that they make. */
+  private void shareTests(Tools ready) {
+    List<Candidate> tests = confirmer.candidates();
+    for (Candidate test : tests.subList(sharedTests, tests.size())) {
+      ready.inputs().addCallsOf(test.inputs());
+      if (ready.inputs().lacksCalls(test.run().stubCalls())) {
+        ready.inputs().addCallsOf(ready.machine().withCalls(test.inputs(), MAX_INSTRUCTIONS));
+      }
+      seeds.add(test.inputs());
+    }
+    sharedTests = tests.size();
+  }
+
+  private void confirm(Tools ready, ImageDecoder find) {
+    boolean tooLong = find.ending() == Fuzzer.Ending.TOO_LONG;
+    if (tooLong && futileLongRuns >= MAX_FUTILE_LONG_RUNS) {
+      return;
+    }
+    InputVector compact = find.compact();
+    InputVector whole = find.whole();
+    if (confirm(ready, compact) || (!whole.equals(compact) && confirm(ready, whole))) {
+      noteGain();
+    } else if (tooLong) {
+      futileLongRuns++;
+    }
+  }
+
+  private boolean confirm(Tools ready, InputVector test) {
+    boolean gained =
+        ContractWalk.keeps(test, task.options())
+            && confirmer.mayCover(test)
+            && !readsUnwrittenOutput(ready, test)
+            && confirmer.confirm(test);
+    if (gained) {
+      flipper.add(test);
+    }
+    return gained;
+  }
+
+  /**
+   * A stub call was planned on another path, where it may have had fewer outputs. Reading one that
+   * is missing is no fault of the unit.
+   */
+  private boolean readsUnwrittenOutput(Tools ready, InputVector test) {
+    return test.stubCalls().stream().anyMatch(ready.inputs()::mayWrite)
+        && ready.machine().course(test, MAX_INSTRUCTIONS).end()
+            instanceof PathEnd.Undefined undefined
+        && undefined.kind() == UndefinedKind.INDETERMINATE_VALUE;
+  }
+
+  @Override
+  public void close() {
+    if (tools != null) {
+      tools.fuzzer().close();
+    }
+  }
+}

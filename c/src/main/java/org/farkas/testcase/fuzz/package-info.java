@@ -1,0 +1,2 @@
+/** What a search and the native fuzzer exchange: flat images of inputs, and their format. */
+package org.farkas.testcase.fuzz;
