@@ -25,7 +25,7 @@ final class FuzzTrial {
   /** The files of a library refer to much that the subject never calls. */
   private static final String LINKING = "-no-pie -Wl,--unresolved-symbols=ignore-all -lm";
 
-  private static final Pattern BUILD_COMMAND = Pattern.compile("(?m)^ \\* +gcc ((?:.*\\\\\\n)*.*)");
+  private static final Pattern BUILD_COMMAND = Pattern.compile("(?m)^ \\* +gcc (.*)");
 
   /**
    * Branch outcomes in the functions that have targets.
@@ -79,16 +79,14 @@ final class FuzzTrial {
     return Generated.of(Arguments.ROOT, folder, subject.file(), subject.function(), options);
   }
 
-  /** Builds the suite with the command in its first comment, and runs it. */
+  /** Builds the suite with the commands in its first comment, and runs it. */
   private void runSuite(Path tests) throws IOException, InterruptedException {
-    Matcher command =
-        BUILD_COMMAND.matcher(Files.readString(tests.resolve("test_" + subject.function() + ".c")));
-    if (!command.find()) {
-      throw new IOException("the suite in " + tests + " has no build command");
+    String program = "test_" + subject.function();
+    Matcher command = BUILD_COMMAND.matcher(Files.readString(tests.resolve(program + ".c")));
+    while (command.find()) {
+      shell("cd %s && %s %s %s".formatted(quoted(tests), CLANG, command.group(1), COVERAGE));
     }
-    String arguments = command.group(1).replaceAll("\\\\\\n \\*", " ");
-    String program = quoted(folder.resolve("suite"));
-    shell("cd %s && %s %s %s -o %s".formatted(quoted(tests), CLANG, arguments, COVERAGE, program));
+    Files.move(tests.resolve(program), folder.resolve("suite"));
     shell("LLVM_PROFILE_FILE=suite%c.profraw ./suite");
   }
 
@@ -107,10 +105,12 @@ final class FuzzTrial {
     Files.createDirectory(folder.resolve("corpus"));
     double left = seconds;
     for (int start = 0; left >= 0.5; start++) {
-      String options = "-use_value_profile=1 -timeout=1 -max_total_time=%d -seed=%d";
       // libFuzzer stops one second after its limit.
       long limit = Math.max(1, Math.round(left) - 1);
-      left -= tried("./fuzzer corpus " + options.formatted(limit, 1_000 * seed + start)).seconds();
+      String command =
+          "./fuzzer corpus -use_value_profile=1 -timeout=1 -max_total_time=%d -seed=%d"
+              .formatted(limit, 1_000 * seed + start);
+      left -= tried(command).seconds();
     }
     shell("LLVM_PROFILE_FILE=replay%c.profraw ./replay corpus -runs=0");
   }

@@ -50,11 +50,11 @@ public final class Strategies {
               DEFAULT,
               List.of(
                   IntervalSearch::new,
-                  FuzzSearch::new,
                   ExploreSearch::new,
                   RowSearch::new,
                   LateSearch.after(400, RowSearch::new),
                   BoundedSearch::new,
+                  FuzzSearch::new,
                   LateSearch.after(150, InvariantSearch::new),
                   LateSearch.after(1_500, RefineSearch::new),
                   PairSearch::new,

@@ -143,7 +143,8 @@ final class NativeFuzzer implements Fuzzer {
             + MessageWriter.padded(imageBytes);
     List<Find> finds = new ArrayList<>();
     for (long left = (words - TOTALS_WORDS) * Integer.BYTES / findBytes; left > 0; left--) {
-      Ending ending = Ending.values()[Math.clamp(answer.number(), 0, Ending.values().length - 1)];
+      long code = answer.number();
+      Ending ending = code == 0 ? Ending.CLEAN : code == 1 ? Ending.FAULTY : Ending.TOO_LONG;
       int[] counts = answer.words(stubs);
       Map<String, Integer> calls = new TreeMap<>();
       for (int i = 0; i < stubs; i++) {

@@ -68,6 +68,10 @@ public final class RandomInputs implements Search {
     }
   }
 
+  public boolean isCheap() {
+    return true;
+  }
+
   @Override
   public long joinsAfterMillis() {
     return JOINS_AFTER_MILLIS;

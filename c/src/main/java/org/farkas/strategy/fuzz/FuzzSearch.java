@@ -37,8 +37,8 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public final class FuzzSearch implements Search {
-  /** With so many open targets, the solvers will not finish at once. */
-  private static final int MANY_TARGETS = 200;
+  /** With so many open targets, it follows the solvers' first slices, and waits for no stall. */
+  private static final int MANY_TARGETS = 80;
 
   private static final long JOINS_AFTER_MILLIS = 200;
   private static final long BATCH_NANOS = 30_000_000;
@@ -85,6 +85,11 @@ public final class FuzzSearch implements Search {
   @Override
   public long joinsAfterMillis() {
     return isLarge() ? 0 : JOINS_AFTER_MILLIS;
+  }
+
+  /** Its preparation is one compilation, whatever the size of the unit's formulas. */
+  public boolean isCheap() {
+    return true;
   }
 
   private boolean isLarge() {

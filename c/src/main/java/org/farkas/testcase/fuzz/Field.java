@@ -24,7 +24,7 @@ public record Field(
     int lengthOffset,
     OptionalInt lengthOf) {
 
-  /** How bits are read, in the order of {@code farkas_field_kind}. */
+  /** How bits are read. */
   public enum Kind {
     UNSIGNED,
     SIGNED,

@@ -37,7 +37,7 @@ public interface Fuzzer extends AutoCloseable {
       long randomSeed,
       long workNanos) {}
 
-  /** How a run ended, in the order of {@code farkas_ending}. */
+  /** How a run ended. */
   enum Ending {
     /** It returned or exited. */
     CLEAN,
