@@ -190,23 +190,23 @@ public final class NativeBuild {
       out.write(unit);
       out.write(harness.text().getBytes(StandardCharsets.UTF_8));
     }
+    return compile(file, folder.resolve("unit.o"), folder, true);
+  }
+
+  private ToolRun compile(Path file, Path object, Path folder, boolean marked) throws IOException {
     if (!forSearches) {
-      return compile(file, folder.resolve("unit.o"), folder);
+      return compile(List.of("-x", language(), "-c"), file, object, folder);
     }
-    Path assembly = folder.resolve("unit.ll");
+    Path assembly = object.resolveSibling(object.getFileName() + ".ll");
     ToolRun first = compile(List.of("-x", language(), "-S", "-emit-llvm"), file, assembly, folder);
     if (!first.succeeded()) {
       return first;
     }
     Files.writeString(
         assembly,
-        OperandRecording.added(Files.readString(assembly, StandardCharsets.ISO_8859_1)),
+        OperandRecording.added(Files.readString(assembly, StandardCharsets.ISO_8859_1), marked),
         StandardCharsets.ISO_8859_1);
-    return compile(List.of("-x", "ir", "-c"), assembly, folder.resolve("unit.o"), folder);
-  }
-
-  private ToolRun compile(Path file, Path object, Path folder) {
-    return compile(List.of("-x", language(), "-c"), file, object, folder);
+    return compile(List.of("-x", "ir", "-c"), assembly, object, folder);
   }
 
   private String language() {
@@ -249,11 +249,11 @@ public final class NativeBuild {
     List<Path> objects = new ArrayList<>();
     for (Path companion : replaySource.companions()) {
       Path object = folder.resolve("other" + objects.size() + ".o");
-      ToolRun compiler = compile(companion, object, folder);
+      ToolRun compiler = compile(companion, object, folder, false);
       if (!compiler.succeeded() && ForeignAssembly.refused(compiler.output())) {
         Path trapping = folder.resolve("other" + objects.size() + ".c");
         Files.write(trapping, ForeignAssembly.withTraps(Files.readAllBytes(companion)));
-        compiler = compile(trapping, object, folder);
+        compiler = compile(trapping, object, folder, false);
       }
       if (!compiler.succeeded()) {
         throw failure(

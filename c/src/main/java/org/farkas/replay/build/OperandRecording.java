@@ -28,6 +28,9 @@ final class OperandRecording {
               + (VALUE + ", ptr noundef " + VALUE + "(?:, (i32|i64) noundef " + VALUE + ")?\\)"));
   private static final Pattern ACCESS =
       Pattern.compile("  (?:%[\\w.]+ = load|store) .*, ptr (%[\\w.]+), align ");
+  private static final Pattern ARITHMETIC =
+      Pattern.compile(
+          "  (%[\\w.]+) = getelementptr inbounds [^,]+, ptr (%[\\w.]+), i\\d+ [-%][\\w.]+$");
   private static final Pattern COPY =
       Pattern.compile(
           "  call void @llvm\\.mem(?:cpy|move|set)[\\w.]*\\((ptr .*), (i32|i64) "
@@ -37,6 +40,7 @@ final class OperandRecording {
   private static final Pattern LOCAL = Pattern.compile("  (%[\\w.]+) = alloca ");
   private static final Pattern LABEL = Pattern.compile("([\\w.]+):");
   private static final Pattern JUMP = Pattern.compile("  br label %([\\w.]+)");
+  private static final Pattern BLOCK_END = Pattern.compile("  (br|switch) ");
 
   /** The flags of {@code coverage.h}, above the order of a comparison. */
   private static final int LITERAL = 4;
@@ -49,12 +53,20 @@ final class OperandRecording {
   private final Set<String> locals = new HashSet<>();
 
   private final Set<String> labels = new HashSet<>();
+  private final boolean marked;
   private int temporaries;
 
-  private OperandRecording() {}
+  private OperandRecording(boolean marked) {
+    this.marked = marked;
+  }
 
-  static String added(String assembly) {
-    OperandRecording recording = new OperandRecording();
+  /**
+   * The assembly with the hooks.
+   *
+   * @param marked whether its conditions have marks; if not, its blocks report themselves
+   */
+  static String added(String assembly, boolean marked) {
+    OperandRecording recording = new OperandRecording(marked);
     List<String> lines = List.of(assembly.split("\n", -1));
     for (int i = 0; i < lines.size(); i++) {
       recording.copy(lines.get(i), lines.get(Math.min(i + 1, lines.size() - 1)));
@@ -66,7 +78,9 @@ final class OperandRecording {
         declare void @__farkas_compare_bytes(ptr, ptr, i64, i32)
         declare void @__farkas_access(ptr)
         declare void @__farkas_access_bytes(ptr, i64)
+        declare void @__farkas_offset(ptr, ptr)
         declare void @__farkas_loop()
+        declare void @__farkas_block()
         """;
   }
 
@@ -78,10 +92,14 @@ final class OperandRecording {
     on(LOCAL, line, match -> locals.add(match.group(1)));
     on(LABEL, line, match -> labels.add(match.group(1)));
     on(JUMP, line, this::jump);
+    if (!marked) {
+      on(BLOCK_END, line, _ -> call("block"));
+    }
     on(ACCESS, line, this::access);
     on(COPY, line, this::accessBytes);
     on(BYTES, line, this::compareBytes);
     out.append(line).append('\n');
+    on(ARITHMETIC, line, match -> call("offset", "ptr " + match.group(2), "ptr " + match.group(1)));
     on(
         COMPARISON,
         line,

@@ -105,9 +105,10 @@ public final class FuzzSearch implements Search {
     return tools == null ? !essential : isStale(1);
   }
 
+  /** The build is hardly charged, or the fuzzer would wait long for its first batch. */
   @Override
   public double chargedInVain() {
-    return isStale(2) ? 1 : 0.5;
+    return batches == 0 ? 0.05 : isStale(3) ? 1 : isStale(1) ? 0.5 : 0.25;
   }
 
   private boolean isStale(int patience) {
@@ -223,9 +224,7 @@ public final class FuzzSearch implements Search {
     if (tooLong && futileLongRuns >= MAX_FUTILE_LONG_RUNS) {
       return;
     }
-    InputVector compact = find.compact();
-    InputVector whole = find.whole();
-    if (confirm(ready, compact) || (!whole.equals(compact) && confirm(ready, whole))) {
+    if (confirm(ready, find.compact()) || (find.hasSpareRoom() && confirm(ready, find.whole()))) {
       noteGain();
     } else if (tooLong) {
       futileLongRuns++;

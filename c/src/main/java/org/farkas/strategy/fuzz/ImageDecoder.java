@@ -58,6 +58,13 @@ final class ImageDecoder {
     return ending;
   }
 
+  /** Whether {@link #compact} differs from {@link #whole}. */
+  boolean hasSpareRoom() {
+    return usedBytes.keySet().stream()
+        .map(format.base()::object)
+        .anyMatch(object -> shortened(object).count() < object.count());
+  }
+
   /** The inputs on which the fuzzer ran. */
   InputVector whole() {
     return inputs(object -> object);

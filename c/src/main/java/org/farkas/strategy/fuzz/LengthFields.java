@@ -95,7 +95,7 @@ final class LengthFields {
       apart = field.bitOffset() / Byte.SIZE - memory.offset() - pointer.ownerOffset();
     } else if (base.object(memory.object()).origin() instanceof InputObject.Parameter number
         && base.object(pointer.owner()).origin() instanceof InputObject.Parameter buffer
-        && Math.abs(number.index() - buffer.index()) == 1) {
+        && Math.abs(number.index() - buffer.index()) <= 2) {
       apart = (long) number.index() - buffer.index();
     } else {
       return Long.MAX_VALUE;

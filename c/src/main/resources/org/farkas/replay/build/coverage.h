@@ -117,16 +117,20 @@ static inline void farkas_reach(uint32_t goal) {
   }
 }
 
-static inline void farkas_pass(uint32_t goal) {
-  uint32_t edge = (farkas_previous + goal) % farkas_edge_space;
+static inline void farkas_pass_edge(uint32_t place) {
+  uint32_t edge = (farkas_previous + place) % farkas_edge_space;
   uint8_t hits = farkas_seen->hits[edge];
   if (hits == 0) {
     farkas_seen->edges[farkas_edge_count++ % farkas_edge_space] = (uint16_t)edge;
   }
   farkas_seen->hits[edge] = hits + (hits < 255);
-  farkas_previous = goal * 40503u >> 3;
-  farkas_reach(goal);
+  farkas_previous = place * 40503u >> 3;
   farkas_count_mark();
+}
+
+static inline void farkas_pass(uint32_t goal) {
+  farkas_reach(goal);
+  farkas_pass_edge(goal);
 }
 
 static inline void farkas_pass_condition(uint32_t mark) {

@@ -107,6 +107,13 @@ int __farkas_condition(int id_and_outcome) {
   return outcome;
 }
 
+/* Called by the blocks of linked files, which have no marks. */
+void __farkas_block(void) {
+  if (farkas_fuzzing) {
+    farkas_pass_edge((uint32_t)(uintptr_t)__builtin_return_address(0) >> 2);
+  }
+}
+
 int __farkas_begin(int decision) {
   if (farkas_fuzzing && farkas_rows_of != 0) {
     farkas_seen->rows[decision] = 0;

@@ -155,7 +155,16 @@ void __farkas_access(const void *address) {
   }
 }
 
-/* Likewise for memcpy, memmove and memset. */
+/* Called after pointer arithmetic, which must not leave an input by more than its end. */
+void __farkas_offset(const void *base, const void *result) {
+  uint64_t at = (uintptr_t)result - farkas_arena_base;
+  if ((uintptr_t)base - farkas_arena_base < farkas_shadow_size
+      && (at - 1 >= farkas_shadow_size - 1 || (farkas_shadow[at] | farkas_shadow[at - 1]) == farkas_outside)) {
+    farkas_end_as(farkas_faulty);
+  }
+}
+
+/* Called before memcpy, memmove and memset. */
 void __farkas_access_bytes(const unsigned char *address, uint64_t size) {
   farkas_handle_bytes(size);
   for (uint64_t i = 0; farkas_in_arena(address) && i < size; i += farkas_logging || size - i <= 32 ? 1 : 32) {
