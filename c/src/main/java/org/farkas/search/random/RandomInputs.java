@@ -68,6 +68,7 @@ public final class RandomInputs implements Search {
     }
   }
 
+  @Override
   public boolean isCheap() {
     return true;
   }

@@ -88,6 +88,7 @@ public final class FuzzSearch implements Search {
   }
 
   /** Its preparation is one compilation, whatever the size of the unit's formulas. */
+  @Override
   public boolean isCheap() {
     return true;
   }
