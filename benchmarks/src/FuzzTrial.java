@@ -125,7 +125,8 @@ final class FuzzTrial {
     for (JsonNode function : export.requiredAt("/data/0/functions")) {
       // Static functions have their file as a prefix, and both programs rename main.
       String name = function.required("name").asText().replaceFirst("^.*[:;]", "");
-      if (functions.contains(name) || (name.endsWith("_main") && functions.contains("main"))) {
+      boolean renamed = name.equals("farkas_user_main") || name.equals("subject_main");
+      if (!name.equals("main") && functions.contains(renamed ? "main" : name)) {
         for (JsonNode branch : function.required("branches")) {
           branches += 2;
           covered += Long.signum(branch.get(4).asLong()) + Long.signum(branch.get(5).asLong());
