@@ -69,6 +69,11 @@ public final class RandomInputs implements Search {
   }
 
   @Override
+  public boolean isCheap() {
+    return true;
+  }
+
+  @Override
   public long joinsAfterMillis() {
     return JOINS_AFTER_MILLIS;
   }
