@@ -1,5 +1,7 @@
 package org.farkas.ir;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -21,12 +23,19 @@ public final class Operands {
       case Instruction.Allocate i -> List.of(i.count());
       case Instruction.Load i -> List.of(i.address());
       case Instruction.Store i -> List.of(i.value(), i.address());
-      case Instruction.PointerAdd i ->
-          Stream.concat(
-                  Stream.of(i.base()), i.indices().stream().map(Instruction.ScaledIndex::index))
-              .toList();
-      case Instruction.Call i ->
-          Stream.concat(Stream.of(i.callee()), i.arguments().stream()).toList();
+      case Instruction.PointerAdd i -> {
+        Value[] all = new Value[1 + i.indices().size()];
+        all[0] = i.base();
+        for (int k = 1; k < all.length; k++) {
+          all[k] = i.indices().get(k - 1).index();
+        }
+        yield List.of(all);
+      }
+      case Instruction.Call i -> {
+        List<Value> all = new ArrayList<>(i.arguments());
+        all.addFirst(i.callee());
+        yield Collections.unmodifiableList(all);
+      }
       case Instruction.ExtractMember i -> List.of(i.aggregate());
       case Instruction.InsertMember i -> List.of(i.aggregate(), i.member());
       case Instruction.Freeze i -> List.of(i.operand());
@@ -44,7 +53,7 @@ public final class Operands {
           case Terminator.Jump _, Terminator.Unreachable _, Terminator.Unsupported _ ->
               Optional.empty();
         };
-    return operand.stream().toList();
+    return operand.isPresent() ? List.of(operand.get()) : List.of();
   }
 
   /** Names of the variables whose addresses a value is made of. */

@@ -165,7 +165,7 @@ public final class ClangEngine implements UnitEngine {
   public static ClangEngine open(SourceRequest request, SolverFactory solvers) {
     ScratchFolder scratch = ScratchFolder.create();
     try {
-      return new ClangEngine(request, solvers, scratch);
+      return WarmUp.during(() -> new ClangEngine(request, solvers, scratch));
     } catch (RuntimeException | Error e) {
       scratch.close();
       throw e;
@@ -218,7 +218,7 @@ public final class ClangEngine implements UnitEngine {
 
   @Override
   public void prepare() {
-    built();
+    mutated.buildDuring(this::built);
   }
 
   @Override

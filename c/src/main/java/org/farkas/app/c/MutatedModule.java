@@ -1,6 +1,7 @@
 package org.farkas.app.c;
 
 import java.util.Optional;
+import org.farkas.base.Background;
 import org.farkas.base.Category;
 import org.farkas.base.DiagnosticException;
 import org.farkas.frontend.clang.Program;
@@ -8,15 +9,35 @@ import org.farkas.ir.Module;
 import org.farkas.schedule.OptionalStep;
 import org.farkas.schedule.Progress;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** A file's program with all mutants. If it cannot be built, that is reported once. */
 @NullMarked
 final class MutatedModule {
   private final Program program;
+  private @Nullable Background<Module> building;
   private boolean failed;
 
   MutatedModule(Program program) {
     this.program = program;
+  }
+
+  /** Builds it while the caller does other work. A failure is reported by {@link #get}. */
+  void buildDuring(Runnable work) {
+    if (program.source().mutants().isEmpty()) {
+      work.run();
+      return;
+    }
+    try (Background<Module> _ = building()) {
+      work.run();
+    }
+  }
+
+  private synchronized Background<Module> building() {
+    if (building == null) {
+      building = Background.start("build of the mutants", this::build);
+    }
+    return building;
   }
 
   /** Without mutants it is the plain program, so that tests still get distinct values. */
@@ -24,7 +45,7 @@ final class MutatedModule {
     Optional<Module> module =
         failed || program.source().mutants().isEmpty()
             ? Optional.empty()
-            : OptionalStep.get("the build of the mutants", progress, this::build);
+            : OptionalStep.get("the build of the mutants", progress, building()::result);
     failed = module.isEmpty();
     return module.orElse(program.module());
   }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.criteria.Ledger;
@@ -41,7 +42,8 @@ public final class TestedCalls {
   private static final int MAX_OBJECT_BYTES = 2_048;
 
   /** Longer numbers say nothing in a name. */
-  private static final String TELLING = "-?\\d{1,5}(\\.\\d{1,2})?f?|-?[A-Za-z'].*";
+  private static final Pattern TELLING =
+      Pattern.compile("-?\\d{1,5}(\\.\\d{1,2})?f?|-?[A-Za-z'].*");
 
   private final SourceModel source;
   private final Candidate test;
@@ -156,7 +158,7 @@ public final class TestedCalls {
     return Optional.of(type)
         .filter(_ -> scalar)
         .map(_ -> spelling.scalar(type, value, bitOffset, bitWidth))
-        .filter(text -> text.matches(TELLING) && !text.contains("("));
+        .filter(text -> TELLING.matcher(text).matches() && !text.contains("("));
   }
 
   /** The first scalar that the call changes; one whose new value has a name is preferred. */

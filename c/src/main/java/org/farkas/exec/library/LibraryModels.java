@@ -13,6 +13,7 @@ import java.util.OptionalInt;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -106,7 +107,7 @@ public final class LibraryModels {
 
   /** All models' files, headers first, in a fixed order. */
   public static List<ModelFile> files() {
-    return Content.FILES;
+    return Texts.FILES;
   }
 
   /** The functions that the models define with external linkage, in the header's order. */
@@ -129,10 +130,12 @@ public final class LibraryModels {
     while (!open.isEmpty()) {
       String file = Content.FILE_OF.get(open.remove());
       if (file != null && needed.add(file)) {
-        open.addAll(Content.MENTIONED.get(file));
+        open.addAll(Content.mentionedIn(file));
       }
     }
-    return files().stream().filter(file -> needed.contains(file.name())).toList();
+    return needed.isEmpty()
+        ? List.of()
+        : files().stream().filter(file -> needed.contains(file.name())).toList();
   }
 
   /** The resource that defines a function's model. */
@@ -200,19 +203,21 @@ public final class LibraryModels {
     return OutputFunctions.format(functionName);
   }
 
-  /** Read on first use. */
-  private static final class Content {
+  /** Read only for a program that needs a model. */
+  private static final class Texts {
     static final List<ModelFile> FILES =
         LibraryModels.FILES.stream()
             .map(name -> new ModelFile(name, Resources.text(LibraryModels.class, name)))
             .toList();
+  }
+
+  /** Read on first use. */
+  private static final class Content {
 
     /** The file that defines a function. */
     static final SequencedMap<String, String> FILE_OF = definitions();
 
-    /** For each file the functions that its text names, some of which it may not call. */
-    static final Map<String, Set<String>> MENTIONED =
-        FILES.stream().collect(Collectors.toMap(ModelFile::name, file -> mentioned(file.text())));
+    private static final Map<String, Set<String>> MENTIONED = new ConcurrentHashMap<>();
 
     private static SequencedMap<String, String> definitions() {
       SequencedMap<String, String> result = new LinkedHashMap<>();
@@ -226,6 +231,12 @@ public final class LibraryModels {
         }
       }
       return result;
+    }
+
+    /** The functions that a file's text names, some of which it may not call. */
+    static Set<String> mentionedIn(String file) {
+      return MENTIONED.computeIfAbsent(
+          file, _ -> mentioned(Resources.text(LibraryModels.class, file)));
     }
 
     private static Set<String> mentioned(String text) {

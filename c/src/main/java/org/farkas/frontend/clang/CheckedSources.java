@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
 import org.farkas.frontend.clang.dialect.Dialect;
@@ -33,6 +34,10 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class CheckedSources {
   private static final String SCANNED = "scanned.c";
+  private static final Pattern MACRO_LINE = Pattern.compile("(?md)^#(?:define|undef) .*");
+
+  /** The preprocessor's output for a file that it has read without errors and without overlay. */
+  private record Scan(List<String> flags, String text) {}
 
   private final ClangDriver driver;
   private final Path scratch;
@@ -43,6 +48,7 @@ final class CheckedSources {
   /** For each file that needs one, a header in the overlay with {@link OldStyleC#declarations}. */
   private final Map<Path, Path> preludes = new HashMap<>();
 
+  private final Map<Path, Scan> scans = new HashMap<>();
   private final Dialect dialect;
   private final List<String> targetMacros;
 
@@ -133,6 +139,17 @@ final class CheckedSources {
     return all;
   }
 
+  /**
+   * The text that {@link ClangDriver#preprocess} would give now with system headers kept, if the
+   * check has produced it already. It is handed out once.
+   */
+  Optional<String> takePreprocessed(Path file) throws IOException {
+    List<String> current = flagsFor(file);
+    return Optional.ofNullable(scans.remove(file))
+        .filter(scan -> scan.flags().equals(current))
+        .map(Scan::text);
+  }
+
   /** What the user should know about how the files were read. */
   List<String> notes() {
     return List.copyOf(notes);
@@ -194,7 +211,9 @@ final class CheckedSources {
     ClangFlags before = flags();
     String scanned = Files.readString(scratch.resolve(SCANNED), StandardCharsets.ISO_8859_1);
     dialect.learn(
-        scanned, seen, errors.map(error -> error.where() + ": " + error.message()).orElse(""));
+        MACRO_LINE.matcher(scanned).replaceAll(""),
+        seen,
+        errors.map(error -> error.where() + ": " + error.message()).orElse(""));
     boolean changed = !before.equals(flags());
     for (Path file : seen) {
       String current = overlay.text(file);
@@ -218,10 +237,15 @@ final class CheckedSources {
     add(List.of(file), found);
     boolean converted;
     do { // a converted header may include more
-      driver.preprocessIgnoringErrors(file, flagsFor(file), output);
+      List<String> used = flagsFor(file);
+      boolean complete = driver.preprocessIgnoringErrors(file, used, output);
       SourceSizeLimit.checkBytes(file, output);
       String text = Files.readString(output, StandardCharsets.ISO_8859_1);
       SourceSizeLimit.checkLines(file, text);
+      // An overlay can change while the flags that name it stay the same.
+      if (complete && overlay.flags().isEmpty()) {
+        scans.put(file, new Scan(used, text));
+      }
       converted = add(UserFiles.named(text), found);
       // CMSIS calls itself a system header, which would hide the assembly that it includes.
       converted |= flags.target().isPresent() && SystemHeaderPragmas.remove(text, overlay);

@@ -149,10 +149,10 @@ final class SourceReader {
     return parsed(
         file,
         preprocessed,
-        (text, unit) ->
+        (text, unit, original) ->
             entries.further().none()
-                ? read(file, text, unit, Optional.empty())
-                : readWithFurther(file, preprocessed, text));
+                ? read(file, text, unit, places(unit, original), Optional.empty())
+                : readWithFurther(file, preprocessed, text, original));
   }
 
   /** Reads a C++ file that has been checked to compile. */
@@ -160,43 +160,47 @@ final class SourceReader {
     return parsed(
         file,
         preprocessed,
-        (text, unit) -> {
-          try (TranslationUnit original =
-              TranslationUnit.parseAsWritten(file, arguments(sources.flagsFor(file)))) {
-            OriginalText places = new OriginalText(unit, original, sources.overlay()::text);
-            return CppSource.read(unit, places, text, macros, onRequest, flags);
-          }
-        });
+        (text, unit, original) ->
+            CppSource.read(unit, places(unit, original), text, macros, onRequest, flags));
   }
 
-  /** Makes something of a preprocessed text and its tree. */
+  private OriginalText places(TranslationUnit preprocessed, TranslationUnit original) {
+    return new OriginalText(preprocessed, original, sources.overlay()::text);
+  }
+
+  /** Makes something of a preprocessed text, its tree, and the tree of the original file. */
   private interface Reading<T> {
-    T of(String text, TranslationUnit unit) throws IOException;
+    T of(String text, TranslationUnit unit, TranslationUnit original) throws IOException;
   }
 
   private <T> T parsed(Path file, Path preprocessed, Reading<T> reading) throws IOException {
     String raw = preprocess(file, preprocessed);
     macros = onRequest.mutants() ? PreprocessedText.macros(raw) : "";
+    List<String> arguments = arguments(sources.flagsFor(file));
     ClangTools.loadLibraries();
     synchronized (SourceReader.class) {
       return LargeStack.call(
           () -> {
-            try (PointerScope _ = new PointerScope()) {
-              return readScoped(preprocessed, raw, reading);
+            try (PointerScope _ = new PointerScope();
+                TranslationUnit.Pending original =
+                    TranslationUnit.parseAhead(file, arguments, driver.language().equals("c++"))) {
+              return readScoped(preprocessed, raw, original, reading);
             }
           });
     }
   }
 
-  private <T> T readScoped(Path preprocessed, String raw, Reading<T> reading) throws IOException {
+  private <T> T readScoped(
+      Path preprocessed, String raw, TranslationUnit.Pending original, Reading<T> reading)
+      throws IOException {
     Set<String> conflicts = new LinkedHashSet<>();
     for (int round = 0; round < MAX_ROUNDS; round++) {
       String text = PreprocessedText.of(raw, conflicts);
       Files.writeString(preprocessed, text, StandardCharsets.ISO_8859_1);
-      try (TranslationUnit unit = parse(preprocessed, flags.preprocessed(), true)) {
+      try (TranslationUnit unit = parse(preprocessed)) {
         if (!conflicts.addAll(expandedTwice(unit, text))) {
           unit.requireNoErrors();
-          return reading.of(text, unit);
+          return reading.of(text, unit, original.unit());
         }
       }
     }
@@ -205,34 +209,23 @@ final class SourceReader {
   }
 
   /** Reads a text once more, with the types behind it that the user's list names. */
-  private ReadSource readWithFurther(Path file, Path preprocessed, String text) throws IOException {
+  private ReadSource readWithFurther(
+      Path file, Path preprocessed, String text, TranslationUnit original) throws IOException {
     FurtherTypes types = new FurtherTypes(entries.further());
     String extended = text + types.text();
     Files.writeString(preprocessed, extended, StandardCharsets.ISO_8859_1);
-    try (TranslationUnit unit = parse(preprocessed, flags.preprocessed(), true)) {
+    try (TranslationUnit unit = parse(preprocessed)) {
       types.requireNoErrors(unit);
-      return read(file, extended, unit, Optional.of(types));
-    }
-  }
-
-  private ReadSource read(
-      Path file, String text, TranslationUnit unit, Optional<FurtherTypes> furtherTypes)
-      throws IOException {
-    try (TranslationUnit original = parse(file, sources.flagsFor(file), false)) {
-      return read(
-          file,
-          text,
-          unit,
-          new OriginalText(unit, original, sources.overlay()::text),
-          furtherTypes);
+      return read(file, extended, unit, places(unit, original), Optional.of(types));
     }
   }
 
   private String preprocess(Path file, Path output) throws IOException {
-    String raw;
-    do {
+    Optional<String> scanned = sources.takePreprocessed(file);
+    String raw = scanned.isPresent() ? scanned.get() : preprocess(file, output, true);
+    while (SystemHeaderPragmas.remove(raw, sources.overlay())) {
       raw = preprocess(file, output, true);
-    } while (SystemHeaderPragmas.remove(raw, sources.overlay()));
+    }
     // "the next one" has no meaning in the preprocessed text, so all is expanded
     return raw.contains("\n#include_next ") ? preprocess(file, output, false) : raw;
   }
@@ -253,8 +246,8 @@ final class SourceReader {
     return names;
   }
 
-  private TranslationUnit parse(Path file, List<String> userFlags, boolean recordMacros) {
-    return TranslationUnit.parse(file, arguments(userFlags), recordMacros);
+  private TranslationUnit parse(Path preprocessed) {
+    return TranslationUnit.parse(preprocessed, arguments(flags.preprocessed()));
   }
 
   private List<String> arguments(List<String> userFlags) {

@@ -38,6 +38,8 @@ final class ReplayServer implements AutoCloseable {
         new ScheduledThreadPoolExecutor(
             1, Thread.ofPlatform().daemon().name("replay-watchdog").factory());
     executor.setRemoveOnCancelPolicy(true);
+    // This task is always due before any guard, so scheduling a guard does not wake the thread.
+    var _ = executor.scheduleWithFixedDelay(() -> {}, 0, GRACE_MILLIS / 2, TimeUnit.MILLISECONDS);
     return executor;
   }
 

@@ -7,6 +7,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -18,6 +21,7 @@ import org.jspecify.annotations.NullMarked;
 final class Wording {
   private static final int MAX_OPERAND_LENGTH = 28;
   private static final int MAX_BEHAVIOUR_LENGTH = 44;
+  private static final int MAX_REMEMBERED = 10_000;
 
   private static final Pattern TOKEN =
       Pattern.compile(
@@ -65,10 +69,39 @@ final class Wording {
   private static final Map<String, String> ESCAPES =
       Map.of("\\n", "newline", "\\t", "tab", "\\r", "CR", "\\0", "NUL", ".", "dot", "/", "slash");
 
+  /** Operators that bind no more strongly than a comparison. */
+  private static final Set<String> WEAK =
+      Set.of("<=", ">=", "==", "!=", "<", ">", "=", "?", "&", "|", "^", ",", "&&", "||");
+
+  private static final Pattern PART_OF_OPERAND = Pattern.compile("\\w.*|->|::|\\.");
+  private static final Pattern NUMBER = Pattern.compile("[\\d.]+[uUlLfF]*");
+  private static final Pattern NUMBER_SUFFIX = Pattern.compile("(\\.0*)?[uUlLfF]*$");
+  private static final Pattern SEPARATORS = Pattern.compile("[\\W_]+");
+  private static final Pattern OUTER_SEPARATOR = Pattern.compile("^_|_$");
+  private static final Pattern AROUND_FIRST_WORD = Pattern.compile("(?s)^\\W*|\\W.*");
+
+  // All tests of a function pass the same few conditions.
+  private static final UnaryOperator<String> NEGATIONS = remembering(Wording::negated);
+  private static final UnaryOperator<String> CONDITIONS = remembering(Wording::condition);
+
   private Wording() {}
+
+  private static UnaryOperator<String> remembering(UnaryOperator<String> function) {
+    Map<String, String> known = new ConcurrentHashMap<>();
+    return text -> {
+      if (known.size() > MAX_REMEMBERED) {
+        known.clear();
+      }
+      return known.computeIfAbsent(text, function);
+    };
+  }
 
   /** The condition that holds where this one does not. */
   static String negation(String condition) {
+    return NEGATIONS.apply(condition);
+  }
+
+  private static String negated(String condition) {
     return comparison(condition)
         .map(
             operator ->
@@ -93,7 +126,7 @@ final class Wording {
 
   /** Whether some conditions contain the variable with which a fact about an input begins. */
   static boolean mentions(List<String> conditions, String input) {
-    String name = plain(input).replaceAll("(?s)^\\W*|\\W.*", "");
+    String name = AROUND_FIRST_WORD.matcher(plain(input)).replaceAll("");
     return conditions.stream()
         .flatMap(each -> TOKEN.matcher(each).results())
         .anyMatch(token -> token.group().equals(name));
@@ -116,10 +149,7 @@ final class Wording {
   }
 
   private static String words(List<String> conditions) {
-    return conditions.stream()
-        .map(Wording::condition)
-        .distinct()
-        .collect(Collectors.joining("_and_"));
+    return conditions.stream().map(CONDITIONS).distinct().collect(Collectors.joining("_and_"));
   }
 
   /** Each operand is shortened by itself, so that the operator stays. */
@@ -146,7 +176,7 @@ final class Wording {
   private static Optional<MatchResult> comparison(String text) {
     List<MatchResult> weak =
         outermost(text).stream()
-            .filter(token -> token.group().matches("[<>=!]=|[<>=?&|^,]|&&|\\|\\|"))
+            .filter(token -> WEAK.contains(token.group()))
             .filter(token -> !token.group().equals("&") || isBinary(text, token))
             .toList();
     return Optional.of(weak)
@@ -156,7 +186,7 @@ final class Wording {
 
   private static boolean isOperand(String text) {
     return outermost(text).stream()
-        .allMatch(token -> token.group().matches("\\w.*|->|::|\\.") || token.start() == 0);
+        .allMatch(token -> PART_OF_OPERAND.matcher(token.group()).matches() || token.start() == 0);
   }
 
   private static List<MatchResult> outermost(String text) {
@@ -190,10 +220,12 @@ final class Wording {
   private static String words(String text, int maxLength) {
     List<String> words = new ArrayList<>();
     for (MatchResult token : TOKEN.matcher(text).results().toList()) {
-      boolean address = token.group().matches("[*&]") && !isBinary(text, token);
+      boolean address =
+          (token.group().equals("*") || token.group().equals("&")) && !isBinary(text, token);
       words.add(address ? "" : word(token.group()));
     }
-    String all = String.join("_", words).replaceAll("[\\W_]+", "_").replaceAll("^_|_$", "");
+    String joined = SEPARATORS.matcher(String.join("_", words)).replaceAll("_");
+    String all = OUTER_SEPARATOR.matcher(joined).replaceAll("");
     if (all.length() <= maxLength) {
       return all;
     }
@@ -209,8 +241,8 @@ final class Wording {
     if (token.length() > 2 && token.startsWith("'")) {
       return character(token.substring(1, token.length() - 1));
     }
-    if (token.matches("[\\d.]+[uUlLfF]*")) {
-      return token.replaceAll("(\\.0*)?[uUlLfF]*$", "");
+    if (NUMBER.matcher(token).matches()) {
+      return NUMBER_SUFFIX.matcher(token).replaceAll("");
     }
     return token.contains("_cast<") ? "" : OPERATORS.getOrDefault(token, token);
   }

@@ -1,7 +1,7 @@
 package org.farkas.job.output;
 
-import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 import java.io.IOException;
 import java.lang.foreign.Arena;
@@ -9,6 +9,7 @@ import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.MemoryLayout;
 import java.lang.foreign.MemorySegment;
+import java.lang.invoke.MethodHandle;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -34,6 +35,16 @@ public final class OutputLock {
 
   private static final int UNLOCK = 8;
   private static final int EWOULDBLOCK = 11;
+
+  /**
+   * Serves {@code open}, {@code flock} and {@code close}, because each further signature costs
+   * start-up time. On x86-64, a pointer and a descriptor are passed in the same register.
+   */
+  private static final MethodHandle CALL =
+      Linker.nativeLinker()
+          .downcallHandle(
+              FunctionDescriptor.of(JAVA_INT, JAVA_LONG, JAVA_INT),
+              Linker.Option.captureCallState("errno"));
 
   private OutputLock() {}
 
@@ -63,7 +74,8 @@ public final class OutputLock {
       if (!Files.isDirectory(folder)) {
         Files.createDirectories(folder);
       }
-      int descriptor = call("open", arena.allocateFrom(folder.toAbsolutePath() + "/"), OPEN_FLAGS);
+      int descriptor =
+          call("open", arena.allocateFrom(folder.toAbsolutePath() + "/").address(), OPEN_FLAGS);
       if (descriptor >= 0 && call("flock", descriptor, TRY_LOCK) == -EWOULDBLOCK) {
         release(descriptor);
         throw DiagnosticException.resources(
@@ -81,7 +93,7 @@ public final class OutputLock {
     if (descriptor >= 0) {
       // A child between fork and exec shares the descriptor, so closing it is not enough.
       var _ = call("flock", descriptor, UNLOCK);
-      var _ = call("close", descriptor);
+      var _ = call("close", descriptor, 0);
     }
   }
 
@@ -96,25 +108,13 @@ public final class OutputLock {
     }
   }
 
-  /** Calls the C library with pointers and integers. A failure gives the negated {@code errno}. */
-  private static int call(String function, Object... arguments) {
-    Linker linker = Linker.nativeLinker();
-    MemoryLayout[] types =
-        Stream.of(arguments)
-            .map(each -> each instanceof MemorySegment ? ADDRESS : JAVA_INT)
-            .toArray(MemoryLayout[]::new);
+  /** Calls the C library. A failure gives the negated {@code errno}. */
+  private static int call(String function, long first, int second) {
+    MemorySegment address = Linker.nativeLinker().defaultLookup().findOrThrow(function);
     try (Arena arena = Arena.ofConfined()) {
       MemoryLayout layout = Linker.Option.captureStateLayout();
       MemorySegment state = arena.allocate(layout);
-      int result =
-          (int)
-              linker
-                  .downcallHandle(
-                      linker.defaultLookup().findOrThrow(function),
-                      FunctionDescriptor.of(JAVA_INT, types),
-                      Linker.Option.captureCallState("errno"))
-                  .bindTo(state)
-                  .invokeWithArguments(arguments);
+      int result = (int) CALL.invokeExact(address, state, first, second);
       long errno = layout.byteOffset(MemoryLayout.PathElement.groupElement("errno"));
       return result >= 0 ? result : -state.get(JAVA_INT, errno);
     } catch (Throwable e) {

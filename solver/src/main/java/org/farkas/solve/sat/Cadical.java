@@ -29,6 +29,8 @@ final class Cadical implements AutoCloseable {
     STOPPED
   }
 
+  static final String FILE = "libbitwuzlaj.so";
+
   private final Arena arena = Arena.ofShared();
   private final MemorySegment solver;
   private BooleanSupplier stop = () -> false;
@@ -39,7 +41,7 @@ final class Cadical implements AutoCloseable {
   /** The native functions; found on first use. */
   private static final class Functions {
     private static final SymbolLookup LIBRARY =
-        SymbolLookup.libraryLookup(NativeLibraries.file("libbitwuzlaj.so"), Arena.global());
+        SymbolLookup.libraryLookup(NativeLibraries.file(FILE), Arena.global());
 
     static final MethodHandle INIT = function("init", ADDRESS);
     static final MethodHandle RELEASE = procedure("release", ADDRESS);

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.function.BooleanSupplier;
 import org.farkas.base.DebugLog;
+import org.farkas.base.NativeLibraries;
 import org.farkas.base.WorkLimit;
 import org.farkas.expr.Footprint;
 import org.farkas.expr.Footprint.FloatUse;
@@ -70,6 +71,13 @@ public final class CadicalSolver implements Solver {
     close();
     circuit = new Circuit();
     blaster = new BitBlaster(circuit);
+  }
+
+  /** Loads the native library now, so that the first query need not. */
+  public static void loadLibrary() {
+    // A failure inside the class initialiser could not be reported again later.
+    var _ = NativeLibraries.file(Cadical.FILE);
+    var _ = Cadical.load();
   }
 
   @Override

@@ -23,6 +23,7 @@ import org.bytedeco.llvm.clang.CXTargetInfo;
 import org.bytedeco.llvm.clang.CXTranslationUnit;
 import org.bytedeco.llvm.clang.CXType;
 import org.bytedeco.llvm.clang.CXUnsavedFile;
+import org.farkas.base.Background;
 import org.farkas.base.DiagnosticException;
 import org.farkas.frontend.clang.driver.ClangTools;
 
@@ -31,7 +32,7 @@ import org.farkas.frontend.clang.driver.ClangTools;
  * {@link #close} frees the rest.
  */
 public final class TranslationUnit implements AutoCloseable {
-  private static CXIndex index;
+  private static List<CXIndex> indices;
 
   private final CXTranslationUnit handle;
   private final Path file;
@@ -47,24 +48,59 @@ public final class TranslationUnit implements AutoCloseable {
   }
 
   /**
-   * Parses a file as C.
+   * Parses a file, and records its macros.
    *
    * @throws DiagnosticException if the file has an error; the caller has compiled it before, so
    *     that is a bug of ours
    */
-  public static TranslationUnit parse(Path file, List<String> flags, boolean recordMacros) {
-    return parse(
-        file,
-        flags,
-        recordMacros ? CXTranslationUnit_DetailedPreprocessingRecord : CXTranslationUnit_None);
+  public static TranslationUnit parse(Path file, List<String> flags) {
+    return new TranslationUnit(
+        parse(indices().getFirst(), file, flags, CXTranslationUnit_DetailedPreprocessingRecord),
+        file);
   }
 
-  /** Parses C++ without instantiating function templates, which takes about half of the time. */
-  public static TranslationUnit parseAsWritten(Path file, List<String> flags) {
-    return parse(file, flags, CXTranslationUnit_Incomplete);
+  /**
+   * Starts to parse a file while the caller parses another one. Macros are not recorded.
+   *
+   * @param asWritten whether function templates stay uninstantiated, which halves the time
+   */
+  public static Pending parseAhead(Path file, List<String> flags, boolean asWritten) {
+    CXIndex index = indices().getLast();
+    int options = asWritten ? CXTranslationUnit_Incomplete : CXTranslationUnit_None;
+    return new Pending(file, Background.start("parser", () -> parse(index, file, flags, options)));
   }
 
-  private static TranslationUnit parse(Path file, List<String> flags, int options) {
+  /** A file that another thread parses. Closing it frees the unit. */
+  public static final class Pending implements AutoCloseable {
+    private final Path file;
+    private final Background<CXTranslationUnit> handle;
+    private TranslationUnit unit;
+
+    private Pending(Path file, Background<CXTranslationUnit> handle) {
+      this.file = file;
+      this.handle = handle;
+    }
+
+    /** Waits for the unit. */
+    public TranslationUnit unit() {
+      if (unit == null) {
+        unit = new TranslationUnit(handle.result(), file);
+      }
+      return unit;
+    }
+
+    @Override
+    public void close() {
+      try {
+        unit().close();
+      } catch (DiagnosticException _) {
+        // A file that was not parsed has nothing to free, and unit() reports it.
+      }
+    }
+  }
+
+  private static CXTranslationUnit parse(
+      CXIndex index, Path file, List<String> flags, int options) {
     PointerPointer<BytePointer> arguments = new PointerPointer<>(flags.size());
     for (int i = 0; i < flags.size(); i++) {
       arguments.put(i, new BytePointer(flags.get(i)));
@@ -72,7 +108,7 @@ public final class TranslationUnit implements AutoCloseable {
     CXTranslationUnit handle = new CXTranslationUnit();
     int status =
         clang_parseTranslationUnit2(
-            index(),
+            index,
             new BytePointer(file.toString()),
             arguments,
             flags.size(),
@@ -83,20 +119,20 @@ public final class TranslationUnit implements AutoCloseable {
     if (status != 0) {
       throw DiagnosticException.internal("parse-failed", "libclang failed to parse " + file);
     }
-    return new TranslationUnit(handle, file);
+    return handle;
   }
 
   /**
-   * The one index. Making an index switches libclang's crash recovery on, which would take SIGSEGV
-   * away from the JVM; it has to be switched off at once.
+   * An index for each of the two threads that parse. Making an index switches libclang's crash
+   * recovery on, which would take SIGSEGV away from the JVM; it has to be switched off at once.
    */
-  private static synchronized CXIndex index() {
-    if (index == null) {
+  private static synchronized List<CXIndex> indices() {
+    if (indices == null) {
       ClangTools.loadLibraries();
-      index = clang_createIndex(0, 0);
+      indices = List.of(clang_createIndex(0, 0), clang_createIndex(0, 0));
       clang_toggleCrashRecovery(0);
     }
-    return index;
+    return indices;
   }
 
   /**

@@ -40,6 +40,9 @@ final class ModuleContext {
   private final Map<LLVMValueRef, String> names = new HashMap<>();
   private final Map<SourceSpan, SourceSpan> spans = new HashMap<>();
 
+  private long lastLocation;
+  private SourceSpan lastSpan = SourceSpan.UNKNOWN;
+
   /**
    * @param internalPrefix put before the names of what other modules can't see
    * @param columns the way back from debug information's columns to the user's
@@ -149,12 +152,19 @@ final class ModuleContext {
   /** Place of an instruction in the user's text. */
   SourceSpan where(LLVMValueRef instruction) {
     LLVMMetadataRef location = LLVM.LLVMInstructionGetDebugLoc(instruction);
-    return Llvm.exists(location)
-        ? span(
-            LLVM.LLVMDILocationGetScope(location),
-            LLVM.LLVMDILocationGetLine(location),
-            LLVM.LLVMDILocationGetColumn(location))
-        : SourceSpan.UNKNOWN;
+    if (!Llvm.exists(location)) {
+      return SourceSpan.UNKNOWN;
+    }
+    // The operands of an instruction, and often its neighbours, ask for the same place.
+    if (location.address() != lastLocation) {
+      lastSpan =
+          span(
+              LLVM.LLVMDILocationGetScope(location),
+              LLVM.LLVMDILocationGetLine(location),
+              LLVM.LLVMDILocationGetColumn(location));
+      lastLocation = location.address();
+    }
+    return lastSpan;
   }
 
   /** Place of a function's declarator. */

@@ -88,17 +88,22 @@ public final class ClangDriver {
     run(command);
   }
 
-  /** Preprocesses to {@code output} as far as possible. Errors are left for {@link #check}. */
-  public void preprocessIgnoringErrors(Path file, List<String> flags, Path output)
+  /**
+   * Like {@link #preprocess} with system headers kept, but as far as possible. Errors are left for
+   * {@link #check}.
+   *
+   * @return whether there was no error
+   */
+  public boolean preprocessIgnoringErrors(Path file, List<String> flags, Path output)
       throws IOException {
     List<String> command = new ArrayList<>(List.of(clang.toString()));
     command.addAll(flags);
     command.addAll(COMMON);
-    command.addAll(List.of("-E", "-fkeep-system-includes", "-x", language, argument(file)));
+    command.addAll(List.of("-E", "-dD", "-fkeep-system-includes", "-x", language, argument(file)));
     Files.write(output, new byte[0]);
     try {
       // After an error clang deletes a file named with -o, so it writes to standard output.
-      status(command, Redirect.to(output.toFile()), Redirect.DISCARD);
+      return status(command, Redirect.to(output.toFile()), Redirect.DISCARD) == 0;
     } catch (IOException e) {
       throw notStarted(e);
     }
