@@ -25,8 +25,8 @@ require_platform() {
 java_version() {
   [ -x "$1/bin/java" ] && [ -x "$1/bin/javac" ] || return 1
   local version=
-  if [ -r "$1/release" ]; then
-    version=$(sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "$1/release")
+  if [ -r "$1/release" ] && [[ $(<"$1/release") =~ (^|$'\n')JAVA_VERSION=\"([0-9]+) ]]; then
+    version=${BASH_REMATCH[2]}
   fi
   if [ -z "$version" ]; then
     version=$("$1/bin/java" -version 2>&1 | sed -n 's/.*version "\([0-9]*\).*/\1/p' | head -n 1)
@@ -97,6 +97,8 @@ java_options=(
   -XX:+UseSerialGC -XX:+UseCompactObjectHeaders -XX:+UseCompressedOops -XX:MaxRAMPercentage=60
   "-XX:ErgoHeapSizeLimit=$((1536 * (processors < 2 ? 2 : processors > 20 ? 20 : processors)))m"
   --enable-native-access=ALL-UNNAMED -Dorg.bytedeco.javacpp.nopointergc=true
+  # Moving the start cache to a random address would rewrite most of its pages at every start.
+  -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0
 )
 
 # With two processors the optimising compiler takes as much from the search as it gives back, and
@@ -111,11 +113,12 @@ fi
 # libclang's crash recovery would take over SIGSEGV, which the JVM needs.
 export LIBCLANG_DISABLE_CRASH_RECOVERY=1
 
-# fingerprint: a hash of the names and contents of all that the jar is made from. Times say nothing:
-# a checkout of an older commit, or a restored copy, may be newer than what it replaces. It takes
-# about 30 ms for 2 MB of sources.
+jar_sources=(pom.xml "${product_modules[@]/%//pom.xml}" "${product_modules[@]/%//src/main}")
+
+# fingerprint: a hash of the names and contents of all that the jar is made from. Modification times
+# say nothing: a checkout of an older commit, or a restored copy, may be newer than what it replaces.
 fingerprint() {
-  fingerprint_of pom.xml "${product_modules[@]/%//pom.xml}" "${product_modules[@]/%//src/main}"
+  fingerprint_of "${jar_sources[@]}"
 }
 
 fingerprint_of() {
@@ -127,9 +130,23 @@ fingerprint_of() {
   ) | "$hash"
 }
 
-# up_to_date: whether the jar is there and was made from the sources as they are.
+# up_to_date: whether the jar is there and was made from the sources as they are. A copy of the stamp
+# has the time of the last comparison, which holds until the status of a source changes. No program
+# can set that time back, as it can a modification time.
 up_to_date() {
-  [ -f "$jar" ] && [ -f "$stamp" ] && [ "$(fingerprint)" = "$(cat "$stamp")" ]
+  [ -f "$jar" ] && [ -f "$stamp" ] || return 1
+  local compared=$stamp.compared started changed
+  if [ -f "$compared" ] && [ "$(<"$compared")" = "$(<"$stamp")" ] &&
+    changed=$(cd "$root" && find "${jar_sources[@]}" -cnewer "$compared" -print -quit) &&
+    [ -z "$changed" ]; then
+    return 0
+  fi
+  printf -v started '%(%s)T' -1
+  [ "$(fingerprint)" = "$(<"$stamp")" ] || return 1
+  # Two seconds allow for file systems with coarse times.
+  { cp "$stamp" "$compared.$$" && touch -d "@$((started - 2))" "$compared.$$" &&
+    mv -f "$compared.$$" "$compared"; } 2>/dev/null
+  return 0
 }
 
 # with_build_lock COMMAND...: one build at a time in this checkout. What the command starts runs the
