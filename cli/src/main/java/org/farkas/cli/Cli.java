@@ -35,6 +35,11 @@ final class Cli {
       List<String> clangFlags = end < 0 ? List.of() : arguments.subList(end + 1, arguments.size());
       Session session =
           new Session(console, engines, budget, BuildFlags.normalize(clangFlags, Path.of("")));
+      Optional<GenerateCommand.Line> plain = GenerateCommand.Line.plain(own);
+      if (plain.isPresent()) {
+        Platform.current().requireSupported();
+        return plain.get().run(session);
+      }
       return execute(session, asked(own));
     } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
       if (Interruption.explains(e, budget)) {

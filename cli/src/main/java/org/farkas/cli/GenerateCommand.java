@@ -1,5 +1,8 @@
 package org.farkas.cli;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.options.Options;
@@ -35,20 +38,40 @@ final class GenerateCommand implements Callable<ExitStatus> {
 
   @Override
   public ExitStatus call() {
-    CodeUnderTest code = CodeUnderTest.of(file, OptionSpecs.given(options));
-    TerminalConsole console = session.console();
-    code.configuration()
-        .file()
-        .ifPresent(each -> console.note("using the options in " + each.file()));
-    Settings settings = code.configuration().settings();
-    return OutputLock.holding(
-        settings.get(Options.OUT),
-        () -> FormatArguments.after(() -> generate(code), settings, console));
+    return new Line(file, OptionSpecs.given(options)).run(session);
   }
 
-  private ExitStatus generate(CodeUnderTest code) {
-    return code.isJava()
-        ? new JavaCommand(session, code).call()
-        : new ProjectCommand(session, code.cOptions(session)).call();
+  /** A command line that has been read. */
+  record Line(FileArguments file, Settings given) {
+    /** Reads a whole command line, if it is a {@linkplain OptionSpecs#plain plain} generate. */
+    static Optional<Line> plain(List<String> arguments) {
+      if (arguments.isEmpty() || !arguments.getFirst().equals("generate")) {
+        return Optional.empty();
+      }
+      List<String> paths = new ArrayList<>();
+      Optional<Settings> given =
+          OptionSpecs.plain(Options.declared(), arguments.subList(1, arguments.size()), paths);
+      FileArguments file = new FileArguments();
+      file.file = paths.isEmpty() ? null : paths.getFirst();
+      return given.filter(_ -> paths.size() <= 1).map(each -> new Line(file, each));
+    }
+
+    ExitStatus run(Session session) {
+      CodeUnderTest code = CodeUnderTest.of(file, given);
+      TerminalConsole console = session.console();
+      code.configuration()
+          .file()
+          .ifPresent(each -> console.note("using the options in " + each.file()));
+      Settings settings = code.configuration().settings();
+      return OutputLock.holding(
+          settings.get(Options.OUT),
+          () -> FormatArguments.after(() -> generate(session, code), settings, console));
+    }
+
+    private static ExitStatus generate(Session session, CodeUnderTest code) {
+      return code.isJava()
+          ? new JavaCommand(session, code).call()
+          : new ProjectCommand(session, code.cOptions(session)).call();
+    }
   }
 }

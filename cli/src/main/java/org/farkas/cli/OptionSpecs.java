@@ -1,8 +1,11 @@
 package org.farkas.cli;
 
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.farkas.job.options.Option;
 import org.farkas.job.options.Setting;
 import org.farkas.job.options.Settings;
@@ -29,15 +32,76 @@ final class OptionSpecs {
           OptionSpec.builder(option.flag(), option.aliases().toArray(String[]::new))
               .description(help.getOrDefault(option, option.help()))
               .userObject(option);
-      switch (option.form()) {
-        case SWITCH -> spec.type(boolean.class);
-        case VALUE, PATH -> spec.type(String.class).paramLabel(option.label());
-        case LIST, PATHS, WHOLE_LIST, PAIRS, BY_NAME ->
-            spec.type(String[].class).paramLabel(option.label());
+      if (option.form() == Option.Form.SWITCH) {
+        spec.type(boolean.class);
+      } else {
+        spec.type(isRepeatable(option) ? String[].class : String.class).paramLabel(option.label());
       }
       mixin.addOption(spec.build());
     }
     return mixin;
+  }
+
+  /**
+   * Reads options without picocli, whose classes Java cannot keep in its start cache. Empty unless
+   * all are in the usual form and valid; picocli must then read them, and report any mistake.
+   *
+   * @param others gets the arguments that are no options
+   */
+  static Optional<Settings> plain(
+      List<Option<?>> options, List<String> arguments, List<String> others) {
+    Map<String, List<String>> texts = new HashMap<>();
+    for (Iterator<String> rest = arguments.iterator(); rest.hasNext(); ) {
+      String argument = rest.next();
+      if (isValue(argument)) {
+        others.add(argument);
+        continue;
+      }
+      String[] parts = argument.split("=", 2);
+      Option<?> option =
+          options.stream().filter(each -> each.flag().equals(parts[0])).findFirst().orElse(null);
+      if (option == null) {
+        return Optional.empty();
+      }
+      String text;
+      if (option.form() == Option.Form.SWITCH) {
+        text = parts.length == 1 ? "true" : "";
+      } else {
+        text = parts.length == 2 ? parts[1] : rest.hasNext() ? rest.next() : "";
+      }
+      List<String> own = texts.computeIfAbsent(option.name(), _ -> new ArrayList<>());
+      if (!isValue(text) || !isValid(option, text) || !(own.isEmpty() || isRepeatable(option))) {
+        return Optional.empty();
+      }
+      own.add(text);
+    }
+    List<Setting> settings = new ArrayList<>();
+    for (Option<?> option : options) {
+      for (String text : texts.getOrDefault(option.name(), List.of())) {
+        settings.add(new Setting(option, text));
+      }
+    }
+    return Optional.of(new Settings(settings));
+  }
+
+  private static boolean isValue(String argument) {
+    return !argument.isEmpty() && !argument.startsWith("-");
+  }
+
+  private static boolean isValid(Option<?> option, String text) {
+    try {
+      var _ = option.parse(text);
+      return true;
+    } catch (IllegalArgumentException _) {
+      return false;
+    }
+  }
+
+  private static boolean isRepeatable(Option<?> option) {
+    return switch (option.form()) {
+      case SWITCH, VALUE, PATH -> false;
+      case LIST, PATHS, WHOLE_LIST, PAIRS, BY_NAME -> true;
+    };
   }
 
   /** What the parsed command line gives to the options of a mixin. */

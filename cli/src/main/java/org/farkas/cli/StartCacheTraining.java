@@ -12,6 +12,7 @@ public final class StartCacheTraining {
   /** Takes a C file and a scratch folder. The last run reuses the results of the one before. */
   public static void main(String[] arguments) {
     Budget budget = Budget.ofMillis(Long.MAX_VALUE);
+    Interrupts interrupts = Interrupts.cancelling(budget);
     String file = arguments[0];
     List<String> project =
         List.of("generate", file, "--budget", "1s", "--out", arguments[1] + "/project");
@@ -20,6 +21,7 @@ public final class StartCacheTraining {
         budget);
     Main.run(project, budget);
     Main.run(project, budget);
+    interrupts.finished();
     System.exit(0);
   }
 }
