@@ -20,12 +20,14 @@ public final class Profile {
   /** A part of a run, and how the names of its methods begin behind {@code org.farkas}. */
   enum Phase {
     COMMAND("command line, options", "cli.Main"),
-    LOADING("loading clang's libraries", "frontend.clang.driver.ClangTools"),
+    LOADING("loading libraries", "frontend.clang.driver.ClangTools", "app.c.WarmUp.load"),
     CLANG("clang: check, preprocessing, bitcode", "frontend.clang.driver.ClangDriver"),
     READING(
         "reading syntax trees and bitcode",
         "frontend.clang.ClangFrontEnd.load",
-        "frontend.clang.SourceReader"),
+        "frontend.clang.SourceReader",
+        "frontend.clang.ast.TranslationUnit",
+        "frontend.clang.MutatedProgram"),
     BUILD("building the native program", "replay.build.NativeBuild.build"),
     NATIVE("native runs of candidates", "replay.run.NativeReplay"),
     MACHINE("the machine, concrete and symbolic", "exec."),

@@ -6,6 +6,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.DoubleStream;
 import org.farkas.exec.machine.ConcreteRun;
 import org.farkas.exec.machine.Machine;
@@ -53,7 +54,25 @@ public final class Speed {
 
   public static void main(String[] arguments) throws Exception {
     Locale.setDefault(Locale.ROOT);
-    new Speed(new Arguments("speed --runs=N --write", arguments)).run();
+    Arguments given = new Arguments("speed --runs=N --against=LAUNCHER --write", arguments);
+    Optional<Path> other = given.path("--against");
+    if (given.number("--runs", 1) == 0 || !other.map(Files::isExecutable).orElse(true)) {
+      given.refuse("--runs must be positive, and --against must name a program");
+    }
+    if (other.isPresent()) {
+      new Speed(given).compare(other.get());
+    } else {
+      new Speed(given).run();
+    }
+  }
+
+  private void compare(Path other) throws Exception {
+    line(
+        "By `benchmarks/speed --runs %d --against LAUNCHER` on %s, %d processors. Times are"
+            + " medians.%n",
+        runs, LocalDate.now(), Runtime.getRuntime().availableProcessors());
+    text.append(SpeedRatios.against(other, scratch, runs));
+    publish("ratios");
   }
 
   private void run() throws Exception {
@@ -68,9 +87,13 @@ public final class Speed {
     paths(TESTED);
     concrete();
     profiles();
+    publish("speed");
+  }
+
+  private void publish(String section) throws Exception {
     System.out.println(text);
     if (write) {
-      Results.writeSectionOf(root.resolve("docs/profile.md"), "speed", text.toString());
+      Results.writeSectionOf(root.resolve("docs/profile.md"), section, text.toString());
     }
   }
 
