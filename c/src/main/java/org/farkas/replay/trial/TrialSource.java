@@ -1,6 +1,9 @@
 package org.farkas.replay.trial;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +13,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.farkas.base.ContentHash;
 import org.farkas.base.Executables;
 import org.farkas.base.ToolRun;
 import org.farkas.emit.request.EmittedFile;
@@ -131,19 +135,27 @@ public record TrialSource(
   }
 
   /**
-   * Compiles the program's other files, and lists their objects; whichever does not compile is
-   * missed when the program is linked.
+   * Compiles the program's other files, once for all suites, and lists their objects; whichever
+   * does not compile is missed when the program is linked.
    */
-  List<String> otherObjects(String compiler, Path work, Path log) {
+  List<String> otherObjects(String compiler, Path work, Path log) throws IOException {
     List<String> objects = new ArrayList<>();
     for (OtherFile each : others) {
-      Path object = work.resolve("other" + objects.size() + ".o");
       List<String> command = new ArrayList<>(List.of(compiler, "-w"));
       command.addAll(flags);
       command.addAll(each.renamings());
-      command.addAll(List.of("-fno-pie", "-c", each.path(), "-o", object.toString()));
-      ToolRun.run(command, folder, Path.of("/dev/null"), log, NativeBuild.TIMEOUT_MILLIS);
-      objects.add(object.toString());
+      command.addAll(List.of("-fno-pie", "-c", each.path()));
+      // The suites of functions stand in OUT/FUNCTION/tests, so their relative paths are the same.
+      String from = folder.toAbsolutePath().resolve("../..").normalize().toString();
+      Path kept = scratch.resolve("other-" + new ContentHash().add(from).add(command) + ".o");
+      Path object = work.resolve("other" + objects.size() + ".o");
+      command.addAll(List.of("-o", object.toString()));
+      if (!Files.exists(kept)
+          && ToolRun.run(command, folder, Path.of("/dev/null"), log, NativeBuild.TIMEOUT_MILLIS)
+              .succeeded()) {
+        Files.move(object, kept, StandardCopyOption.ATOMIC_MOVE);
+      }
+      objects.add(kept.toString());
     }
     return objects;
   }
