@@ -107,7 +107,8 @@ few_processors() {
   [ "$processors" -le 2 ]
 }
 if few_processors; then
-  java_options+=(-XX:TieredStopAtLevel=1)
+  # Compiling all that was hot in the training run also costs more than it saves there.
+  java_options+=(-XX:TieredStopAtLevel=1 -XX:-AOTReplayTraining)
 fi
 
 # libclang's crash recovery would take over SIGSEGV, which the JVM needs.
