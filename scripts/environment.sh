@@ -107,8 +107,7 @@ few_processors() {
   [ "$processors" -le 2 ]
 }
 if few_processors; then
-  # Compiling all that was hot in the training run also costs more than it saves there.
-  java_options+=(-XX:TieredStopAtLevel=1 -XX:-AOTReplayTraining)
+  java_options+=(-XX:TieredStopAtLevel=1)
 fi
 
 # libclang's crash recovery would take over SIGSEGV, which the JVM needs.
