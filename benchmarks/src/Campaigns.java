@@ -3,17 +3,13 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -30,27 +26,39 @@ public final class Campaigns {
   private final Path root;
   private final Path scratch;
   private final LoopbackCluster cluster;
+  private final List<CampaignModel.Work> stored;
   private final StringBuilder runs = new StringBuilder();
   private final StringBuilder efficiencies = new StringBuilder();
   private boolean failed;
 
-  private Campaigns(Path root, Path scratch, LoopbackCluster cluster) {
+  private Campaigns(
+      Path root, Path scratch, LoopbackCluster cluster, List<CampaignModel.Work> stored) {
     this.root = root;
     this.scratch = scratch;
     this.cluster = cluster;
+    this.stored = stored;
     Results.header(
         runs,
-        "project | local run | campaign | ratio | files that differ | reading, per module |"
-            + " overhead per task | overhead per campaign");
-    Results.header(efficiencies, "3,545 modules | 100 executors | 1,000 executors");
+        "project | local run | campaign | ratio | files that differ | driver, per module |"
+            + " reading, per module | overhead per task | overhead per campaign");
+    Results.header(efficiencies, "modules | 100 executors | 1,000 executors");
   }
 
   public static void main(String[] arguments) throws Exception {
     Arguments given =
-        new Arguments("campaign --modules=N --classes=N --keep=FOLDER --write", arguments);
+        new Arguments(
+            "campaign --modules=N --classes=N --times=FOLDER --keep=FOLDER --write", arguments);
     Path root = Arguments.ROOT;
     int modules = given.number("--modules", 30);
     int classes = given.number("--classes", 30);
+    List<CampaignModel.Work> stored = new ArrayList<>();
+    try {
+      if (given.has("--times")) {
+        stored.addAll(CampaignModel.storedRun(given.path("--times").orElseThrow()));
+      }
+    } catch (IOException e) {
+      given.refuse("--times needs a folder that benchmarks/library has kept: " + e.getMessage());
+    }
     Optional<Path> keep = given.path("--keep");
     Path scratch =
         keep.isPresent()
@@ -60,7 +68,7 @@ public final class Campaigns {
     String text;
     try (LoopbackCluster cluster =
         new LoopbackCluster(root.resolve("spark/target/jars"), scratch)) {
-      benchmark = new Campaigns(root, scratch, cluster);
+      benchmark = new Campaigns(root, scratch, cluster, stored);
       text = benchmark.measure(modules, classes);
     }
     System.out.println(text);
@@ -110,7 +118,7 @@ public final class Campaigns {
                 "--deterministic",
                 "--budget=1s"));
     command.addAll(List.of(more));
-    return new WatchedCampaign(command, project, cluster);
+    return new WatchedCampaign(command, project);
   }
 
   private WatchedCampaign campaign(Path project, String... more) throws Exception {
@@ -118,6 +126,7 @@ public final class Campaigns {
         project,
         Stream.concat(
                 Stream.of(
+                    "--verbose",
                     "--spark=" + cluster.address(),
                     "--spark-conf=spark.executor.extraJavaOptions=-XX:TieredStopAtLevel=1"),
                 Stream.of(more))
@@ -138,15 +147,21 @@ public final class Campaigns {
                     remote,
                     "--spark-conf=spark.farkas.staging=" + scratch.resolve("staging").toUri()))
             .whole();
+    List<Double> readings =
+        run.readings().stream().map(WatchedCampaign.Task::seconds).sorted().toList();
     if (language.equals("C")) {
-      String first =
-          Collections.min(run.tasks(), Comparator.comparingDouble(WatchedCampaign.Task::start))
-              .file();
-      failed |= modules >= 6 && !CampaignProjects.isLargest(first);
+      String first = run.firstSearched();
+      failed |= readings.size() != modules || (modules >= 6 && !CampaignProjects.isLargest(first));
     }
-    double perTask = (run.span() - alone) * WORKERS / modules;
-    double perCampaign = run.seconds() - run.reading() - run.span();
-    double reading = run.reading() / modules;
+    // The first task of an executor also unpacks clang, which is a cost of the campaign.
+    double reading = readings.isEmpty() ? 0 : readings.get(readings.size() / 2);
+    double files = (double) CampaignModel.filesIn(remote.resolve("farkas-out")) / modules;
+    CampaignModel model =
+        new CampaignModel(
+            run.preparing() / modules,
+            Math.max(0, (run.span() - alone) * WORKERS / modules),
+            run.storing() / modules / files,
+            run.seconds() - run.preparing() - run.span() - reading * modules / WORKERS);
     Results.row(
         runs,
         name,
@@ -154,44 +169,38 @@ public final class Campaigns {
         run.seconds(),
         decimals(run.seconds() / alone),
         differences(local, remote),
+        decimals((run.preparing() + run.storing()) / modules),
         decimals(reading),
-        decimals(perTask),
-        perCampaign);
+        decimals(model.perTask()),
+        model.perCampaign());
     // The work of each module: the time of a local run, divided as the times of the tasks are.
-    double total = run.tasks().stream().mapToDouble(each -> each.end() - each.start()).sum();
-    List<Double> measured =
-        run.tasks().stream()
-            .map(each -> (each.end() - each.start()) / total * alone * WORKERS)
+    double total = run.searches().stream().mapToDouble(WatchedCampaign.Task::seconds).sum();
+    List<CampaignModel.Work> measured =
+        run.searches().stream()
+            .map(
+                it ->
+                    new CampaignModel.Work(reading, it.seconds() / total * alone * WORKERS, files))
             .toList();
-    Overhead overhead = new Overhead(reading, Math.max(0, perTask), perCampaign);
+    if (language.equals("C") && !stored.isEmpty()) {
+      efficiency("C, of the stored run", model, stored, STUDY_FILES);
+      efficiency("C, the stored run alone", model, stored, stored.size());
+    }
+    efficiency(language + ", generated", model, measured, STUDY_FILES);
     efficiency(
-        "%s, as measured (mean %.1f s)".formatted(language, alone * WORKERS / modules),
-        measured,
-        overhead);
-    efficiency("%s, 600 s each".formatted(language), List.of(STUDY_SECONDS), overhead);
+        language + ", as in the study",
+        model,
+        List.of(new CampaignModel.Work(reading, STUDY_SECONDS, files)),
+        STUDY_FILES);
   }
 
-  private record Overhead(double reading, double perTask, double perCampaign) {}
-
-  private void efficiency(String name, List<Double> times, Overhead overhead) {
-    List<Double> all =
-        IntStream.range(0, STUDY_FILES)
-            .mapToObj(i -> times.get(i % times.size()))
-            .sorted(Collections.reverseOrder())
-            .toList();
+  private void efficiency(
+      String name, CampaignModel model, List<CampaignModel.Work> sample, int modules) {
+    double mean = sample.stream().mapToDouble(CampaignModel.Work::seconds).average().orElse(0);
     Results.row(
-        efficiencies, name, efficiency(all, 100, overhead), efficiency(all, 1_000, overhead));
-  }
-
-  /** Each task goes to the executor that is free first. */
-  private static String efficiency(List<Double> times, int executors, Overhead overhead) {
-    PriorityQueue<Double> free = new PriorityQueue<>(Collections.nCopies(executors, 0.0));
-    times.forEach(time -> free.add(free.remove() + time + overhead.perTask()));
-    double wall =
-        times.size() * overhead.reading() + overhead.perCampaign() + Collections.max(free);
-    double work = times.stream().mapToDouble(time -> time).sum();
-    return String.format(
-        Locale.ROOT, "%.1f %% in %.0f min", 100 * work / executors / wall, wall / 60);
+        efficiencies,
+        String.format(Locale.ROOT, "%,d in %s (mean %.1f s)", modules, name, mean),
+        model.efficiency(sample, modules, 100),
+        model.efficiency(sample, modules, 1_000));
   }
 
   private String kills(int modules, Path local, Path project) throws Exception {
@@ -203,22 +212,14 @@ public final class Campaigns {
     Set<String> before = stored(project);
     cluster.addWorker();
     WatchedCampaign second = campaign(project).whole();
-    long again = second.tasks().stream().filter(task -> before.contains(task.file())).count();
-    long repeated =
-        first.tasks().size()
-            - first.tasks().stream().map(WatchedCampaign.Task::file).distinct().count();
-    failed |= again > 0 || repeated > 1 || second.tasks().size() != modules - before.size();
-    return ("In a second C campaign, a worker was killed after %d modules, and the driver after %d."
-            + " Tasks repeated for the worker: %d.\n"
-            + "The same command then ran %d tasks, %d of them for finished modules. Files that"
-            + " differ from the local run: %s.")
-        .formatted(
-            modules / 4,
-            before.size(),
-            repeated,
-            second.tasks().size(),
-            again,
-            differences(local, project));
+    List<WatchedCampaign.Task> tasks = second.searches();
+    long again = tasks.stream().filter(task -> before.contains(task.file())).count();
+    failed |= again > 0 || tasks.size() != modules - before.size();
+    return ("In a second C campaign, a worker was killed after %d modules, and the driver after"
+            + " %d.\n"
+            + "The same command then searched %d modules, %d of them finished before. Files"
+            + " that differ from the local run: %s.")
+        .formatted(modules / 4, before.size(), tasks.size(), again, differences(local, project));
   }
 
   /** The source files of the modules whose results are complete. */

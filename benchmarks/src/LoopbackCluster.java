@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** A standalone Spark master and workers of one core each, on loopback and in separate folders. */
@@ -58,11 +57,6 @@ final class LoopbackCluster implements AutoCloseable {
   /** Kills the first worker with its executor and its task, as a power failure would. */
   void killWorker() {
     kill(workers.getFirst());
-  }
-
-  /** The executors and what they have started. */
-  Stream<ProcessHandle> processes() {
-    return workers.stream().filter(Process::isAlive).flatMap(Process::descendants);
   }
 
   private Process start(String name, String type, String ready, String... arguments)

@@ -1,38 +1,33 @@
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
 
-/**
- * A run of {@code farkas generate}, with the times of its tasks as the process table shows them.
- */
+/** A run of {@code farkas generate}. With {@code --verbose}, its log shows where the time went. */
 @NullMarked
 final class WatchedCampaign {
   private static final long POLL_MILLIS = 50;
+  private static final String TASK = "a task took (\\d+) ms for (.*)";
+  private static final String STARTED = "Spark has started a task with ";
+  private static final String SEARCH_ROUND = "round starts: .* done";
 
   private final long startNanos = System.nanoTime();
-  private final LoopbackCluster cluster;
+  private final Path output;
   private final Process farkas;
-  private final Map<Long, Task> tasks = new HashMap<>();
-  private double sparkStart;
   private double seconds;
+  private RunLog log = new RunLog(List.of());
 
-  /** A task's child process; times are seconds since the start of the run. */
-  record Task(String file, double start, double end) {}
+  /** A finished task, with the time at which the driver took its result. */
+  record Task(String file, double seconds, double received) {}
 
-  WatchedCampaign(List<String> command, Path project, LoopbackCluster cluster) throws Exception {
-    this.cluster = cluster;
+  WatchedCampaign(List<String> command, Path project) throws IOException {
+    this.output = project.resolve("output.txt");
     ProcessBuilder builder =
         new ProcessBuilder(command)
             .directory(project.toFile())
             .redirectErrorStream(true)
-            .redirectOutput(
-                ProcessBuilder.Redirect.appendTo(project.resolve("output.txt").toFile()));
+            .redirectOutput(output.toFile());
     builder.environment().put("SPARK_LOCAL_IP", LoopbackCluster.HOST);
     this.farkas = builder.start();
   }
@@ -41,39 +36,16 @@ final class WatchedCampaign {
   boolean until(BooleanSupplier stop) throws InterruptedException {
     while (farkas.isAlive() && !stop.getAsBoolean()) {
       Thread.sleep(POLL_MILLIS);
-      seconds = (System.nanoTime() - startNanos) / 1e9;
-      if (sparkStart == 0
-          && farkas.children().anyMatch(each -> words(each).contains("org.farkas.spark.Driver"))) {
-        sparkStart = seconds;
-      }
-      cluster
-          .processes()
-          .filter(each -> words(each).contains("org.farkas.cli.TaskMain"))
-          .filter(
-              each ->
-                  each.parent()
-                      .filter(parent -> !words(parent).contains("org.farkas.cli.TaskMain"))
-                      .isPresent())
-          .forEach(
-              each ->
-                  words(each).reversed().stream()
-                      .findFirst()
-                      .ifPresent(
-                          file ->
-                              tasks.merge(
-                                  each.pid(),
-                                  new Task(file, seconds, seconds),
-                                  (first, now) ->
-                                      new Task(first.file(), first.start(), now.end()))));
     }
+    seconds = (System.nanoTime() - startNanos) / 1e9;
     return farkas.isAlive();
   }
 
-  WatchedCampaign whole() throws InterruptedException {
+  WatchedCampaign whole() throws InterruptedException, IOException {
     if (until(() -> false) || farkas.exitValue() > 1) {
-      throw new IllegalStateException(
-          "exit code " + farkas.exitValue() + "; see output.txt in the project");
+      throw new IllegalStateException("exit code " + farkas.exitValue() + "; see " + output);
     }
+    log = RunLog.read(output);
     return this;
   }
 
@@ -83,31 +55,68 @@ final class WatchedCampaign {
     farkas.waitFor();
   }
 
-  private static List<String> words(ProcessHandle process) {
-    try {
-      return List.of(
-          Files.readString(Path.of("/proc/%d/cmdline".formatted(process.pid()))).split("\0", 0));
-    } catch (IOException _) {
-      return List.of(); // it has ended
-    }
-  }
-
-  List<Task> tasks() {
-    return new ArrayList<>(tasks.values());
-  }
-
   double seconds() {
     return seconds;
   }
 
-  /** The time in which the driver read the project. */
-  double reading() {
-    return sparkStart;
+  /** The tasks that have read a module. The driver takes their results before the next round. */
+  List<Task> readings() {
+    double start = time(SEARCH_ROUND);
+    return tasks().stream().filter(each -> each.received() <= start).toList();
   }
 
-  /** From the start of the first task to the end of the last. */
+  /** The tasks that have searched a module, in the order of their results. */
+  List<Task> searches() {
+    return tasks().stream().skip(readings().size()).toList();
+  }
+
+  /** The file whose search Spark has started first. */
+  String firstSearched() {
+    double round = time(SEARCH_ROUND);
+    return log.matching(STARTED + ".*").stream()
+        .filter(line -> line.seconds() > round)
+        .map(line -> line.text().substring(STARTED.length()))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private List<Task> tasks() {
+    return log.matching(TASK).stream()
+        .map(
+            line ->
+                new Task(
+                    line.text().replaceFirst(TASK, "$2"),
+                    Long.parseLong(line.text().replaceFirst(TASK, "$1")) / 1e3,
+                    line.seconds()))
+        .toList();
+  }
+
+  /** The driver's time for finding changes, collecting sources and sharing out functions. */
+  double preparing() {
+    double opening = time("opening .*");
+    if (readings().isEmpty()) {
+      return time("starting Spark") - opening;
+    }
+    return (time("found \\d+ changed modules") - time("looking for changed modules"))
+        + (time("starting Spark") - time("collecting the sources"))
+        + (time(SEARCH_ROUND) - opening);
+  }
+
+  /** The driver's time for storing results. */
+  double storing() {
+    List<RunLog.Line> finished = log.matching("finished .*");
+    return finished.stream().mapToDouble(RunLog.Line::seconds).sum()
+        - searches().stream().mapToDouble(Task::received).sum();
+  }
+
+  /** From the start of the first search to the result of the last. */
   double span() {
-    return tasks().stream().mapToDouble(Task::end).max().orElse(0)
-        - tasks().stream().mapToDouble(Task::start).min().orElse(0);
+    double round = time(SEARCH_ROUND);
+    return searches().getLast().received() - Math.max(round, time(STARTED + ".*"));
+  }
+
+  private double time(String pattern) {
+    return log.first(pattern)
+        .orElseThrow(() -> new IllegalStateException(output + " has no line: " + pattern));
   }
 }

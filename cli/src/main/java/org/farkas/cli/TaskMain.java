@@ -1,48 +1,34 @@
 package org.farkas.cli;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.farkas.app.campaign.TaskOrder;
 import org.farkas.app.campaign.TaskPlace;
-import org.farkas.app.campaign.TaskRun;
+import org.farkas.app.campaign.TaskServer;
 import org.farkas.app.config.ConfigurationFile;
 import org.farkas.app.config.RunConfiguration;
 import org.farkas.app.jvm.ClassTask;
 import org.farkas.app.jvm.JavaOptions;
 import org.farkas.app.jvm.JavaSettings;
 import org.farkas.app.project.ModuleTask;
+import org.farkas.app.project.ReadTask;
+import org.farkas.app.project.SymbolsTask;
 import org.farkas.base.json.RecordJson;
-import org.farkas.job.ExitStatus;
 import org.farkas.job.options.Option;
 import org.farkas.job.options.Settings;
 import org.farkas.job.project.ProjectOptions;
 import org.jspecify.annotations.NullMarked;
 
-/** The child process of a campaign's task: {@code TaskMain MIRROR TASK RESULT NAME}. */
+/** The child process of a campaign's executor: {@code TaskMain MIRROR}. */
 @NullMarked
 public final class TaskMain {
   private TaskMain() {}
 
-  /** The last argument only shows in process lists. */
+  /** See {@link TaskServer}. */
   public static void main(String[] arguments) throws IOException {
-    Thread.ofPlatform().daemon().name("executor").start(TaskMain::endWithExecutor);
-    TaskRun.run(
-        Path.of(arguments[0]), Path.of(arguments[1]), Path.of(arguments[2]), TaskMain::module);
-    System.exit(0);
-  }
-
-  /** The executor never writes to the standard input, which ends when it is killed. */
-  private static void endWithExecutor() {
-    try {
-      System.in.transferTo(OutputStream.nullOutputStream());
-    } catch (IOException _) {
-      // An input that cannot be read has ended too.
-    }
-    ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
-    Runtime.getRuntime().halt(ExitStatus.INTERRUPTED.code());
+    TaskServer.serve(Path.of(arguments[0]), TaskMain::module);
   }
 
   private static Record module(TaskPlace place) {
@@ -56,6 +42,9 @@ public final class TaskMain {
               .projectOptions(options.criterion().name(), Optional.empty());
       return RecordJson.parse(order.work(), ClassTask.class).run(place, project, options);
     }
+    if (order.kind().equals(SymbolsTask.class.getSimpleName())) {
+      return RecordJson.parse(order.work(), SymbolsTask.class).run(place);
+    }
     Optional<ConfigurationFile> file =
         Optional.of(order.configuration())
             .filter(each -> !each.isEmpty())
@@ -65,6 +54,9 @@ public final class TaskMain {
     CRunOptions options =
         new CRunOptions(
             RunConfiguration.of(Option.Language.C, given, file), Path.of(""), List.of(), _ -> {});
+    if (order.kind().equals(ReadTask.class.getSimpleName())) {
+      return RecordJson.parse(order.work(), ReadTask.class).run(place, options::module);
+    }
     return RecordJson.parse(order.work(), ModuleTask.class)
         .run(
             place,

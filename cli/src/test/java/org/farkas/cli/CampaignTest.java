@@ -4,14 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.farkas.cli.Programs.CHECKOUT;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
@@ -48,9 +52,9 @@ class CampaignTest extends ProjectFixture {
     return "exit " + shell(command) + "\n" + Files.readString(folder.resolve("shell.txt"));
   }
 
-  private void assertEqualToALocalRun(String campaign) throws Exception {
+  private void assertEqualToALocalRun(String campaign, String exit) throws Exception {
     assertThat(shell("mv farkas-out ../campaign")).isZero();
-    assertThat(output("'%s/farkas' generate .".formatted(CHECKOUT) + OPTIONS)).startsWith("exit 0");
+    assertThat(output("'%s/farkas' generate .".formatted(CHECKOUT) + OPTIONS)).startsWith(exit);
     assertThat(output("diff -r -x report -x project.json farkas-out ../campaign"))
         .as(campaign)
         .isEqualTo("exit 0\n");
@@ -95,16 +99,82 @@ class CampaignTest extends ProjectFixture {
                 "'%s/farkas' generate . --spark spark://127.0.0.1:1".formatted(CHECKOUT) + OPTIONS))
         .startsWith("exit 0");
     assertThat(searched()).isEmpty();
-    assertEqualToALocalRun(said);
+    assertEqualToALocalRun(said, "exit 0");
   }
 
-  /** Kills the child processes of a task. */
+  /** Kills the child processes that work on a file. The thread that does has its name. */
   private static void kill(String file, Set<Long> killed) {
     ProcessHandle.current()
         .descendants()
-        .filter(each -> each.info().commandLine().orElse("").matches(".*TaskMain .* " + file))
+        .filter(each -> isChildOfExecutor(each) && hasThread(each, file))
         .filter(ProcessHandle::destroyForcibly)
         .forEach(each -> killed.add(each.pid()));
+  }
+
+  /** A process that it starts looks the same for a moment. */
+  private static boolean isChildOfExecutor(ProcessHandle process) {
+    Predicate<ProcessHandle> serves =
+        each -> each.info().commandLine().orElse("").contains("TaskMain ");
+    return serves.test(process) && process.parent().filter(serves).isEmpty();
+  }
+
+  private static boolean hasThread(ProcessHandle process, String name) {
+    try (Stream<Path> threads = Files.list(Path.of("/proc/%d/task".formatted(process.pid())))) {
+      for (Path thread : threads.toList()) {
+        if (Files.readString(thread.resolve("comm")).strip().equals(name)) {
+          return true;
+        }
+      }
+      return false;
+    } catch (IOException | UncheckedIOException _) {
+      return false; // it has ended
+    }
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void executorsReadLinkedFilesAndTheDriverOnlyWhatTheyCannot() throws Exception {
+    file("farkas.yaml", "callees: real\n");
+    file("inc/twice.h", "static inline int twice(int v) { return v > 99 || v < 0 ? 0 : 2 * v; }\n");
+    file(
+        "src/a.c",
+        "#include \"twice.h\"\nint b(int);\nint a(int x) { return b(twice(x)) ? 3 : 4; }\n");
+    file("src/b.c", "#include \"twice.h\"\nint b(int x) { if (x == KEY) return 1; return 0; }\n");
+    // No scan of the text finds this file.
+    file("src/levels.txt", "enum { HIGH = 9 };\n");
+    file(
+        "src/c.c",
+        """
+        #define NAME(x) #x
+        #include NAME(levels.txt)
+        int c(int x) { return x > HIGH ? 1 : 0; }
+        """);
+    file("src/empty.c", "int table[3];\n");
+    file("src/wrong.c", "int wrong(void) { return missing; }\n");
+    String entry =
+        "{\"directory\": \"%s\", \"file\": \"src/%s.c\", \"command\": \"cc -Iinc %s -c"
+            + " src/%2$s.c\"}";
+    file(
+        "compile_commands.json",
+        Stream.of("a", "b", "c", "empty", "wrong")
+            .map(name -> entry.formatted(root(), name, name.equals("b") ? "-DKEY=42" : ""))
+            .toList()
+            .toString());
+    String campaign = "'%s/farkas' generate .%s --spark ".formatted(CHECKOUT, OPTIONS);
+
+    String said = output(campaign + "'local[1]' --verbose");
+
+    assertThat(said)
+        .startsWith("exit 2")
+        .contains("src/wrong.c:1:26: error: use of undeclared identifier 'missing'");
+    assertThat(searched()).containsExactly("twice", "a", "b", "c");
+    // Only the first file, and those that fail on the executor, are compiled here.
+    assertThat(said).containsPattern("clang.*src/c\\.c").doesNotContainPattern("clang.*src/b\\.c");
+    // The files without a result do not start Spark.
+    assertThat(output(campaign + "spark://127.0.0.1:1"))
+        .startsWith("exit 2")
+        .doesNotContain("Spark");
+    assertEqualToALocalRun(said, "exit 2");
   }
 
   @Test
@@ -150,7 +220,7 @@ class CampaignTest extends ProjectFixture {
                     .formatted(System.getProperty("java.home"), CHECKOUT)
                 + OPTIONS);
     assertThat(said).startsWith("exit 0");
-    assertEqualToALocalRun(said);
+    assertEqualToALocalRun(said, "exit 0");
   }
 
   @Test
@@ -159,6 +229,6 @@ class CampaignTest extends ProjectFixture {
     assertThat(
             Programs.run(
                 folder, CHECKOUT + "/benchmarks/campaign", "--modules", "8", "--classes", "2"))
-        .contains("0 of them for finished modules. Files that differ from the local run: 0 of");
+        .contains("0 of them finished before. Files that differ from the local run: 0 of");
   }
 }

@@ -27,7 +27,7 @@ public final class Driver {
 
   private Driver() {}
 
-  /** Runs the {@link Job} in a folder. It ends early if its standard input does. */
+  /** Runs the {@link Job} in a folder. It ends when its standard input does. */
   public static void main(String[] arguments) throws IOException, URISyntaxException {
     Thread input = new Thread(Driver::endWithInput, "farkas");
     input.setDaemon(true);

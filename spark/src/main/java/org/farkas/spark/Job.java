@@ -23,14 +23,16 @@ import org.jspecify.annotations.NullMarked;
  * <ul>
  *   <li>{@code conf.KEY}: Spark's configuration;
  *   <li>{@code command.N}: the words that start a task, with {@code {tool}} for the unpacked tool;
- *   <li>{@code folder}: a task's working folder within the sources;
- *   <li>{@code name.N} and {@code task.N}: the name and the archive of each task, in starting
- *       order.
+ *   <li>{@code folder}: a task's working folder within the sources.
  * </ul>
  *
+ * <p>Then it sends tasks in rounds. Tasks are numbered in starting order, across all rounds, and
+ * the archive of each is {@code task-N.zip}. The file {@code round-N.properties} starts the round
+ * whose first task is N. It lists their names as {@code name.0}, {@code name.1} and so on.
+ *
  * <p>The driver answers with files in {@code events}: {@code auth-off} if it runs without
- * authentication; {@code ready}; {@code N.begun}; {@code N.zip} with a result, or {@code N.crashed}
- * with a reason; and {@code error} if it cannot go on.
+ * authentication; {@code ready}; {@code N.begun} for the first task of a {@link Pack}; {@code
+ * N.zip} with a result, or {@code N.crashed} with a reason; and {@code error} if it cannot go on.
  */
 @NullMarked
 final class Job {
@@ -41,14 +43,21 @@ final class Job {
   private static final String CONF = "conf.";
 
   private final Path folder;
-  private final Properties properties = new Properties();
+  private final Properties properties;
+  private int received;
   private final EncryptedSources sources = new EncryptedSources();
 
   Job(Path folder) throws IOException {
     this.folder = folder;
-    try (InputStream in = Files.newInputStream(folder.resolve(FILE))) {
+    this.properties = read(folder.resolve(FILE));
+  }
+
+  private static Properties read(Path file) throws IOException {
+    Properties properties = new Properties();
+    try (InputStream in = Files.newInputStream(file)) {
       properties.load(in);
     }
+    return properties;
   }
 
   Map<String, String> settings() {
@@ -70,20 +79,29 @@ final class Job {
     return Optional.of(folder.resolve(TOOL)).filter(Files::exists);
   }
 
-  int size() {
-    return list("task").size();
+  /** A task of Farkas: the work on one file. */
+  record Task(int number, String name) {}
+
+  /** The tasks of the next round; none until Farkas has sent it. */
+  List<Task> nextRound() throws IOException {
+    Path file = folder.resolve("round-" + received + ".properties");
+    List<Task> tasks = new ArrayList<>();
+    if (Files.exists(file)) {
+      list(read(file), "name").forEach(name -> tasks.add(new Task(received++, name)));
+    }
+    return tasks;
   }
 
-  Task task(int number) throws IOException {
-    return new Task(
-        properties.getProperty("name." + number, ""),
-        list("command"),
-        sources,
-        properties.getProperty("folder", ""),
-        Files.readAllBytes(Path.of(properties.getProperty("task." + number, ""))));
+  Pack pack(List<Task> tasks) throws IOException {
+    List<byte[]> archives = new ArrayList<>();
+    for (Task task : tasks) {
+      archives.add(Files.readAllBytes(folder.resolve("task-" + task.number() + ".zip")));
+    }
+    return new Pack(
+        list(properties, "command"), sources, properties.getProperty("folder", ""), archives);
   }
 
-  private List<String> list(String key) {
+  private static List<String> list(Properties properties, String key) {
     List<String> values = new ArrayList<>();
     while (properties.containsKey(key + "." + values.size())) {
       values.add(properties.getProperty(key + "." + values.size(), ""));

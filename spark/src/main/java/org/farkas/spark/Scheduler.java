@@ -2,7 +2,9 @@ package org.farkas.spark;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.HashMap;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +12,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.spark.api.java.JavaSparkContext;
 import org.apache.spark.scheduler.SparkListener;
 import org.apache.spark.scheduler.SparkListenerStageSubmitted;
@@ -17,8 +21,8 @@ import org.apache.spark.scheduler.SparkListenerTaskStart;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Gives the tasks to Spark in order and passes each result on at once. Each task is a job of its
- * own, because Spark gives up a whole job when one of its tasks keeps taking executors down.
+ * Gives the tasks to Spark in order and passes each result on at once. Each {@link Pack} is a job
+ * of its own, because Spark gives up a whole job when one of its tasks keeps taking executors down.
  */
 @NullMarked
 final class Scheduler extends SparkListener {
@@ -30,53 +34,67 @@ final class Scheduler extends SparkListener {
 
   private final JavaSparkContext spark;
   private final Job job;
-  private final Map<Integer, Future<List<Task.Result>>> running = new HashMap<>();
+  private final Deque<Job.Task> queued = new ArrayDeque<>();
+  private final List<Submitted> running = new ArrayList<>();
+  private PackSize packSize = new PackSize();
 
-  /** By stage, the number of each task that has not begun. */
+  /** By stage, the number of the first task of each pack that has not begun. */
   private final Map<Integer, String> waiting = new ConcurrentHashMap<>();
+
+  private record Submitted(List<Job.Task> tasks, Future<List<Pack.Result>> results) {}
 
   Scheduler(JavaSparkContext spark, Job job) {
     this.spark = spark;
     this.job = job;
   }
 
-  /** Runs until all tasks are done, or Farkas no longer wants them. */
+  /** Runs all rounds, until Farkas no longer wants any. */
   void run(BooleanSupplier wanted) throws IOException, InterruptedException {
     spark.sc().addSparkListener(this);
-    int size = job.size();
-    int next = 0;
-    while ((next < size || !running.isEmpty()) && wanted.getAsBoolean()) {
-      while (next < size && running.size() < JOBS_PER_CORE * spark.defaultParallelism()) {
-        submit(next++);
+    while (wanted.getAsBoolean()) {
+      if (queued.addAll(job.nextRound())) {
+        packSize = new PackSize();
+      }
+      while (!queued.isEmpty() && running.size() < JOBS_PER_CORE * spark.defaultParallelism()) {
+        int size = packSize.next(queued.size(), spark.defaultParallelism());
+        submit(Stream.generate(queued::remove).limit(size).toList());
       }
       Thread.sleep(POLL_MILLIS);
-      collect();
+      for (Submitted each : running.stream().filter(it -> it.results().isDone()).toList()) {
+        running.remove(each);
+        collect(each);
+      }
     }
   }
 
-  private void submit(int number) throws IOException {
-    Task task = job.task(number);
-    spark.setJobDescription(task.name());
-    spark.setLocalProperty(NUMBER, String.valueOf(number));
-    running.put(number, spark.parallelize(List.of(task), 1).map(Task::run).collectAsync());
+  private void submit(List<Job.Task> tasks) throws IOException {
+    spark.setJobDescription(tasks.stream().map(Job.Task::name).collect(Collectors.joining(", ")));
+    spark.setLocalProperty(NUMBER, String.valueOf(tasks.get(0).number()));
+    running.add(
+        new Submitted(
+            tasks,
+            spark.parallelize(List.of(job.pack(tasks)), 1).flatMap(Pack::run).collectAsync()));
   }
 
-  private void collect() throws IOException, InterruptedException {
-    for (Iterator<Integer> numbers = running.keySet().iterator(); numbers.hasNext(); ) {
-      int number = numbers.next();
-      Future<List<Task.Result>> future = running.get(number);
-      if (future != null && future.isDone()) {
-        numbers.remove();
-        try {
-          Task.Result result = future.get().get(0);
-          job.tell(number + "." + result.kind, result.content);
-        } catch (ExecutionException e) {
-          String reason = Driver.reason(e);
-          // Spark fails all jobs before it stops, if the master has given the application up.
-          if (spark.sc().isStopped() || !reason.contains("most recent failure")) {
-            throw new IOException(reason);
-          }
-          job.tell(number + ".crashed", reason.replaceFirst(".*most recent failure: ", ""));
+  private void collect(Submitted pack) throws IOException, InterruptedException {
+    try {
+      Iterator<Pack.Result> results = pack.results().get().iterator();
+      for (Job.Task task : pack.tasks()) {
+        Pack.Result result = results.next();
+        packSize.finished(result.millis);
+        job.tell(task.number() + "." + result.kind, result.content);
+      }
+    } catch (ExecutionException e) {
+      String reason = Driver.reason(e);
+      // Spark fails all jobs before it stops, if the master has given the application up.
+      if (spark.sc().isStopped() || !reason.contains("most recent failure")) {
+        throw new IOException(reason);
+      }
+      for (Job.Task task : pack.tasks()) {
+        if (pack.tasks().size() == 1) {
+          job.tell(task.number() + ".crashed", reason.replaceFirst(".*most recent failure: ", ""));
+        } else {
+          submit(List.of(task)); // only the one that takes executors down is to fail
         }
       }
     }

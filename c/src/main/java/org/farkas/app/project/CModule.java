@@ -7,20 +7,19 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.app.FlagPaths;
 import org.farkas.app.SourceRequest;
 import org.farkas.app.c.ClangEngine;
-import org.farkas.app.config.ContractCheck;
-import org.farkas.app.config.SetupCheck;
 import org.farkas.app.delivery.SuiteBuild;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.module.ModuleRun;
@@ -57,6 +56,9 @@ final class CModule implements Project.Source {
   private final Optional<ModuleState> stored;
   private volatile List<SuiteBuild> build;
   private volatile ModuleScope scope = new ModuleScope(List.of(), Map.of(), List.of());
+
+  /** In a campaign, what an executor has read. */
+  private Optional<Supplier<String>> answer = Optional.empty();
 
   CModule(CProject project, ModuleSource source) {
     this.project = project;
@@ -108,12 +110,17 @@ final class CModule implements Project.Source {
   SourceRequest requestFromHere(ModuleOptions options) {
     Path here = ProjectFiles.real(Path.of(""));
     UnaryOperator<Path> typed = file -> here.relativize(layout.root().resolve(file));
-    Linked linked = linked(withFlags(options), options);
+    ReadTask program = program(options);
     return options
         .general()
         .source()
-        .withFiles(typed.apply(source.file()), linked.others().stream().map(typed).toList())
-        .withFlags(FlagPaths.rebased(linked.source().flags(), layout.root(), here));
+        .withFiles(typed.apply(source.file()), program.linked().stream().map(typed).toList())
+        .withFlags(FlagPaths.rebased(program.flags(), layout.root(), here));
+  }
+
+  /** The module with the user's flags. */
+  ModuleSource withFlags() {
+    return withFlags(options());
   }
 
   private ModuleSource withFlags(ModuleOptions options) {
@@ -128,45 +135,83 @@ final class CModule implements Project.Source {
     return new ModuleSource(source.name(), source.file(), flags);
   }
 
-  /** The module with all its flags, and the other files of its program, from the root. */
-  private record Linked(ModuleSource source, List<Path> others) {}
+  /** The files that the user links it with, from the root. */
+  List<Path> namedOthers() {
+    return namedOthers(options());
+  }
 
-  private Linked linked(ModuleSource own, ModuleOptions options) {
-    if (!Language.of(own.file()).has(Language.Trait.LINKED_FILES)) {
-      return new Linked(own, List.of());
-    }
+  private List<Path> namedOthers(ModuleOptions options) {
+    return options.general().source().others().stream()
+        .map(each -> layout.relative(ProjectFiles.real(each)))
+        .toList();
+  }
+
+  /** The module with all its flags, and the other files of its program. */
+  ReadTask program() {
+    return program(options());
+  }
+
+  private ReadTask program(ModuleOptions options) {
+    return program(options, project.linked);
+  }
+
+  private ReadTask program(ModuleOptions options, Optional<LinkedFiles> linked) {
+    ModuleSource own = withFlags(options);
     List<String> flags = new ArrayList<>(own.flags());
-    List<Path> others = new ArrayList<>();
-    options
-        .general()
-        .source()
-        .others()
-        .forEach(it -> others.add(layout.relative(ProjectFiles.real(it))));
-    project
-        .linked
-        .map(files -> files.of(own))
-        .ifPresent(
-            link -> {
-              flags.addAll(link.flags());
-              others.addAll(link.files());
-            });
-    return new Linked(
-        new ModuleSource(own.name(), own.file(), flags),
-        others.stream().filter(each -> !each.equals(own.file())).distinct().toList());
+    Set<Path> others = new LinkedHashSet<>();
+    if (Language.of(own.file()).has(Language.Trait.LINKED_FILES)) {
+      others.addAll(namedOthers(options));
+      linked
+          .map(files -> files.of(own))
+          .ifPresent(
+              link -> {
+                flags.addAll(link.flags());
+                others.addAll(link.files());
+              });
+    }
+    others.remove(own.file());
+    List<String> names = others.stream().map(Path::toString).toList();
+    return new ReadTask(
+        layout.root().toString(),
+        own.name(),
+        file(),
+        flags,
+        names,
+        linked.map(files -> files.wrappersAmong(names)).orElse(Map.of()));
+  }
+
+  /** Whether it must be read again, whatever functions other modules claim. */
+  boolean hasChanged() {
+    ModuleOptions options = options();
+    return unchanged(options, settings(withFlags(options), options)).isEmpty();
+  }
+
+  /** Reads it without the project's other files. */
+  boolean hasFunctions() {
+    ModuleOptions options = options();
+    Optional<ClangEngine> engine = engine(program(options, Optional.empty()), options);
+    engine.ifPresent(ClangEngine::close);
+    return engine.isPresent();
+  }
+
+  /** Takes what an executor answers to its {@link #program}. */
+  void take(Supplier<String> read) {
+    answer = Optional.of(read);
   }
 
   @Override
   public Project.Opened open() {
     ModuleOptions options = options();
-    ModuleSource complete = withFlags(options);
-    String settings = settings(complete, options);
+    String settings = settings(withFlags(options), options);
     Optional<ModuleState> reusable =
-        stored.filter(state -> !options.hasSeeds() && isReusable(state, settings));
+        unchanged(options, settings).filter(this::hasSameHeaderFunctions);
     Optional<ModuleScope> storedScope =
         reusable.flatMap(
             _ -> ModuleScope.read(layout.resolve(ProjectLayout.module(source.name()))));
     if (reusable.isEmpty() || storedScope.isEmpty()) {
-      return compile(complete, options, settings);
+      return project.options.cluster().isPresent()
+          ? portable(options, settings)
+          : compile(options, settings);
     }
     scope = storedScope.get();
     project.headerFunctions.addAll(reusable.get().headerFunctions().keySet());
@@ -194,85 +239,41 @@ final class CModule implements Project.Source {
     return hash.toString();
   }
 
-  private boolean isReusable(ModuleState state, String settings) {
-    return state.holds(settings, layout.root())
-        && state.outputs().stream().allMatch(project.files::isCurrent)
-        && state.headerFunctions().entrySet().stream()
-            .allMatch(each -> each.getValue() != project.headerFunctions.contains(each.getKey()));
+  private Optional<ModuleState> unchanged(ModuleOptions options, String settings) {
+    return stored.filter(
+        state ->
+            !options.hasSeeds()
+                && state.holds(settings, layout.root())
+                && state.outputs().stream().allMatch(project.files::isCurrent));
   }
 
-  private Project.Opened compile(ModuleSource own, ModuleOptions given, String settings) {
-    Linked linked = linked(own, given);
-    ModuleSource complete = linked.source();
-    List<Path> others = linked.others();
-    SourceRequest asked = given.general().source();
-    SourceRequest request = ModuleTask.request(layout.root(), complete, others, asked);
+  private boolean hasSameHeaderFunctions(ModuleState state) {
+    return state.headerFunctions().entrySet().stream()
+        .allMatch(each -> each.getValue() != project.headerFunctions.contains(each.getKey()));
+  }
+
+  private Project.Opened compile(ModuleOptions options, String settings) {
+    ReadTask program = program(options);
     // Hashed first, so that an edit during the run is noticed by the next one.
-    Map<String, String> inputs = new HashMap<>(ModuleState.hashes(List.of(file()), layout.root()));
-    Optional<ClangEngine> opened = engine(request);
+    Map<String, String> before = ModuleState.hashes(List.of(file()), layout.root());
+    Optional<ClangEngine> opened = engine(program, options);
     if (opened.isEmpty()) {
-      build = List.of();
-      scope = new ModuleScope(List.of(file()), Map.of(), List.of());
-      return _ -> new Project.Done(Optional.empty(), ExitStatus.DECIDED);
+      return withoutFunctions();
     }
     ClangEngine engine = opened.get();
     try {
-      List<String> read = filesRead(engine);
-      ModuleState.hashes(withLinkable(read), layout.root()).forEach(inputs::putIfAbsent);
-      ModuleFunctions seen =
-          new ModuleFunctions(
-              project,
-              source,
-              engine.program(),
-              given.general().criterion(),
-              asked.entries().preconditions());
-      scope = seen.unfinishedScope(read);
-      ModuleScope finished = seen.scope(read);
-      List<String> functions = seen.names;
-      Map<String, Boolean> headerFunctions = seen.ofHeaders;
-      ModuleOptions options = given.withSource(request, engine.source());
-      new ContractCheck(engine.source(), options.general(), options.sections()).check(functions);
-      engine.projectNotes().forEach(project.user::note);
-      SetupCheck.problem(engine.source(), asked.entries().preparations(), functions)
-          .ifPresent(
-              problem ->
-                  project.user.note(
-                      problem.diagnostic().message() + ", so these tests call no setup function"));
-      engine.projectRemark(options.general(), file()).ifPresent(project.user::note);
+      ModuleSurvey survey =
+          ModuleSurvey.of(
+              engine.program(), options.general(), layout.root(), UnaryOperator.identity());
+      Claim claim = claim(survey, before, settings);
       OpenModule module =
-          new OpenModule(complete, others, engine, options, functions, layout, project.user);
-      Function<ModuleRun.Result, Project.Done> write =
-          result -> {
-            Project.Done done =
-                write(result, functions, settings, inputs, headerFunctions, finished);
-            scope = finished;
-            return done;
-          };
-      return new Project.Portable() {
-        @Override
-        public Project.Done run(SearchTime time) {
-          try (engine) {
-            return new ModuleRun(module, project.options, time)
-                .run(weight())
-                .map(write)
-                .orElse(new Project.Done(Optional.empty(), ExitStatus.INTERRUPTED));
-          }
-        }
-
-        @Override
-        public Parcel pack() {
-          try (engine) {
-            return new ModuleTask(
-                    layout.root().toString(),
-                    complete.name(),
-                    file(),
-                    complete.flags(),
-                    others.stream().map(Path::toString).toList(),
-                    functions,
-                    options.settings(),
-                    engine.programHash(complete.flags()))
-                .pack(engine, layout, write);
-          }
+          ModuleTask.checked(program, engine, options, claim.seen().names, layout, project.user);
+      return time -> {
+        try (engine) {
+          return new ModuleRun(module, project.options, time)
+              .run(weight())
+              .map(result -> write(result, claim))
+              .orElse(new Project.Done(Optional.empty(), ExitStatus.INTERRUPTED));
         }
       };
     } catch (RuntimeException e) {
@@ -281,40 +282,80 @@ final class CModule implements Project.Source {
     }
   }
 
+  /** The module in a campaign. The driver reads it only if no executor has. */
+  private Project.Opened portable(ModuleOptions options, String settings) {
+    ReadTask program = program(options);
+    Optional<ReadTask.Result> found =
+        answer
+            .flatMap(each -> ClusterReading.result(each, ReadTask.Result.class))
+            .or(() -> engine(program, options).map(engine -> readHere(program, engine, options)));
+    if (found.isEmpty()) {
+      return withoutFunctions();
+    }
+    ReadTask.Result read = found.get();
+    return new Project.Portable() {
+      @Override
+      public Project.Done run(SearchTime time) {
+        return compile(options, settings).run(time);
+      }
+
+      @Override
+      public Parcel pack() {
+        Claim claim = claim(read.survey(), Map.of(), settings);
+        return new ModuleTask(program, claim.seen().names, options.settings(), read.programHash())
+            .pack(read, layout, result -> write(result, claim));
+      }
+    };
+  }
+
+  private ReadTask.Result readHere(ReadTask program, ClangEngine engine, ModuleOptions options) {
+    try (engine) {
+      return program.result(engine, options, layout.root(), UnaryOperator.identity());
+    }
+  }
+
   /** Empty for a file without functions, such as a table or code that a macro turns off. */
-  private Optional<ClangEngine> engine(SourceRequest request) {
+  private Optional<ClangEngine> engine(ReadTask program, ModuleOptions options) {
     try {
-      return Optional.of(ClangEngine.open(request));
+      return Optional.of(ClangEngine.open(program.request(layout.root(), options)));
     } catch (DiagnosticException e) {
-      if (e.diagnostic().code().equals("no-functions") && project.modules().size() > 1) {
+      if (e.diagnostic().code().equals("no-functions") && project.chosen().size() > 1) {
         return Optional.empty();
       }
       throw e;
     }
   }
 
-  private List<String> filesRead(ClangEngine engine) {
-    return engine.program().userFiles().stream()
-        .filter(file -> file.startsWith(layout.root()))
-        .map(file -> layout.relative(file).toString())
-        .toList();
+  private Project.Opened withoutFunctions() {
+    build = List.of();
+    scope = new ModuleScope(List.of(file()), Map.of(), List.of());
+    return _ -> new Project.Done(Optional.empty(), ExitStatus.DECIDED);
   }
 
-  private List<String> withLinkable(List<String> read) {
-    Stream<String> linkable =
+  /** The functions that the module has taken, and what its result will be made from. */
+  private record Claim(ModuleFunctions seen, String settings, Map<String, String> inputs) {}
+
+  private Claim claim(ModuleSurvey survey, Map<String, String> earlierHashes, String settings) {
+    List<String> linkable =
         project.linked.stream()
             .flatMap(linked -> linked.candidates().stream())
-            .map(each -> each.file().toString());
-    return Stream.concat(read.stream(), linkable).toList();
+            .map(each -> each.file().toString())
+            .toList();
+    Map<String, String> inputs = new HashMap<>(ModuleState.hashes(linkable, layout.root()));
+    inputs.putAll(survey.hashes());
+    inputs.putAll(earlierHashes);
+    ModuleFunctions seen = new ModuleFunctions(project, source, survey);
+    scope = seen.unfinishedScope();
+    return new Claim(seen, settings, inputs);
   }
 
-  private Project.Done write(
-      ModuleRun.Result result,
-      List<String> functions,
-      String settings,
-      Map<String, String> inputs,
-      Map<String, Boolean> headerFunctions,
-      ModuleScope finished) {
+  private Project.Done write(ModuleRun.Result result, Claim claim) {
+    Project.Done done = store(result, claim);
+    scope = claim.seen().scope();
+    return done;
+  }
+
+  private Project.Done store(ModuleRun.Result result, Claim claim) {
     if (result.files().isEmpty()) {
       return done(result.report(), result.status());
     }
@@ -327,23 +368,23 @@ final class CModule implements Project.Source {
         .forEach(project.files::delete);
     build = result.build().stream().toList();
     String folder = ProjectLayout.module(source.name());
-    Set<String> kept = new HashSet<>(functions);
+    Set<String> kept = new HashSet<>(claim.seen().names);
     kept.addAll(
         List.of(
             ModuleState.FILE_NAME, ModuleScope.FILE_NAME, ResultJson.FILE_NAME, Outline.FILE_NAME));
     layout.out().retain(folder, kept);
     layout.store(folder + "/" + ResultJson.FILE_NAME, result.result());
     layout.store(folder + "/" + Outline.FILE_NAME, result.outline());
-    layout.store(folder + "/" + ModuleScope.FILE_NAME, RecordJson.write(finished));
+    layout.store(folder + "/" + ModuleScope.FILE_NAME, RecordJson.write(claim.seen().scope()));
     boolean complete = result.complete() && written == ExitStatus.DECIDED;
     layout.store(
         folder + "/" + ModuleState.FILE_NAME,
         RecordJson.write(
             new ModuleState(
                 ModuleState.FORMAT,
-                settings,
-                complete ? inputs : Map.of(),
-                headerFunctions,
+                claim.settings(),
+                complete ? claim.inputs() : Map.of(),
+                claim.seen().ofHeaders,
                 outputs,
                 build,
                 result.report())));

@@ -31,6 +31,7 @@ import org.farkas.job.output.EditableFiles;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.output.OutputFolder;
 import org.farkas.job.output.ResultFolders;
+import org.farkas.job.project.Cluster;
 import org.farkas.job.project.FileFilter;
 import org.farkas.job.project.Project;
 import org.farkas.job.project.ProjectJob;
@@ -64,6 +65,9 @@ public final class CProject implements Project {
   private final FileFilter filter;
   private final List<CModule> modules;
   private final Set<Path> sources;
+
+  /** The names of the modules that own the header of their name. */
+  private final Set<String> headerOwners;
 
   /** Where headers are looked for; empty if the user names a single source file. */
   private final Optional<Path> tree;
@@ -132,6 +136,12 @@ public final class CProject implements Project {
             selection.realCallees(),
             user);
     this.modules = chosen.stream().map(each -> new CModule(this, each)).toList();
+    this.headerOwners =
+        chosen.stream()
+            .map(ModuleSource::file)
+            .filter(file -> Language.of(file).has(Language.Trait.OWNED_HEADERS))
+            .map(file -> ProjectSources.identifier(file.getFileName()))
+            .collect(Collectors.toSet());
     this.tree = tree(selection.path());
     noteRenamed(chosen);
   }
@@ -178,6 +188,11 @@ public final class CProject implements Project {
   @Override
   public List<Source> modules() {
     return List.copyOf(modules);
+  }
+
+  @Override
+  public void readOn(Cluster cluster, Budget whole) {
+    ClusterReading.run(this, cluster, whole);
   }
 
   @Override
@@ -276,10 +291,7 @@ public final class CProject implements Project {
   /** Whether a header has the name of a C++ module but this one, which can build its objects. */
   boolean belongsToOther(Path header, Path module) {
     String name = ProjectSources.identifier(header.getFileName());
-    Predicate<Path> named = file -> ProjectSources.identifier(file.getFileName()).equals(name);
-    return !named.test(module)
-        && modules.stream()
-            .map(each -> Path.of(each.file()))
-            .anyMatch(named.and(file -> Language.of(file).has(Language.Trait.OWNED_HEADERS)));
+    return headerOwners.contains(name)
+        && !ProjectSources.identifier(module.getFileName()).equals(name);
   }
 }

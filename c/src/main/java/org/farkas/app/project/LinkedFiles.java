@@ -11,27 +11,27 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.farkas.app.GeneratedFrom;
-import org.farkas.app.SourceRequest;
-import org.farkas.app.c.ClangEngine;
+import org.farkas.app.project.SymbolsTask.Symbols;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.store.ProjectLayout;
+import org.farkas.base.Budget;
 import org.farkas.base.DiagnosticException;
 import org.farkas.exec.library.MathRanges;
 import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.job.UserInterface;
-import org.farkas.source.FunctionInfo;
-import org.farkas.source.VariableInfo;
+import org.farkas.job.project.Cluster;
 import org.jspecify.annotations.NullMarked;
 
 /** For {@code --callees real}: finds the project's files that define what a module uses. */
@@ -42,9 +42,6 @@ final class LinkedFiles {
       Pattern.compile(
           "\\b(?:" + String.join("|", MathRanges.functions()) + ")\\s*\\([^;{}()]*\\)\\s*\\{");
 
-  /** The functions and variables that a file defines for others, and those that it needs. */
-  private record Symbols(Set<String> defined, Set<String> needed) {}
-
   /** What a module is linked with, and the header folders that those files need besides its own. */
   record Link(List<Path> files, List<String> flags) {}
 
@@ -54,6 +51,12 @@ final class LinkedFiles {
   private final Predicate<String> wanted;
 
   private final Map<Path, Symbols> symbols = new HashMap<>();
+
+  /** In a campaign, what executors have read. */
+  private final Map<Path, Supplier<String>> answers = new HashMap<>();
+
+  /** By their paths from the root, the texts of the wrappers that were written. */
+  private final Map<String, String> wrappers = new HashMap<>();
 
   /**
    * The files that a project's modules may be linked with. With stubs, those are only the files
@@ -158,8 +161,18 @@ final class LinkedFiles {
     String path = WRAPPERS + module.name() + "/" + other.name() + ".c";
     Path source =
         layout.resolve(WRAPPERS + module.name()).relativize(layout.root().resolve(other.file()));
-    layout.store(path, text + "#include \"" + source + "\"\n");
-    return layout.relative(layout.resolve(path));
+    text.append("#include \"").append(source).append("\"\n");
+    layout.store(path, text.toString());
+    Path wrapper = layout.relative(layout.resolve(path));
+    wrappers.put(wrapper.toString(), text.toString());
+    return wrapper;
+  }
+
+  /** The texts of those linked files that are wrappers. */
+  Map<String, String> wrappersAmong(List<String> linked) {
+    return linked.stream()
+        .filter(wrappers::containsKey)
+        .collect(Collectors.toMap(each -> each, each -> wrappers.getOrDefault(each, "")));
   }
 
   /** The flags of some names, each joined with its value. */
@@ -180,35 +193,35 @@ final class LinkedFiles {
   }
 
   private Symbols read(ModuleSource file) {
+    return Optional.ofNullable(answers.get(file.file()))
+        .flatMap(answer -> ClusterReading.result(answer, Symbols.class))
+        .orElseGet(() -> readHere(file));
+  }
+
+  private Symbols readHere(ModuleSource file) {
     user.status("", "reading the symbols of " + file.file());
-    List<String> flags = new GeneratedFrom(layout.root(), true).flags(file.flags(), file.file());
-    try (ClangEngine engine =
-        ClangEngine.open(
-            new SourceRequest(layout.root().resolve(file.file()), flags, Set.of(), false, false))) {
-      Set<String> defined = new HashSet<>();
-      Set<String> needed = new TreeSet<>();
-      for (FunctionInfo each : engine.source().functions()) {
-        if (!each.fileLocal()
-            && (!each.fromSystemHeader() || MathRanges.functions().contains(each.name()))
-            && !each.inline()
-            && !each.name().equals("main")
-            && engine.program().module().functions().containsKey(each.name())) {
-          (each.defined() ? defined : needed).add(each.name());
-        }
-      }
-      for (VariableInfo each : engine.source().variables()) {
-        if (!each.fileLocal()
-            && !each.fromSystemHeader()
-            && each.enclosingFunction().isEmpty()
-            && engine.program().module().globals().containsKey(each.irName())) {
-          (each.defined() ? defined : needed).add(each.irName());
-        }
-      }
-      defined.removeAll(engine.source().weakDefinitions().names());
-      return new Symbols(defined, needed);
+    try {
+      return task(file).read(layout.root());
     } catch (DiagnosticException _) {
-      return new Symbols(
-          Set.of(), Set.of()); // its functions stay stubs; as a module it reports the error
+      // Its functions stay stubs; as a module it reports the error.
+      return new Symbols(Set.of(), List.of());
     }
+  }
+
+  private SymbolsTask task(ModuleSource file) {
+    return new SymbolsTask(layout.root().toString(), file.file().toString(), file.flags());
+  }
+
+  /** Has a cluster read all symbols that linking these modules may need. */
+  void readOn(Cluster cluster, List<ModuleSource> modules, Budget whole) {
+    Map<Path, Cluster.Query> queries = new LinkedHashMap<>();
+    for (ModuleSource each : Stream.concat(modules.stream(), files.stream()).toList()) {
+      long bytes = layout.root().resolve(each.file()).toFile().length();
+      queries.putIfAbsent(
+          each.file(), new Cluster.Query(each.file().toString(), task(each), bytes));
+    }
+    Iterator<Supplier<String>> results =
+        cluster.ask(List.copyOf(queries.values()), whole).iterator();
+    queries.keySet().forEach(file -> answers.put(file, results.next()));
   }
 }

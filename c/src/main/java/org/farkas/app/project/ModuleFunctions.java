@@ -6,20 +6,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.app.project.ModuleSurvey.Definition;
 import org.farkas.app.project.scope.ModuleScope;
 import org.farkas.app.project.sources.ModuleSource;
-import org.farkas.app.search.StaticHelpers;
-import org.farkas.criteria.Criterion;
-import org.farkas.frontend.clang.Program;
 import org.farkas.report.Untested;
-import org.farkas.source.CppFunction;
-import org.farkas.source.FunctionInfo;
 import org.farkas.source.Language;
-import org.farkas.source.UnmarkedCode;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -36,29 +28,17 @@ final class ModuleFunctions {
 
   private final CProject project;
   private final ModuleSource source;
-  private final Program program;
-  private final Criterion criterion;
-  private final StaticHelpers helpers;
+  private final List<String> read;
   private final Map<String, Untested> unclaimed = new HashMap<>();
   private final List<Untested> untested = new ArrayList<>();
-  private final List<FunctionInfo> claimed = new ArrayList<>();
+  private final List<Definition> claimed = new ArrayList<>();
 
   /** Claims the functions of headers in the project. */
-  ModuleFunctions(
-      CProject project,
-      ModuleSource source,
-      Program program,
-      Criterion criterion,
-      Set<String> preconditions) {
+  ModuleFunctions(CProject project, ModuleSource source, ModuleSurvey survey) {
     this.project = project;
     this.source = source;
-    this.program = program;
-    this.criterion = criterion;
-    this.helpers = new StaticHelpers(program);
-    for (FunctionInfo each : program.source().functions()) {
-      if (!each.defined() || each.fromSystemHeader() || preconditions.contains(each.name())) {
-        continue;
-      }
+    this.read = survey.read();
+    for (Definition each : survey.functions()) {
       Path file = file(each);
       // A #line directive may name a file that does not exist.
       if (file.equals(source.file()) || !Files.exists(project.layout.root().resolve(file))) {
@@ -67,37 +47,32 @@ final class ModuleFunctions {
         ofHeader(each);
       }
     }
-    program.unmarked().forEach(this::unmarked);
+    survey.unmarked().forEach(this::unmarked);
   }
 
-  private void unmarked(UnmarkedCode code) {
+  private void unmarked(ModuleSurvey.Unmarked code) {
     Path file = project.layout.relative(Path.of(code.where().file()));
     // Code in a function counts where the function does.
     boolean counts =
-        program.source().function(code.owner()).isPresent()
+        code.inFunction()
             ? names.contains(code.owner())
             : file.equals(source.file()) || isOwnHeader(file);
     if (counts) {
       untested.add(
           Untested.estimated(
-              file.toString(),
-              code.where().line(),
-              program.source().shownName(code.owner()),
-              code.reason()));
+              file.toString(), code.where().line(), code.shownOwner(), code.reason()));
     }
   }
 
-  private void own(FunctionInfo function) {
+  private void own(Definition function) {
     names.add(function.name());
     // With targets, its open ones would show that it is not tested.
-    if (!function.callable()
-        && !helpers.isHelper(function.name())
-        && criterion.count(program.source(), Set.of(function.name())) == 0) {
-      untested.add(untested(function, obstacle(function)));
+    if (!function.reached() && function.targets() == 0) {
+      untested.add(untested(function));
     }
   }
 
-  private void ofHeader(FunctionInfo function) {
+  private void ofHeader(Definition function) {
     // Overloads and specialisations share a name. C and C++ modules must get the same key.
     String key =
         "%s:%d:%d:%s"
@@ -107,7 +82,7 @@ final class ModuleFunctions {
                 function.where().column(),
                 function.qualifiedName());
     if (!canTest(function)) {
-      unclaimed.put(key, untested(function, obstacle(function)));
+      unclaimed.put(key, untested(function));
     } else if (ofHeaders.computeIfAbsent(key, project.headerFunctions::add)) {
       own(function);
       claimed.add(function);
@@ -115,23 +90,21 @@ final class ModuleFunctions {
   }
 
   /** In C++, a module cannot test all the functions of headers that it sees. */
-  private boolean canTest(FunctionInfo function) {
-    return !program.source().language().has(Language.Trait.OWNED_HEADERS)
+  private boolean canTest(Definition function) {
+    return !Language.of(source.file()).has(Language.Trait.OWNED_HEADERS)
         || (function.helper()
-            ? helpers.isHelper(function.name())
+            ? function.reached()
             : !project.belongsToOther(Path.of(function.where().file()), source.file()));
   }
 
-  private static String obstacle(FunctionInfo function) {
+  private static String obstacle(Definition function) {
     if (function.helper()) {
       return "no tested function calls it, and tests do not call templates, friends, or methods"
           + " that are not public";
     }
-    return function
-        .cpp()
-        .map(CppFunction::obstacle)
-        .filter(each -> !each.isEmpty())
-        .orElse("it belongs to the source file with its header's name, which has not tested it");
+    return function.obstacle().isEmpty()
+        ? "it belongs to the source file with its header's name, which has not tested it"
+        : function.obstacle();
   }
 
   private boolean isOwnHeader(Path file) {
@@ -144,44 +117,35 @@ final class ModuleFunctions {
         .map(flag -> flag.substring("-isystem".length()));
   }
 
-  private Path file(FunctionInfo function) {
+  private Path file(Definition function) {
     return project.layout.relative(Path.of(function.where().file()));
   }
 
-  private Untested untested(FunctionInfo function, String reason) {
-    Function<Criterion, Long> count =
-        each -> (long) each.count(program.source(), Set.of(function.name()));
+  private Untested untested(Definition function) {
     return new Untested(
         file(function).toString(),
         function.where().line(),
-        program.source().shownName(function.name()),
-        reason,
-        count.apply(criterion),
-        criterion.parts().stream().collect(Collectors.toMap(Criterion::name, count)),
+        function.shownName(),
+        obstacle(function),
+        function.targets(),
+        function.byCriterion(),
         false);
   }
 
-  /**
-   * What the module leaves untested if it finishes.
-   *
-   * @param read the files that it was compiled from
-   */
-  ModuleScope scope(List<String> read) {
+  /** What the module leaves untested if it finishes. */
+  ModuleScope scope() {
     return new ModuleScope(read, unclaimed, untested);
   }
 
   /** The same if it does not: no other module tests the functions that it has claimed. */
-  ModuleScope unfinishedScope(List<String> read) {
+  ModuleScope unfinishedScope() {
     String reason = "it belongs to %s, which has no result".formatted(source.file());
     Stream<Untested> lost =
         claimed.stream()
             .map(
                 each ->
                     Untested.estimated(
-                        file(each).toString(),
-                        each.where().line(),
-                        program.source().shownName(each.name()),
-                        reason));
+                        file(each).toString(), each.where().line(), each.shownName(), reason));
     return new ModuleScope(read, unclaimed, lost.toList());
   }
 }

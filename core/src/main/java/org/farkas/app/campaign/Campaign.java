@@ -4,21 +4,21 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.farkas.app.ScratchFolder;
 import org.farkas.base.Budget;
+import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.FullDisk;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.json.RecordJson;
-import org.farkas.job.ExitStatus;
 import org.farkas.job.UserInterface;
 import org.farkas.job.project.Cluster;
 import org.farkas.job.project.Parcel;
@@ -28,98 +28,158 @@ import org.jspecify.annotations.NullMarked;
 /** A project run whose modules are tasks of Apache Spark; see {@code docs/campaigns.md}. */
 @NullMarked
 public final class Campaign implements Cluster {
-  private static final long POLL_NANOS = 50_000_000;
+  private static final int HEAP_MEBIBYTES_PER_JOB = 1536;
 
   private final SparkOptions spark;
   private final Command command;
   private final UserInterface user;
   private final ScratchFolder scratch = ScratchFolder.create();
-  private final Shipment shipment = new Shipment(scratch.path());
-  private final Toolchain toolchain = new Toolchain(scratch.path());
+  private final Shipment shipment = new Shipment(scratch.path().resolve("mirror"));
+  private final Toolchain toolchain = new Toolchain();
   private final Path workingFolder = ProjectFiles.real(Path.of(""));
-  private final List<Task> tasks = new ArrayList<>();
-  private final SparkDriver driver;
+  private final List<TaskRounds.Task> modules = new ArrayList<>();
+  private final SparkDriver driver = new SparkDriver(scratch.path());
+  private final TaskRounds rounds;
+  private Supplier<Collection<Path>> shared = List::of;
   private boolean started;
+
+  /** Once the cluster has failed, all later tasks do. */
+  private Optional<DiagnosticException> broken = Optional.empty();
 
   /**
    * How a task's process gets the user's options.
    *
    * @param mainClass of that process
+   * @param jobs the processors of a task
    * @param arguments see {@link TaskOrder}
    * @param out absolute and without links, like {@code configuration}
    */
   public record Command(
-      String mainClass, List<String> arguments, Optional<Path> configuration, Path out) {}
-
-  /**
-   * A module that was added.
-   *
-   * @param sent the files of its folder that went with it, with their hashes
-   */
-  private record Task(
-      String file,
-      Parcel parcel,
-      Path archive,
-      Map<Path, String> sent,
-      CompletableFuture<Project.Opened> done) {}
+      String mainClass, int jobs, List<String> arguments, Optional<Path> configuration, Path out) {}
 
   /** Prepares a campaign; Spark starts only if there are tasks. */
   public Campaign(SparkOptions spark, Command command, UserInterface user) {
     this.spark = spark;
     this.command = command;
     this.user = user;
-    this.driver = new SparkDriver(scratch.path());
+    this.rounds = new TaskRounds(driver, spark.local(), user);
+  }
+
+  @Override
+  public void share(Supplier<Collection<Path>> files) {
+    shared = files;
+  }
+
+  @Override
+  public List<Supplier<String>> ask(List<Query> queries, Budget whole) {
+    List<Supplier<String>> answers = new ArrayList<>();
+    List<TaskRounds.Task> tasks = new ArrayList<>();
+    for (Query query : queries) {
+      CompletableFuture<Supplier<Path>> result = new CompletableFuture<>();
+      TaskOrder order = order(query.file(), query.work(), "", 0, 0, Map.of(), Map.of(), Map.of());
+      tasks.add(new TaskRounds.Task(order, Optional.empty(), query.size(), result));
+      answers.add(() -> receive(query.file(), result.join().get()));
+    }
+    run(tasks, "read", whole);
+    return answers;
   }
 
   @Override
   public CompletableFuture<Project.Opened> add(
       Project.Source source, Parcel parcel, long totalWeight) {
-    TaskOrder order =
-        new TaskOrder(
-            parcel.work().getClass().getSimpleName(),
-            RecordJson.write(parcel.work()),
-            command.arguments(),
-            command.configuration().map(Path::toString).orElse(""),
-            command.out().toString(),
-            parcel.folder(),
-            source.weight(),
-            totalWeight,
-            parcel.required().stream()
-                .map(Path::toString)
-                .collect(Collectors.toMap(each -> each, toolchain::hash)),
-            parcel.compilers().stream()
-                .collect(Collectors.toMap(each -> each, toolchain::version)));
-    Path archive = driver.folder().resolve("task-%d.zip".formatted(tasks.size()));
     Path folder = command.out().resolve(parcel.folder());
     try {
-      for (Path path : parcel.sent()) {
-        shipment.add(path);
+      if (!started) {
+        ship(parcel.sent());
       }
+      TaskOrder order =
+          order(
+              source.file(),
+              parcel.work(),
+              parcel.folder(),
+              source.weight(),
+              totalWeight,
+              started ? shipment.missing(parcel.sent()) : Map.of(),
+              parcel.required().stream()
+                  .map(Path::toString)
+                  .collect(Collectors.toMap(each -> each, toolchain::hash)),
+              parcel.compilers().stream()
+                  .collect(Collectors.toMap(each -> each, toolchain::version)));
       Map<Path, String> sent = TaskArchive.hashesIn(folder);
-      TaskArchive.write(archive, order, Optional.of(folder));
-      tasks.add(new Task(source.file(), parcel, archive, sent, new CompletableFuture<>()));
+      CompletableFuture<Supplier<Path>> result = new CompletableFuture<>();
+      modules.add(new TaskRounds.Task(order, Optional.of(folder), parcel.size(), result));
+      return result.thenApply(archive -> _ -> store(source.file(), parcel, archive.get(), sent));
     } catch (IOException e) {
       throw notCopied(e);
     }
-    return tasks.getLast().done();
+  }
+
+  private TaskOrder order(
+      String file,
+      Record work,
+      String folder,
+      long weight,
+      long totalWeight,
+      Map<String, byte[]> files,
+      Map<String, String> headers,
+      Map<String, String> compilers) {
+    return new TaskOrder(
+        file,
+        work.getClass().getSimpleName(),
+        RecordJson.write(work),
+        command.arguments(),
+        command.configuration().map(Path::toString).orElse(""),
+        command.out().toString(),
+        folder,
+        weight,
+        totalWeight,
+        files,
+        headers,
+        compilers);
   }
 
   @Override
   public void run(Budget whole) {
-    tasks.sort(Comparator.comparingLong(task -> -task.parcel().size()));
+    run(modules, "done", whole);
+  }
+
+  /** Completes every task, whatever happens. */
+  private void run(List<TaskRounds.Task> tasks, String verb, Budget whole) {
     try {
-      if (!tasks.isEmpty() && !whole.cancelled()) {
-        user.status("", "starting Spark");
-        spark.exposedSecret().ifPresent(user::note);
-        spark.requireMaster();
-        driver.start(job());
-        follow(whole);
+      if (!tasks.isEmpty() && broken.isEmpty() && !whole.cancelled()) {
+        start();
+        rounds.run(tasks, verb, whole);
       }
-      completeAll(_ -> new Project.Done(Optional.empty(), ExitStatus.INTERRUPTED));
     } catch (IOException e) {
-      completeAll(failing(notCopied(e)));
+      broken = Optional.of(notCopied(e));
     } catch (DiagnosticException e) {
-      completeAll(failing(e));
+      broken = Optional.of(e);
+    }
+    for (TaskRounds.Task task : tasks) {
+      task.fail(
+          () ->
+              broken.orElseGet(
+                  () -> DiagnosticException.resources("interrupted", "interrupted", "")));
+    }
+    user.finished("");
+  }
+
+  private void start() throws IOException {
+    if (!started) {
+      started = true;
+      user.status("", "starting Spark");
+      spark.exposedSecret().ifPresent(user::note);
+      spark.requireMaster();
+      DebugLog.log("collecting the sources");
+      ship(shared.get());
+      DebugLog.log("starting Spark");
+      driver.start(job());
+    }
+  }
+
+  private void ship(Collection<Path> paths) throws IOException {
+    for (Path path : paths) {
+      shipment.add(path);
     }
   }
 
@@ -134,6 +194,8 @@ public final class Campaign implements Cluster {
             spark.local()
                 ? Shipment.localCommand()
                 : shipment.packTool(driver.folder().resolve("tool.zip")));
+    // The driver's limit is for all its processors. The user's -Xmx overrides this one too.
+    start.add("-XX:ErgoHeapSizeLimit=%dm".formatted(HEAP_MEBIBYTES_PER_JOB * command.jobs()));
     start.add(command.mainClass());
     Properties job = new Properties();
     job.setProperty("conf.spark.master", spark.master());
@@ -142,104 +204,39 @@ public final class Campaign implements Cluster {
     for (int i = 0; i < start.size(); i++) {
       job.setProperty("command." + i, start.get(i));
     }
-    for (int i = 0; i < tasks.size(); i++) {
-      job.setProperty("name." + i, tasks.get(i).file());
-      job.setProperty("task." + i, tasks.get(i).archive().toString());
-    }
     return job;
   }
 
-  private void follow(Budget whole) throws IOException {
-    String status = "starting Spark";
-    while (finished() < tasks.size() && !whole.cancelled()) {
-      boolean alive = driver.isAlive();
-      // Events are sorted, and numbers come before words: results are stored before an error ends
-      // the run.
-      for (Path event : driver.events()) {
-        String name = event.getFileName().toString();
-        status =
-            switch (name) {
-              case "error" -> throw driver.failure(Files.readString(event));
-              case "auth-off" -> {
-                user.note(SparkOptions.NO_AUTHENTICATION);
-                yield status;
-              }
-              case "ready" ->
-                  !started && !spark.local()
-                      ? "waiting for an executor; a worker needs free cores and"
-                          + " spark.executor.memory"
-                      : status;
-              default -> handle(name, event).orElse(status);
-            };
-        Files.delete(event);
-      }
-      if (!alive && finished() < tasks.size()) {
-        throw driver.failure("its driver process has ended");
-      }
-      user.status(
-          "",
-          !started
-              ? status
-              : "%d of %d files done; %s".formatted(finished(), tasks.size(), status));
-      LockSupport.parkNanos(POLL_NANOS);
-    }
-  }
-
-  private long finished() {
-    return tasks.stream().filter(task -> task.done().isDone()).count();
-  }
-
-  /** Returns the new status line, if there is one. */
-  private Optional<String> handle(String name, Path event) throws IOException {
-    int dot = name.indexOf('.');
-    Task task = tasks.get(Integer.parseInt(name.substring(0, dot)));
-    switch (name.substring(dot + 1)) {
-      case "begun" -> {
-        started = true;
-        return Optional.of("last started: " + task.file());
-      }
-      case "zip" -> task.done().complete(_ -> store(task, event));
-      default ->
-          task.done()
-              .complete(
-                  failing(
-                      DiagnosticException.resources(
-                          "task-crashed",
-                          "its task crashed in every attempt: " + Files.readString(event),
-                          "check the executors' memory; if a local run of this file crashes too,"
-                              + " please report it")));
-    }
-
-    return Optional.empty();
-  }
-
-  private Project.Done store(Task task, Path result) {
+  /** Tells the user what a task has said, and returns its result or throws its failure. */
+  private String receive(String file, Path archive) {
+    TaskOutcome outcome;
     try {
-      TaskOutcome outcome = TaskArchive.message(result, TaskOutcome.class);
-      List<TaskOutcome.Problem> problems = new ArrayList<>(outcome.problems());
-      Optional<TaskOutcome.Problem> failure =
-          outcome.result().isEmpty() ? Optional.of(problems.removeLast()) : Optional.empty();
-      outcome.notes().forEach(user::note);
-      problems.forEach(each -> user.failed(each.unit(), each.asException()));
-      if (failure.isPresent()) {
-        throw failure.get().asException();
-      }
-      TaskArchive.unpack(result, command.out().resolve(task.parcel().folder()), task.sent());
-      return task.parcel().receive().apply(outcome.result());
+      outcome = TaskArchive.message(archive, TaskOutcome.class);
     } catch (IOException e) {
       throw notCopied(e);
     }
+    DebugLog.log("a task took %d ms for %s", outcome.millis(), file);
+    List<TaskOutcome.Problem> problems = new ArrayList<>(outcome.problems());
+    Optional<TaskOutcome.Problem> failure =
+        outcome.result().isEmpty() ? Optional.of(problems.removeLast()) : Optional.empty();
+    outcome.notes().forEach(user::note);
+    problems.forEach(each -> user.failed(each.unit(), each.asException()));
+    if (failure.isPresent()) {
+      throw failure.get().asException();
+    }
+    return outcome.result();
   }
 
-  private void completeAll(Project.Opened ending) {
-    tasks.forEach(task -> task.done().complete(ending));
-    user.finished("");
-  }
-
-  private static Project.Opened failing(DiagnosticException failure) {
-    return _ -> {
-      throw failure;
-    };
+  /** The last argument has the hashes of the files that went with the task. */
+  private Project.Done store(String file, Parcel parcel, Path archive, Map<Path, String> sent) {
+    String json = receive(file, archive);
+    try {
+      TaskArchive.unpack(archive, command.out().resolve(parcel.folder()), sent);
+      Files.delete(archive);
+    } catch (IOException e) {
+      throw notCopied(e);
+    }
+    return parcel.receive().apply(json);
   }
 
   private DiagnosticException notCopied(IOException cause) {

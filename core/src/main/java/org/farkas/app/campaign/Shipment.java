@@ -8,8 +8,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.jar.JarFile;
@@ -19,6 +22,8 @@ import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.farkas.base.ProjectFiles;
+import org.farkas.job.output.OutputFile;
+import org.farkas.job.output.OutputFolder;
 import org.jspecify.annotations.NullMarked;
 
 /** Packs what every executor needs: the mirror of the sources, and the tool with its Java. */
@@ -40,8 +45,8 @@ final class Shipment {
   private final Path mirror;
   private final Set<Path> added = new HashSet<>();
 
-  Shipment(Path scratch) {
-    this.mirror = scratch.resolve("mirror");
+  Shipment(Path mirror) {
+    this.mirror = mirror;
   }
 
   /** Copies a file or folder into the mirror now, since the user may edit it later. */
@@ -57,6 +62,28 @@ final class Shipment {
             folder(file.resolveSibling("")).resolve(file.getFileName()),
             StandardCopyOption.REPLACE_EXISTING);
       }
+    }
+  }
+
+  /** The contents of the files that are not in the mirror, for a task that must bring them. */
+  Map<String, byte[]> missing(Collection<Path> paths) throws IOException {
+    Map<String, byte[]> files = new HashMap<>();
+    for (Path path : paths) {
+      for (Path file : TaskArchive.filesIn(path)) {
+        if (!Files.exists(Path.of(mirror.toString(), file.toString()))) {
+          files.put(file.toString(), Files.readAllBytes(file));
+        }
+      }
+    }
+    return files;
+  }
+
+  /** Puts {@link #missing} files into an executor's mirror, which other tasks use meanwhile. */
+  static void unpack(Map<String, byte[]> files, Path mirror) throws IOException {
+    for (Map.Entry<String, byte[]> each : files.entrySet()) {
+      Path file = Path.of(each.getKey());
+      new OutputFolder(new Shipment(mirror).folder(file.resolveSibling("")), "", true)
+          .store(new OutputFile(String.valueOf(file.getFileName()), each.getValue(), false));
     }
   }
 

@@ -80,11 +80,7 @@ public final class SparkDriver implements AutoCloseable {
   /** Hands over the job, whose files must be in the folder. */
   void start(Properties job) throws IOException {
     Files.createDirectories(folder.resolve("events"));
-    Path part = folder.resolve("job.part");
-    try (OutputStream out = Files.newOutputStream(part)) {
-      job.store(out, null);
-    }
-    Files.move(part, folder.resolve("job.properties"), StandardCopyOption.ATOMIC_MOVE);
+    tell("job.properties", job);
     if (!isSubmitted()) {
       Files.createDirectories(NativeLibraries.cacheDirectory());
       List<String> command =
@@ -107,6 +103,15 @@ public final class SparkDriver implements AutoCloseable {
       // The command holds a value of --spark-conf.
       started = ChildProcess.start(builder, "Spark's driver from " + jar() + ", log in " + log);
     }
+  }
+
+  /** Writes a file for the driver. It appears whole or not at all. */
+  void tell(String name, Properties content) throws IOException {
+    Path part = folder.resolve("message.part");
+    try (OutputStream out = Files.newOutputStream(part)) {
+      content.store(out, null);
+    }
+    Files.move(part, folder.resolve(name), StandardCopyOption.ATOMIC_MOVE);
   }
 
   boolean isAlive() {

@@ -9,9 +9,10 @@ import org.jspecify.annotations.NullMarked;
  * What a task's child process answers.
  *
  * @param result as JSON; empty if the module failed, and then the last problem says why
+ * @param millis the time that the task took
  */
 @NullMarked
-record TaskOutcome(List<String> notes, List<Problem> problems, String result) {
+record TaskOutcome(List<String> notes, List<Problem> problems, String result, long millis) {
   /**
    * An error on the executor.
    *

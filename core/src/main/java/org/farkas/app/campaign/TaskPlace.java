@@ -21,6 +21,13 @@ public record TaskPlace(Path mirror, TaskOrder order, UserInterface user) {
     return Path.of(mirror.toString(), absolute);
   }
 
+  /** The driver's name for an absolute path of this machine. */
+  public Path onDriver(Path path) {
+    return path.startsWith(mirror)
+        ? Path.of("/" + path.toString().substring(mirror.toString().length()))
+        : path;
+  }
+
   public long weight() {
     return order.weight();
   }

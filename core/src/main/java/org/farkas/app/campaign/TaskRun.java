@@ -3,12 +3,13 @@ package org.farkas.app.campaign;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
-import org.farkas.app.ScratchFolder;
 import org.farkas.base.Budget;
 import org.farkas.base.Diagnostic;
 import org.farkas.base.SourceSpan;
@@ -20,9 +21,9 @@ import org.farkas.report.Report;
 import org.farkas.schedule.Progress;
 import org.jspecify.annotations.NullMarked;
 
-/** Runs one task in its child process, and keeps what it tells the user for the driver. */
+/** Runs one task on an executor, and keeps what it tells the user for the driver. */
 @NullMarked
-public final class TaskRun implements UserInterface {
+final class TaskRun implements UserInterface {
   private final Path mirror;
   private final List<String> notes = new CopyOnWriteArrayList<>();
   private final List<TaskOutcome.Problem> problems = new CopyOnWriteArrayList<>();
@@ -32,29 +33,43 @@ public final class TaskRun implements UserInterface {
   }
 
   /**
-   * Writes the result of a task, also of one that fails.
+   * Runs the task in a folder, and writes its result there, also if it fails.
    *
-   * @param module runs the module in its language
+   * @param toolchain of this machine; the tasks of a process share it
+   * @param work runs the task in its language
    */
-  public static void run(Path mirror, Path task, Path result, Function<TaskPlace, Record> module)
+  static void run(Path mirror, Path folder, Toolchain toolchain, Function<TaskPlace, Record> work)
       throws IOException {
-    TaskRun user = new TaskRun(mirror.toRealPath());
+    long startNanos = System.nanoTime();
+    TaskRun user = new TaskRun(mirror);
+    Path task = folder.resolve("task.zip");
     TaskOrder order = TaskArchive.message(task, TaskOrder.class);
-    TaskPlace place = new TaskPlace(user.mirror, order, user);
-    Path folder = place.of(order.out()).resolve(order.folder());
+    Thread.currentThread().setName(order.name()); // for top -H
+    TaskPlace place = new TaskPlace(mirror, order, user);
+    Optional<Path> output =
+        Optional.of(order.folder())
+            .filter(each -> !each.isEmpty())
+            .map(place.of(order.out())::resolve);
     String json = "";
-    try (ScratchFolder scratch = ScratchFolder.create()) {
-      new Toolchain(scratch.path()).check(order);
-      // This also removes what an earlier attempt left.
-      TaskArchive.unpack(task, folder, TaskArchive.hashesIn(folder));
-      json = RecordJson.write(module.apply(place));
+    try {
+      toolchain.check(order);
+      Shipment.unpack(order.files(), mirror);
+      if (output.isPresent()) {
+        // This also removes what an earlier attempt left.
+        TaskArchive.unpack(task, output.get(), TaskArchive.hashesIn(output.get()));
+      }
+      json = RecordJson.write(work.apply(place));
     } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
       var _ = user.failed("", e);
     }
+    Thread.currentThread().setName("idle");
+    Path part = folder.resolve("result.part");
     TaskArchive.write(
-        result,
-        new TaskOutcome(user.notes, user.problems, json),
-        json.isEmpty() ? Optional.empty() : Optional.of(folder));
+        part,
+        new TaskOutcome(
+            user.notes, user.problems, json, (System.nanoTime() - startNanos) / 1_000_000),
+        json.isEmpty() ? Optional.empty() : output);
+    Files.move(part, folder.resolve("result.zip"), StandardCopyOption.ATOMIC_MOVE);
   }
 
   private String onDriver(String text) {

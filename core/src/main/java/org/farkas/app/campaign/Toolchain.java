@@ -4,6 +4,8 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.farkas.app.ScratchFolder;
 import org.farkas.base.ContentHash;
 import org.farkas.base.Executables;
 import org.farkas.base.ToolRun;
@@ -14,13 +16,8 @@ import org.jspecify.annotations.NullMarked;
 final class Toolchain {
   private static final long TIMEOUT_MILLIS = 60_000;
 
-  private final Path scratch;
   private final Map<String, String> hashes = new HashMap<>();
   private final Map<String, String> versions = new HashMap<>();
-
-  Toolchain(Path scratch) {
-    this.scratch = scratch;
-  }
 
   /** Empty if the file is missing. */
   String hash(String file) {
@@ -30,19 +27,17 @@ final class Toolchain {
   /** The first line of {@code --version}; empty if the compiler is missing. */
   String version(String compiler) {
     return versions.computeIfAbsent(
-        compiler,
-        _ ->
-            Executables.find(compiler)
-                .flatMap(
-                    path ->
-                        ToolRun.run(
-                                List.of(path.toString(), "--version"),
-                                scratch.resolve("version.txt"),
-                                TIMEOUT_MILLIS)
-                            .output()
-                            .lines()
-                            .findFirst())
-                .orElse(""));
+        compiler, _ -> Executables.find(compiler).flatMap(Toolchain::version).orElse(""));
+  }
+
+  private static Optional<String> version(Path compiler) {
+    try (ScratchFolder scratch = ScratchFolder.create()) {
+      List<String> command = List.of(compiler.toString(), "--version");
+      return ToolRun.run(command, scratch.path().resolve("version.txt"), TIMEOUT_MILLIS)
+          .output()
+          .lines()
+          .findFirst();
+    }
   }
 
   /**

@@ -12,7 +12,7 @@ import org.jspecify.annotations.NullMarked;
  * @param work what to do there, in the terms of the module's language
  * @param folder of the output; it travels with the task and comes back changed
  * @param size grows with the expected time
- * @param sent absolute paths of the files and folders that travel with the tasks
+ * @param sent absolute paths of the files and folders that travel to the other machine
  * @param required absolute paths of the files that the other machine must have too
  * @param compilers the commands that must have the same version there
  * @param receive takes the task's result as JSON, once the folder is stored

@@ -2,6 +2,7 @@ package org.farkas.job.project;
 
 import java.util.List;
 import java.util.Optional;
+import org.farkas.base.Budget;
 import org.farkas.job.ExitStatus;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.ProjectReport;
@@ -25,6 +26,9 @@ public interface Project {
 
   /** The modules in a fixed order. */
   List<Source> modules();
+
+  /** Has a cluster read the modules, before they are opened to be {@linkplain Portable packed}. */
+  default void readOn(Cluster cluster, Budget whole) {}
 
   /**
    * The code in scope that no module has targets for. Call it after the modules have run. The job

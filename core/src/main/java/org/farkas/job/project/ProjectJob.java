@@ -108,9 +108,9 @@ public final class ProjectJob {
     List<Project.Source> sources = project.modules();
     SearchTime time =
         new SearchTime(options, whole, sources.stream().mapToLong(Project.Source::weight).sum());
-    Semaphore slots =
-        new Semaphore(
-            isComplete() ? Math.min(options.cores() + 1, MAX_OPEN_MODULES) : sources.size());
+    // On one core, a second open module would only take memory.
+    int open = options.cores() == 1 ? 1 : Math.min(options.cores() + 1, MAX_OPEN_MODULES);
+    Semaphore slots = new Semaphore(isComplete() ? open : sources.size());
     List<CompletableFuture<Project.Done>> running = new ArrayList<>();
     try (ExecutorService threads = Executors.newCachedThreadPool()) {
       for (Project.Source source : sources) {
@@ -132,20 +132,22 @@ public final class ProjectJob {
     return running.stream().map(CompletableFuture::join).toList();
   }
 
-  /** Modules are still opened here, so that errors and reused results are those of a local run. */
+  /** Modules are opened here and in order, so that they claim and reuse as in a local run. */
   private List<Project.Done> modulesOn(Supplier<Cluster> machines) {
     List<Project.Source> sources = project.modules();
     long weight = sources.stream().mapToLong(Project.Source::weight).sum();
     SearchTime time = new SearchTime(options, whole, weight);
     List<CompletableFuture<Project.Done>> done = new ArrayList<>();
     try (Cluster cluster = machines.get()) {
+      project.readOn(cluster, whole);
       for (Project.Source source : sources) {
         if (whole.cancelled()) {
           break;
         }
         user.status(
             source.file(),
-            "reading file %d of %d: %s".formatted(done.size() + 1, sources.size(), source.file()));
+            "preparing file %d of %d: %s"
+                .formatted(done.size() + 1, sources.size(), source.file()));
         done.add(
             send(source, open(source, time), cluster, weight)
                 .thenApply(opened -> finish(source, opened, time)));
@@ -174,7 +176,9 @@ public final class ProjectJob {
         throw full;
       }
       DebugLog.log("opening %s", source.file());
-      return time.onCore(source::open);
+      Project.Opened opened = time.onCore(source::open);
+      DebugLog.log("opened %s", source.file());
+      return opened;
     } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
       Project.Done failed = failed(source, e);
       return _ -> failed;
@@ -187,6 +191,7 @@ public final class ProjectJob {
     } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
       return failed(source, e);
     } finally {
+      DebugLog.log("finished %s", source.file());
       user.finished(source.file());
     }
   }

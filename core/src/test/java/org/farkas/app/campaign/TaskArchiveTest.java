@@ -20,7 +20,7 @@ class TaskArchiveTest {
     Path remote = Files.createDirectory(folder.resolve("remote"));
     Files.writeString(remote.resolve("PumpTest.java"), "new");
     Path archive = folder.resolve("result.zip");
-    TaskArchive.write(archive, new TaskOutcome(List.of(), List.of(), ""), Optional.of(remote));
+    TaskArchive.write(archive, new TaskOutcome(List.of(), List.of(), "", 0), Optional.of(remote));
     Path local = Files.createDirectory(folder.resolve("local"));
     Path test = Files.writeString(local.resolve("PumpTest.java"), "old");
     Map<Path, String> sent = TaskArchive.hashesIn(local);

@@ -17,15 +17,15 @@ class ToolchainTest {
   @TempDir Path folder;
 
   private void check(Map<String, String> headers, Map<String, String> compilers) {
-    new Toolchain(folder)
-        .check(new TaskOrder("", "", List.of(), "", "", "", 1, 1, headers, compilers));
+    new Toolchain()
+        .check(
+            new TaskOrder("", "", "", List.of(), "", "", "", 1, 1, Map.of(), headers, compilers));
   }
 
   @Test
   void anExecutorWithOtherHeadersSaysWhichOne() throws IOException {
     Path header = Files.writeString(folder.resolve("sdk.h"), "#define SIZE 4\n");
-    Map<String, String> driver =
-        Map.of(header.toString(), new Toolchain(folder).hash(header.toString()));
+    Map<String, String> driver = Map.of(header.toString(), new Toolchain().hash(header.toString()));
     check(driver, Map.of());
 
     Files.writeString(header, "#define SIZE 8\n");
@@ -38,7 +38,7 @@ class ToolchainTest {
 
   @Test
   void anExecutorWithAnotherCompilerNamesBoth() {
-    String version = new Toolchain(folder).version("gcc");
+    String version = new Toolchain().version("gcc");
     check(Map.of(), Map.of("gcc", version));
 
     assertThatThrownBy(() -> check(Map.of(), Map.of("gcc", "gcc 4.8")))

@@ -176,16 +176,18 @@ public final class JavaProject implements Project {
               .toString();
       String fingerprint = fingerprints.of(entry, settings);
       Optional<ClassRun.State> before = run.stored();
-      OpenClass subject = run.open();
       boolean sameCode = before.filter(each -> each.fingerprint().equals(fingerprint)).isPresent();
-      if (sameCode && before.orElseThrow().hash().equals(run.hash(subject))) {
+      // Any other class is first read where it runs, which may be another machine.
+      Optional<OpenClass> subject = sameCode ? Optional.of(run.open()) : Optional.empty();
+      if (subject.isPresent() && before.orElseThrow().hash().equals(run.hash(subject.get()))) {
         return _ ->
             new Done(Optional.of(before.orElseThrow().report().reused()), ExitStatus.DECIDED);
       }
       return new Portable() {
         @Override
         public Done run(SearchTime time) {
-          return time.onCore(() -> run.run(subject, fingerprint, sameCode, time));
+          return time.onCore(
+              () -> run.run(subject.orElseGet(run::open), fingerprint, sameCode, time));
         }
 
         @Override

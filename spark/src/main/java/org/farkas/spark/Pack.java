@@ -7,86 +7,94 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.hadoop.fs.FileUtil;
 import org.apache.spark.SparkFiles;
 import org.jspecify.annotations.NullMarked;
 
-/** One module or class. An executor runs it in a child process, so a crash costs one attempt. */
+/**
+ * A task of Spark: one or more tasks of Farkas. An executor runs them in a {@link Child}, so a
+ * crash costs one attempt.
+ */
 @NullMarked
-final class Task implements Serializable {
+final class Pack implements Serializable {
   private static final int ATTEMPTS = 3;
-  private static final int SIGNAL_BASE = 128;
-  private static final int SHOWN_CHARACTERS = 200;
 
   /** Whether this executor deletes its copies when it ends. */
   private static final AtomicBoolean CLEANS = new AtomicBoolean();
 
-  private final String name;
+  /** The children of this executor that wait for a task. They end when it does. */
+  private static final Queue<Child> IDLE = new ConcurrentLinkedQueue<>();
+
   private final List<String> command;
   private final EncryptedSources encrypted;
   private final String folder;
-  private final byte[] archive;
+  private final List<byte[]> archives;
 
-  Task(
-      String name,
-      List<String> command,
-      EncryptedSources encrypted,
-      String folder,
-      byte[] archive) {
-    this.name = name;
+  Pack(List<String> command, EncryptedSources encrypted, String folder, List<byte[]> archives) {
     this.command = List.copyOf(command);
     this.encrypted = encrypted;
     this.folder = folder;
-    this.archive = archive;
+    this.archives = List.copyOf(archives);
   }
 
-  /** What a task sends back: the end of its event's name, and the event's content. */
+  /** What a task sends back: the end of its event's name, the event's content, and its time. */
   static final class Result implements Serializable {
     final String kind;
     final byte[] content;
+    final long millis;
 
-    Result(String kind, byte[] content) {
+    Result(String kind, byte[] content, long startNanos) {
       this.kind = kind;
       this.content = content;
+      this.millis = (System.nanoTime() - startNanos) / 1_000_000;
     }
   }
 
-  String name() {
-    return name;
+  Iterator<Result> run() throws IOException, InterruptedException {
+    List<Result> results = new ArrayList<>();
+    for (byte[] archive : archives) {
+      results.add(run(archive));
+    }
+    return results.iterator();
   }
 
-  Result run() throws IOException, InterruptedException {
-    Path work =
-        Files.createTempDirectory(Path.of(SparkFiles.getRootDirectory()).toAbsolutePath(), "task");
+  private Result run(byte[] archive) throws IOException, InterruptedException {
+    long startNanos = System.nanoTime();
+    Path root = Path.of(SparkFiles.getRootDirectory()).toAbsolutePath();
+    Path work = Files.createTempDirectory(root, "task");
     try {
-      Path task = Files.write(work.resolve("task.zip"), archive);
-      Path result = work.resolve("result.zip");
-      Path log = work.resolve("log.txt");
-      int status = -1;
-      for (int attempt = 0; attempt < ATTEMPTS && status != 0; attempt++) {
-        status = attempt(task, result, log);
+      Files.write(work.resolve("task.zip"), archive);
+      String reason = "";
+      for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+        // An earlier task may have caused the crash, so further attempts get a new process.
+        Child idle = attempt == 0 ? IDLE.poll() : null;
+        Child child = idle != null ? idle : new Child(builder(), root);
+        Optional<byte[]> result = child.run(work);
+        if (result.isPresent()) {
+          IDLE.add(child);
+          return new Result("zip", result.get(), startNanos);
+        }
+        reason = child.whyEnded();
       }
-      return status == 0
-          ? new Result("zip", Files.readAllBytes(result))
-          : new Result("crashed", reason(status, log).getBytes(StandardCharsets.UTF_8));
+      return new Result("crashed", reason.getBytes(StandardCharsets.UTF_8), startNanos);
     } finally {
       FileUtil.fullyDelete(work.toFile());
     }
   }
 
-  private int attempt(Path task, Path result, Path log) throws IOException, InterruptedException {
+  private ProcessBuilder builder() throws IOException {
     String sources = encrypted.unpacked().toString();
     String tool = Path.of(SparkFiles.get(Job.TOOL)).toAbsolutePath().normalize().toString();
     List<String> words = new ArrayList<>();
     command.forEach(word -> words.add(word.replace("{tool}", tool)));
-    words.addAll(List.of(sources, task.toString(), result.toString(), name));
-    ProcessBuilder builder =
-        new ProcessBuilder(words)
-            .directory(Path.of(sources, folder).toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(log.toFile());
+    words.add(sources);
+    ProcessBuilder builder = new ProcessBuilder(words).directory(Path.of(sources, folder).toFile());
     // As scripts/environment.sh sets them. An executor's user often has no home folder.
     builder.environment().put("LIBCLANG_DISABLE_CRASH_RECOVERY", "1");
     builder.environment().put("LC_ALL", "C.UTF-8");
@@ -109,24 +117,6 @@ final class Task implements Serializable {
       }
       builder.environment().putIfAbsent("FARKAS_CACHE", tool + "/cache");
     }
-    Process child = builder.start();
-    try {
-      return child.waitFor();
-    } finally {
-      child.getOutputStream().close(); // ends a child that is still running
-    }
-  }
-
-  private static String reason(int status, Path log) throws IOException {
-    String said =
-        new String(Files.readAllBytes(log), StandardCharsets.UTF_8)
-            .lines()
-            .map(line -> line.replaceAll("^[#\\s]+|\\p{Cntrl}", ""))
-            .filter(line -> !line.isEmpty())
-            .findFirst()
-            .map(line -> " (" + line.substring(0, Math.min(line.length(), SHOWN_CHARACTERS)) + ")")
-            .orElse("");
-    return (status > SIGNAL_BASE ? "signal " + (status - SIGNAL_BASE) : "exit code " + status)
-        + said;
+    return builder;
   }
 }

@@ -1,0 +1,167 @@
+package org.farkas.app.project;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileVisitOption;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.farkas.app.project.sources.ModuleSource;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Finds, without a compiler, the files that executors may need: the sources, all headers in their
+ * include folders, and whatever else a directive names. Conditions are ignored, so it finds more
+ * than a compiler reads. Only files that are found from the project's root travel.
+ */
+@NullMarked
+final class TravellingFiles {
+  private static final Pattern HEADER =
+      Pattern.compile("(?s).*\\.(h|H|hh|hpp|hxx|inc|inl|ipp|tpp|tcc|def)");
+
+  private static final Pattern NAMED =
+      Pattern.compile(
+          "(?:#[ \\t]*+(?:include|include_next|import|embed)|__has_include\\w*+\\s*+\\()"
+              + "[ \\t]*+[<\"]([^>\"\\n]++)");
+
+  /** A macro that may be the operand of an {@code #include}, in a text or a flag. */
+  private static final Pattern MACRO =
+      Pattern.compile("(?:#[ \\t]*+define[ \\t]++\\w++[ \\t]++|^-D\\w++=)[<\"]([^>\"\\n]++)");
+
+  private static final String FOLDER_FLAGS = "-I|-isystem|-iquote|-idirafter|-isysroot|--sysroot=?";
+  private static final String FILE_FLAGS = "-include|-imacros";
+
+  private final Path root;
+  private final Path out;
+  private final Set<Path> folders = new LinkedHashSet<>();
+  private final Set<String> names = new HashSet<>();
+
+  /** With every {@code ..} of the paths by which they are found. */
+  private final Set<Path> files = new LinkedHashSet<>();
+
+  private final Set<Path> scanned = new HashSet<>();
+  private final Deque<Path> pending = new ArrayDeque<>();
+
+  /** Both paths are absolute. The output folder is not searched for headers. */
+  TravellingFiles(Path root, Path out) {
+    this.root = root;
+    this.out = out;
+    // Suites for Unity are tried with its source, which no module includes.
+    names.add("unity.c");
+  }
+
+  void add(ModuleSource source) {
+    add(source.file());
+    for (String flag : LinkedFiles.joined(source.flags(), FOLDER_FLAGS)) {
+      Path folder = resolve(root, flag.replaceFirst("^(" + FOLDER_FLAGS + ")", ""));
+      if (folder.startsWith(root) && folders.add(folder)) {
+        addHeaders(folder);
+        names.forEach(name -> add(resolve(folder, name)));
+      }
+    }
+    LinkedFiles.joined(source.flags(), FILE_FLAGS)
+        .forEach(flag -> addNamed(root, flag.replaceFirst("^(" + FILE_FLAGS + ")", "")));
+    LinkedFiles.joined(source.flags(), "-D")
+        .forEach(flag -> addMacros(root.resolve(source.file()).resolveSibling(""), flag));
+  }
+
+  /** Adds a file if it exists. A relative path starts at the root. */
+  void add(Path path) {
+    Path file = root.resolve(path);
+    if (file.startsWith(root)
+        && Files.isRegularFile(file)
+        && Files.isReadable(file)
+        && files.add(file)
+        && scanned.add(file.normalize())) {
+      pending.add(file);
+    }
+  }
+
+  Set<Path> all() {
+    while (!pending.isEmpty()) {
+      Path file = pending.remove();
+      String text = text(file);
+      NAMED.matcher(text).results().forEach(it -> addNamed(file.resolveSibling(""), it.group(1)));
+      addMacros(file.resolveSibling(""), text);
+    }
+    return files;
+  }
+
+  /** Other strings name files too, which must stay here. */
+  private void addMacros(Path from, String text) {
+    MACRO
+        .matcher(text)
+        .results()
+        .map(each -> each.group(1))
+        .filter(HEADER.asMatchPredicate())
+        .forEach(name -> addNamed(from, name));
+  }
+
+  private void addNamed(Path from, String name) {
+    add(resolve(from, name));
+    boolean listed = HEADER.matcher(name).matches() && !name.matches("(?s)(.*/)?\\..*");
+    if (!listed && names.add(name)) {
+      folders.forEach(folder -> add(resolve(folder, name)));
+    }
+  }
+
+  private void addHeaders(Path top) {
+    SimpleFileVisitor<Path> visitor =
+        new SimpleFileVisitor<>() {
+          @Override
+          public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
+            boolean skipped =
+                String.valueOf(folder.getFileName()).startsWith(".")
+                    || folder.normalize().equals(out);
+            return skipped && !folder.equals(top)
+                ? FileVisitResult.SKIP_SUBTREE
+                : FileVisitResult.CONTINUE;
+          }
+
+          @Override
+          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+            if (HEADER.matcher(file.toString()).matches()) {
+              add(file);
+            }
+            return FileVisitResult.CONTINUE;
+          }
+
+          @Override
+          public FileVisitResult visitFileFailed(Path file, IOException failure) {
+            return FileVisitResult.CONTINUE; // no compiler can read it either
+          }
+        };
+    try {
+      Files.walkFileTree(top, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, visitor);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** The folder itself if the name is no valid path. */
+  private static Path resolve(Path folder, String name) {
+    try {
+      return folder.resolve(name);
+    } catch (InvalidPathException _) {
+      return folder;
+    }
+  }
+
+  private static String text(Path file) {
+    try {
+      return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+    } catch (IOException _) {
+      return "";
+    }
+  }
+}
