@@ -58,11 +58,8 @@ final class SparkArguments {
     SparkDriver.requireInstalled();
     Optional<Path> yaml = configuration.file().map(each -> inRealFolder(each.file()));
     Path out = ProjectFiles.real(settings.get(Options.OUT));
-    // A task is one of Spark's, so it uses one processor unless the user says otherwise.
-    int jobs = RunOptions.jobs(settings, 1);
     Campaign.Command command =
-        new Campaign.Command(
-            TaskMain.class.getName(), jobs, forTasks(configuration, jobs), yaml, out);
+        new Campaign.Command(TaskMain.class.getName(), forTasks(configuration), yaml, out);
     return Optional.of(() -> new Campaign(options, command, user));
   }
 
@@ -93,9 +90,10 @@ final class SparkArguments {
     return properties;
   }
 
-  private static List<String> forTasks(RunConfiguration configuration, int jobs) {
+  /** A task is one of Spark's, so it uses one processor unless the user says otherwise. */
+  private static List<String> forTasks(RunConfiguration configuration) {
     List<String> arguments = new ArrayList<>();
-    arguments.add(Options.JOBS.name() + "=" + jobs);
+    arguments.add(Options.JOBS.name() + "=" + RunOptions.jobs(configuration.settings(), 1));
     for (Setting each : configuration.given().entries()) {
       if (!DRIVER_ONLY.contains(each.option())) {
         arguments.add(each.option().name() + "=" + each.text());

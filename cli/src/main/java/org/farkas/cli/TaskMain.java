@@ -16,6 +16,7 @@ import org.farkas.app.project.ModuleTask;
 import org.farkas.app.project.ReadTask;
 import org.farkas.app.project.SymbolsTask;
 import org.farkas.base.json.RecordJson;
+import org.farkas.job.ExitStatus;
 import org.farkas.job.options.Option;
 import org.farkas.job.options.Settings;
 import org.farkas.job.project.ProjectOptions;
@@ -28,7 +29,12 @@ public final class TaskMain {
 
   /** See {@link TaskServer}. */
   public static void main(String[] arguments) throws IOException {
-    TaskServer.serve(Path.of(arguments[0]), TaskMain::module);
+    TaskServer.serve(Path.of(arguments[0]), TaskMain::module, TaskMain::end);
+  }
+
+  private static void end(ExitStatus status) {
+    ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
+    Runtime.getRuntime().halt(status.code());
   }
 
   private static Record module(TaskPlace place) {

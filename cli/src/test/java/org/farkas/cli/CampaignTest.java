@@ -5,8 +5,13 @@ import static org.farkas.cli.Programs.CHECKOUT;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.reflect.AccessibleObject;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
@@ -175,6 +180,29 @@ class CampaignTest extends ProjectFixture {
         .startsWith("exit 2")
         .doesNotContain("Spark");
     assertEqualToALocalRun(said, "exit 2");
+  }
+
+  /** The Spark module is on no class path of ours. */
+  @Test
+  void onlyShortTasksArePackedAndNotTheLastOnes() throws Exception {
+    URL jar = CHECKOUT.resolve("spark/target/farkas-spark.jar").toUri().toURL();
+    try (URLClassLoader spark = new URLClassLoader(new URL[] {jar})) {
+      Class<?> type = spark.loadClass("org.farkas.spark.PackSize");
+      Constructor<?> create = type.getDeclaredConstructor();
+      Method finished = type.getDeclaredMethod("finished", long.class);
+      Method next = type.getDeclaredMethod("next", int.class, int.class);
+      AccessibleObject.setAccessible(new AccessibleObject[] {create, finished, next}, true);
+      Object size = create.newInstance();
+
+      assertThat(next.invoke(size, 1_000, 2)).isEqualTo(1);
+      finished.invoke(size, 60_000);
+      finished.invoke(size, 2_000);
+      assertThat(next.invoke(size, 1_000, 2)).isEqualTo(1);
+      finished.invoke(size, 1_000);
+      assertThat(next.invoke(size, 1_000, 2)).isEqualTo(5);
+      assertThat(next.invoke(size, 12, 2)).isEqualTo(2);
+      assertThat(next.invoke(size, 1, 2)).isEqualTo(1);
+    }
   }
 
   @Test

@@ -193,16 +193,18 @@ final class LinkedFiles {
   }
 
   private Symbols read(ModuleSource file) {
-    return Optional.ofNullable(answers.get(file.file()))
-        .flatMap(answer -> ClusterReading.result(answer, Symbols.class))
-        .orElseGet(() -> readHere(file));
-  }
-
-  private Symbols readHere(ModuleSource file) {
-    user.status("", "reading the symbols of " + file.file());
     try {
-      return task(file).read(layout.root());
-    } catch (DiagnosticException _) {
+      return Optional.ofNullable(answers.get(file.file()))
+          .flatMap(answer -> ClusterReading.result(answer, Symbols.class))
+          .orElseGet(
+              () -> {
+                user.status("", "reading the symbols of " + file.file());
+                return task(file).read(layout.root());
+              });
+    } catch (DiagnosticException e) {
+      if (e.diagnostic().code().startsWith(Cluster.CODE_PREFIX)) {
+        throw e;
+      }
       // Its functions stay stubs; as a module it reports the error.
       return new Symbols(Set.of(), List.of());
     }

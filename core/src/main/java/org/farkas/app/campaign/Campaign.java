@@ -28,8 +28,6 @@ import org.jspecify.annotations.NullMarked;
 /** A project run whose modules are tasks of Apache Spark; see {@code docs/campaigns.md}. */
 @NullMarked
 public final class Campaign implements Cluster {
-  private static final int HEAP_MEBIBYTES_PER_JOB = 1536;
-
   private final SparkOptions spark;
   private final Command command;
   private final UserInterface user;
@@ -50,12 +48,11 @@ public final class Campaign implements Cluster {
    * How a task's process gets the user's options.
    *
    * @param mainClass of that process
-   * @param jobs the processors of a task
    * @param arguments see {@link TaskOrder}
    * @param out absolute and without links, like {@code configuration}
    */
   public record Command(
-      String mainClass, int jobs, List<String> arguments, Optional<Path> configuration, Path out) {}
+      String mainClass, List<String> arguments, Optional<Path> configuration, Path out) {}
 
   /** Prepares a campaign; Spark starts only if there are tasks. */
   public Campaign(SparkOptions spark, Command command, UserInterface user) {
@@ -194,8 +191,6 @@ public final class Campaign implements Cluster {
             spark.local()
                 ? Shipment.localCommand()
                 : shipment.packTool(driver.folder().resolve("tool.zip")));
-    // The driver's limit is for all its processors. The user's -Xmx overrides this one too.
-    start.add("-XX:ErgoHeapSizeLimit=%dm".formatted(HEAP_MEBIBYTES_PER_JOB * command.jobs()));
     start.add(command.mainClass());
     Properties job = new Properties();
     job.setProperty("conf.spark.master", spark.master());

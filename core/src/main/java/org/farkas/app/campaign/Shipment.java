@@ -155,6 +155,8 @@ final class Shipment {
   private static List<String> command(
       String javaHome, List<String> options, List<String> classPath) {
     List<String> command = new ArrayList<>(List.of(javaHome + "/bin/java"));
+    // Many tasks share a machine, so its size must not set the heap. The user's -Xmx comes later.
+    command.add("-Xmx700m");
     command.addAll(options);
     command.addAll(List.of("-cp", String.join(File.pathSeparator, classPath)));
     return command;

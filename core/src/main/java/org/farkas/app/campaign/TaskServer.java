@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.farkas.job.ExitStatus;
 import org.jspecify.annotations.NullMarked;
@@ -22,22 +23,24 @@ public final class TaskServer {
   private TaskServer() {}
 
   /**
-   * Serves until the input ends, as it does when the executor is killed. Then it ends the process.
+   * Serves until the input ends, as it does when the executor is killed.
    *
    * @param work runs a task in its language
+   * @param end ends the process at once
    */
-  public static void serve(Path mirror, Function<TaskPlace, Record> work) throws IOException {
+  public static void serve(Path mirror, Function<TaskPlace, Record> work, Consumer<ExitStatus> end)
+      throws IOException {
     Path real = mirror.toRealPath();
     Toolchain toolchain = new Toolchain();
     ExecutorService thread =
         Executors.newSingleThreadExecutor(
-            Thread.ofPlatform().uncaughtExceptionHandler(TaskServer::crash).factory());
+            Thread.ofPlatform().uncaughtExceptionHandler(crash(end)).factory());
     try {
       new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))
           .lines()
           .forEach(folder -> thread.execute(() -> run(real, Path.of(folder), toolchain, work)));
     } finally {
-      end(ExitStatus.INTERRUPTED);
+      end.accept(ExitStatus.INTERRUPTED);
     }
   }
 
@@ -50,17 +53,14 @@ public final class TaskServer {
     }
   }
 
-  /** The executor would wait for the result for ever. */
-  private static void crash(Thread thread, Throwable failure) {
-    try {
-      Thread.currentThread().getThreadGroup().uncaughtException(thread, failure);
-    } finally {
-      end(ExitStatus.INTERNAL);
-    }
-  }
-
-  private static void end(ExitStatus status) {
-    ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
-    Runtime.getRuntime().halt(status.code());
+  /** Without an end, the executor would wait for the result for ever. */
+  private static Thread.UncaughtExceptionHandler crash(Consumer<ExitStatus> end) {
+    return (thread, failure) -> {
+      try {
+        Thread.currentThread().getThreadGroup().uncaughtException(thread, failure);
+      } finally {
+        end.accept(ExitStatus.INTERNAL);
+      }
+    };
   }
 }
