@@ -63,6 +63,51 @@ class TestCompTasksTest extends CommandLineFixture {
         .hasSizeGreaterThanOrEqualTo(3)
         .anyMatch(text -> text.contains(">123456<"))
         .allMatch(text -> text.contains("coversError=\"true\"") == text.contains(">123456<"));
+    // The test that reaches the error faults, and the suite holds it.
+    assertThat(notInSuite(result("main"))).isEmpty();
+    assertThat(said())
+        .contains("1 with a fault", "100.0 % of all")
+        .doesNotContain("not in the suite");
+    assertThat(result("main").path("tests").findValues("faultsInSuite")).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @InTier(Tier.ALL)
+  @ValueSource(strings = {"", "+ __VERIFIER_nondet_char()"})
+  void aTaskThatFillsALargeArrayGetsAllItsInputs(String more) throws IOException {
+    generated(
+        """
+        extern int __VERIFIER_nondet_int(void);
+        extern char __VERIFIER_nondet_char(void);
+        int a[12000];
+        int main(void) {
+          int key = __VERIFIER_nondet_int();
+          for (int i = 0; i < 12000; i++) a[i] = __VERIFIER_nondet_int() %s;
+          return key;
+        }
+        """
+            .formatted(more),
+        "branch");
+
+    assertThat(notInSuite(result("main"))).isEmpty();
+    assertThat(archive().values())
+        .filteredOn(text -> text.contains("<testcase"))
+        .isNotEmpty()
+        .allMatch(text -> text.split("<input", -1).length == 2 + 12000 * (more.isEmpty() ? 1 : 2));
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void aTestThatDoesNotEndIsInTheSuite() throws IOException {
+    generated(
+        """
+        extern int __VERIFIER_nondet_int(void);
+        int main(void) { if (__VERIFIER_nondet_int() == 4711) for (;;) {} return 0; }
+        """,
+        "branch");
+
+    assertThat(notInSuite(result("main"))).isEmpty();
+    assertThat(archive().values()).anyMatch(text -> text.contains(">4711<"));
   }
 
   @Test

@@ -134,7 +134,7 @@ public final class UnitJob {
             unit.ledger(),
             outcome.found(),
             plan,
-            delivered.remarks(),
+            delivered.remarksOn(plan),
             unit.decisions(),
             new VerdictExplanation(unit.ledger()),
             measured.apply(outcome.found().effort()));

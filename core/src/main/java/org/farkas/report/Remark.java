@@ -15,6 +15,14 @@ public sealed interface Remark {
     }
   }
 
+  /** The test faults, but the suite holds it: its format has only inputs, and expects nothing. */
+  record Faulting() implements Remark {
+    @Override
+    public String reason() {
+      return "it faults after reaching its targets";
+    }
+  }
+
   /** The test stands in the program, but its results are not compared. */
   record NotCompared(String reason) implements Remark {}
 }

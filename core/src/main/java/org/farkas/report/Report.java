@@ -281,11 +281,17 @@ public record Report(
       covers = List.copyOf(covers);
     }
 
-    /** Whether the delivered suite runs it: it neither faults nor is left out. */
+    /** Whether the delivered suite runs it. Most formats hold no test that faults. */
     public boolean inSuite() {
-      return clean
-          && fault.isEmpty()
-          && remark.filter(each -> !(each instanceof Remark.NotCompared)).isEmpty();
+      return faultsInSuite()
+          || (clean
+              && fault.isEmpty()
+              && remark.filter(each -> !(each instanceof Remark.NotCompared)).isEmpty());
+    }
+
+    /** Whether the suite holds it although it faults. */
+    public boolean faultsInSuite() {
+      return remark.filter(Remark.Faulting.class::isInstance).isPresent();
     }
 
     /** Whether only the instrumented text can run it. */

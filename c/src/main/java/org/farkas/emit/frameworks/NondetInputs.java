@@ -2,13 +2,16 @@ package org.farkas.emit.frameworks;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.farkas.base.ExtendedFloat;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.request.EmissionTest;
+import org.farkas.model.RunEnd;
 import org.farkas.source.CType;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
@@ -20,17 +23,26 @@ import org.farkas.testcase.VerifierFunctions;
 
 /** The values that a test's calls of {@code __VERIFIER_nondet_...} yield, in their order. */
 final class NondetInputs {
+  /** Each takes a line of about 30 bytes. */
+  private static final int MAX_INPUTS = 500_000;
+
   private final EmissionRequest request;
   private final EmissionTest test;
   private final List<Value> values = new ArrayList<>();
   private final Optional<String> obstacle;
 
-  /** A value, with the C type that its call yields. */
+  /** By function and number of the call, the object with its planned result. */
+  private final Map<List<Object>, Integer> results = new HashMap<>();
+
+  /** A value, with the C type that its call yields; the type is empty if it is not known. */
   record Value(String type, String text) {}
 
   NondetInputs(EmissionRequest request, EmissionTest test) {
     this.request = request;
     this.test = test;
+    for (StubCall call : test.inputs().stubCalls()) {
+      call.result().ifPresent(id -> results.putIfAbsent(List.of(call.function(), call.call()), id));
+    }
     this.obstacle = otherInputs().or(this::read);
   }
 
@@ -81,35 +93,54 @@ final class NondetInputs {
   }
 
   private Optional<String> read() {
-    long made =
-        test.run().stubCalls().entrySet().stream()
-            .filter(each -> VerifierFunctions.isInput(each.getKey()))
-            .mapToLong(Map.Entry::getValue)
-            .sum();
-    Map<String, Integer> numbers = new HashMap<>();
-    for (ObservedCall call : test.calls()) {
-      if (VerifierFunctions.isInput(call.function())) {
-        int number = numbers.merge(call.function(), 1, Integer::sum) - 1;
-        CType type = resultOf(call.function());
-        Optional<String> text = yielded(call.function(), number, type);
-        if (text.isEmpty()) {
-          return Optional.of(
-              "the format cannot represent the result of %s()".formatted(call.function()));
-        }
-        values.add(new Value(spelling(type), text.get()));
-      }
+    Map<String, Integer> made = new HashMap<>(test.run().stubCalls());
+    made.entrySet().removeIf(it -> !VerifierFunctions.isInput(it.getKey()) || it.getValue() == 0);
+    long all = made.values().stream().mapToLong(Integer::toUnsignedLong).sum();
+    if (all > MAX_INPUTS) {
+      return Optional.of("it reads more than %d inputs".formatted(MAX_INPUTS));
     }
-    return values.size() == made
+    List<String> order =
+        test.calls().stream()
+            .map(ObservedCall::function)
+            .filter(VerifierFunctions::isInput)
+            .collect(Collectors.toCollection(ArrayList::new));
+    int observed = order.size();
+    order.forEach(function -> made.merge(function, -1, Integer::sum));
+    made.values().removeIf(left -> left == 0);
+    made.forEach(
+        (function, left) -> order.addAll(Collections.nCopies(Math.max(0, left), function)));
+
+    Map<String, Integer> numbers = new HashMap<>();
+    Map<String, CType> types = new HashMap<>();
+    for (String function : order) {
+      CType type = types.computeIfAbsent(function, this::resultOf);
+      Optional<String> text = yielded(function, numbers.merge(function, 1, Integer::sum) - 1, type);
+      if (text.isEmpty()) {
+        return Optional.of("the format cannot represent the result of %s()".formatted(function));
+      }
+      boolean placed = values.size() < observed || made.size() == 1;
+      values.add(new Value(placed ? spelling(type) : "", text.get()));
+    }
+    return values.size() == all && isOrdered(observed, made.size())
         ? Optional.empty()
-        : Optional.of("the order of its %d inputs is not known".formatted(made));
+        : Optional.of("the order of its %d inputs is not known".formatted(all));
+  }
+
+  /**
+   * Whether the values after the observed calls are in order. Only the start of a long run is
+   * observed, nothing of one that does not end, and nothing of one that differs between compilers.
+   *
+   * @param functions how many functions yield these values
+   */
+  private boolean isOrdered(int observed, int functions) {
+    boolean tooLong = observed > 0 || test.run().end().kind() == RunEnd.Kind.TIMEOUT;
+    return (tooLong && functions == 1)
+        || values.stream().skip(observed).allMatch(each -> each.text().equals("0"));
   }
 
   /** The text of what a call yields; calls behind the planned ones yield zero. */
   private Optional<String> yielded(String function, int number, CType type) {
-    return test.inputs().stubCalls().stream()
-        .filter(call -> call.function().equals(function) && call.call() == number)
-        .findFirst()
-        .flatMap(StubCall::result)
+    return Optional.ofNullable(results.get(List.of(function, number)))
         .map(id -> text(type, test.inputs().values().get(id)))
         .orElse(Optional.of("0"));
   }

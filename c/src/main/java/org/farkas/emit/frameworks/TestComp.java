@@ -8,7 +8,9 @@ import java.util.Set;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.request.EmissionTest;
 import org.farkas.emit.request.EmittedFile;
+import org.farkas.model.RunEnd;
 import org.farkas.source.SourceModel;
+import org.farkas.source.VolatileReads;
 import org.farkas.testcase.VerifierFunctions;
 import org.farkas.trace.TraceReader;
 
@@ -65,7 +67,11 @@ public record TestComp() implements SuiteFormat {
     List<EmittedFile.LeftOut> leftOut = new ArrayList<>();
     for (EmissionTest test : request.tests()) {
       NondetInputs inputs = new NondetInputs(request, test);
-      Optional<String> obstacle = test.obstacle().or(inputs::obstacle);
+      // The validator stops a test that does not end, and counts what it has covered.
+      boolean stopped =
+          test.run().end().kind() == RunEnd.Kind.TIMEOUT
+              && !VolatileReads.isEntry(test.inputs().layout().function());
+      Optional<String> obstacle = test.obstacle().filter(_ -> !stopped).or(inputs::obstacle);
       if (obstacle.isPresent()) {
         leftOut.add(new EmittedFile.LeftOut(test.id(), test.title(), obstacle.get()));
       } else {
@@ -126,8 +132,10 @@ public record TestComp() implements SuiteFormat {
         .forEach(
             each ->
                 out.append(
-                    "  <input type=\"%s\">%s</input>\n"
-                        .formatted(escaped(each.type()), escaped(each.text()))));
+                    each.type().isEmpty()
+                        ? "  <input>%s</input>\n".formatted(escaped(each.text()))
+                        : "  <input type=\"%s\">%s</input>\n"
+                            .formatted(escaped(each.type()), escaped(each.text()))));
     return out.append("</testcase>\n").toString();
   }
 

@@ -90,7 +90,8 @@ final class StoredUnit {
         name(),
         InputDisplay.of(values),
         source.orElse(""),
-        !test.hasNonNull("fault") && program.endsWith("compared"),
+        test.path("faultsInSuite").asBoolean()
+            || (!test.hasNonNull("fault") && program.endsWith("compared")),
         note,
         RecordJson.read(test.path("faultKind"), RunFault.Kind.class).orElse(RunFault.Kind.FAULT));
   }

@@ -353,7 +353,8 @@ public final class Summary {
   private void remarks() {
     List<Report.TestEntry> told =
         report.tests().stream()
-            .filter(test -> test.remark().isPresent() && !test.instrumented())
+            .filter(
+                test -> test.remark().isPresent() && !test.instrumented() && !test.faultsInSuite())
             .sorted(Comparator.comparing(test -> test.remark().get() instanceof Remark.NotCompared))
             .toList();
     if (told.isEmpty()) {

@@ -237,12 +237,13 @@ public final class ResultJson {
     String reason = null;
     if (test.remark().isPresent()) {
       Remark remark = test.remark().get();
-      reason = remark.reason();
+      reason = test.faultsInSuite() ? null : remark.reason();
       program =
           switch (remark) {
             case Remark.LeftOut _ -> "left out";
             case Remark.NotCompared _ -> "not compared";
             case Remark.Instrumented _ -> "instrumented";
+            case Remark.Faulting _ -> "finding";
           };
     } else if (!test.clean()) {
       program = "finding";
@@ -250,6 +251,9 @@ public final class ResultJson {
     if (test.fault().isPresent()) {
       json.writeStringField("fault", test.fault().get().text());
       RecordJson.write(json, "faultKind", test.fault().get().kind());
+    }
+    if (test.faultsInSuite()) {
+      json.writeBooleanField("faultsInSuite", true);
     }
     json.writeStringField("program", program);
     json.writeStringField("reason", reason);
