@@ -349,7 +349,9 @@ public final class ClangEngine implements UnitEngine {
   @Override
   public StrategyResult strengthen(
       Task task, StrategyResult found, SuiteStrengthener.Request wanted, Supplier<Budget> budget) {
-    if (found.candidates().stream().noneMatch(Candidate::clean) || task.budget().cancelled()) {
+    if (found.candidates().stream().noneMatch(Candidate::clean)
+        || task.budget().cancelled()
+        || !UnitSearches.hasTimeToStrengthen(units, task)) {
       return found;
     }
     Module module = mutated.get(task.progress());

@@ -20,7 +20,6 @@ import org.farkas.emit.values.InputSpellings;
 import org.farkas.emit.values.PointeeChecks;
 import org.farkas.emit.values.ValueChecks;
 import org.farkas.source.CType;
-import org.farkas.source.CallSequence;
 import org.farkas.testcase.ObservedCall;
 import org.farkas.testcase.ObservedCall.Contents;
 import org.jspecify.annotations.NullMarked;
@@ -83,9 +82,7 @@ public record CallChecks(
 
   /** Whether some test of the same function calls a command. */
   private boolean callsCommands(Stubs stubs) {
-    String unit = CallSequence.unitOf(test.inputs().layout().function());
-    return request.tests().stream()
-        .filter(each -> CallSequence.unitOf(each.inputs().layout().function()).equals(unit))
+    return request.testsOfSameUnit(test).stream()
         .anyMatch(
             each -> stubs.all().stream().anyMatch(it -> it.command() && callsIn(each, it) > 0));
   }
