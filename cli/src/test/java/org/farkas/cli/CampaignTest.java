@@ -156,13 +156,15 @@ class CampaignTest extends ProjectFixture {
         """);
     file("src/empty.c", "int table[3];\n");
     file("src/wrong.c", "int wrong(void) { return missing; }\n");
-    String entry =
-        "{\"directory\": \"%s\", \"file\": \"src/%s.c\", \"command\": \"cc -Iinc %s -c"
-            + " src/%2$s.c\"}";
     file(
         "compile_commands.json",
         Stream.of("a", "b", "c", "empty", "wrong")
-            .map(name -> entry.formatted(root(), name, name.equals("b") ? "-DKEY=42" : ""))
+            .map(
+                name ->
+                    """
+                    {"directory": "%s", "file": "src/%s.c", "command": "cc -Iinc %s -c src/%2$s.c"}\
+                    """
+                        .formatted(root(), name, name.equals("b") ? "-DKEY=42" : ""))
             .toList()
             .toString());
     String campaign = "'%s/farkas' generate .%s --spark ".formatted(CHECKOUT, OPTIONS);

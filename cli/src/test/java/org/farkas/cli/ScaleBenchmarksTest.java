@@ -18,7 +18,6 @@ class ScaleBenchmarksTest extends ProjectFixture {
   @Test
   void testCompMeasuresAllThreeGeneratorsWithGcov() throws Exception {
     Assumptions.assumeTrue(Executables.find("clang-19").isPresent());
-    Assumptions.assumeTrue(shell("echo 'int main() {}' | g++ -m32 -xc++ -o ../probe -") == 0);
     // One branch of eight is dead unless a run sees the variable of an earlier one.
     file(
         "own/tasks/key.c",
@@ -35,6 +34,7 @@ class ScaleBenchmarksTest extends ProjectFixture {
           return 0;
         }
         """);
+    Assumptions.assumeTrue(shell("echo 'int main() {}' | g++ -m32 -xc++ -o ../probe -") == 0);
     Path manifest =
         Files.writeString(
             folder.resolve("tasks.json"),
@@ -64,7 +64,7 @@ class ScaleBenchmarksTest extends ProjectFixture {
     assertThat(shell(command)).isZero();
     assertThat(folder.resolve("run/figures.md"))
         .content()
-        .containsPattern("\\| 1 \\| 0 \\| 2 \\| 1 \\| 1 \\| 100.0 % \\| [1-9]\\d+ \\| 0 \\| 0 \\|");
+        .containsPattern("\\| 1 \\| 0 \\| 3 \\| 2 \\| 1 \\| 100.0 % \\| [1-9]\\d+ \\| 0 \\| 0 \\|");
     assertThat(folder.resolve("run/log.txt")).content().contains("opened a.c", "finished a.c");
     assertThat(shell(command)).isEqualTo(2);
   }
