@@ -205,6 +205,30 @@ class JavaAssertionsTest extends JavaFixture {
   }
 
   @Test
+  void aNameStatesNoFactAboutANumberThatTheCodeHasChanged() throws Exception {
+    String suite =
+        suiteFor(
+            "Digits",
+            8,
+            """
+            public final class Digits {
+              public static int count(int number, int base) {
+                if (base < 2) throw new IllegalArgumentException();
+                int digits = 0;
+                do { digits++; number /= base; } while (number > 0);
+                return digits;
+              }
+            }
+            """,
+            "--strengthen",
+            "on",
+            "--deterministic");
+    assertThat(suite)
+        .contains("WhenBaseIs")
+        .doesNotContain("NumberIsNotPositive", "NumberIsPositive");
+  }
+
+  @Test
   void anObjectOfALibraryIsNullOrMadeInOneWay() throws Exception {
     Path library =
         compiled(

@@ -12,7 +12,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.jvm.classes.Goal;
 import org.jspecify.annotations.NullMarked;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.IincInsnNode;
+import org.objectweb.asm.tree.InsnList;
+import org.objectweb.asm.tree.LocalVariableNode;
 import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.VarInsnNode;
 
 /** Says in words what holds on a branch, such as {@code AmountIsAboveMaxAmount}. */
 @NullMarked
@@ -71,7 +76,9 @@ public final class ConditionWords {
     boolean guardOfEquals =
         branch.method().name().equals("equals")
             && text.matches(".* instanceof .*|.*(getClass|canEqual).*|this .= .*|.* .= this");
-    if (MEANINGLESS.matcher(text).find() || hasShortLocal(branch, text)) {
+    if (MEANINGLESS.matcher(text).find()
+        || hasShortLocal(branch, text)
+        || hasChangingNumber(branch, text)) {
       return Optional.empty();
     }
     if (guardOfEquals) {
@@ -103,6 +110,30 @@ public final class ConditionWords {
             .flatMap(List::stream)
             .filter(each -> each.name.length() == 1 && method.instructions.indexOf(each.start) > 0)
             .anyMatch(each -> List.of(text.split("\\W", -1)).contains(each.name));
+  }
+
+  /** A reader would take {@code n > 0} after {@code n /= 10} for a fact about the input. */
+  private static boolean hasChangingNumber(Goal branch, String text) {
+    MethodNode method = branch.method().code().node();
+    List<String> words = List.of(text.split("\\W", -1));
+    return Stream.ofNullable(method.localVariables)
+        .flatMap(List::stream)
+        .filter(each -> each.desc.matches("[SIJFD]") && words.contains(each.name))
+        .anyMatch(each -> isAssignedInScope(method.instructions, each));
+  }
+
+  /** The scope of a variable starts after its first assignment. */
+  private static boolean isAssignedInScope(InsnList code, LocalVariableNode variable) {
+    return IntStream.range(code.indexOf(variable.start), code.indexOf(variable.end))
+        .mapToObj(code::get)
+        .anyMatch(
+            each ->
+                switch (each) {
+                  case IincInsnNode step -> step.var == variable.index;
+                  case VarInsnNode access ->
+                      access.var == variable.index && access.getOpcode() >= Opcodes.ISTORE;
+                  default -> false;
+                });
   }
 
   private Optional<String> condition(Goal branch, String text, boolean holds) {
