@@ -51,8 +51,9 @@ final class TestCompRun {
   Result compare(int budgetSeconds) throws IOException, InterruptedException {
     run("rm", "-rf", in("out"), in("farkas"), in("random"), in("corpus"));
     build("gcc", "replay", "-O0 --coverage", "--coverage");
-    build(CLANG, "random", "-O1 -fsanitize-coverage=trace-pc-guard,no-prune", "");
-    build(CLANG, "fuzzer", "-O1 -fsanitize=fuzzer-no-link", "-fsanitize=fuzzer");
+    // An optimiser merges and removes branches, and the generators would not see them.
+    build(CLANG, "random", "-O0 -fsanitize-coverage=trace-pc-guard,no-prune", "");
+    build(CLANG, "fuzzer", "-O0 -fsanitize=fuzzer-no-link", "-fsanitize=fuzzer");
 
     Measured farkas = farkas(budgetSeconds);
     String seconds = String.valueOf(Math.max(budgetSeconds, Math.round(farkas.seconds())));

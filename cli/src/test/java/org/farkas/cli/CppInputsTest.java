@@ -85,7 +85,7 @@ class CppInputsTest extends CppFixture {
     assertThat(suite("Heater_step"))
         .contains(
             "struct FakeSensor final : Sensor",
-            "(void)limit.set(40);",
+            "  limit.set(40);",
             "Heater object(sensor, limit);",
             "(FakeSensor_read_current, {41",
             "hal_read_stub.writes(0, 1, ",
