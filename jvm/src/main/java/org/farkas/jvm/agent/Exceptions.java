@@ -33,6 +33,10 @@ final class Exceptions {
       Pattern.compile(
           "java\\.util\\.Objects\\.(requireNonNull|check).*|java\\.util\\.Optional\\w*\\.orElseThrow|java\\.lang\\.(Math\\.\\w+Exact|Enum\\.valueOf)");
 
+  private static final Pattern PRECONDITIONS =
+      Pattern.compile(
+          ".*\\.(Assert\\w*|Preconditions|Validate|Args|Checks?|Verify|Objects|ObjectUtil|Intrinsics)");
+
   private Exceptions() {}
 
   static Messages.Thrown describe(Throwable thrown, Messages.Setup setup) {
@@ -50,7 +54,47 @@ final class Exceptions {
                         each.getClassName(), each.getMethodName(), each.getLineNumber()))
             .toList();
     return new Messages.Thrown(
-        thrown.getClass().getName(), message(thrown), isExplicit(thrown, trace), frames);
+        thrown.getClass().getName(),
+        message(thrown),
+        isExplicit(thrown, trace),
+        stemsFromNull(thrown),
+        frames);
+  }
+
+  private static boolean stemsFromNull(Throwable thrown) {
+    return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
+        .limit(MAX_FRAMES)
+        .anyMatch(each -> isNullAccess(each, each.equals(thrown)) || isNullCheckOfLibrary(each));
+  }
+
+  /** Of a cause it is not known whether a statement threw it, so its message decides. */
+  private static boolean isNullAccess(Throwable thrown, boolean outermost) {
+    return thrown instanceof NullPointerException
+        && (outermost
+            ? !isExplicit(thrown, thrown.getStackTrace())
+            : message(thrown).matches("|Cannot .*"));
+  }
+
+  /** A precondition check that the project calls, such as Guava's, is the project's own. */
+  private static boolean isNullCheckOfLibrary(Throwable thrown) {
+    return (thrown instanceof NullPointerException
+            || (thrown instanceof IllegalArgumentException && message(thrown).contains("null")))
+        && Stream.of(thrown.getStackTrace())
+            .filter(each -> each.getModuleName() == null)
+            .filter(each -> !PRECONDITIONS.matcher(each.getClassName()).matches())
+            .findFirst()
+            .filter(each -> isOfLibrary(each.getClassName()))
+            .isPresent();
+  }
+
+  private static boolean isOfLibrary(String className) {
+    try {
+      ClassLoader loader = Thread.currentThread().getContextClassLoader();
+      Class<?> type = Class.forName(className, false, loader);
+      return type.getClassLoader() instanceof SubjectLoader && !SubjectLoader.isOwn(type);
+    } catch (ClassNotFoundException | LinkageError _) {
+      return false;
+    }
   }
 
   static String message(Throwable thrown) {

@@ -107,9 +107,28 @@ public final class Messages {
    *
    * @param explicit whether a {@code throw} statement or precondition check of the subject raised
    *     it
+   * @param fromNull whether it or a cause stems from a null that the project does not check for
    * @param frames those in the classes under test and the test classes, innermost first
    */
-  public record Thrown(String type, String message, boolean explicit, List<Frame> frames) {}
+  public record Thrown(
+      String type, String message, boolean explicit, boolean fromNull, List<Frame> frames) {}
+
+  /**
+   * The calls of one method of a fake.
+   *
+   * @param fake the index of the step that made the fake
+   * @param method its name and descriptor
+   * @param firstStep the index of the step that called it first
+   * @param arguments the string or boxed primitive that all calls passed in each place; else null
+   * @param answeredNull whether a call returned null instead of an object
+   */
+  public record FakeCalls(
+      int fake,
+      String method,
+      int count,
+      int firstStep,
+      List<@Nullable Object> arguments,
+      boolean answeredNull) {}
 
   /** The closest that a run came to taking an edge, with the operands at that moment. */
   public record Comparison(
@@ -168,6 +187,7 @@ public final class Messages {
       List<Snapshot> results,
       List<Snapshot> finalStates,
       List<String> staticWrites,
+      List<FakeCalls> fakeCalls,
       long ticks) {
 
     /** A run of which nothing is known but its end. */
@@ -180,6 +200,7 @@ public final class Messages {
           new BitSet(),
           new BitSet(),
           new BitSet(),
+          List.of(),
           List.of(),
           List.of(),
           List.of(),

@@ -131,10 +131,10 @@ final class Runner {
           Constructor<?> constructor = type.getDeclaredConstructor();
           constructor.setAccessible(true);
           Object instance = constructor.newInstance();
-          if (attempt(() -> annotated(instance, "BeforeEach"))) {
+          if (attempt(() -> annotated(instance, "Before(Each)?"))) {
             attempt(() -> invoke(type.getDeclaredMethod(test.method()), instance));
           }
-          annotated(instance, "AfterEach");
+          annotated(instance, "After(Each)?");
         });
     Throwable expected = Guards.expectedException();
     if (end == End.RETURNED && expected != null) {
@@ -145,7 +145,7 @@ final class Runner {
   private static void annotated(Object instance, String name) throws ReflectiveOperationException {
     for (Method method : instance.getClass().getDeclaredMethods()) {
       for (Annotation each : method.getAnnotations()) {
-        if (each.annotationType().getSimpleName().equals(name)) {
+        if (each.annotationType().getSimpleName().matches(name)) {
           invoke(method, instance);
         }
       }
@@ -194,6 +194,7 @@ final class Runner {
         snapshots,
         finalStates,
         staticWrites,
+        List.of(),
         ticks);
   }
 }

@@ -24,4 +24,9 @@ public record Candidate(Sequence sequence, Messages.@Nullable Result result) {
   public boolean crashes() {
     return result != null && result.end() == End.CRASHED;
   }
+
+  /** Whether its run called a fake. */
+  public boolean usesFakes() {
+    return result != null && !result.fakeCalls().isEmpty();
+  }
 }
