@@ -50,6 +50,11 @@
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
     </dependency>
+    <dependency>
+      <groupId>junit</groupId>
+      <artifactId>junit</artifactId>
+      <version>4.13.2</version>
+    </dependency>
   </dependencies>
 
   <build>
@@ -103,6 +108,79 @@
                 <configuration>
                   <includeScope>runtime</includeScope>
                   <outputFile>${project.build.directory}/class-path.txt</outputFile>
+                </configuration>
+              </execution>
+              <execution>
+                <!-- What the projects in the tests have on their class paths. The Byte Buddys are
+                     older than Farkas's JDK on purpose. -->
+                <id>test-libraries</id>
+                <phase>test-compile</phase>
+                <goals>
+                  <goal>copy</goal>
+                </goals>
+                <configuration>
+                  <artifactItems>
+                    <artifactItem>
+                      <groupId>junit</groupId>
+                      <artifactId>junit</artifactId>
+                      <version>4.12</version>
+                      <outputDirectory>${project.build.directory}/test-libraries/junit4.12</outputDirectory>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.hamcrest</groupId>
+                      <artifactId>hamcrest-core</artifactId>
+                      <version>1.3</version>
+                      <outputDirectory>${project.build.directory}/test-libraries/junit4.12</outputDirectory>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.mockito</groupId>
+                      <artifactId>mockito-core</artifactId>
+                      <version>5.11.0</version>
+                      <outputDirectory>${project.build.directory}/test-libraries/mockito5</outputDirectory>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>net.bytebuddy</groupId>
+                      <artifactId>byte-buddy</artifactId>
+                      <version>1.14.12</version>
+                      <outputDirectory>${project.build.directory}/test-libraries/mockito5</outputDirectory>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>net.bytebuddy</groupId>
+                      <artifactId>byte-buddy-agent</artifactId>
+                      <version>1.14.12</version>
+                      <outputDirectory>${project.build.directory}/test-libraries/mockito5</outputDirectory>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.objenesis</groupId>
+                      <artifactId>objenesis</artifactId>
+                      <version>3.3</version>
+                      <outputDirectory>${project.build.directory}/test-libraries/mockito5</outputDirectory>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.mockito</groupId>
+                      <artifactId>mockito-core</artifactId>
+                      <version>4.0.0</version>
+                      <outputDirectory>${project.build.directory}/test-libraries/mockito4</outputDirectory>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>net.bytebuddy</groupId>
+                      <artifactId>byte-buddy</artifactId>
+                      <version>1.11.22</version>
+                      <outputDirectory>${project.build.directory}/test-libraries/mockito4</outputDirectory>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>net.bytebuddy</groupId>
+                      <artifactId>byte-buddy-agent</artifactId>
+                      <version>1.11.22</version>
+                      <outputDirectory>${project.build.directory}/test-libraries/mockito4</outputDirectory>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.objenesis</groupId>
+                      <artifactId>objenesis</artifactId>
+                      <version>3.3</version>
+                      <outputDirectory>${project.build.directory}/test-libraries/mockito4</outputDirectory>
+                    </artifactItem>
+                  </artifactItems>
                 </configuration>
               </execution>
             </executions>

@@ -53,6 +53,9 @@ public final class ChildMain {
     Guards.shiftClock(setup.clockShiftMillis());
     Distances.prepare(setup);
     Faults.prepare(setup);
+    if (!setup.tests().isEmpty()) {
+      SubjectLoader.loadTestLibraries(setup);
+    }
     SubjectLoader loader = new SubjectLoader(setup);
     Thread.currentThread().setContextClassLoader(loader);
     Invoker invoker = new Invoker(loader, setup.topClass());

@@ -216,7 +216,7 @@ final class GuardInstrumenter extends MethodVisitor {
       if ((owner.equals("java/util/Calendar") && name.equals("getInstance"))
           || (owner.equals("java/time/Clock") && name.startsWith("system"))) {
         guard("shifted", "(L" + owner + ";)L" + owner + ";");
-      } else if (owner.equals("org/junit/jupiter/api/Assertions") && name.equals("assertThrows")) {
+      } else if (name.equals("assertThrows") && descriptor.endsWith(")Ljava/lang/Throwable;")) {
         super.visitInsn(Opcodes.DUP);
         guard("expected", "(Ljava/lang/Throwable;)V");
       }

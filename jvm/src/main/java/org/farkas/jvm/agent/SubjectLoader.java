@@ -9,6 +9,8 @@ import java.net.URLClassLoader;
 import java.security.CodeSigner;
 import java.security.CodeSource;
 import java.security.ProtectionDomain;
+import java.util.Collections;
+import java.util.Enumeration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,27 +19,37 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Loads the subject with guards. Of Farkas's own class path it sees only the hooks and JUnit. */
+/**
+ * Loads the subject with guards. Of Farkas's own class path it sees only the hooks, and the {@link
+ * TestLibraries} if it runs compiled tests.
+ */
 @NullMarked
 final class SubjectLoader extends URLClassLoader {
-  private static final List<String> SHARED =
-      List.of(
-          "org.farkas.jvm.agent.", "org.junit.jupiter.", "org.junit.platform.", "org.opentest4j.");
+  private static final String HOOKS = "org.farkas.jvm.agent.";
 
   private static final AtomicInteger LOADED = new AtomicInteger();
 
   /** By name, the classes with guards. All loaders of a JVM have the same setup. */
   private static final Map<String, byte[]> GUARDED = new ConcurrentHashMap<>();
 
+  private static ClassLoader parent = getPlatformClassLoader();
+
   private final Messages.Setup setup;
   private final ProtectionDomain domain;
   private final Set<String> ownClasses = ConcurrentHashMap.newKeySet();
 
   SubjectLoader(Messages.Setup setup) throws MalformedURLException {
-    super(urls(setup.classPath()), ClassLoader.getPlatformClassLoader());
+    super(urls(setup.classPath()), parent);
     this.setup = setup;
     this.domain = new ProtectionDomain(new CodeSource(getURLs()[0], (CodeSigner[]) null), null);
     setDefaultAssertionStatus(true);
+  }
+
+  /** Called once, before the first compiled test runs. */
+  static void loadTestLibraries(Messages.Setup setup) throws MalformedURLException {
+    TestLibraries libraries = new TestLibraries(urls(setup.classPath()), setup.topClass());
+    libraries.startByteBuddyAgent();
+    parent = libraries;
   }
 
   private static URL[] urls(List<String> entries) throws MalformedURLException {
@@ -53,9 +65,21 @@ final class SubjectLoader extends URLClassLoader {
     return LOADED.get();
   }
 
+  static void countLoadedClass() {
+    LOADED.incrementAndGet();
+  }
+
+  /** Without those of the test libraries' loader, which has the same class path. */
+  @Override
+  public Enumeration<URL> getResources(String name) throws IOException {
+    List<URL> all = Collections.list(getPlatformClassLoader().getResources(name));
+    all.addAll(Collections.list(findResources(name)));
+    return Collections.enumeration(all);
+  }
+
   @Override
   protected Class<?> findClass(String name) throws ClassNotFoundException {
-    if (SHARED.stream().anyMatch(name::startsWith)) {
+    if (name.startsWith(HOOKS)) {
       return SubjectLoader.class.getClassLoader().loadClass(name);
     }
     byte[] given = setup.classes().getOrDefault(name, setup.tests().get(name));
@@ -96,7 +120,7 @@ final class SubjectLoader extends URLClassLoader {
   }
 
   Class<?> define(String name, byte[] bytes) {
-    LOADED.incrementAndGet();
+    countLoadedClass();
     return defineClass(name, bytes, 0, bytes.length, domain);
   }
 

@@ -40,7 +40,7 @@ public final class ChildJvm implements AutoCloseable {
   private @Nullable Result initialisation;
 
   private final class Connection {
-    final Process process = launcher.start(environment);
+    final Process process = launcher.start(environment, setup.tests());
     final DataInputStream in = new DataInputStream(process.getInputStream());
     final DataOutputStream out = new DataOutputStream(process.getOutputStream());
     volatile long askedNanos = System.nanoTime();

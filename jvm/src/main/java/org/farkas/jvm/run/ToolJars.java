@@ -22,15 +22,18 @@ public final class ToolJars {
         "org.jspecify.annotations.Nullable");
   }
 
+  /** Farkas's own copy of a framework, for a project that lacks it. */
+  public static List<Path> of(JUnit junit) {
+    return junit == JUnit.JUNIT4
+        ? holding("org.junit.Test", "org.hamcrest.SelfDescribing")
+        : junit();
+  }
+
   static List<Path> agent() {
-    return Stream.concat(
-            holding(
-                ChildMain.class.getName(),
-                "org.objectweb.asm.ClassReader",
-                "org.objectweb.asm.commons.GeneratorAdapter")
-                .stream(),
-            junit().stream())
-        .toList();
+    return holding(
+        ChildMain.class.getName(),
+        "org.objectweb.asm.ClassReader",
+        "org.objectweb.asm.commons.GeneratorAdapter");
   }
 
   private static List<Path> holding(String... classNames) {

@@ -9,6 +9,7 @@ import org.farkas.jvm.agent.Snapshots.Shape;
 import org.farkas.jvm.classes.JavaLiterals;
 import org.farkas.jvm.oracle.Expected;
 import org.farkas.jvm.oracle.View;
+import org.farkas.jvm.run.JUnit;
 import org.farkas.jvm.sequence.JdkTypes;
 import org.farkas.jvm.sequence.Step;
 import org.farkas.jvm.sequence.Visibility;
@@ -20,6 +21,7 @@ public final class AssertionSource {
   private final TypeNames types;
   private final LiteralSource literals;
   private final ValueSource values;
+  private final boolean junit4;
   private final List<Step> inputs;
   private final IntFunction<String> earlier;
 
@@ -28,6 +30,7 @@ public final class AssertionSource {
     this.types = context.types();
     this.literals = context.literals();
     this.values = new ValueSource(context.catalog(), types, earlier);
+    this.junit4 = context.junit() == JUnit.JUNIT4;
     this.inputs = inputs;
     this.earlier = earlier;
   }
@@ -56,7 +59,7 @@ public final class AssertionSource {
               : type == boolean.class
                   ? call(value.equals(true) ? "assertTrue" : "assertFalse", actual)
                   : tolerance == 0
-                      ? call("assertEquals", literals.result(step, value, inputs), actual)
+                      ? exactly(literals.result(step, value, inputs), value, type, actual)
                       : call(
                           "assertEquals",
                           JavaLiterals.of(value),
@@ -79,6 +82,19 @@ public final class AssertionSource {
     };
   }
 
+  /** JUnit 4 compares floating numbers only with a delta, and no primitive with a boxed value. */
+  private String exactly(String expected, Object value, Class<?> type, String actual) {
+    if (junit4 && type.isPrimitive() && (value instanceof Double || value instanceof Float)) {
+      return call("assertEquals", expected, actual, delta(0, value instanceof Float));
+    }
+    boolean boxed =
+        junit4
+            && type == value.getClass()
+            && (value instanceof Number || value instanceof Character);
+    return call(
+        "assertEquals", boxed ? types.of(type) + ".valueOf(" + expected + ")" : expected, actual);
+  }
+
   private String parts(Expected.Parts expected, Step step, String actual) {
     Class<?> type = step.type().raw();
     Optional<String> size = expected.asSize().flatMap(each -> size(each, type, actual));
@@ -95,7 +111,7 @@ public final class AssertionSource {
                 .max()
                 .orElse(0);
         String typed = type.isArray() ? actual : as(type, array, actual);
-        yield tolerance == 0
+        yield tolerance == 0 && !(junit4 && (array == double[].class || array == float[].class))
             ? call("assertArrayEquals", value(expected), typed)
             : call(
                 "assertArrayEquals",
@@ -152,7 +168,8 @@ public final class AssertionSource {
   }
 
   private static String delta(double tolerance, boolean isFloat) {
-    return "1e" + Math.round(Math.log10(tolerance)) + (isFloat ? "f" : "");
+    return (tolerance == 0 ? "0.0" : "1e" + Math.round(Math.log10(tolerance)))
+        + (isFloat ? "f" : "");
   }
 
   private static String call(String assertion, String... arguments) {

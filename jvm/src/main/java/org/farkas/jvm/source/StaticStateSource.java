@@ -16,18 +16,19 @@ import org.jspecify.annotations.NullMarked;
 public final class StaticStateSource {
   static final String FIELD = "undo";
 
+  /** The statements that run before and after each test. */
+  public static final String SAVE = "saveStaticState();", RESTORE = "restoreStaticState();";
+
   private static final String MEMBERS =
       """
       private final <java.util.Deque><AutoCloseable> undo = new <java.util.ArrayDeque><>();
 
-      @<org.junit.jupiter.api.BeforeEach>
-      void saveStaticState() throws Exception {
+      private void saveStaticState() throws Exception {
         save(
       %s);
       }
 
-      @<org.junit.jupiter.api.AfterEach>
-      void restoreStaticState() throws Exception {
+      private void restoreStaticState() throws Exception {
         for (AutoCloseable each : undo) {
           try {
             each.close();

@@ -15,6 +15,7 @@ import org.farkas.jvm.mutants.ClassMutants;
 import org.farkas.jvm.mutants.MutationTrial;
 import org.farkas.jvm.run.ChildJvm;
 import org.farkas.jvm.run.Environment;
+import org.farkas.jvm.run.JUnit;
 import org.farkas.jvm.run.Launcher;
 import org.farkas.jvm.run.ToolJars;
 import org.farkas.jvm.search.Goals;
@@ -48,8 +49,9 @@ public final class JunitTrial {
     if (!compiled.problems().isEmpty()) {
       return new Suite(sources, compiled.problems(), List.of());
     }
-    List<Messages.RunTest> all = methods(compiled.classes(), "Test");
-    List<Messages.RunTest> disabled = methods(compiled.classes(), "Disabled");
+    JUnit junit = framework(sources);
+    List<Messages.RunTest> all = methods(compiled.classes(), junit.type("Test"));
+    List<Messages.RunTest> disabled = methods(compiled.classes(), junit.type("Disabled"));
     List<Messages.RunTest> enabled = all.stream().filter(each -> !disabled.contains(each)).toList();
     try (ChildJvm east = launcher.forTests(Environment.EAST, compiled.classes());
         ChildJvm west = launcher.forTests(Environment.WEST, compiled.classes())) {
@@ -89,9 +91,17 @@ public final class JunitTrial {
     return MutationTrial.run(mutants, launcher, compile(suite.sources()).classes(), tests, budget);
   }
 
+  /** A stored suite keeps its framework, whatever the project has now. */
+  private static JUnit framework(Map<String, String> sources) {
+    return JUnit.usedIn(String.join("\n", sources.values()));
+  }
+
   private Javac.Output compile(Map<String, String> sources) {
-    List<Path> classPath =
-        Stream.concat(ToolJars.junit().stream(), unit.classPath().entries().stream()).toList();
+    JUnit junit = framework(sources);
+    List<Path> classPath = new ArrayList<>(unit.classPath().entries());
+    if (!junit.isOn(unit.classPath())) {
+      classPath.addAll(ToolJars.of(junit));
+    }
     return Javac.compile(sources, classPath, List.of(), unit.release());
   }
 
@@ -119,8 +129,7 @@ public final class JunitTrial {
                       Stream.ofNullable(method.visibleAnnotations)
                           .flatMap(List::stream)
                           .anyMatch(
-                              each ->
-                                  each.desc.equals("Lorg/junit/jupiter/api/" + annotation + ";")))
+                              each -> each.desc.equals("L" + annotation.replace('.', '/') + ";")))
               .forEach(method -> found.add(new Messages.RunTest(name, method.name, FUEL)));
         });
     found.sort(Comparator.comparing(each -> each.className().endsWith(Suite.FINDINGS_SUFFIX)));

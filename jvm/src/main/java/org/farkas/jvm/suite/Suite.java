@@ -45,7 +45,7 @@ public record Suite(Map<String, String> sources, List<Javac.Problem> problems, L
       Messages.Thrown thrown = result.thrown();
       return thrown == null
           ? "the code " + result.detail()
-          : thrown.type().startsWith("org.opentest4j")
+          : thrown.type().matches("org\\.(opentest4j|junit)\\..*")
               ? thrown.message()
               : thrown.type() + ": " + thrown.message();
     }

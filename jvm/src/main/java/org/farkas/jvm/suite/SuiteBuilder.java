@@ -197,7 +197,9 @@ public final class SuiteBuilder {
       Map<String, TestClassSource> classes = new TreeMap<>();
       for (List<TestCase> part :
           tests.stream().collect(Collectors.groupingBy(TestCase::fault)).values()) {
-        TestClassSource source = new TestClassSource(catalog, parameters, part, staticWrites);
+        TestClassSource source =
+            new TestClassSource(
+                catalog, parameters, part, staticWrites, launcher.platform().junit());
         classes.put(source.path(), source);
       }
       Suite suite =

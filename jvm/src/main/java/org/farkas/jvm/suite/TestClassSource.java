@@ -3,9 +3,11 @@ package org.farkas.jvm.suite;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -17,11 +19,13 @@ import org.farkas.jvm.names.NamedConstants;
 import org.farkas.jvm.names.ParameterNames;
 import org.farkas.jvm.oracle.Check;
 import org.farkas.jvm.oracle.View;
+import org.farkas.jvm.run.JUnit;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.JavaType;
 import org.farkas.jvm.sequence.Step;
 import org.farkas.jvm.source.LineBreaks;
 import org.farkas.jvm.source.LiteralSource;
+import org.farkas.jvm.source.MissingAssertions;
 import org.farkas.jvm.source.SourceContext;
 import org.farkas.jvm.source.StaticStateSource;
 import org.farkas.jvm.source.TypeNames;
@@ -34,14 +38,22 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class TestClassSource {
-  private static final String JUNIT = "org.junit.jupiter.api.";
+  private static final String THROWS = " throws Exception";
   private static final Pattern ASSERTION =
-      Pattern.compile("^ {4}(?:[\\w.]+ thrown =\\s+)?(assert\\w+)\\(", Pattern.MULTILINE);
+      Pattern.compile(
+          "assert(True|False|Throws|DoesNotThrow|(Not)?(Null|Same)|(Not|Array|Iterable)?Equals)");
+
+  /** A literal, a comment or the head of a method; or else a call without a qualifier. */
+  private static final Pattern CALL =
+      Pattern.compile(
+          "\"(?:[^\"\\\\]++|\\\\.)*+\"|'(?:[^'\\\\]|\\\\.)++'|//.*"
+              + "|\\b(?:public|protected|private|void) [^(=;{]*+\\(|(?<![\\w.])(\\w++)\\(");
 
   /** What a line is part of. */
   record Origin(TestCase test, @Nullable Check check) {}
 
   private final Catalog catalog;
+  private final JUnit junit;
   private final TypeNames types;
   private final SourceContext context;
   private final SharedSetUp shared;
@@ -61,7 +73,9 @@ final class TestClassSource {
       Catalog catalog,
       ParameterNames parameters,
       List<TestCase> tests,
-      Collection<String> staticWrites) {
+      Collection<String> staticWrites,
+      JUnit junit) {
+    this.junit = junit;
     this.catalog = catalog;
     this.types = new TypeNames(catalog);
     boolean faults = tests.getFirst().fault();
@@ -69,37 +83,56 @@ final class TestClassSource {
     NamedConstants constants = new NamedConstants(catalog);
     this.context =
         new SourceContext(
-            catalog, types, parameters, new LiteralSource(types, parameters, constants));
-    // A finding is shown on its own, and JUnit does not order two methods that run before a test.
+            catalog, types, parameters, new LiteralSource(types, parameters, constants), junit);
+    // A finding is shown on its own.
     this.shared = new SharedSetUp(catalog, faults ? List.of() : tests, staticWrites.isEmpty());
-    shared.field().ifPresent(this::field);
+    ClassMembers members = ClassMembers.of(context, tests, shared);
+    fixture(members, !staticWrites.isEmpty());
     List<String> names = new MethodNames(catalog, parameters, constants).of(tests);
     for (int i = 0; i < tests.size(); i++) {
       method(tests.get(i), names.get(i));
     }
     shared.factories().forEach(this::factory);
+    members.helpers().forEach(this::member);
     if (!staticWrites.isEmpty()) {
-      add(
-          "\n" + StaticStateSource.of(staticWrites, types).indent(2).replaceAll("(?m)^ +$", ""),
-          null);
+      member(StaticStateSource.of(staticWrites, types));
+    }
+    Set<String> defined = new HashSet<>();
+    for (String each : unqualifiedCalls()) {
+      Optional<String> definition = MissingAssertions.definition(each, context);
+      definition.ifPresent(this::member);
+      definition.ifPresent(_ -> defined.add(each));
     }
     lines.add("}");
-    this.header = header(faults);
+    this.header = header(faults, members.annotations(), defined);
   }
 
-  private String header(boolean faults) {
+  private SortedSet<String> unqualifiedCalls() {
+    return CALL.matcher(String.join("\n", lines))
+        .results()
+        .flatMap(each -> Stream.ofNullable(each.group(1)))
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  private Stream<String> staticImport(String method) {
+    return Stream.ofNullable(
+            ASSERTION.matcher(method).matches()
+                ? junit.type("Assertions")
+                : ClassMembers.STATIC_IMPORTS.get(method))
+        .map(owner -> owner + "." + method);
+  }
+
+  private String header(boolean faults, List<String> annotations, Set<String> defined) {
     StringBuilder text = new StringBuilder();
     String packageName = catalog.visibility().packageName();
     text.append(packageName.isEmpty() ? "" : "package " + packageName + ";\n\n");
     List<String> used =
-        ASSERTION
-            .matcher(String.join("\n", lines))
-            .results()
-            .map(each -> each.group(1))
-            .distinct()
+        unqualifiedCalls().stream()
+            .filter(each -> !defined.contains(each))
+            .flatMap(this::staticImport)
             .sorted()
             .toList();
-    used.forEach(each -> text.append("import static " + JUNIT + "Assertions." + each + ";\n"));
+    used.forEach(each -> text.append("import static " + each + ";\n"));
     text.append(used.isEmpty() ? "" : "\n");
     types.imports().forEach(each -> text.append("import " + each + ";\n"));
     text.append(
@@ -114,17 +147,57 @@ final class TestClassSource {
             : suppressed.stream()
                 .map(JavaLiterals::of)
                 .collect(Collectors.joining(", ", "@SuppressWarnings({", "})\n")));
-    return text.append("class " + simpleName + " {\n").toString();
+    annotations.forEach(each -> text.append(each + "\n"));
+    return text.append(junit.modifier() + "class " + simpleName + " {\n").toString();
   }
 
-  private void field(SharedSetUp.Use use) {
-    Origin origin = new Origin(use.test(), null);
-    add("\n  private %s %s;".formatted(types.of(use.root().type()), use.name()), origin);
-    add("\n  @" + types.of(JUNIT + "BeforeEach"), origin);
-    add("  void setUp()" + throwsClause(use.steps().stream()) + " {", origin);
-    body(
-        new TestBodySource(context, use.test(), shared).creation(use, use.name() + " ="),
-        use.test());
+  /** One method before and one after each test, because JUnit does not order several. */
+  private void fixture(ClassMembers members, boolean savesState) {
+    List<String> setUp = new ArrayList<>(members.setUp());
+    List<String> tearDown = new ArrayList<>(members.tearDown());
+    if (savesState) {
+      setUp.addFirst(StaticStateSource.SAVE);
+      tearDown.addLast(StaticStateSource.RESTORE);
+    }
+    if (!members.fields().isEmpty()) {
+      member(String.join("\n", members.fields()));
+    }
+    Optional<SharedSetUp.Use> field = shared.field();
+    if (field.isPresent()) {
+      SharedSetUp.Use use = field.get();
+      Origin origin = new Origin(use.test(), null);
+      add("\n  private %s %s;".formatted(types.of(use.root().type()), use.name()), origin);
+      String clause = throwsClause(use.steps().stream());
+      head("BeforeEach", "setUp", clause.isEmpty() && !setUp.isEmpty() ? THROWS : clause, origin);
+      setUp.forEach(each -> add(indented(each, 4), null));
+      body(
+          new TestBodySource(context, use.test(), shared).creation(use, use.name() + " ="),
+          use.test());
+    } else {
+      callback("BeforeEach", "setUp", setUp);
+    }
+    callback("AfterEach", "tearDown", tearDown);
+  }
+
+  private void callback(String annotation, String name, List<String> statements) {
+    if (!statements.isEmpty()) {
+      head(annotation, name, THROWS, null);
+      statements.forEach(each -> add(indented(each, 4), null));
+      add("  }", null);
+    }
+  }
+
+  private void head(String annotation, String name, String clause, @Nullable Origin origin) {
+    add("\n  @" + types.of(junit.type(annotation)), origin);
+    add("  " + junit.modifier() + "void " + name + "()" + clause + " {", origin);
+  }
+
+  private void member(String text) {
+    add("\n" + indented(text, 2), null);
+  }
+
+  private static String indented(String text, int spaces) {
+    return text.indent(spaces).replaceAll("(?m)^ +$", "");
   }
 
   private void factory(SharedSetUp.Use use) {
@@ -162,22 +235,22 @@ final class TestClassSource {
             ? List.of("deprecation", "removal")
             : List.of());
     Origin origin = new Origin(test, null);
-    add("\n  @" + types.of(JUNIT + "Test"), origin);
+    add("\n  @" + types.of(junit.type("Test")), origin);
     if (test.run().crashes()) {
-      add("  @" + types.of(JUNIT + "Disabled") + "(\"crashes the JVM\")", origin);
+      add("  @" + types.of(junit.type("Disabled")) + "(\"crashes the JVM\")", origin);
     }
     Stream<Step> throwing =
         written.stream()
             .filter(step -> View.of(step).isEmpty())
             .filter(step -> step.id() != test.last().id() || test.run().thrown().isEmpty());
-    add("  void " + name + "()" + throwsClause(throwing) + " {", origin);
+    add("  " + junit.modifier() + "void " + name + "()" + throwsClause(throwing) + " {", origin);
     if (test.run()
         .thrown()
         .filter(each -> each.type().equals(AssertionError.class.getName()))
         .isPresent()) {
       add(
           "    %s.assumeTrue(%s.class.desiredAssertionStatus());"
-              .formatted(types.of(JUNIT + "Assumptions"), types.of(catalog.top())),
+              .formatted(types.of(junit.type("Assumptions")), types.of(catalog.top())),
           origin);
     }
     body(new TestBodySource(context, test, shared).statements(), test);
@@ -186,7 +259,7 @@ final class TestClassSource {
   private void body(List<TestBodySource.Statement> statements, TestCase test) {
     for (TestBodySource.Statement each : statements) {
       add(
-          LineBreaks.wrapped(each.text().indent(4).replaceAll("(?m)^ +$", "")),
+          LineBreaks.wrapped(indented(MissingAssertions.adapted(each.text(), junit), 4)),
           new Origin(test, each.check()));
     }
     add("  }", new Origin(test, null));
@@ -204,7 +277,7 @@ final class TestClassSource {
     return checked.isEmpty()
         ? ""
         : checked.stream().allMatch(Exception.class::isAssignableFrom)
-            ? " throws Exception"
+            ? THROWS
             : " throws Throwable";
   }
 

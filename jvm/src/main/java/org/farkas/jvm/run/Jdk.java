@@ -1,0 +1,79 @@
+package org.farkas.jvm.run;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The JDK that runs a project's tests.
+ *
+ * @param release such as 8 or 17
+ * @param home empty if it is not installed
+ */
+@NullMarked
+public record Jdk(int release, Optional<Path> home) {
+  private static final Pattern VERSION = Pattern.compile("(?m)^JAVA_VERSION=\"(?:1\\.)?(\\d{1,3})");
+
+  /** Where package managers, SDKMAN, IntelliJ and Gradle put JDKs; relative to the home folder. */
+  private static final List<String> FOLDERS =
+      List.of("/usr/lib/jvm", "/usr/java", ".sdkman/candidates/java", ".jdks", ".gradle/jdks");
+
+  /** The one that runs Farkas. */
+  public static Jdk own() {
+    return new Jdk(
+        Runtime.version().feature(), Optional.of(Path.of(System.getProperty("java.home"))));
+  }
+
+  /** The JDK in a folder, if there is one. Java 8 names its subfolder {@code jre} as its home. */
+  public static Optional<Jdk> at(Path javaHome) {
+    try {
+      Path real = javaHome.toRealPath();
+      Path home = real.endsWith("jre") ? real.resolve("..").normalize() : real;
+      Matcher version = VERSION.matcher(Files.readString(home.resolve("release")));
+      return version.find() && Files.isExecutable(home.resolve("bin/java"))
+          ? Optional.of(new Jdk(Integer.parseInt(version.group(1)), Optional.of(home)))
+          : Optional.empty();
+    } catch (IOException _) {
+      return Optional.empty();
+    }
+  }
+
+  /** A JDK of this release, with its home if it is installed in a usual place. */
+  public static Jdk find(int release) {
+    Path user = Path.of(System.getProperty("user.home"));
+    return Stream.of(
+            own().home().stream(),
+            Stream.ofNullable(System.getenv("JAVA_HOME")).map(Path::of),
+            Stream.ofNullable(System.getenv("PATH"))
+                .flatMap(each -> Stream.of(each.split(File.pathSeparator)))
+                .flatMap(each -> homeOf(Path.of(each, "java")).stream()),
+            FOLDERS.stream()
+                .flatMap(each -> Stream.ofNullable(user.resolve(each).toFile().listFiles()))
+                .flatMap(each -> Stream.of(each).sorted().map(File::toPath)))
+        .flatMap(each -> each)
+        .flatMap(each -> at(each).stream())
+        .filter(each -> each.release == release)
+        .findFirst()
+        .orElse(new Jdk(release, Optional.empty()));
+  }
+
+  private static Optional<Path> homeOf(Path java) {
+    try {
+      return Optional.of(java.toRealPath().resolve("../..").normalize());
+    } catch (IOException _) {
+      return Optional.empty();
+    }
+  }
+
+  /** Whether it may compute other values than the JDK that runs Farkas. */
+  public boolean isOther() {
+    return release != own().release;
+  }
+}

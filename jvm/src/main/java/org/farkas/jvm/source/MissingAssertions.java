@@ -1,0 +1,68 @@
+package org.farkas.jvm.source;
+
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.farkas.jvm.classes.ClassPath;
+import org.farkas.jvm.run.JUnit;
+import org.jspecify.annotations.NullMarked;
+
+/** Replaces the assertions of Jupiter that the project's JUnit 4 lacks. */
+@NullMarked
+public final class MissingAssertions {
+  private static final Pattern DOES_NOT_THROW =
+      Pattern.compile("assertDoesNotThrow\\(\\(\\) -> (.*)\\);", Pattern.DOTALL);
+
+  private static final String THROWS =
+      """
+      private interface ThrowingCall {
+        void run() throws Throwable;
+      }
+
+      private static <T extends Throwable> T assertThrows(Class<T> expected, ThrowingCall call) {
+        try {
+          call.run();
+        } catch (Throwable thrown) {
+          if (expected.isInstance(thrown)) {
+            return expected.cast(thrown);
+          }
+          throw new AssertionError("expected " + expected.getName() + " but was " + thrown, thrown);
+        }
+        throw new AssertionError("expected " + expected.getName() + ", but nothing was thrown");
+      }
+      """;
+
+  private MissingAssertions() {}
+
+  /** In JUnit 4, a call that must not throw stands alone. */
+  public static String adapted(String statement, JUnit junit) {
+    Matcher call = DOES_NOT_THROW.matcher(statement);
+    return junit == JUnit.JUNIT4 && call.matches() ? call.group(1) + ";" : statement;
+  }
+
+  /** The members that define an assertion in the test class, if the framework lacks it. */
+  public static Optional<String> definition(String assertion, SourceContext context) {
+    if (context.junit() != JUnit.JUNIT4) {
+      return Optional.empty();
+    }
+    ClassPath path = context.catalog().unit().classPath();
+    TypeNames types = context.types();
+    return switch (assertion) {
+      case "assertThrows" ->
+          Optional.of(THROWS)
+              .filter(_ -> path.bytes("org.junit.Assert").isPresent())
+              .filter(_ -> path.bytes("org.junit.function.ThrowingRunnable").isEmpty());
+      case "assertIterableEquals" ->
+          Optional.of(
+              """
+              private static void assertIterableEquals(%1$s<?> expected, Iterable<?> actual) {
+                %1$s<Object> elements = new %2$s<>();
+                actual.forEach(elements::add);
+                assertEquals(expected, elements);
+              }
+              """
+                  .formatted(types.of("java.util.List"), types.of("java.util.ArrayList")));
+      default -> Optional.empty();
+    };
+  }
+}
