@@ -44,7 +44,8 @@ public final class Wire {
           Messages.Snapshot.Form.class,
           Messages.Result.class,
           Messages.Batch.class,
-          Messages.Mutated.class);
+          Messages.Mutated.class,
+          Messages.FakeCalls.class);
 
   private static final RecordComponent[][] COMPONENTS = new RecordComponent[TYPES.size()][];
   private static final Constructor<?>[] CONSTRUCTORS = new Constructor<?>[TYPES.size()];

@@ -51,5 +51,8 @@ public record Suite(Map<String, String> sources, List<Javac.Problem> problems, L
     }
   }
 
+  /** A line of each test class. The suites of earlier versions lack it, and are not varied. */
+  static final String VARIED = "// Tried with many dates, locales and time zones.";
+
   static final String DISABLED = "is disabled";
 }
