@@ -117,6 +117,13 @@
           <scope>test</scope>
         </dependency>
         <dependency>
+          <!-- For the class path of Java subjects -->
+          <groupId>org.mockito</groupId>
+          <artifactId>mockito-core</artifactId>
+          <version>5.23.0</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
           <groupId>com.tngtech.archunit</groupId>
           <artifactId>archunit</artifactId>
           <version>${archunit.version}</version>

@@ -2,19 +2,17 @@ package org.farkas.cli;
 
 import static org.farkas.job.options.Values.bad;
 
+import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.farkas.app.config.RunConfiguration;
-import org.farkas.app.jvm.ClassJobs;
 import org.farkas.app.jvm.JavaInput;
-import org.farkas.app.jvm.JavaOptions;
-import org.farkas.app.jvm.JavaProject;
-import org.farkas.app.jvm.JavaSettings;
+import org.farkas.app.jvm.JavaJob;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.options.Options;
 import org.farkas.job.options.Settings;
-import org.farkas.job.project.FileFilter;
+import org.farkas.job.project.Cluster;
 import org.farkas.job.project.ProjectJob;
-import org.farkas.job.project.ProjectOptions;
 import org.farkas.report.console.ProjectSummary;
 import org.farkas.report.json.ProjectJson;
 import org.jspecify.annotations.NullMarked;
@@ -36,46 +34,31 @@ final class JavaCommand {
     if (!session.clangFlags().isEmpty()) {
       throw bad("flags after -- are for C, not for Java", "give libraries with --class-path");
     }
-    return input.isProject() ? project() : oneClass();
-  }
-
-  private ExitStatus oneClass() {
-    RunConfiguration own = configuration.ofOneFile();
-    JavaOptions options = JavaSettings.options(own.settings());
-    ProjectOptions project = own.unitOptions(options.criterion().name());
-    TerminalConsole console = session.console();
-    return console.unitsDone(
-        ClassJobs.generate(
-            input, filter(own.settings()), options, project, console, session.budget()));
-  }
-
-  private static FileFilter filter(Settings settings) {
-    return new FileFilter(settings.all(Options.INCLUDE), settings.all(Options.EXCLUDE));
-  }
-
-  private ExitStatus project() {
     long startNanos = System.nanoTime();
     TerminalConsole console = session.console();
     Settings settings = configuration.settings();
-    JavaOptions options = JavaSettings.options(settings);
     // Tasks get the options of farkas.yaml as arguments, so they need not read it.
     RunConfiguration forTasks = new RunConfiguration(settings, Settings.NONE, Optional.empty());
-    ProjectJob.Outcome outcome =
-        JavaProject.run(
-            input,
-            filter(settings),
-            options,
-            configuration.projectOptions(
-                options.criterion().name(), SparkArguments.cluster(forTasks, console)),
-            console,
-            session.budget());
+    Optional<Supplier<Cluster>> cluster =
+        input.isProject() ? SparkArguments.cluster(forTasks, console) : Optional.empty();
+    JavaJob.Result result =
+        JavaJob.generate(input, configuration, cluster, console, session.budget());
+    if (input.isProject()) {
+      printSummary(result.outcome(), settings.get(Options.OUT), startNanos);
+    } else {
+      console.unitsDone(result.outcome());
+    }
+    console.print(result.installation());
+    return result.status();
+  }
+
+  private void printSummary(ProjectJob.Outcome outcome, Path out, long startNanos) {
+    TerminalConsole console = session.console();
     console.print(
         ProjectSummary.ofJava(
             outcome.report(), (System.nanoTime() - startNanos) / 1_000_000, console.style()));
     console.print(
         "\nSuites: %s\nAll results: %s\n"
-            .formatted(
-                options.out().resolve("*/tests"), options.out().resolve(ProjectJson.FILE_NAME)));
-    return outcome.status();
+            .formatted(out.resolve("*/tests"), out.resolve(ProjectJson.FILE_NAME)));
   }
 }

@@ -7,7 +7,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.farkas.app.SourceRequest;
 import org.farkas.app.c.ListJob;
-import org.farkas.app.jvm.ClassJobs;
+import org.farkas.app.jvm.ClassList;
 import org.farkas.criteria.Criterion;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.options.Options;
@@ -64,7 +64,7 @@ final class ListCommand implements Callable<ExitStatus> {
         CodeUnderTest.of(file, given.filter(each -> !each.option().equals(Options.FUNCTION)));
     if (code.isJava()) {
       session.console().status("", "reading the classes");
-      session.console().print(ClassJobs.list(code.javaInput()));
+      session.console().print(ClassList.of(code.javaInput(), session.console()::note));
       return ExitStatus.DECIDED;
     }
     List<String> flags = code.cOptions(session).flags(file.path());

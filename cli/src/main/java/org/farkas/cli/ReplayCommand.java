@@ -72,7 +72,7 @@ final class ReplayCommand implements Callable<ExitStatus> {
 
   private ExitStatus classes(List<Path> folders) {
     ExitStatus status = ExitStatus.DECIDED;
-    try (ClassReplay replay = new ClassReplay(allowUncontained)) {
+    try (ClassReplay replay = new ClassReplay(allowUncontained, session.console()::note)) {
       for (Path each : folders) {
         if (session.budget().cancelled()) {
           return ExitStatus.INTERRUPTED;

@@ -40,6 +40,7 @@ final class SparkArguments {
           Options.CONFIG,
           Options.WITH,
           Options.CLASS_PATH,
+          Options.INSTALL,
           Options.JOBS);
 
   private SparkArguments() {}

@@ -19,7 +19,9 @@ class JavaClassTest extends JavaFixture {
 
   @Test
   void theExampleIsCoveredBySuiteThatJunitRunsAndThatNoticesAChange() throws Exception {
-    assertThat(generateFor(ACCOUNT)).as(said()).isZero();
+    assertThat(generateFor(java("com.acme.Account", Files.readString(ACCOUNT))))
+        .as(said())
+        .isZero();
     assertThat(said())
         .contains("100.0 % of all targets\n", "Faults found")
         .doesNotContain("feasible");
@@ -229,9 +231,9 @@ class JavaClassTest extends JavaFixture {
   @Test
   @InTier(Tier.ALL)
   void countedWorkGivesTheSameSuiteAgain() throws IOException {
-    generateFor(ACCOUNT);
+    generateFor(java("com.acme.Account", Files.readString(ACCOUNT)));
     String first = tests("com.acme.Account", "Test");
-    generateFor(ACCOUNT);
+    generateFor(java("com.acme.Account", Files.readString(ACCOUNT)));
 
     assertThat(tests("com.acme.Account", "Test")).isEqualTo(first);
   }

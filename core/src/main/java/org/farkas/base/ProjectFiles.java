@@ -1,6 +1,7 @@
 package org.farkas.base;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,7 +21,12 @@ public final class ProjectFiles {
           "CMakeLists.txt",
           "Makefile",
           "meson.build",
-          "pom.xml");
+          "pom.xml",
+          "build.gradle",
+          "build.gradle.kts",
+          "settings.gradle",
+          "settings.gradle.kts");
+  private static final int MAX_DEPTH = 16;
 
   private ProjectFiles() {}
 
@@ -49,6 +55,19 @@ public final class ProjectFiles {
     return folders.stream()
         .filter(folder -> names.stream().map(folder::resolve).anyMatch(Files::exists))
         .findFirst();
+  }
+
+  /** The files below a folder with this ending, without those in hidden folders. */
+  public static List<Path> below(Path folder, String ending) {
+    try (Stream<Path> all =
+        Files.find(
+            folder,
+            MAX_DEPTH,
+            (file, facts) -> !facts.isDirectory() && file.toString().endsWith(ending))) {
+      return all.filter(each -> !("/" + folder.relativize(each)).contains("/.")).sorted().toList();
+    } catch (IOException | UncheckedIOException _) {
+      return List.of();
+    }
   }
 
   /** The absolute path without links, as far as the file exists. */

@@ -39,7 +39,7 @@ public record RunConfiguration(Settings given, Settings top, Optional<Configurat
       }
     }
     Settings top = file.map(ConfigurationFile::top).orElse(Settings.NONE);
-    return new RunConfiguration(given, top.filter(each -> each.option().isFor(language)), file);
+    return new RunConfiguration(given, top.filter(each -> each.isFor(language)), file);
   }
 
   /**

@@ -122,7 +122,8 @@ final class SourceFiles {
     Optional<byte[]> bytes = bytes(file);
     if (bytes.isEmpty()) {
       return SourceText.unavailable(
-          tested, "The source file was not found. Give its folder with --source-root.");
+          tested,
+          "The source file was not found. Give its folder to farkas report with --source-root.");
     }
     String advice =
         awaitsAccept

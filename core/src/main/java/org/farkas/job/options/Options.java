@@ -67,11 +67,11 @@ public final class Options {
       declare("budget", "TIME", Values::millis, COMMON, new Default("30s"))
           .help("Search time per function or class, such as 2m (default: 30s).");
   public static final Option<String> FRAMEWORK =
-      text("framework", "NAME", COMMON, C, SAME_RESULTS)
+      text("framework", "NAME", COMMON, SAME_RESULTS)
           .help(
-              "C test framework: plain (default, needs none), cmocka, check, unity (also Ceedling),"
-                  + " googletest, cpputest or test-comp. C++: googletest (default if installed) or"
-                  + " plain.");
+              "C: plain (default), cmocka, check, unity (also Ceedling), googletest, cpputest or"
+                  + " test-comp. C++: googletest (default if installed) or plain. Java: junit4,"
+                  + " junit5 or junit6 (default: the project's).");
   public static final Option<Path> OUT =
       declare("out", "FOLDER", Values::path, COMMON, PATH, PROJECT, SAME_RESULTS, DEFAULT_OUT)
           .help("Output folder (default: farkas-out).");
@@ -125,6 +125,10 @@ public final class Options {
   public static final Option<Boolean> ACCEPT =
       toggle("accept", RUN, PROJECT, SAME_RESULTS)
           .help("Update the expected values of stored tests whose results have changed.");
+  public static final Option<Boolean> INSTALL =
+      toggle("install", RUN, PROJECT, JAVA, SAME_RESULTS)
+          .help(
+              "Java: also write the suites into the test folders of the Maven or Gradle project.");
   public static final Option<String> FORMAT =
       text("format", "NAME[,NAME...]", RUN, WHOLE_LIST, PROJECT, SAME_RESULTS)
           .help(

@@ -1,5 +1,6 @@
 package org.farkas.job.options;
 
+import java.util.Locale;
 import java.util.function.Function;
 import org.farkas.base.SourceSpan;
 import org.jspecify.annotations.NullMarked;
@@ -19,6 +20,13 @@ public record Setting(Option<?> option, String text, SourceSpan where) {
 
   public boolean isFromFile() {
     return !where.equals(SourceSpan.UNKNOWN);
+  }
+
+  /** Whether it applies to a language. The languages share the key of the framework. */
+  public boolean isFor(Option.Language language) {
+    return option.equals(Options.FRAMEWORK)
+        ? text.toLowerCase(Locale.ROOT).startsWith("junit") == (language == Option.Language.JAVA)
+        : option.isFor(language);
   }
 
   boolean replaces(Setting lower, Function<String, Object> identity) {

@@ -68,7 +68,7 @@ record ClassProofs(OpenClass subject, Subject.Unit unit, DeadBranches dead) {
         .toFile();
   }
 
-  /** Lets {@code certify} find the classes of a Maven project without running Maven. */
+  /** Lets {@code certify} find the classes of a project without running its build. */
   private List<String> classPath() {
     List<Path> entries = subject.unit().classPath().entries();
     return JavaCode.isCompiledByFarkas(entries.getFirst())

@@ -5,12 +5,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.DiagnosticException;
 import org.farkas.criteria.Criterion;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
+import org.farkas.jvm.run.JUnit;
 import org.farkas.jvm.suite.Suite;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.json.ResultReader;
@@ -24,12 +26,14 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class ClassReplay implements AutoCloseable {
   private final boolean allowUncontained;
+  private final Consumer<String> notes;
   private @Nullable JavaCode code;
 
   /** What to tell the user, and whether all is as before. */
   public record Result(String text, boolean asBefore) {}
 
-  public ClassReplay(boolean allowUncontained) {
+  public ClassReplay(boolean allowUncontained, Consumer<String> notes) {
+    this.notes = notes;
     this.allowUncontained = allowUncontained;
   }
 
@@ -49,7 +53,8 @@ public final class ClassReplay implements AutoCloseable {
                         "delete " + folder));
     Criterion criterion =
         JavaOptions.coverage(JavaOptions.criterion(stored.criterion()).orElseThrow());
-    OpenClass subject = OpenClass.of(current, entry, criterion, allowUncontained);
+    OpenClass subject =
+        OpenClass.of(current, entry, criterion, JUnit.named(stored.framework()), allowUncontained);
     Suite suite = subject.run(StoredClass.tests(folder));
     Ledger ledger = Ledger.of(subject.model(), criterion, subject.functions());
     for (int i = 0; i < suite.tests().size(); i++) {
@@ -142,7 +147,7 @@ public final class ClassReplay implements AutoCloseable {
   private JavaCode open(JavaInput input) {
     if (code == null || !code.input().equals(input)) {
       close();
-      code = new JavaCode(input);
+      code = new JavaCode(input, JavaCode.BuildUse.PREFERRED, notes);
     }
     return code;
   }

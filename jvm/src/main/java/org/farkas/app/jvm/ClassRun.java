@@ -2,7 +2,9 @@ package org.farkas.app.jvm;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.farkas.app.jvm.install.TestFolder;
 import org.farkas.base.ContentHash;
 import org.farkas.base.json.RecordJson;
 import org.farkas.job.ExitStatus;
@@ -63,7 +65,7 @@ final class ClassRun {
   }
 
   OpenClass open() {
-    return OpenClass.of(code, entry, options.criterion(), options.allowUncontained());
+    return OpenClass.of(code, entry, options);
   }
 
   String hash(OpenClass subject) {
@@ -73,12 +75,22 @@ final class ClassRun {
         .toString();
   }
 
+  /** In a fresh clone, the installed suite is the only record of the earlier behaviour. */
+  private Map<String, String> storedTests() {
+    Map<String, String> tests = StoredClass.tests(folder);
+    return code.moduleOf(entry)
+        .filter(_ -> options.install() && tests.isEmpty())
+        .flatMap(module -> new TestFolder(module).suiteOf(entry.name()))
+        .map(text -> Map.of(StoredClass.suitePath(entry.name()), text))
+        .orElse(tests);
+  }
+
   /**
    * The stored suite runs first. It stays if only line numbers changed, or if it shows changed
    * behaviour.
    */
   Project.Done run(OpenClass subject, String fingerprint, boolean sameCode, SearchTime time) {
-    Suite stored = subject.run(StoredClass.tests(folder));
+    Suite stored = subject.run(storedTests());
     List<ModuleReport.Change> changes = ClassReplay.changes(entry.name(), stored);
 
     boolean keep = changes.isEmpty() ? !stored.tests().isEmpty() && sameCode : !project.accept();

@@ -138,10 +138,10 @@ final class ClassSubject implements Subject, JobOptions {
               work.withBudget(millis).budget(unit.whole()),
               strengthening(unit, budget.nowMillis() - startMillis, progress));
       List<String> notes = new ArrayList<>(builder.notes());
-      if (Files.exists(code.ownTests(file()))) {
+      if (!options.install() && Files.exists(code.ownTests(file()))) {
         user.note(
-            "the project has tests with the names of generated ones; copy these with cp -n, or into"
-                + " a source folder of their own");
+            "the project has tests with the names of generated ones; --install gives these other"
+                + " names");
       }
       if (suite.tests().isEmpty()) {
         notes.add("there are no tests: " + search.fitness().obstacles().explainNoTests());
@@ -201,7 +201,12 @@ final class ClassSubject implements Subject, JobOptions {
             missing);
     String stored =
         RecordJson.write(
-            StoredClass.of(code.input(), unit.function(), criterion(), unit.folder().path()));
+            StoredClass.of(
+                code.input(),
+                unit.function(),
+                criterion(),
+                subject.launcher().platform().junit(),
+                unit.folder().path()));
     Work proofs =
         work()
             .withBudget(

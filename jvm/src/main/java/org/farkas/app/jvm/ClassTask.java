@@ -17,11 +17,14 @@ import org.farkas.job.project.Parcel;
 import org.farkas.job.project.Project;
 import org.farkas.job.project.ProjectOptions;
 import org.farkas.jvm.classes.ClassPath;
+import org.farkas.jvm.run.JUnit;
+import org.farkas.jvm.run.Jdk;
+import org.farkas.jvm.run.TestPlatform;
 import org.farkas.report.ModuleReport;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * A Java class as a task of a campaign. The driver has built it, so executors need no Maven.
+ * A Java class as a task of a campaign. The driver has built it, so executors need no build tool.
  *
  * @param path the project on the driver
  * @param given the class path that the user gave, which is only recorded
@@ -36,6 +39,8 @@ public record ClassTask(
     List<String> classPath,
     String source,
     int methods,
+    JUnit framework,
+    int jdkRelease,
     String fingerprint,
     boolean sameCode) {
 
@@ -49,6 +54,8 @@ public record ClassTask(
             classPath.stream().map(Path::toString).toList(),
             entry.source().toString(),
             entry.methods(),
+            entry.platform().junit(),
+            entry.platform().jdk().release(),
             fingerprint,
             sameCode);
     Set<Path> sent = new TreeSet<>(classPath);
@@ -85,7 +92,8 @@ public record ClassTask(
             name,
             new ClassPath(classPath.stream().map(place::of).toList()),
             Path.of(source),
-            methods);
+            methods,
+            new TestPlatform(framework, Jdk.find(jdkRelease)));
     try (JavaCode code = new JavaCode(input, entry)) {
       ClassRun run = new ClassRun(code, entry, options, project, place.user());
       return run.run(run.open(), fingerprint, sameCode, place.time(project)).report().orElseThrow();

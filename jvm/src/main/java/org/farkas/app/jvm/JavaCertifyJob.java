@@ -13,6 +13,7 @@ import org.farkas.app.certify.CertificateSolver;
 import org.farkas.app.certify.CertifyResult;
 import org.farkas.base.Budget;
 import org.farkas.base.DiagnosticException;
+import org.farkas.base.ProjectFiles;
 import org.farkas.certificate.json.CertificateDigest;
 import org.farkas.job.UserInterface;
 import org.farkas.job.output.ResultFolders;
@@ -86,7 +87,7 @@ public final class JavaCertifyJob {
   }
 
   private static List<Path> certificates(Path folder) {
-    return JavaInput.files(folder, ".json").stream()
+    return ProjectFiles.below(folder, ".json").stream()
         .filter(each -> folder.equals(each.getParent()))
         .toList();
   }
@@ -149,7 +150,7 @@ public final class JavaCertifyJob {
     if (built == null || !built.input().equals(input)) {
       closeBuild();
       user.status("", "compiling " + input.path().map(Path::toString).orElse(""));
-      built = JavaCode.withoutMaven(input);
+      built = new JavaCode(input, JavaCode.BuildUse.NEVER, user::note);
     }
     return built.classes().getFirst().classPath();
   }

@@ -9,58 +9,76 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.app.ScratchFolder;
+import org.farkas.app.jvm.builds.BuildTool;
+import org.farkas.app.jvm.builds.BuiltModule;
+import org.farkas.app.jvm.builds.JavaBuild;
+import org.farkas.app.jvm.builds.ModuleFolder;
+import org.farkas.app.jvm.install.JUnitSetup;
 import org.farkas.base.DiagnosticException;
+import org.farkas.base.ProjectFiles;
 import org.farkas.jvm.classes.ClassPath;
 import org.farkas.jvm.classes.ClassUnit;
+import org.farkas.jvm.run.JUnit;
+import org.farkas.jvm.run.Jdk;
+import org.farkas.jvm.run.TestPlatform;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.tree.ClassNode;
 
 /** The compiled classes of a {@link JavaInput}. */
 @NullMarked
-public final class JavaCode implements AutoCloseable {
+final class JavaCode implements AutoCloseable {
   private static final Pattern NOT_MAIN_SOURCE =
       Pattern.compile(
           "(.*/)?(src/test/.*|(module|package)-info\\.java)|(test|build|target|out)/.*|.*Test\\.java");
 
   private static final String CLASSES = "classes";
 
+  /** Whether the project's build tool may run. */
+  enum BuildUse {
+    NEVER,
+    /** Sources that the tool cannot build are compiled without it, if that is possible. */
+    PREFERRED,
+    REQUIRED
+  }
+
   private final JavaInput input;
-  private final boolean runsMaven;
   private final ScratchFolder scratch = ScratchFolder.create();
   private final List<ClassPath> classPaths = new ArrayList<>();
   private final List<Entry> classes = new ArrayList<>();
   private final Map<Path, String> untested = new LinkedHashMap<>();
   private final Map<String, Path> sourceOfClass = new HashMap<>();
+  private final Map<ClassPath, BuiltModule> modules = new HashMap<>();
+  private final Map<ClassPath, TestPlatform> platforms = new HashMap<>();
+  private Optional<JavaBuild> build = Optional.empty();
 
   /**
    * A top-level class.
    *
    * @param source its source file; from the source root if the real one is not known
+   * @param platform on which the project runs its tests
    */
-  public record Entry(String name, ClassPath classPath, Path source, int methods) {}
+  record Entry(String name, ClassPath classPath, Path source, int methods, TestPlatform platform) {
+    /** The platform with the framework that the user has chosen. */
+    TestPlatform platform(Optional<JUnit> framework) {
+      return new TestPlatform(framework.orElse(platform.junit()), platform.jdk());
+    }
+  }
 
   /**
    * Finds or builds the classes.
    *
    * @throws DiagnosticException if that fails, or there is none to test
    */
-  public JavaCode(JavaInput input) {
-    this(input, true);
-  }
-
-  /** The same for commands that must not run the user's build. */
-  static JavaCode withoutMaven(JavaInput input) {
-    return new JavaCode(input, false);
-  }
-
-  private JavaCode(JavaInput input, boolean runsMaven) {
+  JavaCode(JavaInput input, BuildUse use, Consumer<String> notes) {
     this.input = input;
-    this.runsMaven = runsMaven;
     try {
-      input.path().ifPresentOrElse(this::open, () -> addNamed(classPath(List.of())));
+      input
+          .path()
+          .ifPresentOrElse(path -> open(path, use, notes), () -> addNamed(classPath(List.of())));
       if (classes.isEmpty()) {
         throw input
             .className()
@@ -81,7 +99,6 @@ public final class JavaCode implements AutoCloseable {
   /** One class that was found or built before. */
   JavaCode(JavaInput input, Entry entry) {
     this.input = input;
-    this.runsMaven = false;
     classPaths.add(entry.classPath());
     classes.add(entry);
   }
@@ -96,7 +113,7 @@ public final class JavaCode implements AutoCloseable {
             .replaceFirst("\\.java$", "Test.java"));
   }
 
-  public List<Entry> classes() {
+  List<Entry> classes() {
     return classes;
   }
 
@@ -105,7 +122,7 @@ public final class JavaCode implements AutoCloseable {
     return untested;
   }
 
-  public JavaInput input() {
+  JavaInput input() {
     return input;
   }
 
@@ -118,63 +135,128 @@ public final class JavaCode implements AutoCloseable {
         .orElse(Path.of(""));
   }
 
+  /** A source file from the root. Only a build finds sources outside it. */
+  Path fromRoot(Path given) {
+    Path root = root().toAbsolutePath().normalize();
+    Path source = given.toAbsolutePath().normalize();
+    boolean own = source.startsWith(root) || build.isPresent();
+    return own && Files.exists(source) ? root.relativize(source) : given;
+  }
+
+  /** Empty unless Maven or Gradle has compiled the classes. */
+  Optional<JavaBuild> build() {
+    return build;
+  }
+
+  Optional<BuiltModule> moduleOf(Entry entry) {
+    return Optional.ofNullable(modules.get(entry.classPath()));
+  }
+
   Path scratch() {
     return scratch.path();
   }
 
-  private void open(Path path) {
+  private void open(Path path, BuildUse use, Consumer<String> notes) {
     if (!Files.exists(path)) {
       throw DiagnosticException.user("file-missing", "there is no file " + path, "");
     }
-    String name = path.toString();
-    if (name.endsWith(".class")) {
+    if (path.toString().endsWith(".class")) {
       throw DiagnosticException.user(
           "bad-path",
           path + " is a single class file",
           "name the class with --class, and the folder above its package folders with"
               + " --class-path");
-    } else if (name.endsWith(".java")) {
-      openFile(path);
-    } else if (runsMaven
-        && (name.endsWith(MavenProject.POM) || Files.exists(path.resolve(MavenProject.POM)))) {
-      Path root = Files.isDirectory(path) ? path : path.resolve("..").normalize();
-      MavenModules maven = MavenProject.build(root, scratch.path());
-      untested.putAll(maven.untested());
-      maven.modules().forEach(module -> addAll(classPath(module.classPath()), module.sources()));
+    }
+    Optional<ModuleFolder> named = ModuleFolder.at(path).filter(_ -> use != BuildUse.NEVER);
+    Optional<ModuleFolder> module = named.or(() -> moduleAround(path, use));
+    Path place = named.map(ModuleFolder::path).orElse(path);
+    if (input.build().isPresent()) {
+      addBuilt(input.build().get(), Optional.empty());
+    } else if (module.isEmpty()) {
+      addWithoutBuild(place);
     } else {
-      List<Path> sources =
-          JavaInput.files(path, ".java").stream()
-              .filter(each -> !NOT_MAIN_SOURCE.matcher(path.relativize(each).toString()).matches())
-              .toList();
-      addAll(
-          classPath(List.of(sources.isEmpty() ? path : compiled(sources, input.classPath()))),
-          sources);
+      boolean required =
+          use == BuildUse.REQUIRED || named.filter(it -> it.tool() == BuildTool.MAVEN).isPresent();
+      build(module.get(), place, required, notes);
     }
   }
 
-  /** A file of a Maven module gets that module's dependencies if it does not compile without. */
-  private void openFile(Path file) {
-    ClassPath classPath;
+  /** With {@code --class-path}, the user asks for sources to be compiled by themselves. */
+  private Optional<ModuleFolder> moduleAround(Path path, BuildUse use) {
+    boolean wanted =
+        use == BuildUse.REQUIRED || (use == BuildUse.PREFERRED && input.classPath().isEmpty());
+    return ModuleFolder.around(path).filter(_ -> wanted && !sourcesIn(path).isEmpty());
+  }
+
+  private void build(ModuleFolder module, Path path, boolean required, Consumer<String> notes) {
+    JavaBuild built;
     try {
-      classPath = classPath(List.of(compiled(List.of(file), input.classPath())));
+      built = module.build(scratch.path(), notes);
     } catch (DiagnosticException e) {
-      Path root = SourceBuild.rootOf(file).toAbsolutePath().normalize();
-      Path module = root.resolve("../../..").normalize();
-      if (!runsMaven
-          || !root.endsWith("src/main/java")
-          || !Files.exists(module.resolve(MavenProject.POM))
-          || !input.classPath().isEmpty()) {
+      if (required
+          || !e.diagnostic().code().matches("(maven|gradle)-.*")
+          || sourcesIn(path).isEmpty()) {
         throw e;
       }
-      classPath =
-          classPath(
-              MavenProject.build(module, scratch.path()).modules().stream()
-                  .findFirst()
-                  .orElseThrow(() -> e)
-                  .classPath());
+      try {
+        addWithoutBuild(path);
+      } catch (DiagnosticException _) {
+        throw e;
+      }
+      notes.accept(
+          "warning: %s; Farkas compiles the sources without the build"
+              .formatted(e.diagnostic().message()));
+      return;
     }
-    addAll(classPath, List.of(file));
-    classes.removeIf(each -> !each.source().equals(file));
+    boolean whole = ProjectFiles.real(path).equals(ProjectFiles.real(module.path()));
+    if (whole || built.modules().stream().anyMatch(it -> !within(path, it.sources()).isEmpty())) {
+      addBuilt(built, Optional.of(path).filter(_ -> !whole));
+    } else {
+      addWithoutBuild(path);
+    }
+  }
+
+  /** Adds the classes of a build, or only those of a source file or folder. */
+  private void addBuilt(JavaBuild built, Optional<Path> part) {
+    build = Optional.of(built);
+    for (BuiltModule module : built.modules()) {
+      ClassPath classPath = classPath(module.classPath());
+      modules.put(classPath, module);
+      List<Path> sources = part.map(it -> within(it, module.sources())).orElse(module.sources());
+      module.classFolders().forEach(folder -> addAll(classPath, folder, sources));
+      classes.removeIf(
+          it ->
+              part.isPresent()
+                  && it.classPath().equals(classPath)
+                  && !sources.contains(it.source()));
+    }
+    untested.putAll(part.isEmpty() ? built.untested() : Map.of());
+  }
+
+  /** The files that are at or below a path, named from it. */
+  private static List<Path> within(Path path, List<Path> files) {
+    Path real = ProjectFiles.real(path);
+    return files.stream()
+        .map(ProjectFiles::real)
+        .filter(each -> each.startsWith(real))
+        .map(each -> path.resolve(real.relativize(each)))
+        .toList();
+  }
+
+  private static List<Path> sourcesIn(Path path) {
+    return path.toString().endsWith(".java")
+        ? List.of(path)
+        : ProjectFiles.below(path, ".java").stream()
+            .filter(each -> !NOT_MAIN_SOURCE.matcher(path.relativize(each).toString()).matches())
+            .toList();
+  }
+
+  private void addWithoutBuild(Path path) {
+    List<Path> sources = sourcesIn(path);
+    Path folder = sources.isEmpty() ? path : compiled(sources, input.classPath());
+    addAll(classPath(List.of(folder)), folder, sources);
+    // The compiler has also written the classes that a single file needs.
+    classes.removeIf(each -> sources.contains(path) && !each.source().equals(path));
   }
 
   /** Whether a class path entry is temporary, also if the driver of a campaign has made it. */
@@ -219,9 +301,9 @@ public final class JavaCode implements AutoCloseable {
     return Optional.ofNullable(found);
   }
 
-  private void addAll(ClassPath classPath, List<Path> sources) {
+  private void addAll(ClassPath classPath, Path folder, List<Path> sources) {
     Optional<String> only = input.className().map(name -> topLevel(name, classPath).orElse(name));
-    for (String name : classPath.classesIn(classPath.entries().getFirst())) {
+    for (String name : classPath.classesIn(folder)) {
       if (only.map(name::equals).orElse(true)) {
         add(name, classPath, sources);
       }
@@ -247,12 +329,40 @@ public final class JavaCode implements AutoCloseable {
     }
     // Results are stored by the name of the class.
     Path first = sourceOfClass.putIfAbsent(name, file);
-    if (first == null) {
-      classes.add(new Entry(name, classPath, file, (int) methods));
+    if (first == null && isShadowed(name, classPath)) {
+      untested.put(file, "a test class of its module has the same name, %s".formatted(name));
+    } else if (first == null) {
+      classes.add(new Entry(name, classPath, file, (int) methods, platform(classPath, node)));
     } else if (!first.equals(file)) {
       untested.put(
           file, "another module has a class %s too; test this module by itself".formatted(name));
     }
+  }
+
+  private boolean isShadowed(String name, ClassPath classPath) {
+    BuiltModule module = modules.get(classPath);
+    return module != null
+        && module.classFolders().stream()
+            .map(each -> each.toAbsolutePath().normalize())
+            .noneMatch(classPath.entryOf(name).orElseThrow()::equals);
+  }
+
+  private TestPlatform platform(ClassPath classPath, ClassNode node) {
+    return platforms.computeIfAbsent(
+        classPath,
+        _ -> {
+          BuiltModule module = modules.get(classPath);
+          int release = ClassPath.release(node);
+          return module == null
+              ? TestPlatform.of(classPath)
+              : new TestPlatform(
+                  new JUnitSetup(build.orElseThrow().tool(), module, classPath).framework(),
+                  module
+                      .javaHome()
+                      .flatMap(Jdk::at)
+                      .filter(each -> each.release() >= release)
+                      .orElseGet(() -> Jdk.find(release)));
+        });
   }
 
   private DiagnosticException notFound(String name) {

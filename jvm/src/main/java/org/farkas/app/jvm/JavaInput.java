@@ -1,15 +1,16 @@
 package org.farkas.app.jvm;
 
 import java.io.File;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.farkas.app.jvm.builds.BuildTool;
+import org.farkas.app.jvm.builds.JavaBuild;
 import org.farkas.base.DiagnosticException;
+import org.farkas.base.ProjectFiles;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -17,42 +18,46 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param path a source file, a jar or a folder
  * @param className the only class to test
+ * @param build the modules of the project at the path, if the caller has built them
  */
 @NullMarked
-public record JavaInput(Optional<Path> path, Optional<String> className, List<Path> classPath) {
-  private static final int MAX_DEPTH = 16;
+public record JavaInput(
+    Optional<Path> path,
+    Optional<String> className,
+    List<Path> classPath,
+    Optional<JavaBuild> build) {
+  public JavaInput(Optional<Path> path, Optional<String> className, List<Path> classPath) {
+    this(path, className, classPath, Optional.empty());
+  }
+
+  /** The same for a project that is built already, so that Farkas starts no build tool. */
+  public JavaInput builtAs(JavaBuild built) {
+    return new JavaInput(path, className, classPath, Optional.of(built));
+  }
 
   /** Whether a path holds Java code rather than C. */
   public static boolean isJava(Path path) {
     if (!Files.isDirectory(path)) {
-      return path.toString().matches(".*(\\.(java|jar|class)|pom\\.xml)");
+      return path.toString().matches(".*(\\.(java|jar|class)|pom\\.xml)")
+          || BuildTool.of(path).isPresent();
     }
     if (Stream.of("compile_commands.json", "CMakeLists.txt")
         .map(path::resolve)
         .anyMatch(Files::exists)) {
       return false;
     }
-    return Files.exists(path.resolve(MavenProject.POM))
-        || (files(path, ".c").isEmpty()
-            && !(files(path, ".java").isEmpty() && files(path, ".class").isEmpty()));
+    Optional<BuildTool> tool = BuildTool.of(path);
+    return tool.equals(Optional.of(BuildTool.MAVEN))
+        || ((tool.isPresent() || !has(path, ".c")) && (has(path, ".java") || has(path, ".class")));
+  }
+
+  private static boolean has(Path folder, String ending) {
+    return !ProjectFiles.below(folder, ending).isEmpty();
   }
 
   /** Whether it stands for many classes, which get one report. */
   public boolean isProject() {
     return className.isEmpty() && path.filter(each -> each.toString().endsWith(".java")).isEmpty();
-  }
-
-  /** The files below a folder with this ending, without those in hidden folders. */
-  static List<Path> files(Path folder, String ending) {
-    try (Stream<Path> all =
-        Files.find(
-            folder,
-            MAX_DEPTH,
-            (file, facts) -> !facts.isDirectory() && file.toString().endsWith(ending))) {
-      return all.filter(each -> !("/" + folder.relativize(each)).contains("/.")).sorted().toList();
-    } catch (IOException | UncheckedIOException _) {
-      return List.of();
-    }
   }
 
   /** Splits class paths as {@code java} does: at colons, with {@code folder/*} for all its jars. */
@@ -72,7 +77,9 @@ public record JavaInput(Optional<Path> path, Optional<String> className, List<Pa
       }
       entries.addAll(
           each.endsWith("*")
-              ? files(entry, ".jar").stream().filter(jar -> entry.equals(jar.getParent())).toList()
+              ? ProjectFiles.below(entry, ".jar").stream()
+                  .filter(jar -> entry.equals(jar.getParent()))
+                  .toList()
               : List.of(entry));
     }
     return entries;

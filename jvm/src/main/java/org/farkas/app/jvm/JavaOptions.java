@@ -10,16 +10,23 @@ import org.farkas.criteria.Criterion;
 import org.farkas.criteria.ExceptionsCriterion;
 import org.farkas.criteria.MutationCriterion;
 import org.farkas.job.Work;
+import org.farkas.jvm.run.JUnit;
 import org.farkas.jvm.search.JavaStrategy;
 import org.jspecify.annotations.NullMarked;
 
-/** The options of {@code generate} for Java. */
+/**
+ * The options of {@code generate} for Java.
+ *
+ * @param framework empty for the one that the project has
+ */
 @NullMarked
 public record JavaOptions(
     Criterion criterion,
     JavaStrategy strategy,
     Work work,
     boolean assertsAllCalls,
+    Optional<JUnit> framework,
+    boolean install,
     Path out,
     boolean force,
     boolean allowUncontained) {

@@ -1,6 +1,5 @@
 package org.farkas.app.jvm;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,19 +10,19 @@ import org.farkas.criteria.ExceptionsCriterion;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.UserInterface;
 import org.farkas.job.Version;
-import org.farkas.job.output.OutputFolder;
 import org.farkas.job.project.FileFilter;
 import org.farkas.job.project.Parcel;
 import org.farkas.job.project.Project;
 import org.farkas.job.project.ProjectJob;
 import org.farkas.job.project.ProjectOptions;
 import org.farkas.job.project.SearchTime;
+import org.farkas.jvm.run.TestPlatform;
 import org.farkas.report.Untested;
 import org.jspecify.annotations.NullMarked;
 
-/** The classes of a Maven project, a folder or a jar, as a project run. */
+/** The classes of a Maven or Gradle project, a folder or a jar, as a project run. */
 @NullMarked
-public final class JavaProject implements Project {
+final class JavaProject implements Project {
 
   private final JavaCode code;
   private final FileFilter filter;
@@ -50,32 +49,20 @@ public final class JavaProject implements Project {
     this.chosen = choose();
   }
 
-  public static ProjectJob.Outcome run(
-      JavaInput input,
-      FileFilter filter,
-      JavaOptions options,
-      ProjectOptions project,
-      UserInterface user,
-      Budget whole) {
-    new OutputFolder(options.out(), "", true).check();
-    user.status("", "building " + input.path().orElseThrow());
-    try (JavaCode code = new JavaCode(input)) {
-      user.finished("");
-      JavaProject all = new JavaProject(code, filter, options, project, user);
-      long least = all.chosen.size() * ClassRun.DELIVERY_MILLIS / project.cores();
-      if (project.totalMillis().orElse(least) < least) {
-        user.note(
-            "--total-budget will be exceeded: compiling and trying the suites alone takes about %d s"
-                .formatted(least / 1000));
-      }
-      return new ProjectJob(all, project, user, whole).run();
+  ProjectJob.Outcome run(Budget whole) {
+    long least = chosen.size() * ClassRun.DELIVERY_MILLIS / project.cores();
+    if (project.totalMillis().orElse(least) < least) {
+      user.note(
+          "--total-budget will be exceeded: compiling and trying the suites alone takes about %d s"
+              .formatted(least / 1000));
     }
+    return new ProjectJob(this, project, user, whole).run();
   }
 
   private List<JavaCode.Entry> choose() {
     List<JavaCode.Entry> taken =
         code.classes().stream()
-            .filter(each -> isChosen(fromRoot(each.source()), each.name()))
+            .filter(each -> isChosen(code.fromRoot(each.source()), each.name()))
             .toList();
     if (taken.isEmpty()) {
       throw DiagnosticException.user(
@@ -86,7 +73,7 @@ public final class JavaProject implements Project {
     filter
         .unusedIncludes(
             code.classes().stream()
-                .flatMap(each -> names(fromRoot(each.source()), each.name()).stream())
+                .flatMap(each -> names(code.fromRoot(each.source()), each.name()).stream())
                 .toList())
         .forEach(user::note);
     return taken;
@@ -97,7 +84,12 @@ public final class JavaProject implements Project {
     return chosen.stream()
         .map(
             it ->
-                new JavaCode.Entry(it.name(), it.classPath(), fromRoot(it.source()), it.methods()))
+                new JavaCode.Entry(
+                    it.name(),
+                    it.classPath(),
+                    code.fromRoot(it.source()),
+                    it.methods(),
+                    it.platform()))
         .<Source>map(Module::new)
         .toList();
   }
@@ -108,21 +100,13 @@ public final class JavaProject implements Project {
     code.untested()
         .forEach(
             (source, reason) -> {
-              Path file = fromRoot(source);
+              Path file = code.fromRoot(source);
               String name = file.toString().replaceAll("^(.*/)?src/(main/java/)?|\\.java$", "");
               if (isChosen(file, name.replace('/', '.'))) {
                 untested.add(Untested.ofFile(file.toString(), reason));
               }
             });
     return untested;
-  }
-
-  /** Only Maven finds sources outside the root. */
-  private Path fromRoot(Path given) {
-    Path root = code.root().toAbsolutePath().normalize();
-    Path source = given.toAbsolutePath().normalize();
-    boolean own = source.startsWith(root) || Files.exists(root.resolve(MavenProject.POM));
-    return own && Files.exists(source) ? root.relativize(source) : given;
   }
 
   /** What a glob may match: the file, the qualified or simple name, or the package's folders. */
@@ -165,6 +149,7 @@ public final class JavaProject implements Project {
 
     @Override
     public Opened open() {
+      TestPlatform platform = entry.platform(options.framework());
       String settings =
           List.of(
                   Version.text(),
@@ -172,7 +157,9 @@ public final class JavaProject implements Project {
                   options.criterion().name().replace(ExceptionsCriterion.NAME, "exceptions/branch"),
                   options.strategy().toString(),
                   options.work() + (options.assertsAllCalls() ? " all calls" : ""),
-                  project.totalMillis())
+                  project.totalMillis(),
+                  platform.junit(),
+                  platform.jdk().release())
               .toString();
       String fingerprint = fingerprints.of(entry, settings);
       Optional<ClassRun.State> before = run.stored();

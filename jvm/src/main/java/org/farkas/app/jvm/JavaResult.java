@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.farkas.app.certify.CertificateChecks;
 import org.farkas.app.report.ResultLanguage;
 import org.farkas.base.json.RecordJson;
@@ -16,11 +18,24 @@ import org.jspecify.annotations.NullMarked;
 /** The stored result of a Java class, for reports. */
 @NullMarked
 public record JavaResult(Path folder, CertificateChecks checks) implements ResultLanguage {
+  private static final String SOURCES = "src/main/java";
+
+  /** Where Maven and Gradle put the classes and the jar of a module. */
+  private static final Pattern CLASS_FOLDER =
+      Pattern.compile("/(target/classes|build/classes/java/main|(target|build/libs)/[^/]+\\.jar)$");
+
   /** Has no source hash, because the result's own is that of class files. */
   @Override
   public Origin origin() {
-    List<Path> roots = List.of(Path.of(""), Path.of("src/main/java"));
     JsonNode subject = RecordJson.tree(folder.resolve(StoredClass.FILE_NAME));
+    Stream<Path> besideClasses =
+        Stream.concat(Stream.of(subject.path("path")), subject.path("classPath").valueStream())
+            .map(each -> StoredClass.resolved(each.asText().replace('\0', '?'), folder).toString())
+            .map(each -> CLASS_FOLDER.matcher(each).replaceFirst("/" + SOURCES))
+            .filter(each -> each.endsWith(SOURCES))
+            .map(Path::of);
+    List<Path> roots =
+        Stream.concat(besideClasses, Stream.of(Path.of(""), Path.of(SOURCES))).toList();
     return new Origin(Optional.empty(), roots, List.of(), subject.path("classPath"));
   }
 

@@ -18,6 +18,7 @@ import org.farkas.job.options.PublishedSystem;
 import org.farkas.job.options.RunOptions;
 import org.farkas.job.options.Settings;
 import org.farkas.jvm.generate.Component;
+import org.farkas.jvm.run.JUnit;
 import org.farkas.jvm.search.JavaStrategy;
 import org.farkas.report.ProjectReport.Requirement;
 import org.jspecify.annotations.NullMarked;
@@ -45,9 +46,24 @@ public final class JavaSettings {
         strategy,
         work.alone(work.seed(), work.minimisation()),
         settings.convert(JavaSettings::assertsAllCalls),
+        settings.convert(JavaSettings::framework),
+        settings.get(Options.INSTALL),
         settings.get(Options.OUT),
         settings.get(Options.FORCE),
         settings.get(Options.ALLOW_UNCONTAINED));
+  }
+
+  private static Optional<JUnit> framework(Settings settings) {
+    return settings
+        .find(Options.FRAMEWORK)
+        .map(
+            name ->
+                JUnit.named(name)
+                    .orElseThrow(
+                        () ->
+                            bad(
+                                "Java has no framework '" + name + "'",
+                                "the choices are junit4, junit5 and junit6")));
   }
 
   private static boolean assertsAllCalls(Settings settings) {

@@ -12,6 +12,7 @@ import org.farkas.criteria.MutantRun;
 import org.farkas.jvm.classes.ClassModel;
 import org.farkas.jvm.classes.ClassUnit;
 import org.farkas.jvm.mutants.ClassMutants;
+import org.farkas.jvm.run.JUnit;
 import org.farkas.jvm.run.Launcher;
 import org.farkas.jvm.search.Goals;
 import org.farkas.jvm.sequence.Catalog;
@@ -33,8 +34,16 @@ record OpenClass(
     Goals goals,
     Launcher launcher,
     Optional<ClassMutants> mutants) {
+  static OpenClass of(JavaCode code, JavaCode.Entry entry, JavaOptions options) {
+    return of(code, entry, options.criterion(), options.framework(), options.allowUncontained());
+  }
+
   static OpenClass of(
-      JavaCode code, JavaCode.Entry entry, Criterion criterion, boolean allowUncontained) {
+      JavaCode code,
+      JavaCode.Entry entry,
+      Criterion criterion,
+      Optional<JUnit> framework,
+      boolean allowUncontained) {
     ClassUnit unit = new ClassUnit(entry.classPath(), entry.name());
     Catalog catalog = new Catalog(unit);
     boolean exceptions = JavaOptions.coverage(criterion) instanceof ExceptionsCriterion;
@@ -47,7 +56,7 @@ record OpenClass(
         new ClassModel(unit, entry.source(), mutants.map(ClassMutants::all).orElse(List.of())),
         catalog,
         new Goals(catalog, exceptions),
-        new Launcher(unit, exceptions, code.scratch(), allowUncontained),
+        new Launcher(unit, exceptions, code.scratch(), allowUncontained, entry.platform(framework)),
         mutants);
   }
 

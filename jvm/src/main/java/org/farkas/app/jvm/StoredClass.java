@@ -1,33 +1,44 @@
 package org.farkas.app.jvm;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.json.RecordJson;
 import org.farkas.criteria.Criterion;
+import org.farkas.jvm.run.JUnit;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * {@code subject.json}: where the code of a class's suite is, so that it can be run again. Paths
- * are relative to the class's output folder; those in the local Maven repository start with {@code
- * ~}.
+ * are relative to the class's output folder; those in the caches of Maven and Gradle start with
+ * {@code ~}.
  *
  * @param path the source file or project; empty if the class came from the class path
+ * @param framework as {@code --framework} names it
  */
 @NullMarked
 public record StoredClass(
-    int format, String className, String path, List<String> classPath, String criterion) {
+    int format,
+    String className,
+    String path,
+    List<String> classPath,
+    String criterion,
+    String framework) {
   public static final String FILE_NAME = "subject.json";
 
   private static final int FORMAT = 1;
   static final Path HOME = Path.of(System.getProperty("user.home"));
 
-  static StoredClass of(JavaInput input, String className, Criterion criterion, Path folder) {
+  static StoredClass of(
+      JavaInput input, String className, Criterion criterion, JUnit framework, Path folder) {
     Function<Path, String> relative = path -> stored(path, folder);
     List<Path> classPath =
         input.classPath().isEmpty() && input.path().isEmpty()
@@ -38,7 +49,8 @@ public record StoredClass(
         className,
         input.path().map(relative).orElse(""),
         classPath.stream().map(relative).toList(),
-        criterion.name());
+        criterion.name(),
+        framework.flag());
   }
 
   /** A path as the files in a class's output folder name it. */
@@ -54,15 +66,19 @@ public record StoredClass(
         : ProjectFiles.real(folder).resolve(name).normalize();
   }
 
-  /** The name of a file in the local Maven repository, starting with {@code ~}. */
+  /** The name of a file in the cache of Maven or Gradle, starting with {@code ~}. */
   static Optional<String> fromHome(Path path) {
     return Optional.of(path.toAbsolutePath())
-        .filter(each -> each.startsWith(HOME.resolve(".m2")))
+        .filter(each -> Stream.of(".m2", ".gradle").map(HOME::resolve).anyMatch(each::startsWith))
         .map(each -> "~/" + HOME.relativize(each));
   }
 
   static StoredClass read(Path folder) {
-    return RecordJson.read(folder.resolve(FILE_NAME), StoredClass.class)
+    JsonNode stored = RecordJson.tree(folder.resolve(FILE_NAME));
+    if (stored instanceof ObjectNode members && !members.has("framework")) {
+      members.put("framework", JUnit.JUNIT5.flag()); // older versions wrote no other
+    }
+    return RecordJson.read(stored, StoredClass.class)
         .filter(
             each -> each.format() == FORMAT && JavaOptions.criterion(each.criterion()).isPresent())
         .orElseThrow(
@@ -83,11 +99,16 @@ public record StoredClass(
         JavaInput.parseClassPath(classPath.stream().map(absolute).map(Path::toString).toList()));
   }
 
+  /** The path of a class's suite among its {@link #tests}. */
+  static String suitePath(String className) {
+    return className.replace('.', '/') + "Test.java";
+  }
+
   /** The test sources in a class's output folder, by their paths. */
   static Map<String, String> tests(Path folder) {
     Path root = folder.resolve("tests");
     Map<String, String> sources = new TreeMap<>();
-    JavaInput.files(root, ".java")
+    ProjectFiles.below(root, ".java")
         .forEach(each -> sources.put(root.relativize(each).toString(), SourceBuild.read(each)));
     return sources;
   }

@@ -6,7 +6,6 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.farkas.app.config.RunConfiguration;
@@ -15,8 +14,6 @@ import org.farkas.job.ExitStatus;
 import org.farkas.job.RecordingUser;
 import org.farkas.job.options.Option;
 import org.farkas.job.options.Settings;
-import org.farkas.job.project.FileFilter;
-import org.farkas.job.project.ProjectJob;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
@@ -55,12 +52,11 @@ class JavaAloneTest {
             RunConfiguration.find(Settings.NONE, source, Optional.empty()));
     Settings settings = configuration.settings();
 
-    ProjectJob.Outcome outcome =
-        ClassJobs.generate(
+    JavaJob.Result outcome =
+        JavaJob.generate(
             JavaSettings.input(Optional.of(source), settings),
-            new FileFilter(List.of(), List.of()),
-            JavaSettings.options(settings),
-            configuration.unitOptions("branch"),
+            configuration,
+            Optional.empty(),
             new RecordingUser(),
             Budget.ofMillis(120_000));
 

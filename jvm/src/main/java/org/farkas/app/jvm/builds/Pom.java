@@ -1,4 +1,4 @@
-package org.farkas.app.jvm;
+package org.farkas.app.jvm.builds;
 
 import java.io.IOException;
 import java.io.StringReader;
@@ -57,6 +57,13 @@ record Pom(String name, String text, List<Pom> children) {
       found = found.flatMap(each -> each.children.stream()).filter(each -> each.name.equals(step));
     }
     return found;
+  }
+
+  /** The POM files of the modules that this project or profile lists, if it is in this file. */
+  Stream<Path> modules(Path file) {
+    return all("modules/module")
+        .map(each -> file.resolveSibling(each.text()))
+        .map(each -> Files.isDirectory(each) ? each.resolve(MavenProject.POM) : each);
   }
 
   /** The text of the first element at a path; empty if there is none. */

@@ -1,4 +1,4 @@
-package org.farkas.app.jvm;
+package org.farkas.app.jvm.builds;
 
 import java.io.File;
 import java.io.IOException;
@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,19 +24,9 @@ final class MavenModules {
   /** The name of a module's class path file; Maven fills it in. */
   static final String CLASS_PATH_FILE = "${project.groupId}+${project.artifactId}";
 
-  /** A module's classes followed by its dependencies, and its source files. */
-  record Module(List<Path> classPath, List<Path> sources) {
-    private Module with(Module other) {
-      return new Module(union(classPath, other.classPath), union(sources, other.sources));
-    }
-
-    private static List<Path> union(List<Path> first, List<Path> second) {
-      return Stream.concat(first.stream(), second.stream()).distinct().toList();
-    }
-  }
-
-  private final Path root;
-  private final Map<Path, Module> byClassFolder = new LinkedHashMap<>();
+  private final ModuleFolder root;
+  private final Optional<Path> jdk;
+  private final Map<Path, BuiltModule> byClassFolder = new LinkedHashMap<>();
   private final Map<Path, String> untested = new LinkedHashMap<>();
   private final Set<String> built;
   private final Set<Path> visited = new HashSet<>();
@@ -46,16 +37,17 @@ final class MavenModules {
    * @param effective the effective POM of each module of the build
    * @param classPaths the folder of their class path files
    */
-  MavenModules(Path root, List<Pom> effective, Path classPaths) {
+  MavenModules(ModuleFolder root, List<Pom> effective, Path classPaths, Optional<Path> jdk) {
+    this.jdk = jdk;
     this.root = root;
     this.built = effective.stream().map(pom -> pom.text("artifactId")).collect(Collectors.toSet());
     effective.forEach(pom -> add(pom, classPaths));
-    visit(root.resolve(MavenProject.POM), "");
+    visit(root.path().resolve(MavenProject.POM), "");
     modules().forEach(module -> module.sources().forEach(untested::remove));
   }
 
   /** The modules that have classes. Those that share their class folder are one. */
-  List<Module> modules() {
+  List<BuiltModule> modules() {
     return List.copyOf(byClassFolder.values());
   }
 
@@ -66,10 +58,10 @@ final class MavenModules {
 
   private void add(Pom pom, Path classPaths) {
     String name = pom.text("artifactId");
-    Path classes = fromRoot(Path.of(pom.text("build/outputDirectory")));
+    Path classes = root.named(Path.of(pom.text("build/outputDirectory")));
     Path dependencies = classPaths.resolve(pom.text("groupId") + "+" + name);
     List<Path> sources = sources(pom);
-    if (JavaInput.files(classes, ".class").isEmpty()) {
+    if (ProjectFiles.below(classes, ".class").isEmpty()) {
       if (!pom.text("packaging").equals("pom")) {
         omit(sources, "Maven wrote no class of module %s into %s".formatted(name, shown(classes)));
       }
@@ -79,14 +71,39 @@ final class MavenModules {
           "Maven wrote no class path for module %s; its pom.xml may configure maven-dependency-plugin for all goals"
               .formatted(name));
     } else {
-      List<Path> classPath = new ArrayList<>(List.of(classes));
+      Path tests = Path.of(pom.text("build/testOutputDirectory"));
+      List<Path> classPath = new ArrayList<>(List.of(tests, classes));
       Stream.of(text(dependencies).strip().split(File.pathSeparator))
           .filter(each -> !each.isEmpty())
           .map(Path::of)
-          .filter(each -> Files.isDirectory(each) || each.toString().endsWith(".jar"))
           .forEach(classPath::add);
-      byClassFolder.merge(classes, new Module(classPath, sources), Module::with);
+      byClassFolder.merge(
+          classes,
+          new BuiltModule(
+              name,
+              List.of(classes),
+              classPath,
+              classPath,
+              sources,
+              root.named(Path.of(pom.text("build/testSourceDirectory"))),
+              jdk,
+              pom.all("build/plugins/plugin")
+                  .filter(each -> each.text("artifactId").equals("maven-surefire-plugin"))
+                  .allMatch(each -> MavenProject.runsJunitPlatform(each.text("version")))),
+          MavenModules::merged);
     }
+  }
+
+  private static BuiltModule merged(BuiltModule first, BuiltModule second) {
+    return new BuiltModule(
+        first.name(),
+        first.classFolders(),
+        Stream.concat(first.classPath().stream(), second.classPath().stream()).toList(),
+        first.compileClassPath(),
+        Stream.concat(first.sources().stream(), second.sources().stream()).distinct().toList(),
+        first.testFolder(),
+        first.javaHome(),
+        first.junitPlatform());
   }
 
   /** Only the compiler's list of its inputs shows the source folders that plug-ins add. */
@@ -94,13 +111,13 @@ final class MavenModules {
     Path status =
         Path.of(pom.text("build/directory"), "maven-status/maven-compiler-plugin/compile");
     Stream<Path> compiled =
-        JavaInput.files(status, "inputFiles.lst").stream()
+        ProjectFiles.below(status, "inputFiles.lst").stream()
             .flatMap(list -> text(list).lines())
             .map(Path::of)
             .filter(Files::isRegularFile);
     Path folder = Path.of(pom.text("build/sourceDirectory"));
-    return Stream.concat(JavaInput.files(folder, ".java").stream(), compiled)
-        .map(this::fromRoot)
+    return Stream.concat(ProjectFiles.below(folder, ".java").stream(), compiled)
+        .map(root::named)
         .distinct()
         .toList();
   }
@@ -118,7 +135,7 @@ final class MavenModules {
         Path sources =
             file.resolveSibling(folder.isEmpty() || folder.contains("${") ? "src/main" : folder);
         omit(
-            JavaInput.files(sources, ".java").stream().map(this::fromRoot).toList(),
+            ProjectFiles.below(sources, ".java").stream().map(root::named).toList(),
             "Maven builds module %s only in the profile %s; add -P%2$s to .mvn/maven.config"
                 .formatted(name, profile));
       }
@@ -128,12 +145,7 @@ final class MavenModules {
   }
 
   private void visitModules(Path file, Pom parent, String profile) {
-    parent
-        .all("modules/module")
-        .map(each -> file.resolveSibling(each.text()))
-        .forEach(
-            each ->
-                visit(Files.isDirectory(each) ? each.resolve(MavenProject.POM) : each, profile));
+    parent.modules(file).forEach(each -> visit(each, profile));
   }
 
   private void omit(List<Path> sources, String reason) {
@@ -142,14 +154,8 @@ final class MavenModules {
         .forEach(each -> untested.put(each, reason));
   }
 
-  /** Maven's paths are absolute; results name files from the root as the user gave it. */
-  private Path fromRoot(Path path) {
-    Path named = root.resolve(shown(path)).normalize();
-    return ProjectFiles.real(named).equals(ProjectFiles.real(path)) ? named : path;
-  }
-
   private Path shown(Path path) {
-    return ProjectFiles.real(root).relativize(ProjectFiles.real(path));
+    return ProjectFiles.real(root.path()).relativize(ProjectFiles.real(path));
   }
 
   private static String text(Path file) {

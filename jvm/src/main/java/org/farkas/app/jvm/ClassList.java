@@ -3,48 +3,21 @@ package org.farkas.app.jvm;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
 import java.util.SequencedMap;
-import org.farkas.base.Budget;
-import org.farkas.job.UnitFolder;
-import org.farkas.job.UserInterface;
-import org.farkas.job.project.FileFilter;
-import org.farkas.job.project.ProjectJob;
-import org.farkas.job.project.ProjectOptions;
-import org.farkas.job.project.UnitProject;
+import java.util.function.Consumer;
 import org.farkas.jvm.classes.ClassUnit;
 import org.farkas.jvm.classes.Goal;
 import org.jspecify.annotations.NullMarked;
 
-/** {@code generate} and {@code list} for the classes that the user names. */
+/** {@code list} for Java. */
 @NullMarked
-public final class ClassJobs {
-  private ClassJobs() {}
-
-  /** Generates a suite for each class, in a folder of its own. */
-  public static ProjectJob.Outcome generate(
-      JavaInput input,
-      FileFilter filter,
-      JavaOptions options,
-      ProjectOptions project,
-      UserInterface user,
-      Budget whole) {
-    try (JavaCode code = new JavaCode(input)) {
-      List<UnitFolder> units = new ArrayList<>();
-      for (JavaCode.Entry each : new JavaProject(code, filter, options, project, user).chosen) {
-        user.status("", "reading " + each.source());
-        OpenClass subject =
-            OpenClass.of(code, each, options.criterion(), options.allowUncontained());
-        units.add(new ClassSubject(code, subject, options, user, Optional.empty()).folder());
-      }
-      return UnitProject.run(units, project, user, whole);
-    }
-  }
+public final class ClassList {
+  private ClassList() {}
 
   /** A table of each class's methods and their targets; for a project, of its classes. */
-  public static String list(JavaInput input) {
+  public static String of(JavaInput input, Consumer<String> notes) {
     StringBuilder text = new StringBuilder();
-    try (JavaCode code = new JavaCode(input)) {
+    try (JavaCode code = new JavaCode(input, JavaCode.BuildUse.PREFERRED, notes)) {
       SequencedMap<String, List<Goal>> rows = new LinkedHashMap<>();
       for (JavaCode.Entry each : code.classes()) {
         for (Goal goal : new ClassUnit(each.classPath(), each.name()).goals()) {

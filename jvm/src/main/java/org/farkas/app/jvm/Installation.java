@@ -1,0 +1,188 @@
+package org.farkas.app.jvm;
+
+import static org.farkas.job.options.Values.bad;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.farkas.app.jvm.builds.BuiltModule;
+import org.farkas.app.jvm.builds.JavaBuild;
+import org.farkas.app.jvm.install.JUnitSetup;
+import org.farkas.app.jvm.install.TestFolder;
+import org.farkas.base.DiagnosticException;
+import org.farkas.job.ExitStatus;
+import org.farkas.job.UserInterface;
+import org.farkas.job.project.ProjectJob;
+import org.farkas.jvm.classes.ClassUnit;
+import org.farkas.jvm.run.JUnit;
+import org.farkas.jvm.suite.Javac;
+import org.farkas.report.ProjectReport;
+import org.farkas.report.coverage.Printable;
+import org.jspecify.annotations.NullMarked;
+
+/** {@code --install}: copies the suites of a run into the test folders of their modules. */
+@NullMarked
+final class Installation {
+  private final JavaCode code;
+  private final JavaBuild build;
+  private final JavaOptions options;
+  private final Map<BuiltModule, List<JavaCode.Entry>> classes = new LinkedHashMap<>();
+  private final Map<BuiltModule, DiagnosticException> withoutJunit = new LinkedHashMap<>();
+  private final Map<TestFolder.Effect, Integer> counts = new EnumMap<>(TestFolder.Effect.class);
+  private final Set<Path> folders = new LinkedHashSet<>();
+  private final List<String> remarks = new ArrayList<>();
+  private boolean findings;
+
+  /**
+   * Checks, before the search, that suites can be installed.
+   *
+   * @throws DiagnosticException if no module can take them
+   */
+  Installation(JavaCode code, List<JavaCode.Entry> chosen, JavaOptions options) {
+    this.code = code;
+    this.options = options;
+    this.build =
+        code.build()
+            .orElseThrow(
+                () ->
+                    bad(
+                        "--install needs the sources of a Maven or Gradle project",
+                        "name the folder with pom.xml or build.gradle, and choose classes with"
+                            + " --include"));
+    for (JavaCode.Entry each : chosen) {
+      classes.computeIfAbsent(code.moduleOf(each).orElseThrow(), _ -> new ArrayList<>()).add(each);
+    }
+    classes.forEach((module, entries) -> checkJunit(module, entries.getFirst()));
+    if (withoutJunit.size() == classes.size()) {
+      throw withoutJunit.values().iterator().next();
+    }
+  }
+
+  private void checkJunit(BuiltModule module, JavaCode.Entry any) {
+    JUnit framework = any.platform(options.framework()).junit();
+    List<String> missing =
+        new JUnitSetup(build.tool(), module, any.classPath()).missingFor(framework);
+    if (!missing.isEmpty()) {
+      withoutJunit.put(
+          module,
+          DiagnosticException.user(
+              "junit-missing",
+              "cannot install suites in module %s: its build does not run tests of JUnit %s"
+                  .formatted(module.name(), framework.flag().replace("junit", "")),
+              "add this to its build file: " + String.join(" ", missing)));
+    }
+  }
+
+  /** Installs the suites that have passed in a run. An interrupted run installs none. */
+  JavaJob.Result after(ProjectJob.Outcome outcome, UserInterface user) {
+    if (outcome.report().interrupted()) {
+      return new JavaJob.Result(outcome, "", outcome.status());
+    }
+    ExitStatus status = outcome.status();
+    for (BuiltModule module : build.modules()) {
+      try {
+        install(module, outcome.report());
+      } catch (DiagnosticException e) {
+        status = status.and(user.failed("", e));
+      }
+    }
+    return new JavaJob.Result(outcome, summary(), status);
+  }
+
+  private void install(BuiltModule module, ProjectReport report) {
+    TestFolder folder = new TestFolder(module);
+    for (String name : folder.deletedClasses()) {
+      put(folder, name, Optional.empty(), "its class no longer exists");
+    }
+    if (withoutJunit.containsKey(module)) {
+      throw withoutJunit.get(module);
+    }
+    for (JavaCode.Entry entry : classes.getOrDefault(module, List.of())) {
+      if (report.changes().stream().anyMatch(each -> each.function().equals(entry.name()))) {
+        remarks.add(
+            "%s: not installed, because its behaviour has changed; use --accept"
+                .formatted(entry.name()));
+      } else if (report.failures().stream().noneMatch(each -> isAbout(each, entry))) {
+        install(folder, entry);
+      }
+    }
+  }
+
+  private boolean isAbout(ProjectReport.Failure failure, JavaCode.Entry entry) {
+    return failure.file().equals(entry.name())
+        || failure.file().equals(code.fromRoot(entry.source()).toString());
+  }
+
+  private void install(TestFolder folder, JavaCode.Entry entry) {
+    Map<String, String> tests = StoredClass.tests(options.out().resolve(entry.name()));
+    String path = StoredClass.suitePath(entry.name());
+    findings |= tests.keySet().stream().anyMatch(each -> !each.equals(path));
+    Optional<String> suite = Optional.ofNullable(tests.get(path));
+    Optional<Javac.Problem> problem =
+        suite.flatMap(text -> compileError(folder.module(), entry, Map.of(path, text)));
+    problem.ifPresentOrElse(
+        each ->
+            remarks.add(
+                "%s: not installed, because it needs a library that tests have only at run time: %s"
+                    .formatted(entry.name(), each.message())),
+        () -> put(folder, entry.name(), suite, "its class has no tests now"));
+  }
+
+  /** The trial has compiled the suite against the run-time class path, which may have more. */
+  private static Optional<Javac.Problem> compileError(
+      BuiltModule module, JavaCode.Entry entry, Map<String, String> suite) {
+    if (module.compileClassPath().containsAll(module.classPath())) {
+      return Optional.empty();
+    }
+    int release = new ClassUnit(entry.classPath(), entry.name()).release();
+    return Javac.compile(suite, module.compileClassPath(), List.of(), release).problems().stream()
+        .findFirst();
+  }
+
+  private void put(TestFolder folder, String className, Optional<String> suite, String whyNone) {
+    TestFolder.Effect effect = folder.put(className, suite);
+    counts.merge(effect, 1, Integer::sum);
+    Path file = folder.file(className);
+    switch (effect) {
+      case ADDED, REPLACED, UNCHANGED -> folders.add(folder.module().testFolder());
+      case REMOVED -> remarks.add("%s: removed, because %s".formatted(file, whyNone));
+      case KEPT_EDITED ->
+          remarks.add(
+              "%s: kept, because it was edited; %s"
+                  .formatted(file, suite.isEmpty() ? whyNone : "delete it to get the new suite"));
+      case KEPT_FOREIGN -> remarks.add("%s: kept, because Farkas did not write it".formatted(file));
+      case NONE -> {}
+    }
+  }
+
+  private String summary() {
+    int added = counts.getOrDefault(TestFolder.Effect.ADDED, 0);
+    int replaced = counts.getOrDefault(TestFolder.Effect.REPLACED, 0);
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        folders.isEmpty()
+            ? "Installed no suite."
+            : "Installed suites in %s: %d new, %d replaced, %d unchanged."
+                .formatted(
+                    folders.size() == 1 ? folders.iterator().next() : folders.size() + " modules",
+                    added,
+                    replaced,
+                    counts.getOrDefault(TestFolder.Effect.UNCHANGED, 0)));
+    remarks.forEach(each -> lines.add("  " + each));
+    if (findings) {
+      lines.add(
+          "The tests of findings are not installed, because they fail once the fault is fixed.");
+    }
+    if (added + replaced > 0) {
+      lines.addAll(build.formatAdvice());
+    }
+    return lines.stream().map(Printable::line).collect(Collectors.joining("\n", "", "\n"));
+  }
+}

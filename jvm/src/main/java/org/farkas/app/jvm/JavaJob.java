@@ -1,0 +1,92 @@
+package org.farkas.app.jvm;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.farkas.app.config.RunConfiguration;
+import org.farkas.base.Budget;
+import org.farkas.job.ExitStatus;
+import org.farkas.job.UnitFolder;
+import org.farkas.job.UserInterface;
+import org.farkas.job.options.Options;
+import org.farkas.job.options.Settings;
+import org.farkas.job.output.OutputFolder;
+import org.farkas.job.project.Cluster;
+import org.farkas.job.project.FileFilter;
+import org.farkas.job.project.ProjectJob;
+import org.farkas.job.project.ProjectOptions;
+import org.farkas.job.project.UnitProject;
+import org.jspecify.annotations.NullMarked;
+
+/** {@code generate} for Java, as the command line and build plugins call it. */
+@NullMarked
+public final class JavaJob {
+  private JavaJob() {}
+
+  /**
+   * A finished run.
+   *
+   * @param installation what {@code --install} has done, as lines for the user; else empty
+   * @param status of the search and the installation together
+   */
+  public record Result(ProjectJob.Outcome outcome, String installation, ExitStatus status) {}
+
+  /**
+   * Builds the code unless the input has a build, generates the suites, and installs them on
+   * request.
+   *
+   * @param cluster for a project whose classes run on other machines
+   * @throws DiagnosticException if the options are wrong, or the code cannot be built
+   */
+  public static Result generate(
+      JavaInput input,
+      RunConfiguration all,
+      Optional<Supplier<Cluster>> cluster,
+      UserInterface user,
+      Budget whole) {
+    RunConfiguration configuration = input.isProject() ? all : all.ofOneFile();
+    Settings settings = configuration.settings();
+    JavaOptions options = JavaSettings.options(settings);
+    String criterion = options.criterion().name();
+    ProjectOptions project =
+        input.isProject()
+            ? configuration.projectOptions(criterion, cluster)
+            : configuration.unitOptions(criterion);
+    FileFilter filter =
+        new FileFilter(settings.all(Options.INCLUDE), settings.all(Options.EXCLUDE));
+    if (input.isProject()) {
+      new OutputFolder(options.out(), "", true).check();
+    }
+    input.path().ifPresent(path -> user.status("", "building " + path));
+    JavaCode.BuildUse use =
+        options.install() ? JavaCode.BuildUse.REQUIRED : JavaCode.BuildUse.PREFERRED;
+    try (JavaCode code = new JavaCode(input, use, user::note)) {
+      user.finished("");
+      JavaProject classes = new JavaProject(code, filter, options, project, user);
+      Optional<Installation> installation =
+          options.install()
+              ? Optional.of(new Installation(code, classes.chosen, options))
+              : Optional.empty();
+      ProjectJob.Outcome outcome =
+          input.isProject()
+              ? classes.run(whole)
+              : UnitProject.run(units(code, classes.chosen, options, user), project, user, whole);
+      return installation
+          .map(each -> each.after(outcome, user))
+          .orElse(new Result(outcome, "", outcome.status()));
+    }
+  }
+
+  /** Each class that the user names gets a folder of its own, and there is no project report. */
+  private static List<UnitFolder> units(
+      JavaCode code, List<JavaCode.Entry> classes, JavaOptions options, UserInterface user) {
+    List<UnitFolder> units = new ArrayList<>();
+    for (JavaCode.Entry each : classes) {
+      user.status("", "reading " + each.source());
+      OpenClass subject = OpenClass.of(code, each, options);
+      units.add(new ClassSubject(code, subject, options, user, Optional.empty()).folder());
+    }
+    return units;
+  }
+}

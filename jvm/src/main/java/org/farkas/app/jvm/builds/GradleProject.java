@@ -1,0 +1,145 @@
+package org.farkas.app.jvm.builds;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.farkas.base.DiagnosticException;
+import org.farkas.base.Executables;
+import org.farkas.base.ProjectFiles;
+import org.farkas.base.Resources;
+import org.farkas.base.ToolRun;
+import org.farkas.base.json.RecordJson;
+import org.farkas.job.output.OutputFile;
+import org.farkas.job.output.OutputFolder;
+import org.jspecify.annotations.NullMarked;
+
+/** Has Gradle compile a project, and describe it with the init script {@code describe.gradle}. */
+@NullMarked
+final class GradleProject {
+  private static final String SCRIPT = "describe.gradle";
+  private static final Pattern TESTS_FAILED =
+      Pattern.compile("Execution failed for task '.*:compileTestJava'");
+
+  /** The compiler's first error, or else Gradle's own message. */
+  private static final Pattern ERROR =
+      Pattern.compile("(?m)^(.*: error: .*)|^\\* What went wrong:\\R((?:.+\\R){1,3})");
+
+  private GradleProject() {}
+
+  /** The nearest folder with a settings file. */
+  static Optional<Path> rootOf(Path folder) {
+    return ModuleFolder.upwards(folder)
+        .filter(
+            each ->
+                Stream.of("settings.gradle", "settings.gradle.kts")
+                    .anyMatch(name -> Files.isRegularFile(each.resolve(name))))
+        .findFirst();
+  }
+
+  static JavaBuild build(ModuleFolder folder, BuildRun run) {
+    Path root = rootOf(folder.path()).orElse(ProjectFiles.real(folder.path()));
+    Path described = run.scratch().resolve("gradle-modules");
+    new OutputFolder(run.scratch(), "", true)
+        .store(OutputFile.text(SCRIPT, Resources.text(GradleProject.class, SCRIPT), false));
+    Function<List<String>, ToolRun> gradle =
+        program ->
+            run.compile(
+                Stream.concat(program.stream(), arguments(folder, run, described)).toList(),
+                root,
+                TESTS_FAILED,
+                "-xcompileTestJava");
+    boolean installed = Executables.find("gradle").isPresent();
+    if (Files.isRegularFile(root.resolve("gradlew"))) {
+      ToolRun built = gradle.apply(List.of("sh", "./gradlew"));
+      // The script creates its folder as soon as Gradle has started.
+      if (Files.exists(described) || !installed) {
+        return read(folder, root, "./gradlew", built, described);
+      }
+      run.notes().accept("./gradlew does not start, so Farkas uses the gradle on the PATH");
+    } else if (!installed) {
+      throw DiagnosticException.resources(
+          "gradle-missing",
+          folder.path()
+              + " is a Gradle project, but it has no gradlew, and gradle is not on the PATH",
+          "install Gradle, or give the class folder with --class-path for its dependencies");
+    }
+    return read(folder, root, "gradle", gradle.apply(List.of("gradle")), described);
+  }
+
+  private static Stream<String> arguments(ModuleFolder folder, BuildRun run, Path described) {
+    return Stream.of(
+        "--no-daemon",
+        "--quiet",
+        "--console=plain",
+        "--init-script",
+        run.scratch().resolve(SCRIPT).toString(),
+        // The script reads the model of all projects while its task runs.
+        "-Dorg.gradle.configuration-cache=false",
+        "-Dorg.gradle.unsafe.isolated-projects=false",
+        "-Dorg.gradle.configureondemand=false",
+        "-Dfarkas.folder=" + ProjectFiles.real(folder.path()),
+        "-Dfarkas.output=" + described,
+        "-Dfarkas.formatTasks=" + String.join(",", FormatChecks.GRADLE_TASKS),
+        "farkasDescribe");
+  }
+
+  private static JavaBuild read(
+      ModuleFolder folder, Path root, String program, ToolRun built, Path described) {
+    if (!built.succeeded()) {
+      Matcher error = ERROR.matcher(built.output());
+      String message =
+          error.find()
+              ? Objects.requireNonNullElse(error.group(1), error.group(2))
+              : built
+                  .output()
+                  .strip()
+                  .lines()
+                  .filter(it -> !it.startsWith("Downloading"))
+                  .findFirst()
+                  .orElse("");
+      throw DiagnosticException.user(
+          "gradle-failed",
+          "Gradle cannot compile %s: %s"
+              .formatted(folder.path(), message.strip().replaceAll("\\s+", " ")),
+          "make '%s testClasses' pass in %s".formatted(program, root));
+    }
+    List<JsonNode> projects =
+        ProjectFiles.below(described, ".json").stream()
+            .map(RecordJson::tree)
+            .sorted(Comparator.comparing(each -> each.path("path").asText()))
+            .toList();
+    return new JavaBuild(
+        BuildTool.GRADLE,
+        folder.named(root),
+        projects.stream().map(each -> module(folder, each)).toList(),
+        Map.of(),
+        FormatChecks.ofGradle(
+            program, projects.stream().flatMap(each -> texts(each, "formatTasks")).toList()));
+  }
+
+  private static BuiltModule module(ModuleFolder folder, JsonNode project) {
+    Function<String, List<Path>> paths = name -> texts(project, name).map(Path::of).toList();
+    return new BuiltModule(
+        project.path("name").asText(),
+        paths.apply("classFolders"),
+        paths.apply("classPath"),
+        paths.apply("compileClassPath"),
+        paths.apply("sources").stream().map(folder::named).toList(),
+        folder.named(Path.of(project.path("testFolder").asText())),
+        Optional.of(Path.of(project.path("javaHome").asText())),
+        project.path("junitPlatform").asBoolean());
+  }
+
+  private static Stream<String> texts(JsonNode project, String member) {
+    return project.path(member).valueStream().map(JsonNode::asText);
+  }
+}

@@ -1,0 +1,147 @@
+package org.farkas.app.jvm.builds;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.farkas.base.DiagnosticException;
+import org.farkas.base.Executables;
+import org.farkas.base.ProjectFiles;
+import org.farkas.base.ToolRun;
+import org.jspecify.annotations.NullMarked;
+
+/** Has Maven compile a project and name its folders and dependencies. */
+@NullMarked
+public final class MavenProject {
+  static final String POM = "pom.xml";
+
+  private static final Pattern TESTS_FAILED = Pattern.compile("Failed to execute .*:testCompile ");
+  private static final Pattern TOOLCHAIN =
+      Pattern.compile("Toolchain in maven-compiler-plugin: JDK\\[(.+)]");
+  private static final Pattern OWN_JDK = Pattern.compile("(?m)^Java version: .*, runtime: (.+)");
+
+  private MavenProject() {}
+
+  /** Whether this version of Surefire runs the tests of JUnit 5 and 6: 2.22 is the first. */
+  public static boolean runsJunitPlatform(String surefireVersion) {
+    return !surefireVersion.matches("2\\.(1?\\d|2[01])(\\D.*)?");
+  }
+
+  static JavaBuild build(ModuleFolder folder, BuildRun run) {
+    Path pom = ProjectFiles.real(folder.path()).resolve(POM);
+    Path root = reactorOf(pom);
+    Path effective = run.scratch().resolve("effective-pom.xml");
+    Path classPaths = run.scratch().resolve("class-paths");
+    List<String> command = new ArrayList<>(program(root, folder));
+    command.addAll(
+        List.of(
+            "-B",
+            "-V",
+            "test-compile",
+            "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath",
+            "org.apache.maven.plugins:maven-help-plugin:3.5.1:effective-pom",
+            "-DincludeScope=test",
+            "-Dmdep.outputFile=" + classPaths.resolve(MavenModules.CLASS_PATH_FILE),
+            "-Doutput=" + effective));
+    FormatChecks.mavenSkips().forEach(command::add);
+    boolean whole = root.resolve(POM).equals(pom);
+    Set<Path> chosen = tree(pom, true);
+    // Only Maven knows which profiles are active, and it refuses a module that it does not build.
+    if (!whole && chosen.equals(tree(pom, false))) {
+      Stream<String> names = chosen.stream().map(each -> root.relativize(each).toString());
+      command.addAll(List.of("-am", "-pl", names.collect(Collectors.joining(","))));
+    }
+    ToolRun built = run.compile(command, root, TESTS_FAILED, "-Dmaven.test.skip=true");
+    if (!built.succeeded()) {
+      String error =
+          built
+              .output()
+              .lines()
+              .filter(line -> line.contains("ERROR") && !line.contains("COMPILATION ERROR"))
+              .findFirst()
+              .orElse("");
+      throw DiagnosticException.user(
+          "maven-failed",
+          "Maven cannot compile %s: %s".formatted(folder.path(), error.replace("[ERROR] ", "")),
+          "make 'mvn test-compile' pass in " + root);
+    }
+    Set<String> names =
+        chosen.stream()
+            .flatMap(each -> Pom.read(each).stream())
+            .map(each -> each.text("artifactId"))
+            .collect(Collectors.toSet());
+    List<Pom> poms =
+        Pom.read(effective).stream()
+            .filter(each -> whole || names.contains(each.text("artifactId")))
+            .toList();
+    if (poms.isEmpty()) {
+      throw DiagnosticException.user(
+          "maven-failed",
+          "Maven does not name the modules of " + folder.path(),
+          "make 'mvn help:effective-pom -Doutput=FILE' write that file there");
+    }
+    MavenModules modules = new MavenModules(folder, poms, classPaths, jdk(built.output()));
+    return new JavaBuild(
+        BuildTool.MAVEN,
+        folder.named(root),
+        modules.modules(),
+        modules.untested(),
+        FormatChecks.ofMaven(
+            poms.stream()
+                .flatMap(each -> each.all("build/plugins/plugin"))
+                .map(each -> each.text("groupId") + ":" + each.text("artifactId"))
+                .toList()));
+  }
+
+  private static List<String> program(Path root, ModuleFolder folder) {
+    if (Executables.find("mvn").isPresent()) {
+      return List.of("mvn");
+    }
+    if (Files.isRegularFile(root.resolve("mvnw"))) {
+      return List.of("sh", "./mvnw");
+    }
+    throw DiagnosticException.resources(
+        "maven-missing",
+        folder.path() + " is a Maven project, but mvn is not on the PATH",
+        "install Maven, or give the class folder with --class-path for its dependencies");
+  }
+
+  private static Optional<Path> jdk(String output) {
+    return Stream.of(TOOLCHAIN, OWN_JDK)
+        .flatMap(each -> each.matcher(output).results())
+        .map(each -> Path.of(each.group(1).strip()))
+        .findFirst();
+  }
+
+  /** The outermost folder whose build includes a module. */
+  private static Path reactorOf(Path pom) {
+    return ModuleFolder.upwards(pom.resolveSibling(""))
+        .filter(each -> tree(each.resolve(POM), false).contains(pom))
+        .toList()
+        .getLast();
+  }
+
+  /** A POM and those of its modules at any depth, in real folders. */
+  private static Set<Path> tree(Path pom, boolean withProfiles) {
+    List<Path> found = new ArrayList<>(List.of(pom));
+    for (int i = 0; i < found.size(); i++) {
+      Path file = found.get(i);
+      Pom.read(file).stream()
+          .flatMap(
+              each ->
+                  Stream.concat(
+                      Stream.of(each), each.all("profiles/profile").filter(_ -> withProfiles)))
+          .flatMap(each -> each.modules(file))
+          .map(ProjectFiles::real)
+          .filter(each -> !found.contains(each))
+          .forEach(found::add);
+    }
+    return new LinkedHashSet<>(found);
+  }
+}

@@ -1,0 +1,134 @@
+package org.farkas.app.jvm.install;
+
+import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.farkas.app.jvm.builds.BuiltModule;
+import org.farkas.base.DiagnosticException;
+import org.farkas.base.ProjectFiles;
+import org.farkas.job.output.OutputFile;
+import org.farkas.job.output.OutputFolder;
+import org.jspecify.annotations.NullMarked;
+
+/** The installed suites of a module. It changes no file that Farkas did not write as it is. */
+@NullMarked
+public record TestFolder(BuiltModule module) {
+  /** What has become of the installed suite of a class. */
+  public enum Effect {
+    NONE,
+    ADDED,
+    REPLACED,
+    UNCHANGED,
+    REMOVED,
+    KEPT_EDITED,
+    KEPT_FOREIGN
+  }
+
+  private static final String ENDING = InstalledSuite.SUFFIX + ".java";
+
+  /** Where the suite of a class is installed. */
+  public Path file(String className) {
+    return module.testFolder().resolve(className.replace('.', '/') + ENDING);
+  }
+
+  /** The installed suite of a class under its generated name, unless it was edited. */
+  public Optional<String> suiteOf(String className) {
+    return read(file(className))
+        .filter(InstalledSuite::isUnedited)
+        .map(each -> each.asGenerated(simpleName(className)));
+  }
+
+  /** The classes that have an installed suite, but no longer exist. */
+  public List<String> deletedClasses() {
+    return ProjectFiles.below(module.testFolder(), ENDING).stream()
+        .filter(each -> read(each).filter(InstalledSuite::isStamped).isPresent())
+        .map(each -> module.testFolder().relativize(each).toString())
+        .map(each -> each.substring(0, each.length() - ENDING.length()))
+        .filter(
+            name ->
+                module.classFolders().stream()
+                    .noneMatch(folder -> Files.exists(folder.resolve(name + ".class"))))
+        .map(each -> each.replace('/', '.'))
+        .toList();
+  }
+
+  /**
+   * Installs the suite of a class, or removes the installed one if there is none.
+   *
+   * @throws DiagnosticException if the folder cannot be written
+   */
+  public Effect put(String className, Optional<String> generated) {
+    Path file = file(className);
+    Optional<InstalledSuite> old = read(file);
+    if (old.filter(each -> !each.isUnedited()).isPresent()) {
+      return old.get().isStamped() ? Effect.KEPT_EDITED : Effect.KEPT_FOREIGN;
+    }
+    try {
+      if (generated.isEmpty()) {
+        return old.isEmpty() ? Effect.NONE : remove(className);
+      }
+      InstalledSuite suite = InstalledSuite.of(simpleName(className), generated.get());
+      if (old.filter(suite::hasSameCode).isPresent()) {
+        return Effect.UNCHANGED;
+      }
+      String text = old.map(suite::replacing).orElse(suite.text());
+      new OutputFolder(file.resolveSibling(""), "", true)
+          .store(
+              new OutputFile(
+                  String.valueOf(file.getFileName()), text.getBytes(charset(file)), false));
+      return old.isEmpty() ? Effect.ADDED : Effect.REPLACED;
+    } catch (IOException | DiagnosticException _) {
+      throw DiagnosticException.resources(
+          "output-not-writable",
+          "cannot install " + file,
+          "make its folder writable, or free some disk space");
+    }
+  }
+
+  /** Maven would still run the compiled class if no other test source has changed. */
+  private Effect remove(String className) throws IOException {
+    Files.delete(file(className));
+    String compiled = className.replace('.', '/') + InstalledSuite.SUFFIX + ".class";
+    for (Path folder : module.classPath().stream().limit(1).filter(Files::isDirectory).toList()) {
+      Files.deleteIfExists(folder.resolve(compiled));
+    }
+    return Effect.REMOVED;
+  }
+
+  /** A licence header may be in the project's older encoding, and must keep its bytes. */
+  private static Charset charset(Path file) throws IOException {
+    try {
+      var _ = Files.readString(file);
+      return StandardCharsets.UTF_8;
+    } catch (NoSuchFileException _) {
+      return StandardCharsets.UTF_8;
+    } catch (CharacterCodingException _) {
+      return StandardCharsets.ISO_8859_1;
+    }
+  }
+
+  /** A link, or anything that cannot be read, counts as a file of the user's. */
+  private static Optional<InstalledSuite> read(Path file) {
+    if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(
+          new InstalledSuite(
+              Files.isSymbolicLink(file) ? "" : Files.readString(file, charset(file))));
+    } catch (IOException _) {
+      return Optional.of(new InstalledSuite(""));
+    }
+  }
+
+  private static String simpleName(String className) {
+    return className.substring(className.lastIndexOf('.') + 1);
+  }
+}
