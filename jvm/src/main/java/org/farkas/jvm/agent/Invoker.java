@@ -4,6 +4,7 @@ import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Array;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
@@ -13,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.farkas.jvm.agent.Messages.Kind;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Type;
@@ -24,6 +26,7 @@ final class Invoker {
   private final String topClass;
   private final Map<String, Class<?>> classes = new HashMap<>();
   private final Map<List<String>, AccessibleObject> members = new HashMap<>();
+  private final Map<String, PartCall> parts = new HashMap<>();
 
   Invoker(SubjectLoader loader, String topClass) {
     this.loader = loader;
@@ -35,7 +38,61 @@ final class Invoker {
    *
    * @throws InvocationTargetException if the called code throws
    */
-  @Nullable Object invoke(Messages.Call call, @Nullable Object[] arguments)
+  @Nullable Object invoke(Messages.Call call, @Nullable Object[] arguments, Fake.Log fakes)
+      throws ReflectiveOperationException {
+    if (call.parts().isEmpty() && call.kind() != Kind.FAKE) {
+      return invoke(call, arguments);
+    }
+    List<PartCall> all =
+        call.parts().lines().map(each -> parts.computeIfAbsent(each, PartCall::parse)).toList();
+    int next = arguments.length - (int) all.stream().filter(PartCall::hasValue).count();
+    @Nullable Object[] own = Arrays.copyOf(arguments, next);
+    Object made;
+    if (call.kind() == Kind.FAKE) {
+      Fake fake = new Fake(FakeClasses.style(call), fakes);
+      for (PartCall each : all) {
+        if (each.kind().isAnswer()) {
+          fake.add(each, each.hasValue() ? arguments[next++] : null);
+        }
+      }
+      made = fake(call, fake, own);
+    } else {
+      made = invoke(call, own);
+    }
+    for (PartCall each : all) {
+      if (!each.kind().isAnswer()) {
+        made = set(made, each, arguments[next++]);
+      }
+    }
+    return made;
+  }
+
+  private Object fake(Messages.Call call, Fake fake, @Nullable Object[] arguments)
+      throws ReflectiveOperationException {
+    Constructor<?> constructor = (Constructor<?>) member(call);
+    if (constructor.getParameterCount() == 0) {
+      Object mock = constructor.newInstance();
+      mock.getClass().getField(Fake.FIELD).set(mock, fake);
+      return mock;
+    }
+    Object[] all = new Object[arguments.length + 1];
+    all[0] = fake;
+    System.arraycopy(arguments, 0, all, 1, arguments.length);
+    return constructor.newInstance(all);
+  }
+
+  /** No test expects an exception from a part, so one makes the step invalid. */
+  private @Nullable Object set(@Nullable Object object, PartCall part, @Nullable Object value)
+      throws ReflectiveOperationException {
+    try {
+      Object result = invoke(part.target(), new @Nullable Object[] {object, value});
+      return part.kind() == Messages.PartKind.CHAINED ? result : object;
+    } catch (InvocationTargetException e) {
+      throw new IllegalArgumentException(part.target().name() + " rejects its argument", e);
+    }
+  }
+
+  private @Nullable Object invoke(Messages.Call call, @Nullable Object[] arguments)
       throws ReflectiveOperationException {
     return switch (call.kind()) {
       case CONSTRUCTOR -> ((Constructor<?>) member(call)).newInstance(arguments);
@@ -65,14 +122,7 @@ final class Invoker {
       }
       case CONTAINER -> fill(type(call.owner()).getConstructor().newInstance(), arguments);
       case CLASS -> type(call.owner());
-      case FAKE -> {
-        Constructor<?> constructor = (Constructor<?>) member(call);
-        int count = constructor.getParameterCount() - 1;
-        Object[] all = new Object[count + 1];
-        all[0] = Arrays.copyOfRange(arguments, count, arguments.length);
-        System.arraycopy(arguments, 0, all, 1, count);
-        yield constructor.newInstance(all);
-      }
+      case FAKE -> throw new IllegalArgumentException("a fake needs its answers");
     };
   }
 
@@ -113,7 +163,10 @@ final class Invoker {
     return switch (call.kind()) {
       case FAKE -> {
         String name = topClass + "Fake" + members.size();
-        yield loader.define(name, FakeClasses.generate(name, owner, call)).getConstructors()[0];
+        Class<?> type = loader.define(name, FakeClasses.generate(name, owner, call));
+        yield FakeClasses.style(call) == Messages.Style.MOCK
+            ? FakeClasses.allocator(type)
+            : type.getConstructors()[0];
       }
       case CONSTRUCTOR ->
           Stream.of(owner.getDeclaredConstructors())

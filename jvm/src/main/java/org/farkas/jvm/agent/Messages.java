@@ -46,13 +46,56 @@ public final class Messages {
     /** A new collection or map; the arguments of a map alternate between key and value. */
     CONTAINER,
     CLASS,
-    /** An anonymous subclass. Its methods, listed in {@code name}, return the last arguments. */
+    /**
+     * A fake. The first line of {@code name} is its {@link Style}; for a subclass, the methods that
+     * it overrides follow.
+     */
     FAKE
   }
 
-  /** One statement. Arguments are boxed primitives, strings, null or {@link Slot}s. */
+  /** How a test writes a fake, which decides what its methods do without an answer. */
+  public enum Style {
+    /** A lambda or an anonymous class. The methods that it overrides return null or zero. */
+    SUBCLASS,
+    /** A dynamic proxy. All methods return null or zero. */
+    PROXY,
+    /** A mock of Mockito. No constructor runs, and all methods return empty values. */
+    MOCK
+  }
+
+  /** What a step adds to the object that it makes: a property, or an answer of a fake. */
+  public enum PartKind {
+    FIELD,
+    SETTER,
+    /** A setter that returns the builder to go on with. */
+    CHAINED,
+    RETURN,
+    THROW,
+    /** The method returns one of its arguments. */
+    ECHO,
+    /** The method returns the fake. */
+    SELF,
+    /** The method calls a function that it is given, and returns its result. */
+    CALL_BACK;
+
+    public boolean isAnswer() {
+      return this != FIELD && this != SETTER && this != CHAINED;
+    }
+  }
+
+  /**
+   * One statement. Arguments are boxed primitives, strings, null or {@link Slot}s.
+   *
+   * @param parts a line for each part, as {@link PartCall#parse} reads it; their values are the
+   *     last arguments
+   */
   public record Call(
-      Kind kind, String owner, String name, String descriptor, List<@Nullable Object> arguments) {}
+      Kind kind,
+      String owner,
+      String name,
+      String descriptor,
+      String parts,
+      List<@Nullable Object> arguments) {}
 
   /** The result of an earlier call. */
   public record Slot(int index) {}

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class Runner {
   private final Messages.Setup setup;
   private final BitSet present = new BitSet();
+  private final Fake.Log fakes = new Fake.Log();
   private final List<Snapshot> snapshots = new ArrayList<>();
   private final List<Snapshot> finalStates = new ArrayList<>();
 
@@ -113,7 +114,8 @@ final class Runner {
         arguments[i] = text.intern(); // as a literal in source is
       }
     }
-    results[index] = invoker.invoke(call, arguments);
+    fakes.step = index;
+    results[index] = invoker.invoke(call, arguments, fakes);
     present.set(index, results[index] != null);
     if (results[index] instanceof String text) {
       Distances.saw(text);
@@ -194,7 +196,7 @@ final class Runner {
         snapshots,
         finalStates,
         staticWrites,
-        List.of(),
+        fakes.calls(),
         ticks);
   }
 }

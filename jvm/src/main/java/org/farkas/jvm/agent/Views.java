@@ -2,7 +2,6 @@ package org.farkas.jvm.agent;
 
 import java.lang.reflect.Array;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,23 +19,10 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public final class Views {
-  /** The field of a fake that lists the calls of its methods. */
-  static final String CALLS_FIELD = "calls";
 
   private static final int MAX_ELEMENTS = 100;
-  private static final int MAX_CALLS = 1000;
 
   private Views() {}
-
-  @SuppressWarnings("ArrayRecordComponent") // never compared
-  private record Call(String method, @Nullable Object[] arguments) {}
-
-  /** Called by each method of a fake, with its name and descriptor. */
-  public static void called(List<Object> calls, String method, @Nullable Object[] arguments) {
-    if (calls.size() < MAX_CALLS) {
-      calls.add(new Call(method, arguments));
-    }
-  }
 
   /**
    * For each call of a fake's method its only argument, the list of its arguments, or else its
@@ -46,22 +32,21 @@ public final class Views {
    */
   public static List<?> calls(Object fake, String method, int skipped)
       throws ReflectiveOperationException {
-    List<?> calls = (List<?>) fake.getClass().getField(CALLS_FIELD).get(fake);
-    if (calls.size() >= MAX_CALLS) {
-      throw new IllegalStateException("too many calls");
-    }
-    return calls.stream()
-        .map(Call.class::cast)
-        .filter(each -> each.method().equals(method))
+    return Fake.of(fake).callsOf(method).stream()
         .skip(skipped)
-        .map(
+        .<@Nullable Object>map(
             each ->
-                switch (each.arguments().length) {
+                switch (each.size()) {
                   case 0 -> method.substring(0, method.indexOf('('));
-                  case 1 -> each.arguments()[0];
-                  default -> Arrays.asList(each.arguments());
+                  case 1 -> each.getFirst();
+                  default -> each;
                 })
         .toList();
+  }
+
+  /** An argument of one of the {@link #calls} of a method with several parameters. */
+  public static @Nullable Object argument(List<? extends List<?>> calls, int call, int position) {
+    return calls.get(call).get(position);
   }
 
   public static @Nullable Object arrayElement(Object array, int index) {

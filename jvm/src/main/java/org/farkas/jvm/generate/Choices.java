@@ -1,5 +1,6 @@
 package org.farkas.jvm.generate;
 
+import java.lang.reflect.Member;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +10,7 @@ import java.util.random.RandomGenerator;
 import org.farkas.jvm.sequence.JavaType;
 import org.farkas.jvm.sequence.Operation;
 import org.farkas.jvm.sequence.Sequence;
+import org.farkas.jvm.sequence.Usage;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -38,6 +40,18 @@ public interface Choices {
    * @param depth how many constructions this one is an argument of
    */
   Optional<Operation> means(Class<?> type, List<Operation> means, int depth);
+
+  /**
+   * What the code that the test aims at does with other objects; empty if it sets no properties.
+   */
+  default Optional<Usage> usage() {
+    return Optional.empty();
+  }
+
+  /** Whether runs have shown that a method of a fake, or a property, needs a value. */
+  default boolean isNeeded(Member member) {
+    return false;
+  }
 
   /** The steps of an earlier test that made an instance; the first component is its id. */
   default Optional<Map.Entry<Integer, Sequence>> known(JavaType type) {

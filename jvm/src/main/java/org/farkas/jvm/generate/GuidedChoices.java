@@ -1,22 +1,27 @@
 package org.farkas.jvm.generate;
 
+import java.lang.reflect.Member;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.Messages.Kind;
 import org.farkas.jvm.classes.MethodFacts;
 import org.farkas.jvm.sequence.Catalog;
+import org.farkas.jvm.sequence.Collaborators;
 import org.farkas.jvm.sequence.JavaType;
 import org.farkas.jvm.sequence.JdkTypes;
 import org.farkas.jvm.sequence.Operation;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Step;
+import org.farkas.jvm.sequence.Usage;
 import org.farkas.jvm.sequence.Value;
 import org.jspecify.annotations.NullMarked;
 
@@ -24,6 +29,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class GuidedChoices implements Choices {
   private static final int MAX_KNOWN = 40;
+  private static final int MIN_FAILURES = 5;
   private static final int MAX_KNOWN_STEPS = 10;
 
   private static final List<Class<?>> USUAL_CLASSES =
@@ -49,13 +55,16 @@ public final class GuidedChoices implements Choices {
   private final Map<Operation, int[]> successesAndRuns = new HashMap<>();
   private final Map<Class<?>, List<Map.Entry<Integer, Sequence>>> known = new LinkedHashMap<>();
   private final List<Class<?>> knownClasses = new ArrayList<>();
-  private Focus focus = new Focus(new Seeds(), List.of());
+  private final Set<Member> needed = new HashSet<>();
+  private Focus focus;
+  private boolean stalled;
 
-  private record Focus(Seeds constants, List<Class<?>> types) {}
+  private record Focus(Seeds constants, List<Class<?>> types, Usage usage) {}
 
   public GuidedChoices(Catalog catalog, RandomGenerator random) {
     this.catalog = catalog;
     this.random = random;
+    this.focus = new Focus(new Seeds(), List.of(), catalog.usage());
     this.literals = new Literals(this, random, catalog.unit().constants());
   }
 
@@ -84,7 +93,26 @@ public final class GuidedChoices implements Choices {
           .filter(catalog.visibility()::allows)
           .forEach(types::add);
     }
-    return new Focus(constants, types);
+    return new Focus(constants, types, catalog.usageAround(method));
+  }
+
+  @Override
+  public Optional<Usage> usage() {
+    return Optional.of(focus.usage());
+  }
+
+  void need(Member member) {
+    needed.add(member);
+  }
+
+  @Override
+  public boolean isNeeded(Member member) {
+    return needed.contains(member);
+  }
+
+  /** While the search is stalled, mocks may also stand in for data that could be built. */
+  public void setStalled(boolean now) {
+    stalled = now;
   }
 
   /** Learns from a run, whose sequence ends with the step that failed, if one did. */
@@ -115,7 +143,13 @@ public final class GuidedChoices implements Choices {
                     || (each.operation().hasReceiver()
                         && each.arguments().getFirst().equals(made.result())
                         && isModifier(each)));
-    if (steps.size() <= MAX_KNOWN_STEPS) {
+    // The answers of a collaborator suit one method only.
+    if (steps.size() <= MAX_KNOWN_STEPS
+        && steps.steps().stream()
+            .noneMatch(
+                each ->
+                    catalog.fakesData(each.operation())
+                        || catalog.collaborators().includes(each.type().raw()))) {
       List<Map.Entry<Integer, Sequence>> all =
           known.computeIfAbsent(
               made.type().raw(),
@@ -194,8 +228,29 @@ public final class GuidedChoices implements Choices {
             means,
             each -> {
               Family family = family(each, type);
-              return family.share / sizes.getOrDefault(family, 1) * promise(each, depth);
+              return share(family, each, means)
+                  / sizes.getOrDefault(family, 1)
+                  * promise(each, depth);
             }));
+  }
+
+  private double share(Family family, Operation means, List<Operation> all) {
+    if (family != Family.FAKE) {
+      return family.share;
+    }
+    if (catalog.fakesData(means)) {
+      return stalled
+          ? 0.3
+          : all.stream().allMatch(each -> each.equals(means) || fails(each)) ? 1 : 0;
+    }
+    return catalog.collaborators().roleOf(means.owner()) == Collaborators.Role.RESOURCE
+        ? 5
+        : family.share;
+  }
+
+  private boolean fails(Operation means) {
+    int[] counts = successesAndRuns.getOrDefault(means, new int[2]);
+    return counts[0] == 0 && counts[1] >= MIN_FAILURES;
   }
 
   private enum Family {
@@ -224,9 +279,9 @@ public final class GuidedChoices implements Choices {
   private double promise(Operation means, int depth) {
     int[] counts = successesAndRuns.getOrDefault(means, new int[2]);
     double rate = (counts[0] + 1.0) / (counts[1] + 1.0);
-    int objects = (means.hasReceiver() ? 1 : 0) + means.fakedMethods().size() / 2;
+    int objects = (means.hasReceiver() ? 1 : 0) + means.writtenMethods() / 2;
     for (Class<?> each : means.parameters()) {
-      objects += JdkTypes.isAtomic(each) ? 0 : 1;
+      objects += JdkTypes.isAtomic(each) || catalog.collaborators().includes(each) ? 0 : 1;
     }
     return rate / Math.pow(1 + objects, 0.5 + depth);
   }

@@ -109,7 +109,10 @@ public final class JtExpertChoices implements Choices {
   @Override
   public Optional<Operation> means(Class<?> type, List<Operation> means, int depth) {
     List<Operation> real =
-        means.stream().filter(each -> each.kind() != Messages.Kind.FAKE).toList();
+        means.stream()
+            .filter(
+                each -> each.kind() != Messages.Kind.FAKE || catalog.collaborators().includes(type))
+            .toList();
     if (real.size() < 2 || !components.contains(Component.DIVERSIFICATION)) {
       return real.isEmpty() ? Optional.empty() : Optional.of(any(real));
     }

@@ -46,6 +46,7 @@ final class Literals {
           "2020-02-29",
           "12:30:45",
           "2020-02-29T12:30:45Z",
+          "2100-01-01T08:15:00Z",
           "PT1H30M",
           "UTF-8",
           "UTC",
@@ -144,7 +145,8 @@ final class Literals {
                       Long.MIN_VALUE,
                       Integer.MAX_VALUE + 1L,
                       Integer.MIN_VALUE - 1L,
-                      1_600_000_000_000L)
+                      1_600_000_000_000L,
+                      4_102_444_800_000L)
                   : List.<Number>of(
                       Integer.MAX_VALUE,
                       Integer.MIN_VALUE,

@@ -30,6 +30,7 @@ public final class Mutator {
   private final Catalog catalog;
   private final GuidedChoices choices;
   private final RandomGenerator random;
+  private final PartMutator parts;
   private final Map<MethodFacts, List<Operation>> modifiers = new HashMap<>();
   private final Map<Class<?>, List<Operation>> actions = new HashMap<>();
 
@@ -40,6 +41,7 @@ public final class Mutator {
     this.catalog = catalog;
     this.choices = choices;
     this.random = choices.random();
+    this.parts = new PartMutator(catalog, choices);
   }
 
   /** A new test that calls the method, if it can be reached. */
@@ -95,7 +97,17 @@ public final class Mutator {
             copy.arguments().getFirst());
   }
 
+  /** The test with values for what its run found to be null or unanswered; else the same. */
+  public Sequence repair(Sequence test, Messages.Result run, MethodFacts method) {
+    choices.focus(method, test);
+    return parts.repair(test, run);
+  }
+
   private Sequence change(Sequence test, MethodFacts method) {
+    Sequence withParts = parts.change(test);
+    if (!withParts.equals(test)) {
+      return withParts;
+    }
     int roll = random.nextInt(100);
     if (roll < 35) {
       return varyLiteral(test);
@@ -147,7 +159,10 @@ public final class Mutator {
     List<Step> objects =
         test.steps().subList(0, position).stream()
             .filter(
-                step -> !step.operation().hasElements() && !actionsOf(step.type().raw()).isEmpty())
+                step ->
+                    !step.operation().hasElements()
+                        && !builder.isStandIn(step)
+                        && !actionsOf(step.type().raw()).isEmpty())
             .toList();
     if (objects.isEmpty()) {
       return test;
@@ -207,7 +222,7 @@ public final class Mutator {
                           ? new Value.Literal(choices.literal(value.getClass()))
                           : each)
               .toList();
-      builder.insert(step.operation(), step.type(), step.parameters(), arguments);
+      builder.insert(step, arguments);
     }
     return builder.sequence();
   }
@@ -231,7 +246,15 @@ public final class Mutator {
 
   /** The last call is the one that is closest to the goal. */
   private Place choose(Sequence test, List<Place> places) {
-    return choices.weighted(places, each -> each.step() == test.size() - 1 ? 3 : 1);
+    return choices.weighted(
+        places, each -> each.step() == test.size() - 1 ? 3 : isWiring(test, each) ? 0.2 : 1);
+  }
+
+  /** A new collaborator would lose all the answers of the old one. */
+  private boolean isWiring(Sequence test, Place place) {
+    return catalog
+        .collaborators()
+        .includes(test.steps().get(place.step()).parameters().get(place.position()).raw());
   }
 
   private static Object literal(Sequence test, Place place) {
@@ -309,14 +332,21 @@ public final class Mutator {
                         ? type
                         : JavaType.of(step.operation().owner()),
                     0)
+                .filter(each -> !builder.isStandIn(each))
                 .<Value>map(Step::result)
                 .orElse(Value.NULL)
             : !type.raw().isPrimitive()
                     && !Visibility.isJdk(step.operation().owner())
+                    && step.partAt(place.position()).isEmpty()
+                    && !catalog.collaborators().isRequired(type.raw())
                     && (byNull || choices.chance(0.1))
                 ? Value.NULL
-                : builder.argument(step.operation(), place.position(), type, 0);
-    return receiver && value.equals(Value.NULL)
+                : builder.argument(step, place.position(), 0);
+    boolean throwing =
+        step.partAt(place.position())
+            .filter(each -> each.kind() == Messages.PartKind.THROW)
+            .isPresent();
+    return (receiver || throwing) && value.equals(Value.NULL)
         ? test
         : withoutOrphans(
             builder.replacingNext(step.with(place.position(), value)),

@@ -30,6 +30,7 @@ public final class SequenceBuilder {
   private final Catalog catalog;
   private final Choices choices;
   private final Signatures signatures;
+  private final PartBuilder parts;
   private final List<Step> steps;
   private int position;
   private int nextId;
@@ -39,6 +40,7 @@ public final class SequenceBuilder {
     this.catalog = catalog;
     this.choices = choices;
     this.signatures = new Signatures(catalog, choices.random());
+    this.parts = new PartBuilder(catalog, choices, this);
     this.steps = new ArrayList<>(sequence.steps());
     this.position = position;
     this.nextId = 1 + steps.stream().mapToInt(Step::id).max().orElse(0);
@@ -46,6 +48,10 @@ public final class SequenceBuilder {
 
   public Sequence sequence() {
     return new Sequence(List.copyOf(steps));
+  }
+
+  PartBuilder parts() {
+    return parts;
   }
 
   /** The steps so far whose results may be instances of a class. */
@@ -88,6 +94,7 @@ public final class SequenceBuilder {
         signatures.of(operation, receiver == null ? null : receiver.type(), wanted).orElse(null);
     // A result of a supertype is cast where it is used.
     if (signature == null
+        || (receiver != null && isStandIn(receiver))
         || (wanted != null
             && wanted.raw().isAssignableFrom(operation.result())
             && catalog.visibility().allows(wanted)
@@ -101,9 +108,28 @@ public final class SequenceBuilder {
               ? receiver.result()
               : argument(operation, arguments.size(), each, depth));
     }
-    return operation.needsObject() && arguments.getFirst().equals(Value.NULL)
-        ? Optional.empty()
-        : Optional.of(insert(operation, signature.result(), signature.parameters(), arguments));
+    if (operation.needsObject() && arguments.getFirst().equals(Value.NULL)) {
+      return Optional.empty();
+    }
+    Step step =
+        parts.completed(
+            new Step(0, operation, signature.result(), signature.parameters(), arguments), depth);
+    return Optional.of(insert(step, step.arguments()));
+  }
+
+  /**
+   * Whether a step makes a fake that has no code of the class under test. A test does not call it.
+   */
+  boolean isStandIn(Step step) {
+    return step.isFake() && (step.operation().isMock() || !catalog.isUnderTest(step.type().raw()));
+  }
+
+  /** Another value for an argument of a step. */
+  public Value argument(Step step, int position, int depth) {
+    JavaType type = step.parameters().get(position);
+    return step.partAt(position)
+        .map(part -> parts.valueOf(part, type))
+        .orElseGet(() -> argument(step.operation(), position, type, depth));
   }
 
   /** A value for one parameter of an operation. */
@@ -116,7 +142,15 @@ public final class SequenceBuilder {
     if (!texts.isEmpty() && type.raw() == String[].class) {
       return elements(type, Kind.ARRAY, type.raw(), List.of(), depth).result();
     }
-    boolean required = jdk || (index == 0 && operation.needsObject());
+    if (operation.kind() == Kind.FAKE
+        && !catalog.isUnderTest(operation.owner())
+        && catalog.collaborators().includes(type.raw())) {
+      return Value.NULL; // only the methods that the fake overrides would use it
+    }
+    boolean required =
+        jdk
+            || (index == 0 && operation.needsObject())
+            || catalog.collaborators().isRequired(type.raw());
     if (!type.raw().isPrimitive()
         && !required
         && (depth == 0 || choices.chance(0.3))
@@ -130,8 +164,12 @@ public final class SequenceBuilder {
     return value;
   }
 
-  private Value value(JavaType type, int depth) {
+  /** A value of a type; null only if none can be made. */
+  Value value(JavaType type, int depth) {
     Class<?> raw = type.raw();
+    if (catalog.collaborators().includes(raw)) {
+      return construct(type, depth).<Value>map(Step::result).orElse(Value.NULL);
+    }
     if (choices.reuses() && (!JdkTypes.isAtomic(raw) || choices.chance(0.3))) {
       List<Step> existing =
           steps.subList(0, position).stream().filter(step -> step.type().fits(type)).toList();
@@ -190,6 +228,9 @@ public final class SequenceBuilder {
   }
 
   private Optional<Step> construct(JavaType type, int depth) {
+    if (depth > MAX_DEPTH + 1) {
+      return Optional.empty();
+    }
     for (int attempt = 0; attempt < (depth < 2 ? ATTEMPTS : 1); attempt++) {
       int before = position;
       Optional<Step> made =
@@ -248,14 +289,19 @@ public final class SequenceBuilder {
                           ? Objects.requireNonNull(copies.get(id)).result()
                           : each)
               .toList();
-      copies.put(step.id(), insert(step.operation(), step.type(), step.parameters(), arguments));
+      copies.put(step.id(), insert(step, arguments));
     }
     return copies;
   }
 
   public Step insert(
       Operation operation, JavaType type, List<JavaType> parameters, List<Value> arguments) {
-    Step step = new Step(nextId++, operation, type, parameters, arguments);
+    return insert(new Step(0, operation, type, parameters, arguments), arguments);
+  }
+
+  /** Inserts a copy of a step, with other arguments. */
+  public Step insert(Step model, List<Value> arguments) {
+    Step step = model.copy(nextId++, arguments);
     steps.add(position++, step);
     return step;
   }

@@ -192,8 +192,7 @@ public final class TellingValues {
     }
     for (int i = 0; i < OBJECT_ATTEMPTS; i++) {
       SequenceBuilder builder = new SequenceBuilder(catalog, choices, best, best.indexOf(id));
-      Value object =
-          builder.argument(step.operation(), position, step.parameters().get(position), 0);
+      Value object = builder.argument(step, position, 0);
       Sequence other = builder.replacingNext(step.with(position, object));
       if (!object.equals(Value.NULL)
           && !step.arguments().contains(object)
@@ -249,7 +248,9 @@ public final class TellingValues {
             .filter(each -> !best.steps().contains(each))
             .allMatch(
                 each ->
-                    each.operation().fakedMethods().size() <= 1
+                    each.operation().writtenMethods() <= 1
+                        && each.parts().size() <= ELEMENTS
+                        && !catalog.fakesData(each.operation())
                         && !(each.operation().hasReceiver()
                             && each.operation().name().startsWith("get"))
                         && (!each.operation().hasElements()

@@ -9,9 +9,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.lang.model.SourceVersion;
+import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.Views;
 import org.farkas.jvm.classes.ClassPath;
 import org.farkas.jvm.sequence.Operation;
+import org.farkas.jvm.sequence.Part;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Step;
 import org.farkas.jvm.sequence.Visibility;
@@ -28,26 +30,25 @@ public final class ParameterNames {
     this.classPath = classPath;
   }
 
-  /** The name of the parameter that takes an argument of a step. */
+  /** The name of the parameter, the property or the answer that takes an argument of a step. */
+  public Optional<String> of(Step step, int argument) {
+    Optional<Part> part = step.partAt(argument);
+    if (part.isEmpty()) {
+      return of(step.operation(), argument);
+    }
+    boolean named =
+        !part.get().kind().isAnswer()
+            || (part.get().kind() == Messages.PartKind.RETURN
+                && part.get().method().getParameterCount() == 0
+                && !part.get().property().equals(part.get().member().getName()));
+    return part.filter(_ -> named).map(Part::property).filter(ParameterNames::isPlain);
+  }
+
+  /** The name of the parameter that takes an argument of an operation. */
   public Optional<String> of(Operation operation, int argument) {
     int index = argument - (operation.hasReceiver() ? 1 : 0);
-    if (index < 0
-        || (operation.member() == null && operation.fakedMethods().isEmpty())
-        || operation.owner() == Views.class) {
+    if (index < 0 || index >= operation.parameters().size() || operation.owner() == Views.class) {
       return Optional.empty();
-    }
-    if (index >= operation.parameters().size()) {
-      return operation.fakedMethods().stream()
-          .filter(each -> each.getReturnType() != void.class)
-          .skip(index - operation.parameters().size())
-          .findFirst()
-          .map(
-              each ->
-                  each.getName().matches("get[A-Z][a-z]\\w*")
-                      ? Character.toLowerCase(each.getName().charAt(3))
-                          + each.getName().substring(4)
-                      : each.getName() + "Result")
-          .filter(ParameterNames::isPlain);
     }
     return operation.member() instanceof Executable code
         ? of(code, index)
@@ -58,7 +59,7 @@ public final class ParameterNames {
   public Optional<String> ofResult(Sequence sequence, Step step) {
     return sequence.steps().stream()
         .filter(user -> user.arguments().contains(step.result()))
-        .flatMap(user -> of(user.operation(), user.arguments().indexOf(step.result())).stream())
+        .flatMap(user -> of(user, user.arguments().indexOf(step.result())).stream())
         .findFirst();
   }
 

@@ -132,7 +132,7 @@ public final class SuitableStrings {
   /** The elements of an array or a container are named after the parameter that takes it. */
   private Optional<String> nameOf(Sequence test, Step step, int position) {
     if (!step.operation().hasElements()) {
-      return parameters.of(step.operation(), position);
+      return parameters.of(step, position);
     }
     if (step.operation().kind() == Messages.Kind.CONTAINER && step.elementWidth() == 2) {
       return Optional.of(position % 2 == 0 ? "key" : "value");

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.farkas.jvm.classes.ClassUnit;
 import org.farkas.jvm.classes.MethodFacts;
+import org.farkas.jvm.sequence.Operation;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -19,7 +20,8 @@ import org.objectweb.asm.tree.MethodInsnNode;
 public final class AssertedCalls {
   private static final Pattern COMMAND =
       Pattern.compile(
-          "(save|store|persist|insert|update|delete|remove|add|put|send|publish|write|submit)([A-Z].*)?");
+          "(save|store|persist|merge|insert|upsert|update|delete|remove|add|put|send|publish|write|submit"
+              + "|create|register|notify|emit|post|enqueue|dispatch|schedule|cancel|batch[A-Z]\\w+|executeUpdate)([A-Z].*)?");
 
   private final boolean all;
 
@@ -43,7 +45,7 @@ public final class AssertedCalls {
     return all
         || (!fake.getSimpleName().matches(".*Log(ger)?")
             && (method.getReturnType() == void.class
-                || ignored.contains(View.key(method))
+                || ignored.contains(Operation.key(method))
                 || COMMAND.matcher(method.getName()).matches()));
   }
 

@@ -66,8 +66,7 @@ public record Causes(BitSet probes, Set<Integer> arguments) {
     Choices choices = new GuidedChoices(catalog, new SplittableRandom(0));
     for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
       SequenceBuilder builder = new SequenceBuilder(catalog, choices, test, test.size() - 1);
-      Value other =
-          builder.argument(last.operation(), position, last.parameters().get(position), 1);
+      Value other = builder.argument(last, position, 1);
       Sequence changed = builder.replacingNext(last.with(position, other));
       if (!isUnusual(other, changed)) {
         Messages.Result run = runs.run(changed, -1);

@@ -14,9 +14,11 @@ import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.Snapshots;
 import org.farkas.jvm.oracle.Probe.Source;
+import org.farkas.jvm.search.Candidate;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Step;
+import org.farkas.jvm.sequence.Value;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -79,7 +81,8 @@ public final class Observation {
       Assertions none = new Assertions(test, List.of());
       return new Result(none, none);
     }
-    ProbeExpander expander = new ProbeExpander(catalog, observers, calls, writable, test);
+    ProbeExpander expander =
+        new ProbeExpander(catalog, observers, calls, writable, new Candidate(test, first));
     List<Probe> roots = roots(test, first, setUp);
     List<Probe> open = List.copyOf(roots);
     roots.addAll(expander.staticState());
@@ -226,6 +229,10 @@ public final class Observation {
     }
     if (View.CAST.is(probe.step)) {
       return Optional.of(new Expected.Present(type.getName()));
+    }
+    if (View.CALLS.is(probe.step)
+        && test.step((Value.Reference) probe.step.arguments().getFirst()).operation().isMock()) {
+      return value.asSize().map(each -> each); // Mockito verifies the number, and each argument
     }
     boolean whole =
         switch (value) {

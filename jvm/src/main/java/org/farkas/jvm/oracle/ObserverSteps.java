@@ -34,7 +34,7 @@ final class ObserverSteps {
 
   /** The same call once more. */
   Step repeated(Step step) {
-    return new Step(nextId++, step.operation(), step.type(), step.parameters(), step.arguments());
+    return step.copy(nextId++, step.arguments());
   }
 
   Stream<Step> named(Step receiver, String name) {

@@ -131,7 +131,16 @@ public final class Observers {
         && operation.parameters().size() == parameters
         && operation.result() != void.class
         && !catalog.isDeprecated(operation)
+        && !asksCollaborator(operation)
         && !CHANGING.matcher(operation.name()).matches();
+  }
+
+  /** Such a method shows the answer of a fake, not the state of its object. */
+  private boolean asksCollaborator(Operation operation) {
+    return reached(operation)
+        .flatMap(each -> each.calls().stream())
+        .flatMap(each -> catalog.unit().classPath().find(each.owner()).stream())
+        .anyMatch(catalog.collaborators()::includes);
   }
 
   private static boolean isOfJdk(Operation operation) {

@@ -1,7 +1,6 @@
 package org.farkas.jvm.oracle;
 
 import java.lang.reflect.Array;
-import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -10,7 +9,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.farkas.jvm.agent.Messages;
-import org.farkas.jvm.classes.MethodFacts;
 import org.farkas.jvm.search.Candidate;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.JavaType;
@@ -26,23 +24,17 @@ public final class PlainInputs {
   /** For classes of {@code java.time}, what stands for {@code MIN} and for {@code MAX}. */
   private static final Map<String, List<String>> DATES =
       Map.of(
-          "java.time.LocalDate", List.of("2001-02-03", "2099-11-12"),
-          "java.time.LocalDateTime", List.of("2001-02-03T04:05", "2099-11-12T13:14"),
-          "java.time.OffsetDateTime", List.of("2001-02-03T04:05Z", "2099-11-12T13:14Z"),
-          "java.time.Instant", List.of("2001-02-03T04:05:06Z", "2099-11-12T13:14:15Z"));
+          "java.time.LocalDate", List.of("2001-02-03", "2100-11-12"),
+          "java.time.LocalDateTime", List.of("2001-02-03T04:05", "2100-11-12T13:14"),
+          "java.time.OffsetDateTime", List.of("2001-02-03T04:05Z", "2100-11-12T13:14Z"),
+          "java.time.Instant", List.of("2001-02-03T04:05:06Z", "2100-11-12T13:14:15Z"));
 
   private final Catalog catalog;
   private final Observation.Runs runs;
-  private final Set<String> called;
 
   public PlainInputs(Catalog catalog, Observation.Runs runs) {
     this.catalog = catalog;
     this.runs = runs;
-    this.called =
-        catalog.unit().methods().stream()
-            .flatMap(each -> each.calls().stream())
-            .map(MethodFacts.Call::name)
-            .collect(Collectors.toSet());
   }
 
   /** The plainer test with its run. */
@@ -52,7 +44,7 @@ public final class PlainInputs {
       List<Integer> idle =
           step.operation().kind() == Messages.Kind.CONSTRUCTOR
               ? hollowArguments(step, test.sequence())
-              : unusedAnswers(step);
+              : List.of();
       Optional<Candidate> atOnce = without(best, step, idle);
       best = atOnce.orElse(best);
       for (int position : atOnce.isPresent() || idle.size() == 1 ? List.<Integer>of() : idle) {
@@ -122,8 +114,7 @@ public final class PlainInputs {
    * The positions of the collaborators that hold no data, and that no method of the unit returns.
    */
   private List<Integer> hollowArguments(Step constructor, Sequence test) {
-    return IntStream.range(
-            constructor.operation().needsObject() ? 1 : 0, constructor.arguments().size())
+    return IntStream.range(constructor.operation().needsObject() ? 1 : 0, constructor.positionOf(0))
         .filter(
             i ->
                 constructor.arguments().get(i) instanceof Value.Reference used
@@ -142,6 +133,7 @@ public final class PlainInputs {
 
   private static boolean isHollow(Step step, Sequence test) {
     return step.operation().kind() == Messages.Kind.CONSTRUCTOR
+        && step.parts().isEmpty()
         && !Visibility.isJdk(step.type().raw())
         && test.steps().stream()
             .noneMatch(
@@ -154,21 +146,6 @@ public final class PlainInputs {
                     each instanceof Value.Reference used
                         ? isHollow(test.step(used), test)
                         : each.equals(Value.NULL));
-  }
-
-  /** The positions of the answers to methods that the class under test never calls itself. */
-  private List<Integer> unusedAnswers(Step fake) {
-    List<Method> answering =
-        fake.operation().fakedMethods().stream()
-            .filter(each -> each.getReturnType() != void.class)
-            .toList();
-    int first = fake.operation().parameters().size();
-    return IntStream.range(
-            first, fake.operation().fakedMethods().size() > 1 ? fake.arguments().size() : first)
-        .filter(i -> !called.contains(answering.get(i - first).getName()))
-        .filter(i -> !fake.arguments().get(i).equals(defaultOf(fake.parameters().get(i).raw())))
-        .boxed()
-        .toList();
   }
 
   private static Value defaultOf(Class<?> type) {

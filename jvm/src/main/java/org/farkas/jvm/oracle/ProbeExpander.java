@@ -16,8 +16,10 @@ import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.Snapshots.Shape;
 import org.farkas.jvm.oracle.Probe.Source;
+import org.farkas.jvm.search.Candidate;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.JavaType;
+import org.farkas.jvm.sequence.Operation;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Signatures;
 import org.farkas.jvm.sequence.Step;
@@ -37,6 +39,7 @@ final class ProbeExpander {
   private final AssertedCalls calls;
   private final Predicate<Expected> writable;
   private final ObserverSteps steps;
+  private final Candidate run;
   private final Sequence test;
   private final Step last;
 
@@ -46,13 +49,15 @@ final class ProbeExpander {
       Observers observers,
       AssertedCalls calls,
       Predicate<Expected> writable,
-      Sequence test) {
+      Candidate run) {
+    this.run = run;
+    this.test = run.sequence();
     this.catalog = catalog;
     this.observers = observers;
     this.calls = calls;
     this.writable = writable;
     this.steps = new ObserverSteps(catalog, test);
-    this.test = test;
+
     this.last = test.steps().getLast();
   }
 
@@ -79,7 +84,11 @@ final class ProbeExpander {
       probe.add(steps.repeated(step).with(2, new Value.Literal(skipped)), Source.CALL);
       return;
     }
-    if (step.operation().kind() == Messages.Kind.FAKE) {
+    if (View.CALLS.is(step)) {
+      arguments(probe);
+      return;
+    }
+    if (step.isFake()) {
       recordCalls(probe);
     }
     if (probe.depth == 0
@@ -139,8 +148,14 @@ final class ProbeExpander {
   }
 
   private void recordCalls(Probe fake) {
-    for (Method method : fake.step.operation().fakedMethods()) {
-      if (calls.includes(fake.step.type().raw(), method)) {
+    Operation operation = fake.step.operation();
+    for (Method method : operation.fakedMethods()) {
+      boolean possible =
+          operation.style() == Messages.Style.SUBCLASS
+              || catalog.usage().calledOn(operation).contains(method)
+              || run.callsOf(fake.step)
+                  .anyMatch(each -> each.method().equals(Operation.key(method)));
+      if (possible && calls.includes(fake.step.type().raw(), method)) {
         List<JavaType> types = Signatures.parametersOfFake(fake.step.type(), method);
         JavaType element =
             switch (types.size()) {
@@ -149,9 +164,36 @@ final class ProbeExpander {
               default -> ObserverSteps.generic(List.class, JavaType.OBJECT);
             };
         steps.view(
-            fake, View.CALLS, ObserverSteps.generic(List.class, element), View.key(method), 0);
+            fake, View.CALLS, ObserverSteps.generic(List.class, element), Operation.key(method), 0);
       }
     }
+  }
+
+  /** The arguments of the first calls and the last, unless one list can show them all. */
+  private void arguments(Probe recorded) {
+    Step fake = test.step((Value.Reference) recorded.step.arguments().getFirst());
+    if (writable.test(recorded.after) && !fake.operation().isMock()) {
+      return;
+    }
+    Method method = fake.operation().fakedMethod(View.calledMethod(recorded.step)).orElseThrow();
+    List<JavaType> types = Signatures.parametersOfFake(fake.type(), method);
+    int named = types.size() - (method.isVarArgs() && fake.operation().isMock() ? 1 : 0);
+    for (int call : shownIndices(recorded.after.asSize().map(Expected.Size::size).orElse(0))) {
+      for (int position = 0; position < named; position++) {
+        JavaType type = steps.boxed(types.get(position));
+        var _ =
+            types.size() == 1
+                ? steps.view(recorded, View.LIST_ELEMENT, type, call)
+                : steps.view(recorded, View.ARGUMENT, type, call, position);
+      }
+    }
+  }
+
+  private static List<Integer> shownIndices(int size) {
+    return IntStream.range(0, size)
+        .filter(i -> i < MAX_ELEMENTS - 1 || i == size - 1)
+        .boxed()
+        .toList();
   }
 
   private void container(Probe probe, Shape shape, List<Expected> parts, int size) {
@@ -173,11 +215,7 @@ final class ProbeExpander {
     if (writable.test(probe.after) || View.ITERATED.is(probe.step)) {
       return;
     }
-    List<Integer> indices =
-        IntStream.range(0, size)
-            .filter(i -> i < MAX_ELEMENTS - 1 || i == size - 1)
-            .boxed()
-            .toList();
+    List<Integer> indices = shownIndices(size);
     if (type instanceof JavaType.ArrayOf array) {
       indices.forEach(i -> steps.view(probe, View.ARRAY_ELEMENT, array.element(), i));
     } else if (List.class.isAssignableFrom(raw)) {
@@ -232,8 +270,8 @@ final class ProbeExpander {
       Probe cast = steps.view(probe, View.CAST, JavaType.of(subclass.get()), className);
       probe.delegates = true;
       members(cast);
-    } else if (probe.step.operation().kind() != Messages.Kind.FAKE
-        || catalog.isUnderTest(declared)) {
+    } else if (!probe.step.isFake()
+        || (catalog.isUnderTest(declared) && !probe.step.operation().isMock())) {
       members(probe);
     }
   }

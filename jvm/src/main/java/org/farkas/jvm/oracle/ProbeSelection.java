@@ -20,7 +20,12 @@ import org.jspecify.annotations.NullMarked;
 final class ProbeSelection {
   private static final int MAX_OF_RESULT = 10;
   private static final int MAX_CHANGED = 8;
+  private static final int MAX_ARGUMENTS = 16;
   private static final int MAX_PASSED = 8;
+
+  /** Below the fake come all calls of a method, those of the last step, and their arguments. */
+  private static final int ARGUMENT_DEPTH = 3;
+
   private static final int MAX_DEFAULTS = 3;
   private static final int MAX_UNCHANGED = 2;
 
@@ -55,6 +60,10 @@ final class ProbeSelection {
     take(
         each -> each.changed() && (each.depth > 0 || !isOpaque(each)) && !View.CAST.is(each.step),
         MAX_CHANGED);
+    take(each -> View.CALLS.is(each.step) && tells(each), Integer.MAX_VALUE);
+    take(
+        each -> each.source == Source.CALL && each.depth == ARGUMENT_DEPTH && !isOpaque(each),
+        MAX_ARGUMENTS);
     take(each -> each.source == Source.CALL && tells(each), MAX_PASSED);
     take(this::mayHaveChanged, MAX_UNCHANGED);
     if (chosen.isEmpty()) {

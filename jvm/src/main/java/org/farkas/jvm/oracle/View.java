@@ -1,6 +1,5 @@
 package org.farkas.jvm.oracle;
 
-import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,6 +21,8 @@ public enum View {
   CALLS("calls", null, ""),
   ARRAY_ELEMENT("arrayElement", null, "%1$s[%2$s]"),
   LIST_ELEMENT("listElement", null, "%1$s.get(%2$s)"),
+  /** An argument of one of the {@link #CALLS} of a method with several parameters. */
+  ARGUMENT("argument", null, "%1$s.get(%2$s).get(%3$s)"),
   MAP_VALUE("mapValue", null, "%1$s.get(%2$s)"),
   ONLY_ELEMENT("onlyElement", null, "%1$s.iterator().next()"),
   /** For {@code assertIterableEquals}. */
@@ -74,7 +75,9 @@ public enum View {
     return Optional.ofNullable(named);
   }
 
-  /** The expression, for an object, a second argument and the name of a class. */
+  /**
+   * The expression, for an object, a second argument, and the name of a class or a third argument.
+   */
   public String written(String object, String argument, String className) {
     return template.formatted(object, argument, className);
   }
@@ -82,10 +85,5 @@ public enum View {
   /** The method of a fake whose calls a {@link #CALLS} step lists. */
   public static String calledMethod(Step step) {
     return String.valueOf(((Value.Literal) step.arguments().get(1)).value());
-  }
-
-  /** A method of a fake as {@link #calledMethod} gives it. */
-  public static String key(Method method) {
-    return method.getName() + Operation.descriptor(method);
   }
 }

@@ -1,9 +1,15 @@
 package org.farkas.jvm.search;
 
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.Messages.End;
+import org.farkas.jvm.sequence.Collaborators;
 import org.farkas.jvm.sequence.Sequence;
+import org.farkas.jvm.sequence.Step;
+import org.farkas.jvm.sequence.Usage;
+import org.farkas.jvm.sequence.Value;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -28,5 +34,53 @@ public record Candidate(Sequence sequence, Messages.@Nullable Result result) {
   /** Whether its run called a fake. */
   public boolean usesFakes() {
     return result != null && !result.fakeCalls().isEmpty();
+  }
+
+  /** Whether a further answer or property may take its run further. */
+  boolean mayLackValues() {
+    return usesFakes() || thrown().filter(Messages.Thrown::fromNull).isPresent();
+  }
+
+  /** The calls of the methods of a fake. */
+  public Stream<Messages.FakeCalls> callsOf(Step fake) {
+    int index = sequence.indexOf(fake.id());
+    return fakeCalls().filter(each -> each.fake() == index);
+  }
+
+  /** The number of methods of fakes whose result the code uses, but the test does not state. */
+  public long unansweredMethods(Usage usage) {
+    return fakeCalls()
+        .filter(calls -> calls.fake() < sequence.size())
+        .filter(
+            calls -> {
+              Step fake = sequence.steps().get(calls.fake());
+              return fake.operation()
+                  .fakedMethod(calls.method())
+                  .filter(
+                      each -> each.getReturnType() != void.class && !usage.ignoresResultOf(each))
+                  .filter(each -> fake.answersOf(each).isEmpty())
+                  .isPresent();
+            })
+        .count();
+  }
+
+  /** Whether it ends in an exception because a fake answered null, or a collaborator is absent. */
+  boolean isMiswired(Collaborators collaborators) {
+    return result != null
+        && thrown().filter(Messages.Thrown::fromNull).isPresent()
+        && (result.fakeCalls().stream().anyMatch(Messages.FakeCalls::answeredNull)
+            || sequence.steps().stream().anyMatch(step -> lacksCollaborator(step, collaborators)));
+  }
+
+  private static boolean lacksCollaborator(Step step, Collaborators collaborators) {
+    return IntStream.range(0, step.arguments().size())
+        .anyMatch(
+            i ->
+                step.arguments().get(i).equals(Value.NULL)
+                    && collaborators.includes(step.parameters().get(i).raw()));
+  }
+
+  private Stream<Messages.FakeCalls> fakeCalls() {
+    return result == null ? Stream.empty() : result.fakeCalls().stream();
   }
 }

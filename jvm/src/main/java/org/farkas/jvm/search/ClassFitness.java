@@ -31,6 +31,8 @@ public final class ClassFitness implements Fitness<Candidate> {
   static final int FAULT_COST = 1_000_000;
 
   private static final int DETOUR_COST = 10;
+  private static final int UNANSWERED_COST = 40;
+  private static final int MOCKED_DATA_COST = 200;
   private static final long FIRST_FUEL = 300_000;
   private static final long MAX_FUEL = 100 * FIRST_FUEL;
 
@@ -105,7 +107,9 @@ public final class ClassFitness implements Fitness<Candidate> {
   }
 
   private void learn(Evaluation<Candidate> run) {
-    findings.offer(run.test());
+    if (!run.test().isMiswired(catalog.collaborators())) {
+      findings.offer(run.test());
+    }
     Messages.Result result = run.test().result();
     if (result != null && run.test().sequence().size() > 0) {
       learner.accept(run.test().sequence(), result);
@@ -169,7 +173,9 @@ public final class ClassFitness implements Fitness<Candidate> {
     // Tests expect exceptions only from calls.
     boolean unusable =
         result.end() == End.STOPPED
-            || (result.end() == End.THREW && done.steps().getLast().operation().hasElements());
+            || (result.end() == End.THREW && done.steps().getLast().operation().hasElements())
+            || (result.end() == End.INVALID
+                && !test.steps().get(result.completed()).parts().isEmpty());
     Candidate candidate = new Candidate(done, result);
     return unusable
         ? new Evaluation<>(candidate, new BitSet(), Map.of(), FAULT_COST)
@@ -188,6 +194,9 @@ public final class ClassFitness implements Fitness<Candidate> {
         .prefix(result.completed())
         .steps()
         .forEach(step -> goals.ofCall(step.operation()).ifPresent(covered::set));
+    if (candidate.isMiswired(catalog.collaborators())) {
+      covered.clear(); // its distances still lead to a test that is wired well
+    }
     Map<Integer, Double> distances = new HashMap<>();
     for (Messages.Comparison each : result.comparisons()) {
       goals.onEdge(each.edge()).forEach(goal -> distances.merge(goal, each.distance(), Math::min));
@@ -200,17 +209,20 @@ public final class ClassFitness implements Fitness<Candidate> {
         .forEach(goal -> fitness.putIfAbsent(goal, distances.get(goal)));
     // An edge that is taken is not yet covered if an exception comes before the next probe.
     fitness.replaceAll((_, value) -> value + Double.MIN_NORMAL);
-    long detours =
-        candidate.sequence().steps().stream()
-            .map(Step::operation)
-            .filter(catalog::isDetour)
-            .count();
     int ending = findings.isFault(candidate) ? FAULT_COST : result.end() == End.THREW ? 8 : 0;
-    return new Evaluation<>(
-        candidate,
-        covered,
-        fitness,
-        candidate.sequence().weight() + ending + DETOUR_COST * (int) detours);
+    return new Evaluation<>(candidate, covered, fitness, readingCost(candidate) + ending);
+  }
+
+  private int readingCost(Candidate test) {
+    int cost =
+        test.sequence().weight() + UNANSWERED_COST * (int) test.unansweredMethods(catalog.usage());
+    for (Step each : test.sequence().steps()) {
+      cost +=
+          catalog.fakesData(each.operation())
+              ? MOCKED_DATA_COST
+              : catalog.isDetour(each.operation()) ? DETOUR_COST : 0;
+    }
+    return cost;
   }
 
   /** A JVM that has died says nothing, so the step that kills it is found by running ever more. */

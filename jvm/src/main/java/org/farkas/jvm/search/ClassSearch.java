@@ -46,6 +46,9 @@ public final class ClassSearch {
 
   private static final int PROOF_SHARE = 10;
 
+  /** After this many runs without progress, mocks also stand in for data. */
+  private static final int RUNS_UNTIL_MOCKED_DATA = 1_500;
+
   private static final long MIN_RUNS_PER_GOAL = 40;
   private static final long RUNS_UNTIL_RECHECK = 10_000;
 
@@ -134,6 +137,7 @@ public final class ClassSearch {
     if (strategy.evolves()) {
       for (Budget part : List.of(budget.slice(millis * 3 / 5), budget)) {
         while (!part.exhausted() && !done()) {
+          choices.setStalled(fitness.runs() - runsAtProgress > RUNS_UNTIL_MOCKED_DATA);
           evolution.generation();
           if (!proofsTried && fitness.runs() - runsAtProgress > RUNS_UNTIL_PROOFS) {
             prove(strategy, evolution, variation);
@@ -143,6 +147,7 @@ public final class ClassSearch {
           recheck();
         }
       }
+      choices.setStalled(false);
       lookForFaults(evolution, variation);
     }
     dead.checkAgainst(archive.tests().keySet());
@@ -254,6 +259,15 @@ public final class ClassSearch {
 
       @Override
       public Candidate mutate(Candidate test, int goal) {
+        if (test.result() != null
+            && !test.crashes()
+            && test.mayLackValues()
+            && random.nextInt(3) == 0) {
+          Sequence repaired = mutator.repair(test.sequence(), test.result(), goals.method(goal));
+          if (!repaired.equals(test.sequence())) {
+            return new Candidate(repaired, null);
+          }
+        }
         Messages.Comparison hint =
             Optional.ofNullable(test.result()).stream()
                 .flatMap(result -> result.comparisons().stream())

@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.Messages.End;
+import org.farkas.jvm.agent.StopReasons;
 import org.farkas.jvm.classes.Goal;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.JdkTypes;
@@ -31,6 +32,8 @@ public final class GoalObstacles {
   private final Map<Operation, String> failures = new HashMap<>();
   private final Map<Operation, String> stops = new HashMap<>();
   private final Map<Integer, String> stoppedAt = new HashMap<>();
+  private final Map<Integer, Messages.Thrown> thrownAfter = new HashMap<>();
+  private final Barriers barriers;
   private final BitSet compared = new BitSet();
   private final BitSet taken = new BitSet();
   private final BitSet covered = new BitSet();
@@ -39,6 +42,7 @@ public final class GoalObstacles {
   GoalObstacles(Catalog catalog, Goals goals) {
     this.catalog = catalog;
     this.goals = goals;
+    this.barriers = new Barriers(catalog);
   }
 
   void initialisationFailed(String detail) {
@@ -64,8 +68,13 @@ public final class GoalObstacles {
     } else {
       covered.or(credited);
     }
-    if (result.thrown() != null) {
-      failures.put(test.steps().getLast().operation(), "throws " + result.thrown().type());
+    Messages.Thrown thrown = result.thrown();
+    if (thrown != null) {
+      failures.put(test.steps().getLast().operation(), "throws " + thrown.type());
+      barriers.note(thrown);
+      goals.coveredBy(result).stream()
+          .filter(goal -> !credited.get(goal))
+          .forEach(goal -> thrownAfter.put(goal, thrown));
     }
     for (Messages.Comparison each : result.comparisons()) {
       for (int goal : goals.onEdge(each.edge())) {
@@ -74,6 +83,9 @@ public final class GoalObstacles {
           stoppedAt.put(goal, result.detail());
         } else if (each.distance() == 0) {
           taken.set(goal);
+          if (thrown != null) {
+            thrownAfter.putIfAbsent(goal, thrown);
+          }
         }
       }
     }
@@ -113,11 +125,17 @@ public final class GoalObstacles {
       return new OpenReason.Unsupported(
           "the code that follows " + stoppedAt.get(number) + ", which no test may do");
     }
+    Messages.Thrown next = thrownAfter.get(number);
+    if (next != null && next.fromNull()) {
+      return barriers.reason("it is taken, but then ", next);
+    }
     if (taken.get(number)) {
       return new OpenReason.OtherBound(
-          "it is taken, but an exception follows before JaCoCo's next probe");
+          "it is taken, but an exception follows before JaCoCo's next probe"
+              + (next == null ? "" : ": " + barriers.describe(next)));
     }
     return blockedEntry(entries, number)
+        .or(() -> barrier(number))
         .orElseGet(
             () -> new OpenReason.OutOfBudget(approach(goal, number) + missingArguments(entries)));
   }
@@ -149,19 +167,47 @@ public final class GoalObstacles {
                     "%s %s, which no test may do".formatted(each, stops.get(each))));
   }
 
+  /** What ends the runs that come closest to a goal, if no run gets to its outermost open guard. */
+  private Optional<OpenReason> barrier(int number) {
+    int guard = outermostGuard(number);
+    Goal goal = goals.ofUnit(guard).orElseThrow();
+    if (compared.get(guard) || goal.inHandler()) {
+      return Optional.empty();
+    }
+    Stream<String> stopped =
+        Stream.concat(
+            before(guard).stream().flatMap(each -> Stream.ofNullable(stoppedAt.get(each))),
+            catalog.entryPoints().nearest(goal.method()).stream()
+                .flatMap(each -> Stream.ofNullable(stops.get(each))));
+    return stopped
+        .filter(each -> !each.equals(StopReasons.ENDLESS))
+        .findFirst()
+        .<OpenReason>map(
+            each ->
+                new OpenReason.Unsupported("the code before it " + each + ", which no test may do"))
+        .or(
+            () ->
+                barriers.before(
+                    goal.method(), goal.line(), each -> compared.get(each) || covered.get(each)));
+  }
+
+  private int outermostGuard(int number) {
+    int guard = number;
+    while (!compared.get(guard)
+        && !before(guard).isEmpty()
+        && before(guard).stream().noneMatch(each -> covered.get(each) || taken.get(each))) {
+      guard = before(guard).getFirst();
+    }
+    return guard;
+  }
+
   private String approach(Goal goal, int number) {
     if (compared.get(number)) {
       return goal.isFailure()
           ? "the code is reached, but no input was found that makes it fail"
           : "the condition is reached, but no input was found for this outcome";
     }
-    int guard = number;
-
-    while (!compared.get(guard)
-        && !before(guard).isEmpty()
-        && before(guard).stream().noneMatch(covered::get)) {
-      guard = before(guard).getFirst();
-    }
+    int guard = outermostGuard(number);
     Goal outer = goals.ofUnit(guard).orElseThrow();
     if (guard != number) {
       return "guarded by `%s` %s at line %d".formatted(outer.text(), outer.outcome(), outer.line());

@@ -1,8 +1,9 @@
 package org.farkas.jvm.sequence;
 
 import java.lang.reflect.Executable;
+import java.lang.reflect.Field;
 import java.lang.reflect.Member;
-import java.nio.file.Files;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -11,14 +12,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.farkas.base.DebugLog;
 import org.farkas.jvm.agent.Messages;
-import org.farkas.jvm.classes.ClassPath;
 import org.farkas.jvm.classes.ClassUnit;
+import org.farkas.jvm.classes.MethodFacts;
 import org.farkas.jvm.classes.TypeIndex;
 import org.jspecify.annotations.NullMarked;
 
@@ -37,6 +37,12 @@ public final class Catalog {
   private final Operations operations;
   private final GeneratedMembers generated;
   private final EntryPoints entryPoints;
+  private final ProjectClasses classes;
+  private final Usage usage;
+  private final Fakes fakes;
+  private final Collaborators collaborators;
+  private final Settables settables;
+  private final Map<MethodFacts, Usage> usages = new HashMap<>();
   private final Map<Class<?>, List<Operation>> means = new HashMap<>();
   private final Map<Operation, Boolean> deprecated = new HashMap<>();
   private final Map<Class<?>, List<Class<?>>> subtypes = new HashMap<>();
@@ -52,7 +58,59 @@ public final class Catalog {
     this.visibility = new Visibility(top.getPackageName(), unit.release());
     this.operations = new Operations(visibility);
     this.generated = new GeneratedMembers(unit.classPath());
-    this.entryPoints = new EntryPoints(unit, operations, generated);
+    this.classes = new ProjectClasses(unit);
+    this.usage = new Usage(classes, unit.methods());
+    this.fakes = new Fakes(unit, visibility, operations, usage);
+    this.entryPoints = new EntryPoints(unit, operations, fakes, generated);
+    this.collaborators = new Collaborators(this, classes);
+    this.settables = new Settables(this, classes);
+  }
+
+  public Collaborators collaborators() {
+    return collaborators;
+  }
+
+  public Settables settables() {
+    return settables;
+  }
+
+  /** What the whole unit does with other objects. */
+  public Usage usage() {
+    return usage;
+  }
+
+  /** What a method and its nearest accessible callers do with other objects. */
+  public Usage usageAround(MethodFacts method) {
+    return usages.computeIfAbsent(
+        method,
+        _ ->
+            new Usage(
+                classes,
+                Stream.concat(
+                        Stream.of(method),
+                        entryPoints.nearest(method).stream()
+                            .flatMap(each -> entryPoints.body(each).stream()))
+                    .flatMap(each -> entryPoints.reachedFrom(each).stream())
+                    .distinct()
+                    .toList()));
+  }
+
+  List<Operation> fakesOf(Class<?> type) {
+    try {
+      return fakes.of(type);
+    } catch (LinkageError | TypeNotPresentException e) {
+      DebugLog.log("%s cannot be faked: %s", type, e);
+      return List.of(); // a dependency of the type is missing
+    }
+  }
+
+  /**
+   * Whether an operation makes a fake of a concrete class that holds data, which is a last resort.
+   */
+  public boolean fakesData(Operation operation) {
+    return operation.kind() == Messages.Kind.FAKE
+        && !Modifier.isAbstract(operation.owner().getModifiers())
+        && collaborators.roleOf(operation.owner()) == Collaborators.Role.DATA;
   }
 
   public ClassUnit unit() {
@@ -85,12 +143,7 @@ public final class Catalog {
 
   /** Whether a class lies in a jar other than that of the unit. */
   public boolean isOfLibrary(Class<?> type) {
-    ClassPath classPath = unit.classPath();
-    return classPath
-        .entryOf(type.getName())
-        .filter(each -> !classPath.entryOf(unit.name()).equals(Optional.of(each)))
-        .filter(each -> !Files.isDirectory(each))
-        .isPresent();
+    return classes.isOfLibrary(type.getName());
   }
 
   /**
@@ -117,7 +170,17 @@ public final class Catalog {
   /** Whether tests should rather do without it: it is deprecated, or code of another class. */
   public boolean isDetour(Operation operation) {
     return isDeprecated(operation)
-        || (!isUnderTest(operation.owner()) && !Visibility.isJdk(operation.owner()));
+        || (!isUnderTest(operation.owner())
+            && !Visibility.isJdk(operation.owner())
+            && !collaborators.includes(operation.owner()));
+  }
+
+  /** Whether a test may be able to get a value of a type. */
+  public boolean canMake(Class<?> type) {
+    return JdkTypes.isAtomic(type)
+        || type.isArray()
+        || JdkTypes.container(type).isPresent()
+        || !meansOf(type).isEmpty();
   }
 
   /** The operations that may give an instance; fakes come last. */
@@ -136,6 +199,9 @@ public final class Catalog {
   }
 
   private List<Operation> find(Class<?> type) {
+    if (collaborators.includes(type)) {
+      return fakesOf(type);
+    }
     SequencedSet<Operation> found = new LinkedHashSet<>();
     if (Visibility.isJdk(type)) {
       own(type, type).forEach(found::add);
@@ -156,7 +222,11 @@ public final class Catalog {
     }
     if (!Visibility.isJdk(type)
         || (type.isInterface() && (found.isEmpty() || type == Comparator.class))) {
-      found.addAll(operations.fakes(type));
+      fakesOf(type).stream()
+          .filter(
+              each ->
+                  !fakesData(each) || (each.isMock() && !Throwable.class.isAssignableFrom(type)))
+          .forEach(found::add);
     }
     return List.copyOf(found);
   }
@@ -190,7 +260,17 @@ public final class Catalog {
                 operations.of(owner).stream()
                     .filter(
                         each -> Objects.requireNonNull(each.member()).getDeclaringClass() == owner))
-        .filter(each -> type.isAssignableFrom(each.result()));
+        .filter(each -> type.isAssignableFrom(each.result()))
+        .filter(each -> !each.hasReceiver() || isUnderTest(type) || !isService(each.owner()));
+  }
+
+  /** Tests do not get their data from a fake, or from a class that asks one. */
+  private boolean isService(Class<?> type) {
+    return collaborators.includes(type)
+        || (isUnderTest(type)
+            && Stream.of(type.getDeclaredFields())
+                .map(Field::getType)
+                .anyMatch(collaborators::includes));
   }
 
   /** The type and its subtypes in the jar of the unit and in its own. */

@@ -1,5 +1,6 @@
 package org.farkas.jvm.sequence;
 
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -31,7 +32,7 @@ public final class EntryPoints {
   private final Map<MethodFacts, List<MethodFacts>> reached = new HashMap<>();
   private final List<MethodFacts> methods;
 
-  EntryPoints(ClassUnit unit, Operations operations, GeneratedMembers generated) {
+  EntryPoints(ClassUnit unit, Operations operations, Fakes fakes, GeneratedMembers generated) {
     this.methods = unit.methods();
     unit.classNames()
         .forEach(name -> unit.classPath().find(name).ifPresent(type -> classes.put(name, type)));
@@ -50,7 +51,11 @@ public final class EntryPoints {
       Class<?> owner = classes.get(caller.owner());
       if (owner != null) {
         operations
-            .calling(owner, caller.name(), caller.descriptor())
+            .calling(
+                owner,
+                caller.name(),
+                caller.descriptor(),
+                Modifier.isAbstract(owner.getModifiers()) ? fakes.of(owner) : List.of())
             .filter(each -> !generated.contains(each))
             .ifPresent(
                 each -> {

@@ -37,7 +37,8 @@ public final class JdkTypes {
               + "|java\\.lang\\.(Object|StringBu\\w+|CharSequence|Iterable|Runnable|Comparable|Appendable|AutoCloseable|StackTraceElement)"
               + "|java\\.io\\.(File|(?!File|Piped|Console|Random)\\w+)|java\\.nio\\.file\\.Paths|java\\.net\\.(URI|URL)"
               + "|java\\.sql\\.(Date|Time|Timestamp)|java\\.awt\\.(Color|Font|Point|Rectangle|Dimension|Insets|image\\.BufferedImage)"
-              + "|java\\.util\\.concurrent\\.(Callable|CompletableFuture|TimeUnit)|javax\\.xml\\.namespace\\.QName");
+              + "|java\\.util\\.concurrent\\.(Callable|CompletableFuture|TimeUnit)|javax\\.xml\\.namespace\\.QName"
+              + "|java\\.util\\.logging\\.Logger");
 
   /** Members whose results depend on the time, the machine or chance, or that have effects. */
   private static final Pattern AVOIDED =
@@ -45,6 +46,7 @@ public final class JdkTypes {
           ".*\\.(now|\\w*[rR]andom\\w*|probablePrime|system\\w*|tick\\w*|\\w+Async|allocateDirect|wait|notify\\w*|getClass|hashCode|clone|printStackTrace|parallel\\w*|\\w*Default\\w*)\\(.*"
               + "|java\\.util\\.(Date|Random|SplittableRandom)\\.<init>\\(\\).*|java\\.util\\.Calendar\\.getInstance.*"
               + "|java\\.util\\.GregorianCalendar\\.<init>\\([^I].*|java\\.io\\.File\\.(?!<init>\\(Ljava/lang/String;\\)).*"
+              + "|java\\.util\\.logging\\.Logger\\.(?!getGlobal).*"
               + "|java\\.net\\.URL\\.(?!<init>\\(Ljava/lang/String;\\)).*|java\\.nio\\.file\\.Paths\\.get\\(Ljava/net.*");
 
   /** For an abstract type, the classes that make one. */

@@ -6,11 +6,15 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.Messages.Kind;
+import org.farkas.jvm.agent.Messages.Style;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -25,16 +29,24 @@ public final class Operation {
   private final List<Method> fakedMethods;
   private final Messages.Call call;
 
-  private Operation(Kind kind, Class<?> owner, @Nullable Member member, List<Method> fakedMethods) {
+  private final Style style;
+  private final Map<String, Method> byKey = new HashMap<>();
+  private final Map<Part, String> lines = new HashMap<>();
+
+  private Operation(
+      Kind kind, Class<?> owner, @Nullable Member member, Style style, List<Method> fakedMethods) {
     this.kind = kind;
     this.owner = owner;
     this.member = member;
+    this.style = style;
     this.fakedMethods = fakedMethods;
+    fakedMethods.forEach(each -> byKey.put(key(each), each));
     String name =
         kind == Kind.FAKE
             ? fakedMethods.stream()
-                .map(each -> each.getName() + descriptor(each))
-                .collect(Collectors.joining("\n"))
+                .filter(_ -> style == Style.SUBCLASS)
+                .map(each -> "\n" + key(each))
+                .collect(Collectors.joining("", style.name(), ""))
             : member == null || member instanceof Constructor ? "<init>" : member.getName();
     Class<?> declaring = member == null || kind == Kind.FAKE ? owner : member.getDeclaringClass();
     this.call =
@@ -43,7 +55,12 @@ public final class Operation {
             declaring.getName(),
             name,
             member instanceof Executable code ? descriptor(code) : "()V",
+            "",
             List.of());
+  }
+
+  private Operation(Kind kind, Class<?> owner, @Nullable Member member) {
+    this(kind, owner, member, Style.SUBCLASS, List.of());
   }
 
   /**
@@ -56,21 +73,26 @@ public final class Operation {
         member instanceof Method
             ? Kind.METHOD
             : member instanceof Field ? Kind.GET_FIELD : Kind.CONSTRUCTOR;
-    return new Operation(kind, owner, member, List.of());
+    return new Operation(kind, owner, member);
   }
 
   static Operation assigning(Field field, Class<?> owner) {
-    return new Operation(Kind.SET_FIELD, owner, field, List.of());
+    return new Operation(Kind.SET_FIELD, owner, field);
   }
 
   /** Makes an array or a container of this class, or the class literal. */
   static Operation making(Kind kind, Class<?> type) {
-    return new Operation(kind, type, null, List.of());
+    return new Operation(kind, type, null);
   }
 
   static Operation faking(
-      Class<?> type, @Nullable Constructor<?> constructor, List<Method> methods) {
-    return new Operation(Kind.FAKE, type, constructor, methods);
+      Class<?> type, @Nullable Constructor<?> constructor, Style style, List<Method> methods) {
+    return new Operation(Kind.FAKE, type, constructor, style, methods);
+  }
+
+  /** The name and the descriptor of a method. */
+  public static String key(Method method) {
+    return method.getName() + descriptor(method);
   }
 
   public static String descriptor(Executable code) {
@@ -96,9 +118,35 @@ public final class Operation {
     return kind == Kind.FAKE ? "<init>" : call.name();
   }
 
-  /** The abstract methods that a fake implements. */
+  /** The methods of a fake that can have answers. */
   public List<Method> fakedMethods() {
     return fakedMethods;
+  }
+
+  /** The one of them with this {@link #key}. */
+  public Optional<Method> fakedMethod(String key) {
+    return Optional.ofNullable(byKey.get(key));
+  }
+
+  /** How a fake is written. */
+  public Style style() {
+    return style;
+  }
+
+  /** Whether it makes a fake that a lambda can stand for. */
+  public boolean isFunction() {
+    return writtenMethods() == 1
+        && owner.isInterface()
+        && fakedMethods.getFirst().getTypeParameters().length == 0;
+  }
+
+  public boolean isMock() {
+    return style == Style.MOCK;
+  }
+
+  /** The number of methods that a test writes for a fake even without answers. */
+  public int writtenMethods() {
+    return style == Style.SUBCLASS ? fakedMethods.size() : 0;
   }
 
   /** Whether its first argument is the object that it acts on. */
@@ -134,7 +182,7 @@ public final class Operation {
     };
   }
 
-  /** The erased types of its parameters, without the receiver and a fake's answers. */
+  /** The erased types of its parameters, without the receiver. */
   public List<Class<?>> parameters() {
     return member instanceof Executable code
         ? List.of(code.getParameterTypes())
@@ -148,8 +196,11 @@ public final class Operation {
     return member instanceof Executable code ? List.of(code.getExceptionTypes()) : List.of();
   }
 
-  Messages.Call call(List<@Nullable Object> arguments) {
-    return new Messages.Call(kind, call.owner(), call.name(), call.descriptor(), arguments);
+  Messages.Call call(List<Part> parts, List<@Nullable Object> arguments) {
+    StringBuilder text = new StringBuilder();
+    parts.forEach(each -> text.append(lines.computeIfAbsent(each, Part::line)));
+    return new Messages.Call(
+        kind, call.owner(), call.name(), call.descriptor(), text.toString(), arguments);
   }
 
   @Override

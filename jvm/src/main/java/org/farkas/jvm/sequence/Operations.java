@@ -23,7 +23,6 @@ import org.jspecify.annotations.NullMarked;
 /** The accessible operations of each class, in an order that does not depend on the JVM. */
 @NullMarked
 public final class Operations {
-  private static final int MAX_FAKED_METHODS = 24;
 
   private final Visibility visibility;
   private final Map<List<Object>, Operation> known = new HashMap<>();
@@ -84,31 +83,40 @@ public final class Operations {
     return operations;
   }
 
-  private boolean isUsable(Member member) {
+  boolean isUsable(Member member) {
+    return isReadable(member)
+        && visibility.allows(member)
+        && (!Visibility.isJdk(member.getDeclaringClass()) || JdkTypes.isUsable(member));
+  }
+
+  /** Reading a signature fails if it names a missing class. */
+  static boolean isReadable(Member member) {
     try {
-      // Reading the signature fails if it names a missing class.
       var _ =
           member instanceof Executable code
               ? code.toGenericString()
               : ((Field) member).toGenericString();
+      return true;
     } catch (TypeNotPresentException
         | LinkageError
         | java.lang.reflect.MalformedParameterizedTypeException _) {
       return false;
     }
-    return visibility.allows(member)
-        && (!Visibility.isJdk(member.getDeclaringClass()) || JdkTypes.isUsable(member));
   }
 
-  /** The operation that runs a method of a class; for a hidden class, through a supertype. */
-  Optional<Operation> calling(Class<?> type, String name, String descriptor) {
+  /**
+   * The operation that runs a method of a class; for a hidden class, through a supertype.
+   *
+   * @param fakes the subclasses through which a test reaches the constructors of an abstract class
+   */
+  Optional<Operation> calling(
+      Class<?> type, String name, String descriptor, List<Operation> fakes) {
     Predicate<Executable> matches =
         each ->
             (each instanceof Method ? each.getName() : "<init>").equals(name)
                 && Operation.descriptor(each).equals(descriptor);
     if (visibility.allows(type)) {
-      return Stream.concat(
-              of(type).stream(), name.equals("<init>") ? fakes(type).stream() : Stream.empty())
+      return Stream.concat(of(type).stream(), fakes.stream())
           .filter(each -> each.member() instanceof Executable code && matches.test(code))
           .findFirst();
     }
@@ -124,47 +132,8 @@ public final class Operations {
         .map(each -> of(each, type));
   }
 
-  /** The anonymous subclasses of an interface or abstract class, one for each constructor. */
-  List<Operation> fakes(Class<?> type) {
-    if (!Modifier.isAbstract(type.getModifiers())
-        || type.isSealed()
-        || type.isEnum()
-        || type.isArray()
-        || type.isPrimitive()
-        || !visibility.allows(type)
-        || (type.isMemberClass() && !Modifier.isStatic(type.getModifiers()))) {
-      return List.of();
-    }
-    List<Method> missing =
-        methods(type).stream().filter(each -> Modifier.isAbstract(each.getModifiers())).toList();
-    if (missing.size() > MAX_FAKED_METHODS || !missing.stream().allMatch(this::canOverride)) {
-      return List.of();
-    }
-    if (type.isInterface()) {
-      return List.of(
-          known.computeIfAbsent(
-              List.of(Messages.Kind.FAKE, type), _ -> Operation.faking(type, null, missing)));
-    }
-    return sorted(type.getDeclaredConstructors()).stream()
-        .filter(
-            each ->
-                isUsable(each)
-                    || (Modifier.isProtected(each.getModifiers()) && each.getParameterCount() == 0))
-        .map(
-            each ->
-                known.computeIfAbsent(
-                    List.of(Messages.Kind.FAKE, each), _ -> Operation.faking(type, each, missing)))
-        .toList();
-  }
-
-  private boolean canOverride(Method method) {
-    return (visibility.allows(method) || Modifier.isProtected(method.getModifiers()))
-        && visibility.allows(method.getReturnType())
-        && Stream.of(method.getParameterTypes()).allMatch(visibility::allows);
-  }
-
   /** The methods of a type that nothing overrides. */
-  private static List<Method> methods(Class<?> type) {
+  static List<Method> methods(Class<?> type) {
     Map<String, Method> methods = new LinkedHashMap<>();
     for (Class<?> owner : hierarchy(type)) {
       Map<TypeVariable<?>, JavaType> bindings = JavaType.generic(type).as(owner).bindings();
@@ -211,7 +180,7 @@ public final class Operations {
     return all;
   }
 
-  private static <T extends Member> List<T> sorted(T[] members) {
+  static <T extends Member> List<T> sorted(T[] members) {
     return Stream.of(members)
         .sorted(
             Comparator.comparing(

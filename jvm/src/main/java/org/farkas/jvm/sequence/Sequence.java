@@ -65,11 +65,22 @@ public record Sequence(List<Step> steps) {
     return new Sequence(List.copyOf(kept.reversed()));
   }
 
+  /**
+   * The sequence with a changed step, and without the steps that only its former arguments needed.
+   */
+  public Sequence withPruned(Step changed) {
+    int index = indexOf(changed.id());
+    Set<Integer> former = new HashSet<>();
+    retaining(steps.get(index)::equals).steps.forEach(each -> former.add(each.id()));
+    former.remove(changed.id());
+    return with(index, changed).retaining(each -> !former.contains(each.id()));
+  }
+
   /** How much a reader must take in. */
   public int weight() {
     int weight = 0;
     for (Step step : steps) {
-      weight += step.operation().fakedMethods().size() + 4;
+      weight += step.operation().writtenMethods() + 2 * step.parts().size() + 4;
       for (Value each : step.arguments()) {
         weight += each instanceof Value.Literal(String text) ? 1 + text.length() / 8 : 1;
       }
@@ -93,7 +104,7 @@ public record Sequence(List<Step> steps) {
               case Value.Reference used -> new Messages.Slot(indexOf(used.step()));
             });
       }
-      calls.add(step.operation().call(arguments));
+      calls.add(step.operation().call(step.parts(), arguments));
     }
     return calls;
   }

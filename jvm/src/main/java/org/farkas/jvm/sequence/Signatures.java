@@ -104,11 +104,7 @@ public final class Signatures {
       parameters.add(erased ? JavaType.of(operation.parameters().getFirst()) : result);
       result = JavaType.of(void.class);
     }
-    for (Method each : operation.fakedMethods()) {
-      if (each.getReturnType() != void.class) {
-        parameters.add(returnOfFake(result, each));
-      }
-    }
+
     boolean writable =
         parameters.stream()
             .allMatch(
@@ -131,19 +127,49 @@ public final class Signatures {
         .toList();
   }
 
-  /** The types in the header of a method that a fake of this type implements. */
+  /** The types of the parameters of a fake's method. Its own type variables become their bounds. */
   public static List<JavaType> parametersOfFake(JavaType fake, Method method) {
-    JavaType owner = fake.as(method.getDeclaringClass());
-    boolean erased = owner.isRaw() || method.getTypeParameters().length > 0;
-    List<JavaType> types = parametersOf(method, owner.isRaw(), owner.bindings());
-    return erased ? types.stream().map(each -> JavaType.of(each.raw())).toList() : types;
+    return parametersOf(
+            method, fake.as(method.getDeclaringClass()).isRaw(), bindingsOfFake(fake, method, null))
+        .stream()
+        .map(JavaType::bound)
+        .toList();
   }
 
-  public static JavaType returnOfFake(JavaType fake, Method method) {
-    JavaType owner = fake.as(method.getDeclaringClass());
-    return owner.isRaw() || method.getTypeParameters().length > 0
+  /**
+   * The type of the result of a fake's method.
+   *
+   * @param wanted stands for the method's own type variables, where it fits their bounds
+   */
+  public static JavaType returnOfFake(JavaType fake, Method method, @Nullable Class<?> wanted) {
+    return fake.as(method.getDeclaringClass()).isRaw()
         ? JavaType.of(method.getReturnType())
-        : JavaType.of(method.getGenericReturnType()).with(owner.bindings());
+        : JavaType.of(method.getGenericReturnType())
+            .with(bindingsOfFake(fake, method, wanted))
+            .bound();
+  }
+
+  private static Map<TypeVariable<?>, JavaType> bindingsOfFake(
+      JavaType fake, Method method, @Nullable Class<?> wanted) {
+    Map<TypeVariable<?>, JavaType> bindings = fake.as(method.getDeclaringClass()).bindings();
+    for (TypeVariable<?> each : method.getTypeParameters()) {
+      JavaType bound = JavaType.of(each.getBounds()[0]).with(bindings).bound();
+      bindings.put(
+          each,
+          wanted != null && bound.raw().isAssignableFrom(wanted) ? JavaType.of(wanted) : bound);
+    }
+    return bindings;
+  }
+
+  /** The type of a property of an object. */
+  public static JavaType ofProperty(JavaType object, Part part) {
+    JavaType owner = object.as(part.member().getDeclaringClass());
+    if (part.member() instanceof Field field) {
+      return owner.isRaw()
+          ? JavaType.of(field.getType())
+          : JavaType.of(field.getGenericType()).with(owner.bindings()).bound();
+    }
+    return parametersOfFake(object, part.method()).getFirst();
   }
 
   private void bind(TypeVariable<?>[] variables, Map<TypeVariable<?>, JavaType> bindings) {

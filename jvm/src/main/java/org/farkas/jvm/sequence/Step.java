@@ -1,9 +1,13 @@
 package org.farkas.jvm.sequence;
 
+import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.farkas.jvm.agent.Messages.Kind;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -11,11 +15,33 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param id unique within its sequence; it stays the same when other steps come and go
  * @param type of the variable that holds its result
- * @param parameters the type of each argument; the receiver comes first
+ * @param parameters the type of each argument; the receiver comes first, and the values of the
+ *     parts last
+ * @param parts answers come before properties
  */
 @NullMarked
 public record Step(
-    int id, Operation operation, JavaType type, List<JavaType> parameters, List<Value> arguments) {
+    int id,
+    Operation operation,
+    JavaType type,
+    List<JavaType> parameters,
+    List<Value> arguments,
+    List<Part> parts) {
+  /** A step without parts. */
+  public Step(
+      int id,
+      Operation operation,
+      JavaType type,
+      List<JavaType> parameters,
+      List<Value> arguments) {
+    this(id, operation, type, parameters, arguments, List.of());
+  }
+
+  /** The same call under another id, with other arguments. */
+  public Step copy(int newId, List<Value> values) {
+    return new Step(newId, operation, type, parameters, values, parts);
+  }
+
   public Value.Reference result() {
     return new Value.Reference(id);
   }
@@ -23,16 +49,11 @@ public record Step(
   public Step with(int position, Value argument) {
     List<Value> changed = new ArrayList<>(arguments);
     changed.set(position, argument);
-    return new Step(id, operation, type, parameters, changed);
+    return copy(id, changed);
   }
 
   public Step replacing(Value old, Value other) {
-    return new Step(
-        id,
-        operation,
-        type,
-        parameters,
-        arguments.stream().map(each -> each.equals(old) ? other : each).toList());
+    return copy(id, arguments.stream().map(each -> each.equals(old) ? other : each).toList());
   }
 
   /** The number of arguments that make one element of its array or container. */
@@ -57,5 +78,84 @@ public record Step(
                 each instanceof Value.Reference used
                     ? IntStream.of(used.step())
                     : IntStream.empty());
+  }
+
+  public boolean isFake() {
+    return operation.kind() == Kind.FAKE;
+  }
+
+  /**
+   * The position of the value of a part among the arguments; without a value, where it would be.
+   */
+  public int positionOf(int part) {
+    int position = arguments.size();
+    for (Part each : parts.subList(part, parts.size())) {
+      position -= each.hasValue() ? 1 : 0;
+    }
+    return position;
+  }
+
+  /** The part whose value is the argument at a position. */
+  public Optional<Part> partAt(int position) {
+    int current = arguments.size();
+    for (Part each : parts.reversed()) {
+      if (each.hasValue() && --current == position) {
+        return Optional.of(each);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** The indices of the parts that answer a method. */
+  public List<Integer> answersOf(Method method) {
+    return IntStream.range(0, parts.size())
+        .filter(i -> parts.get(i).answers(method))
+        .boxed()
+        .toList();
+  }
+
+  /** The methods that have answers. */
+  public List<Method> answered() {
+    return parts.stream()
+        .filter(each -> each.kind().isAnswer())
+        .map(Part::method)
+        .distinct()
+        .toList();
+  }
+
+  /** The step with a part at an index. Type and value count only if the part has a value. */
+  public Step withPart(int index, Part part, JavaType valueType, Value value) {
+    List<JavaType> types = new ArrayList<>(parameters);
+    List<Value> values = new ArrayList<>(arguments);
+    List<Part> more = new ArrayList<>(parts);
+    if (part.hasValue()) {
+      types.add(positionOf(index), valueType);
+      values.add(positionOf(index), value);
+    }
+    more.add(index, part);
+    return new Step(id, operation, type, types, values, more);
+  }
+
+  public Step withoutPart(int index) {
+    List<JavaType> types = new ArrayList<>(parameters);
+    List<Value> values = new ArrayList<>(arguments);
+    List<Part> fewer = new ArrayList<>(parts);
+    if (fewer.remove(index).hasValue()) {
+      types.remove(positionOf(index));
+      values.remove(positionOf(index));
+    }
+    return new Step(id, operation, type, types, values, fewer);
+  }
+
+  /** The exceptions that its statements declare. The answers of a mock are stubbed by calls. */
+  public Stream<Class<?>> declaredExceptions() {
+    return Stream.concat(
+        operation.declaredExceptions().stream(),
+        parts.stream()
+            .filter(
+                each ->
+                    each.member() instanceof Method
+                        && (operation.isMock() || !each.kind().isAnswer()))
+            .flatMap(each -> Stream.of(each.method().getExceptionTypes())));
   }
 }

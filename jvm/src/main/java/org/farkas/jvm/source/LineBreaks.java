@@ -10,7 +10,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
-/** Breaks long lines of Java source after an assignment, or between arguments. */
+/**
+ * Breaks long lines of Java source after an assignment, between chained calls, or between
+ * arguments.
+ */
 @NullMarked
 public final class LineBreaks {
   private static final int WIDTH = 100;
@@ -43,6 +46,20 @@ public final class LineBreaks {
           + code.substring(0, assignment + 2)
           + "\n"
           + wrapped(inner, code.substring(assignment + 3));
+    }
+    int[] calls =
+        Pattern.compile("\\)\\.")
+            .matcher(outline)
+            .results()
+            .mapToInt(each -> each.start() + 1)
+            .toArray();
+    if (calls.length > 1 || (calls.length == 1 && code.matches("(when|verify|do[A-Z]\\w+)\\(.*"))) {
+      StringBuilder chain = new StringBuilder(wrapped(indent, code.substring(0, calls[0])));
+      for (int i = 0; i < calls.length; i++) {
+        String call = code.substring(calls[i], i + 1 < calls.length ? calls[i + 1] : code.length());
+        chain.append('\n').append(wrapped(inner, call));
+      }
+      return chain.toString();
     }
     Matcher longest = Pattern.compile("[({](_+)[)}]").matcher(outline);
     Optional<MatchResult> list =

@@ -31,7 +31,7 @@ public final class LiteralSource {
   /** With {@code overloaded}, the text has exactly the type of the value. */
   public String argument(Step step, int position, boolean overloaded) {
     Object value = ((Value.Literal) step.arguments().get(position)).value();
-    Optional<String> name = parameters.of(step.operation(), position);
+    Optional<String> name = parameters.of(step, position);
     if (value == null || name.isEmpty()) {
       return JavaLiterals.of(value);
     }

@@ -2,7 +2,6 @@ package org.farkas.jvm.source;
 
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +15,6 @@ import org.farkas.jvm.oracle.View;
 import org.farkas.jvm.sequence.Operation;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Step;
-import org.farkas.jvm.sequence.Value;
 import org.jspecify.annotations.NullMarked;
 
 /** Names the variables of one test after the parameters that take them, or after their types. */
@@ -61,11 +59,7 @@ public final class Variables {
     if (View.CALLS.is(step)) {
       return View.calledMethod(step).replaceFirst("\\(.*", "Calls");
     }
-    if (View.LIST_ELEMENT.is(step)
-        && step.type().raw() == List.class
-        && View.CALLS.is(sequence.step((Value.Reference) step.arguments().getFirst()))) {
-      return "arguments";
-    }
+
     String property = operation.name().replaceFirst("^get(?=[A-Z][a-z])", "");
     boolean getter =
         operation.hasReceiver()

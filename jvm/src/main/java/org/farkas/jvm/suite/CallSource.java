@@ -2,6 +2,7 @@ package org.farkas.jvm.suite;
 
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -9,14 +10,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Stack;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.Messages.Kind;
+import org.farkas.jvm.classes.JavaLiterals;
 import org.farkas.jvm.oracle.View;
+import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.JavaType;
+import org.farkas.jvm.sequence.JdkTypes;
 import org.farkas.jvm.sequence.Operation;
+import org.farkas.jvm.sequence.Part;
 import org.farkas.jvm.sequence.Step;
 import org.farkas.jvm.sequence.Value;
 import org.farkas.jvm.source.AssertionSource;
@@ -36,6 +43,9 @@ final class CallSource {
   /** In a factory method, the parameters that stand for arguments. */
   private final Map<SharedSetUp.Hole, String> filled = new HashMap<>();
 
+  /** The expressions of steps that are not written as they run. */
+  private final Map<Step, String> substitutes = new HashMap<>();
+
   CallSource(TestCase test, SourceContext context, Variables variables) {
     this.test = test;
     this.types = context.types();
@@ -48,6 +58,11 @@ final class CallSource {
     filled.put(hole, name);
   }
 
+  /** From now on, writes another expression for a step. */
+  void substitute(Step step, String expression) {
+    substitutes.put(step, expression);
+  }
+
   /** A type as this test writes it. */
   JavaType written(JavaType type) {
     return test.erased() ? JavaType.of(type.raw()) : type;
@@ -58,7 +73,56 @@ final class CallSource {
     return variables.of(step.id()).orElseGet(() -> expression(step));
   }
 
+  /** The expression of a step, with the calls of its builder but without its other parts. */
   String expression(Step step) {
+    if (substitutes.containsKey(step)) {
+      return substitutes.get(step);
+    }
+    StringBuilder text = new StringBuilder(creation(step));
+    for (int i = 0; i < step.parts().size(); i++) {
+      Part part = step.parts().get(i);
+      if (part.kind() == Messages.PartKind.CHAINED) {
+        text.append(".%s(%s)".formatted(part.member().getName(), valueOf(step, i)));
+      }
+    }
+    return text.toString();
+  }
+
+  private String valueOf(Step step, int part) {
+    return argument(
+        step,
+        step.positionOf(part),
+        step.parts().get(part).member() instanceof Method setter
+            && isOverloaded(setter, step.type().raw()));
+  }
+
+  /** The statements that set those properties of a new object that {@code wanted} accepts. */
+  List<String> settings(Step step, String variable, Predicate<Part> wanted) {
+    return IntStream.range(0, step.parts().size())
+        .filter(i -> isStatement(step.parts().get(i)) && wanted.test(step.parts().get(i)))
+        .mapToObj(i -> setting(context.catalog(), variable, step.parts().get(i), valueOf(step, i)))
+        .toList();
+  }
+
+  static boolean isStatement(Part part) {
+    return part.kind() == Messages.PartKind.FIELD || part.kind() == Messages.PartKind.SETTER;
+  }
+
+  static String setting(Catalog catalog, String object, Part part, String value) {
+    String name = part.member().getName();
+    if (part.kind() == Messages.PartKind.SETTER) {
+      return "%s.%s(%s);".formatted(object, name, value);
+    }
+    return isHidden(catalog, part)
+        ? "%s(%s, %s, %s);".formatted(HelperSource.SET_FIELD, object, JavaLiterals.of(name), value)
+        : "%s.%s = %s;".formatted(object, name, value);
+  }
+
+  private static boolean isHidden(Catalog catalog, Part part) {
+    return !catalog.visibility().allows(part.member());
+  }
+
+  private String creation(Step step) {
     Operation operation = step.operation();
     Class<?> owner = operation.owner();
     int first = operation.hasReceiver() ? 1 : 0;
@@ -87,7 +151,10 @@ final class CallSource {
           operation.needsObject()
               ? target(step) + ".new " + owner.getSimpleName() + diamond + arguments(step, 1)
               : "new " + types.of(owner) + diamond + arguments(step, 0);
-      case FAKE -> new FakeSource(test, context, variables, this).of(step);
+      case FAKE ->
+          operation.isMock()
+              ? "mock(" + types.of(owner) + ".class)"
+              : new FakeSource(test, context, variables, this).of(step);
     };
   }
 
@@ -103,16 +170,26 @@ final class CallSource {
     if (isAlias(step)) {
       return object;
     }
+    if (view == View.ARGUMENT) {
+      Class<?> type = step.type().raw();
+      boolean plain =
+          type == Object.class
+              || (JdkTypes.isAtomic(type) && type != Double.class && type != Float.class);
+      return (plain ? "" : "(" + types.of(written(step.type())) + ") ")
+          + view.written(object, argument(step, 1, false), argument(step, 2, false));
+    }
     return view.written(
         AssertionSource.receiver(object),
         step.arguments().size() > 1 ? argument(step, 1, false) : "",
         view == View.CAST ? types.of(step.type()) : view.named().map(types::of).orElse(""));
   }
 
-  /** The statements that fill a container whose constructor does not take the elements. */
+  /**
+   * The statements that set properties, or fill a container whose constructor takes no elements.
+   */
   List<String> filling(Step step, String variable) {
     if (step.operation().kind() != Kind.CONTAINER || isInitialised(step)) {
-      return List.of();
+      return settings(step, variable, _ -> true);
     }
     int width = step.elementWidth();
     return IntStream.range(0, step.arguments().size() / width)
@@ -124,7 +201,7 @@ final class CallSource {
         .toList();
   }
 
-  private boolean isInitialised(Step step) {
+  boolean isInitialised(Step step) {
     return step.elementWidth() == 1
         && !step.arguments().isEmpty()
         && step.operation().owner() != Stack.class
@@ -201,6 +278,10 @@ final class CallSource {
                 && step.arguments().getFirst() instanceof Value.Reference used
             ? test.sequence().step(used).type().raw()
             : code.getDeclaringClass();
+    return isOverloaded(code, owner);
+  }
+
+  private static boolean isOverloaded(Executable code, Class<?> owner) {
     Stream<Executable> all =
         code instanceof Constructor
             ? Stream.of(owner.getDeclaredConstructors())

@@ -47,8 +47,8 @@ final class ExtraObservers {
                     || catalog.isUnderTest(each.type().raw()))
         .filter(
             each ->
-                each.operation().kind() != Messages.Kind.FAKE
-                    || catalog.isUnderTest(each.type().raw()))
+                !each.isFake()
+                    || (catalog.isUnderTest(each.type().raw()) && !each.operation().isMock()))
         .flatMap(
             object ->
                 observers.of(object.type().raw()).stream().map(each -> Map.entry(object, each)))
@@ -80,9 +80,7 @@ final class ExtraObservers {
       if (each.uses().allMatch(id -> copies.containsKey(new Value.Reference(id)))) {
         List<Value> arguments =
             each.arguments().stream().map(it -> copies.getOrDefault(it, it)).toList();
-        copies.put(
-            each.result(),
-            builder.insert(each.operation(), each.type(), each.parameters(), arguments).result());
+        copies.put(each.result(), builder.insert(each, arguments).result());
       }
     }
     return builder.sequence();

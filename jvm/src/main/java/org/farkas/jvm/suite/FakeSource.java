@@ -1,5 +1,6 @@
 package org.farkas.jvm.suite;
 
+import java.lang.reflect.Array;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -9,10 +10,14 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.farkas.jvm.agent.Messages.PartKind;
+import org.farkas.jvm.agent.Messages.Style;
 import org.farkas.jvm.classes.JavaLiterals;
 import org.farkas.jvm.names.ParameterNames;
 import org.farkas.jvm.oracle.View;
 import org.farkas.jvm.sequence.JavaType;
+import org.farkas.jvm.sequence.Operation;
+import org.farkas.jvm.sequence.Part;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Signatures;
 import org.farkas.jvm.sequence.Step;
@@ -21,7 +26,7 @@ import org.farkas.jvm.source.TypeNames;
 import org.farkas.jvm.source.Variables;
 import org.jspecify.annotations.NullMarked;
 
-/** Writes a fake as a lambda or an anonymous class. */
+/** Writes a fake in plain Java: as a lambda, an anonymous class, or the methods of a proxy. */
 @NullMarked
 final class FakeSource {
   private final TestCase test;
@@ -39,84 +44,156 @@ final class FakeSource {
   }
 
   String of(Step step) {
-    JavaType type = calls.written(step.type());
-    List<Method> methods = step.operation().fakedMethods();
-    int answer = step.operation().parameters().size();
     if (isLambda(step)) {
-      List<String> names = parameterNames(type, methods.getFirst(), variables.nested()::fresh);
-      Optional<String> recording = recording(step, methods.getFirst(), names);
-      return (names.size() == 1 ? names.getFirst() : "(" + String.join(", ", names) + ")")
-          + " -> "
-          + (step.arguments().isEmpty()
-              ? recording.orElse("{}")
-              : recording
-                  .map(
-                      each ->
-                          "{\n  %s;\n  return %s;\n}"
-                              .formatted(each, calls.argument(step, 0, false)))
-                  .orElse(calls.argument(step, 0, false)));
+      return lambda(step);
     }
-    List<String> bodies = new ArrayList<>();
-    for (Method method : methods) {
-      String value =
-          method.getReturnType() == void.class ? null : calls.argument(step, answer++, false);
-      Variables local = new Variables(Sequence.EMPTY, parameters);
-      Stream.concat(Stream.ofNullable(value), recorder(step, method).stream())
-          .forEach(local::fresh);
-      List<String> names = parameterNames(type, method, local::fresh);
-      List<JavaType> kinds = Signatures.parametersOfFake(type, method);
-      String code =
-          Stream.concat(
-                  recording(step, method, names).stream(),
-                  Stream.ofNullable(value).map(each -> "return " + each))
-              .map(each -> "\n    " + each + ";")
-              .collect(Collectors.joining());
-      bodies.add(
-          "  @Override\n  public %s %s(%s) {%s}\n"
-              .formatted(
-                  types.of(Signatures.returnOfFake(type, method)),
-                  method.getName(),
-                  IntStream.range(0, names.size())
-                      .mapToObj(i -> types.of(kinds.get(i)) + " " + names.get(i))
-                      .collect(Collectors.joining(", ")),
-                  code.isEmpty() ? "" : code + "\n  "));
-    }
-    return "new "
-        + types.of(type)
-        + calls.arguments(step, 0)
-        + " {"
-        + (bodies.isEmpty() ? "" : "\n")
-        + String.join("\n", bodies)
-        + "}";
+    boolean proxy = step.operation().style() == Style.PROXY;
+    String members =
+        step.operation().fakedMethods().stream()
+            .filter(
+                each ->
+                    !proxy || step.answered().contains(each) || recorder(step, each).isPresent())
+            .map(each -> method(step, each, proxy).indent(2).replaceAll("(?m)^ +$", ""))
+            .collect(Collectors.joining("\n"));
+    String body = members.isEmpty() ? "{}" : "{\n" + members + "}";
+    return proxy
+        ? "%s(%s.class, new Object() %s)"
+            .formatted(HelperSource.FAKE, types.of(step.type().raw()), body)
+        : "new " + types.of(calls.written(step.type())) + calls.arguments(step, 0) + " " + body;
   }
 
   static boolean isLambda(Step fake) {
-    List<Method> methods = fake.operation().fakedMethods();
-    return fake.type().raw().isInterface()
-        && methods.size() == 1
-        && methods.getFirst().getTypeParameters().length == 0;
+    return fake.operation().isFunction() && fake.parts().size() <= 1;
   }
 
-  /** The lists in which a test records calls of a fake. */
-  static List<Step> recorders(TestCase test, Step fake) {
+  private String lambda(Step fake) {
+    Method method = fake.operation().fakedMethods().getFirst();
+    List<String> names = parameterNames(fake, method, variables.nested());
+    List<String> code = statements(fake, method, names, "");
+    String body =
+        code.isEmpty()
+            ? "{}"
+            : code.size() == 1 && !code.getFirst().startsWith("throw ")
+                ? code.getFirst().replaceAll("^return |;$", "")
+                : block(code);
+    return (names.size() == 1 ? names.getFirst() : "(" + String.join(", ", names) + ")")
+        + " -> "
+        + body;
+  }
+
+  private static String block(List<String> code) {
+    return code.isEmpty() ? "{}" : "{\n" + String.join("\n", code).indent(2) + "}";
+  }
+
+  /** A method, after the field that counts its calls if it has several answers. */
+  private String method(Step fake, Method method, boolean proxy) {
+    Variables local = new Variables(Sequence.EMPTY, parameters);
+    Stream.concat(
+            fake.answersOf(method).stream()
+                .filter(i -> fake.parts().get(i).hasValue())
+                .map(i -> calls.argument(fake, fake.positionOf(i), false)),
+            recorder(fake, method).stream())
+        .flatMap(each -> Stream.of(each.split("\\W+")))
+        .distinct()
+        .forEach(local::fresh);
+    List<String> names = parameterNames(fake, method, local);
+    String counter =
+        fake.answersOf(method).size() > 1 ? variables.fresh(method.getName() + "Count") : "";
+    JavaType type = calls.written(fake.type());
+    boolean generic = method.getTypeParameters().length > 0;
+    UnaryOperator<JavaType> erasure = each -> generic && !proxy ? JavaType.of(each.raw()) : each;
+    List<JavaType> kinds = Signatures.parametersOfFake(type, method);
+    List<Part> answers = fake.parts().stream().filter(each -> each.answers(method)).toList();
+    boolean anyResult =
+        proxy
+            && method.getReturnType() != void.class
+            && (generic || answers.stream().anyMatch(each -> each.kind() == PartKind.SELF));
+    String thrown =
+        Stream.of(method.getExceptionTypes())
+            .filter(_ -> answers.stream().anyMatch(each -> each.kind() == PartKind.THROW))
+            .map(types::of)
+            .collect(Collectors.joining(", "));
+    return (counter.isEmpty() ? "" : "private int " + counter + ";\n\n")
+        + "%s%s %s(%s) %s%s"
+            .formatted(
+                proxy ? "" : "@Override\npublic ",
+                types.of(
+                    anyResult
+                        ? JavaType.OBJECT
+                        : erasure.apply(Signatures.returnOfFake(type, method, null))),
+                method.getName(),
+                IntStream.range(0, names.size())
+                    .mapToObj(i -> types.of(erasure.apply(kinds.get(i))) + " " + names.get(i))
+                    .collect(Collectors.joining(", ")),
+                thrown.isEmpty() ? "" : "throws " + thrown + " ",
+                block(statements(fake, method, names, counter)));
+  }
+
+  private List<String> statements(Step fake, Method method, List<String> names, String counter) {
+    List<String> code = new ArrayList<>();
+    recording(fake, method, names).ifPresent(code::add);
+    List<Integer> answers = fake.answersOf(method);
+    Class<?> result = method.getReturnType();
+    if (answers.isEmpty() && result != void.class) {
+      Object zero = result.isPrimitive() ? Array.get(Array.newInstance(result, 1), 0) : null;
+      code.add("return " + JavaLiterals.of(zero) + ";");
+    } else if (answers.size() == 1) {
+      code.add(answer(fake, answers.getFirst(), names));
+    } else if (!answers.isEmpty()) {
+      code.add("switch (" + counter + "++) {");
+      for (int call = 0; call < answers.size(); call++) {
+        String answer = answer(fake, answers.get(call), names);
+        code.add(call < answers.size() - 1 ? "  case " + call + ":" : "  default:");
+        code.add("    " + answer + (answer.matches("(?s)(return|throw) .*") ? "" : "\n    break;"));
+      }
+      code.add("}");
+    }
+    return code;
+  }
+
+  private String answer(Step fake, int index, List<String> names) {
+    Part part = fake.parts().get(index);
+    String value = part.hasValue() ? calls.argument(fake, fake.positionOf(index), false) : "";
+    return switch (part.kind()) {
+      case THROW -> "throw " + value + ";";
+      case ECHO -> "return " + names.get(part.parameter()) + ";";
+      case SELF -> "return this;";
+      case CALL_BACK ->
+          "%s%s.%s(%s);"
+              .formatted(
+                  part.method().getReturnType() == void.class ? "" : "return ",
+                  names.get(part.parameter()),
+                  part.function().getName(),
+                  value);
+      case RETURN, FIELD, SETTER, CHAINED -> "return " + value + ";";
+    };
+  }
+
+  /** The steps with which a test looks at the calls of a fake. */
+  static List<Step> callViews(TestCase test, Step fake) {
     return test.written().steps().stream()
         .filter(each -> View.CALLS.is(each) && each.arguments().getFirst().equals(fake.result()))
         .toList();
   }
 
+  /** The lists in which a test records calls of a fake. A mock needs none. */
+  static List<Step> recorders(TestCase test, Step fake) {
+    return fake.operation().isMock() ? List.of() : callViews(test, fake);
+  }
+
   private Optional<String> recorder(Step fake, Method method) {
     return recorders(test, fake).stream()
-        .filter(each -> View.calledMethod(each).equals(View.key(method)))
+        .filter(each -> View.calledMethod(each).equals(Operation.key(method)))
         .findFirst()
         .map(calls::reference);
   }
 
-  /** The expression with which a method records its arguments, if the test asserts them. */
+  /** The statement with which a method records its arguments, if the test asserts them. */
   private Optional<String> recording(Step fake, Method method, List<String> names) {
     return recorder(fake, method)
         .map(
             list ->
-                "%s.add(%s)"
+                "%s.add(%s);"
                     .formatted(
                         list,
                         switch (names.size()) {
@@ -127,11 +204,11 @@ final class FakeSource {
                         }));
   }
 
-  private List<String> parameterNames(JavaType fake, Method method, UnaryOperator<String> unique) {
-    List<JavaType> kinds = Signatures.parametersOfFake(fake, method);
+  private List<String> parameterNames(Step fake, Method method, Variables scope) {
+    List<JavaType> kinds = Signatures.parametersOfFake(fake.type(), method);
     return IntStream.range(0, kinds.size())
         .mapToObj(
-            i -> unique.apply(parameters.of(method, i).orElse(Variables.after(kinds.get(i).raw()))))
+            i -> scope.fresh(parameters.of(method, i).orElse(Variables.after(kinds.get(i).raw()))))
         .toList();
   }
 }

@@ -54,7 +54,7 @@ final class InputFacts {
     // Last, the literals that the receiver and the arguments were made of.
     for (Step step : test.sequence().prefix(test.regular() - 1).steps().reversed()) {
       for (int i = 0; i < step.arguments().size(); i++) {
-        Optional<String> name = parameters.of(step.operation(), i).map(Words::capital);
+        Optional<String> name = parameters.of(step, i).map(Words::capital);
         constant(test, step, i).ifPresent(each -> facts.add(WITH + each));
         if (name.isPresent() && step.arguments().get(i) instanceof Value.Literal(Object value)) {
           Words.exact(value)
@@ -90,7 +90,7 @@ final class InputFacts {
                           : Words.capital(each.name()));
       case Value.Literal(Object value) ->
           parameters
-              .of(call.operation(), position)
+              .of(call, position)
               .flatMap(
                   name ->
                       Optional.ofNullable(value)
@@ -135,7 +135,7 @@ final class InputFacts {
 
   String parameter(Step call, int position) {
     return parameters
-        .of(call.operation(), position)
+        .of(call, position)
         .map(Words::variable)
         .orElse(Words.type(call.parameters().get(position).raw()));
   }

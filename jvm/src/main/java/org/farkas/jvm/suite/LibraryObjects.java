@@ -112,7 +112,10 @@ final class LibraryObjects {
         !users.contains(last)
             && !last.type().raw().isAssignableFrom(type.raw())
             && users.stream()
-                .allMatch(each -> each.operation().kind() == Messages.Kind.CONSTRUCTOR);
+                .allMatch(
+                    each ->
+                        each.operation().kind() == Messages.Kind.CONSTRUCTOR
+                            && each.parts().isEmpty());
     return Stream.concat(
         nullable && onlyStored ? Stream.of(replaced(test, object, Value.NULL)) : Stream.empty(),
         Stream.ofNullable(simplest.get(type))
@@ -147,8 +150,7 @@ final class LibraryObjects {
                         ? new Value.Reference(id + offset)
                         : each)
             .toList();
-    return new Step(
-        step.id() + offset, step.operation(), step.type(), step.parameters(), arguments);
+    return step.copy(step.id() + offset, arguments);
   }
 
   /** The test with another value for an object, and without the steps that only made that. */

@@ -56,12 +56,22 @@ final class SharedSetUp {
   private final IdentityHashMap<TestCase, Map<Step, Use>> byTest = new IdentityHashMap<>();
   private final List<Use> factories = new ArrayList<>();
   private final Set<String> names = new HashSet<>();
+  private final MockFields mocks;
   private @Nullable Use field;
 
   /** With {@code withField}, the class may get a field. */
   SharedSetUp(Catalog catalog, List<TestCase> tests, boolean withField) {
+    List<TestCase> typed = tests.stream().filter(each -> !each.erased()).toList();
+    mocks = new MockFields(catalog, typed);
+    names.addAll(mocks.names());
     List<Use> all =
-        tests.stream().filter(each -> !each.erased()).flatMap(SharedSetUp::creations).toList();
+        typed.stream()
+            .flatMap(SharedSetUp::creations)
+            .filter(
+                use ->
+                    use.steps().stream()
+                        .allMatch(each -> mocks.fieldOf(use.test(), each).isEmpty()))
+            .toList();
     if (withField) {
       groups(
               all.stream()
@@ -98,6 +108,10 @@ final class SharedSetUp {
         groups(free, true).forEach(this::addFactory);
       }
     }
+  }
+
+  MockFields mocks() {
+    return mocks;
   }
 
   /** One use of the field. */
@@ -178,7 +192,9 @@ final class SharedSetUp {
                     ? 0
                     : FakeSource.isLambda(each)
                         ? 1
-                        : 1 + 4 * each.operation().fakedMethods().size())
+                        : 1
+                            + 4 * each.operation().writtenMethods()
+                            + (each.isFake() ? 3 : 1) * each.parts().size())
         .sum();
   }
 
@@ -204,7 +220,7 @@ final class SharedSetUp {
       List<Object> key = new ArrayList<>();
       List<Value> results = use.steps().stream().<Value>map(Step::result).toList();
       for (Step step : use.steps()) {
-        key.addAll(List.of(step.operation(), step.type(), step.parameters()));
+        key.addAll(List.of(step.operation(), step.type(), step.parameters(), step.parts()));
         step.arguments().forEach(each -> key.add(results.indexOf(each)));
       }
       FakeSource.recorders(use.test(), use.root())
@@ -237,7 +253,7 @@ final class SharedSetUp {
   private static boolean creates(Step step) {
     Operation operation = step.operation();
     return switch (operation.kind()) {
-      case CONSTRUCTOR, ARRAY, CONTAINER, FAKE -> !operation.needsObject();
+      case CONSTRUCTOR, ARRAY, CONTAINER, FAKE -> !operation.needsObject() && !operation.isMock();
       case METHOD ->
           !operation.hasReceiver()
               && (Visibility.isJdk(operation.owner()) || operation.owner() == operation.result());

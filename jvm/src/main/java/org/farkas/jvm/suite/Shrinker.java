@@ -13,9 +13,12 @@ import org.farkas.jvm.generate.Numbers;
 import org.farkas.jvm.names.SuitableStrings;
 import org.farkas.jvm.search.Candidate;
 import org.farkas.jvm.search.ClassFitness;
+import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.JdkTypes;
+import org.farkas.jvm.sequence.Part;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Step;
+import org.farkas.jvm.sequence.Usage;
 import org.farkas.jvm.sequence.Value;
 import org.jspecify.annotations.NullMarked;
 
@@ -50,10 +53,13 @@ final class Shrinker {
       Predicate<Evaluation<Candidate>> acceptable) {
     Shrinker shrinker = new Shrinker(fitness, budget, test, acceptable);
     if (shrinker.attempt(test.test().sequence())) {
+      shrinker.removeParts();
       shrinker.removeSteps();
+      shrinker.removeParts();
       objects.simplify(
           shrinker.current(), shrinker.best.test().thrown().isEmpty(), shrinker::attemptAlike);
       shrinker.simplifyArguments();
+      shrinker.removeParts();
       shrinker.removeSteps();
       strings.improve(shrinker.current(), shrinker::attempt);
     }
@@ -69,7 +75,11 @@ final class Shrinker {
       return false;
     }
     Evaluation<Candidate> run = fitness.run(smaller);
-    boolean accepted = run.test().sequence().size() == smaller.size() && acceptable.test(run);
+    Usage usage = fitness.catalog().usage();
+    boolean accepted =
+        run.test().sequence().size() == smaller.size()
+            && run.test().unansweredMethods(usage) <= best.test().unansweredMethods(usage)
+            && acceptable.test(run);
     best = accepted ? run : best;
     return accepted;
   }
@@ -82,6 +92,40 @@ final class Shrinker {
     }
     best = before;
     return false;
+  }
+
+  /** Removes the answers and properties that the test does not need; the outer ones first. */
+  private void removeParts() {
+    for (int i = current().size() - 1; i >= 0; i = Math.min(i, current().size()) - 1) {
+      Value.Reference object = current().steps().get(i).result();
+      for (int part = current().step(object).parts().size() - 1; part >= 0; part--) {
+        Step step = current().step(object);
+        if (!isKept(step, part)) {
+          attempt(current().withPruned(step.withoutPart(part)));
+        }
+      }
+      i = current().indexOf(object.step());
+    }
+  }
+
+  /** A dependency stays if it is a mock, which costs no line, or if the last call may use it. */
+  private boolean isKept(Step step, int part) {
+    Catalog catalog = fitness.catalog();
+    Part injected = step.parts().get(part);
+    if (injected.kind().isAnswer()
+        || !catalog.settables().injectedInto(step.type().raw()).contains(injected)) {
+      return false;
+    }
+    boolean read =
+        catalog
+            .entryPoints()
+            .body(current().steps().getLast().operation())
+            .filter(each -> catalog.usageAround(each).reads(injected.property()))
+            .isPresent();
+    return read
+        || (step.arguments().get(step.positionOf(part)) instanceof Value.Reference used
+            && (current().step(used).operation().isMock()
+                || best.test().callsOf(current().step(used)).findAny().isPresent()));
   }
 
   private void removeSteps() {
@@ -101,6 +145,7 @@ final class Shrinker {
     Sequence before = current();
     int index = before.indexOf(step.id());
     if (JdkTypes.isAtomic(step.type().raw())
+        || fitness.catalog().collaborators().includes(step.type().raw())
         || before.steps().stream().noneMatch(each -> each.arguments().contains(step.result()))) {
       return;
     }

@@ -4,6 +4,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.TypeVariable;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,6 +22,7 @@ import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.JavaType;
 import org.farkas.jvm.sequence.Operation;
 import org.farkas.jvm.sequence.Sequence;
+import org.farkas.jvm.sequence.Settables;
 import org.farkas.jvm.sequence.Step;
 import org.farkas.jvm.sequence.Value;
 import org.farkas.jvm.source.AssertionSource;
@@ -47,6 +49,7 @@ final class TestBodySource {
   private final TypeNames types;
   private final Variables variables;
   private final CallSource calls;
+  private final MockSource mocks;
   private final AssertionSource assertions;
   private final List<Step> steps;
   private final List<Step> written;
@@ -60,6 +63,7 @@ final class TestBodySource {
     this.types = context.types();
     this.variables = new Variables(test.sequence(), context.parameters());
     this.calls = new CallSource(test, context, variables);
+    this.mocks = new MockSource(test, context, variables, calls);
     this.steps = test.sequence().steps();
     this.written = test.written().steps();
     this.assertions =
@@ -67,6 +71,7 @@ final class TestBodySource {
             context, steps.subList(0, test.regular()), index -> calls.reference(steps.get(index)));
     this.checks = test.checks().stream().filter(each -> !isImplied(each)).toList();
     shared.field().ifPresent(each -> variables.fresh(each.name()));
+    shared.mocks().names().forEach(variables::fresh);
   }
 
   /** An assertion on an observer implies that its object is not null, and of its class. */
@@ -110,7 +115,11 @@ final class TestBodySource {
             .filter(
                 each ->
                     View.CALLS.is(each) && !each.arguments().getLast().equals(new Value.Literal(0)))
-            .forEach(each -> add(calls.reference(each) + ".clear();", each));
+            .map(each -> new Statement(forgetting(each), needing(each)))
+            .collect(
+                Collectors.toMap(Statement::text, each -> each, (a, _) -> a, LinkedHashMap::new))
+            .values()
+            .forEach(statements::add);
       }
       if (last && test.assertsNothing()) {
         add(NO_ASSERTION, step);
@@ -118,6 +127,8 @@ final class TestBodySource {
       SharedSetUp.Use use = uses.get(step);
       if (last && test.run().thrown().isPresent()) {
         expectException(step, test.run().thrown().get());
+      } else if (shared.mocks().fieldOf(test, step).isPresent()) {
+        useField(step, shared.mocks().fieldOf(test, step).orElseThrow());
       } else if (use == null) {
         declareRecorders(step);
         step(step);
@@ -132,6 +143,25 @@ final class TestBodySource {
       }
     }
     return statements;
+  }
+
+  private Step fakeOf(Step recorded) {
+    return test.sequence().step((Value.Reference) recorded.arguments().getFirst());
+  }
+
+  /** The statement that forgets the calls which the set-up has made. */
+  private String forgetting(Step recorded) {
+    return fakeOf(recorded).operation().isMock()
+        ? "clearInvocations(" + calls.reference(fakeOf(recorded)) + ");"
+        : calls.reference(recorded) + ".clear();";
+  }
+
+  private void useField(Step step, String name) {
+    variables.bind(step, name);
+    mocks.stubs(step, name).forEach(each -> add(each, step));
+    calls
+        .settings(step, name, each -> !shared.mocks().isWired(each))
+        .forEach(each -> add(each, step));
   }
 
   private void declareRecorders(Step fake) {
@@ -161,7 +191,7 @@ final class TestBodySource {
           variables.fresh(
               context
                   .parameters()
-                  .of(hole.step().operation(), hole.position())
+                  .of(hole.step(), hole.position())
                   .orElse(Variables.after(type.raw())));
       calls.fill(hole, name);
       declarations.add(types.of(type) + " " + name);
@@ -175,7 +205,17 @@ final class TestBodySource {
   /** The statements of a shared set-up; the last one starts with {@code ending}. */
   List<Statement> creation(SharedSetUp.Use use, String ending) {
     use.steps().stream().filter(each -> !each.equals(use.root())).forEach(this::step);
-    add(ending + " " + calls.expression(use.root()) + ";", use.root());
+    Step root = use.root();
+    if (root.parts().stream().noneMatch(CallSource::isStatement)) {
+      add(ending + " " + calls.expression(root) + ";", root);
+    } else if (use.isField()) {
+      add(ending + " " + calls.expression(root) + ";", root);
+      calls.filling(root, use.name()).forEach(each -> add(each, root));
+    } else {
+      String name = declare(root, calls.expression(root));
+      calls.filling(root, name).forEach(each -> add(each, root));
+      add(ending + " " + name + ";", root);
+    }
     return statements;
   }
 
@@ -189,6 +229,13 @@ final class TestBodySource {
     if (index == test.regular() - 1 && test.comparesHashes()) {
       return; // the assertion makes the call
     }
+    if (mocks.isVerified(step)) {
+      return;
+    }
+    if (View.CALLS.is(step) && fakeOf(step).operation().isMock()) {
+      statements.addAll(mocks.verification(step));
+      return;
+    }
     if (View.CALLS.is(step)) {
       check.ifPresent(each -> check(each, calls.reference(step)));
       return;
@@ -198,16 +245,18 @@ final class TestBodySource {
       return;
     }
     String expression = calls.expression(step);
-    if (uses == 0 && check.isPresent() && !isInferred(step)) {
+    boolean unused = uses == 0 && step.parts().stream().noneMatch(CallSource::isStatement);
+    if (unused && check.isPresent() && !isInferred(step)) {
       check(check.get(), expression);
-    } else if (uses == 0
+    } else if (unused
         && check.isEmpty()
         && (kind == Kind.METHOD || kind == Kind.CONSTRUCTOR || kind == Kind.SET_FIELD)) {
       boolean onlyClaim = test.assertsNothing() && index == test.regular() - 1;
       add(onlyClaim ? "assertDoesNotThrow(() -> " + expression + ");" : expression + ";", step);
     } else {
       String name = declare(step, cast(step) + expression);
-      calls.filling(step, name).forEach(each -> add(each, step));
+      (step.operation().isMock() ? mocks.stubs(step, name) : calls.filling(step, name))
+          .forEach(each -> add(each, step));
       check.ifPresent(each -> check(each, name));
     }
   }
@@ -218,19 +267,19 @@ final class TestBodySource {
     return name;
   }
 
-  /** If the statement of an observer fails, the test loses a check that needs it. */
   private void add(String text, Step step) {
-    Optional<Check> needing =
-        checks.stream()
-            .filter(_ -> isObserver(step))
-            .filter(
-                each ->
-                    test.sequence()
-                        .retaining(steps.get(each.step())::equals)
-                        .steps()
-                        .contains(step))
-            .findFirst();
-    statements.add(new Statement(text, needing.orElse(null)));
+    statements.add(new Statement(text, needing(step)));
+  }
+
+  /** If the statement of an observer fails, the test loses a check that needs it. */
+  private @Nullable Check needing(Step step) {
+    return checks.stream()
+        .filter(_ -> isObserver(step))
+        .filter(
+            each ->
+                test.sequence().retaining(steps.get(each.step())::equals).steps().contains(step))
+        .findFirst()
+        .orElse(null);
   }
 
   /** With raw types, a generic method returns only the erasure of its result. */
@@ -263,6 +312,7 @@ final class TestBodySource {
   static boolean isShort(Step step, Sequence sequence) {
     boolean plain = step.uses().allMatch(id -> isConstant(sequence.step(new Value.Reference(id))));
     return plain
+        && step.parts().isEmpty()
         && switch (step.operation().kind()) {
           case ARRAY -> step.arguments().size() <= MAX_INLINE_ELEMENTS;
           case CONSTRUCTOR ->
@@ -286,6 +336,10 @@ final class TestBodySource {
           && !isInferred(step)
           && !step.operation().name().equals("next");
     }
+    if (!test.isChecked(step)
+        && written.stream().anyMatch(user -> isPartOfExpression(step, user))) {
+      return true;
+    }
     return isShort(step, test.sequence())
         && !test.isChecked(step)
         && written.stream()
@@ -293,10 +347,33 @@ final class TestBodySource {
             .allMatch(user -> takesInline(user, step));
   }
 
+  /**
+   * An optional or a list is written in the answer that gives it, and a builder where it builds.
+   */
+  private boolean isPartOfExpression(Step step, Step user) {
+    if (!user.arguments().contains(step.result())
+        || isObserver(user)
+        || shared.in(test).containsKey(user) != shared.in(test).containsKey(step)) {
+      return false;
+    }
+    if (user.isFake()) {
+      return (step.operation().owner() == Optional.class
+              && step.operation().name().matches("of|ofNullable|empty"))
+          || (user.operation().isMock()
+              && step.operation().kind() == Kind.CONTAINER
+              && (step.arguments().isEmpty() || calls.isInitialised(step)));
+    }
+    return step.operation().kind() == Kind.METHOD
+        && Settables.takesParts(step.operation())
+        && step.parts().stream().noneMatch(CallSource::isStatement)
+        && user.operation().name().equals("build")
+        && user.id() != test.last().id();
+  }
+
   /** A receiver has a name, and the call in {@code assertThrows} is the only one that can throw. */
   private boolean takesInline(Step user, Step argument) {
     boolean array = argument.operation().kind() == Kind.ARRAY;
-    return user.operation().kind() != Kind.FAKE
+    return (!user.isFake() || user.operation().isMock())
         && !isObserver(user)
         && (array
             || !user.operation().needsObject()

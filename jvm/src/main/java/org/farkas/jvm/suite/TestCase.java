@@ -12,8 +12,10 @@ import org.farkas.jvm.oracle.Check;
 import org.farkas.jvm.oracle.Observation;
 import org.farkas.jvm.oracle.View;
 import org.farkas.jvm.search.Candidate;
+import org.farkas.jvm.sequence.Operation;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Step;
+import org.farkas.jvm.sequence.Value;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -138,5 +140,22 @@ record TestCase(
 
   TestCase withRawTypes() {
     return new TestCase(run, sequence, regular, checks, spare, causes, fault, true);
+  }
+
+  /** The exceptions that its statements declare, except the one in {@code assertThrows}. */
+  Stream<Class<?>> declaredExceptions() {
+    return written().steps().stream()
+        .filter(step -> step.id() != last().id() || run.thrown().isEmpty())
+        .flatMap(
+            step -> View.of(step).isEmpty() ? step.declaredExceptions() : ofVerification(step));
+  }
+
+  private Stream<Class<?>> ofVerification(Step view) {
+    return Stream.of(view)
+        .filter(View.CALLS::is)
+        .map(each -> sequence.step((Value.Reference) each.arguments().getFirst()).operation())
+        .filter(Operation::isMock)
+        .flatMap(mock -> mock.fakedMethod(View.calledMethod(view)).stream())
+        .flatMap(method -> Stream.of(method.getExceptionTypes()));
   }
 }

@@ -49,6 +49,11 @@ final class TestClassSource {
           "\"(?:[^\"\\\\]++|\\\\.)*+\"|'(?:[^'\\\\]|\\\\.)++'|//.*"
               + "|\\b(?:public|protected|private|void) [^(=;{]*+\\(|(?<![\\w.])(\\w++)\\(");
 
+  /** A mock, a captor or a recorded argument of a generic type. */
+  private static final Pattern UNCHECKED =
+      Pattern.compile(
+          "> \\w+ = mock\\(|>> \\w+ = [\\w.]+\\.forClass\\(|>\\) \\w+\\.get\\(|\\bnullable\\(");
+
   /** What a line is part of. */
   record Origin(TestCase test, @Nullable Check check) {}
 
@@ -86,14 +91,15 @@ final class TestClassSource {
             catalog, types, parameters, new LiteralSource(types, parameters, constants), junit);
     // A finding is shown on its own.
     this.shared = new SharedSetUp(catalog, faults ? List.of() : tests, staticWrites.isEmpty());
-    ClassMembers members = ClassMembers.of(context, tests, shared);
+    ClassMembers members = ClassMembers.of(context, shared);
     fixture(members, !staticWrites.isEmpty());
     List<String> names = new MethodNames(catalog, parameters, constants).of(tests);
     for (int i = 0; i < tests.size(); i++) {
       method(tests.get(i), names.get(i));
     }
     shared.factories().forEach(this::factory);
-    members.helpers().forEach(this::member);
+    unqualifiedCalls()
+        .forEach(each -> HelperSource.definition(each, types).ifPresent(this::member));
     if (!staticWrites.isEmpty()) {
       member(StaticStateSource.of(staticWrites, types));
     }
@@ -104,7 +110,7 @@ final class TestClassSource {
       definition.ifPresent(_ -> defined.add(each));
     }
     lines.add("}");
-    this.header = header(faults, members.annotations(), defined);
+    this.header = header(faults, defined);
   }
 
   private SortedSet<String> unqualifiedCalls() {
@@ -122,7 +128,7 @@ final class TestClassSource {
         .map(owner -> owner + "." + method);
   }
 
-  private String header(boolean faults, List<String> annotations, Set<String> defined) {
+  private String header(boolean faults, Set<String> defined) {
     StringBuilder text = new StringBuilder();
     String packageName = catalog.visibility().packageName();
     text.append(packageName.isEmpty() ? "" : "package " + packageName + ";\n\n");
@@ -147,14 +153,14 @@ final class TestClassSource {
             : suppressed.stream()
                 .map(JavaLiterals::of)
                 .collect(Collectors.joining(", ", "@SuppressWarnings({", "})\n")));
-    annotations.forEach(each -> text.append(each + "\n"));
+
     return text.append(junit.modifier() + "class " + simpleName + " {\n").toString();
   }
 
   /** One method before and one after each test, because JUnit does not order several. */
   private void fixture(ClassMembers members, boolean savesState) {
     List<String> setUp = new ArrayList<>(members.setUp());
-    List<String> tearDown = new ArrayList<>(members.tearDown());
+    List<String> tearDown = new ArrayList<>();
     if (savesState) {
       setUp.addFirst(StaticStateSource.SAVE);
       tearDown.addLast(StaticStateSource.RESTORE);
@@ -167,7 +173,7 @@ final class TestClassSource {
       SharedSetUp.Use use = field.get();
       Origin origin = new Origin(use.test(), null);
       add("\n  private %s %s;".formatted(types.of(use.root().type()), use.name()), origin);
-      String clause = throwsClause(use.steps().stream());
+      String clause = throwsClause(use.steps().stream().flatMap(Step::declaredExceptions));
       head("BeforeEach", "setUp", clause.isEmpty() && !setUp.isEmpty() ? THROWS : clause, origin);
       setUp.forEach(each -> add(indented(each, 4), null));
       body(
@@ -210,7 +216,7 @@ final class TestClassSource {
                         types.of(use.root().type()),
                         use.name(),
                         body.parameters(use),
-                        throwsClause(use.steps().stream()))),
+                        throwsClause(use.steps().stream().flatMap(Step::declaredExceptions)))),
         new Origin(use.test(), null));
     body(body.creation(use, "return"), use.test());
   }
@@ -239,11 +245,15 @@ final class TestClassSource {
     if (test.run().crashes()) {
       add("  @" + types.of(junit.type("Disabled")) + "(\"crashes the JVM\")", origin);
     }
-    Stream<Step> throwing =
-        written.stream()
-            .filter(step -> View.of(step).isEmpty())
-            .filter(step -> step.id() != test.last().id() || test.run().thrown().isEmpty());
-    add("  " + junit.modifier() + "void " + name + "()" + throwsClause(throwing) + " {", origin);
+    add(
+        "  "
+            + junit.modifier()
+            + "void "
+            + name
+            + "()"
+            + throwsClause(test.declaredExceptions())
+            + " {",
+        origin);
     if (test.run()
         .thrown()
         .filter(each -> each.type().equals(AssertionError.class.getName()))
@@ -258,6 +268,9 @@ final class TestClassSource {
 
   private void body(List<TestBodySource.Statement> statements, TestCase test) {
     for (TestBodySource.Statement each : statements) {
+      if (UNCHECKED.matcher(each.text()).find()) {
+        suppressed.add("unchecked");
+      }
       add(
           LineBreaks.wrapped(indented(MissingAssertions.adapted(each.text(), junit), 4)),
           new Origin(test, each.check()));
@@ -265,10 +278,9 @@ final class TestClassSource {
     add("  }", new Origin(test, null));
   }
 
-  private static String throwsClause(Stream<Step> steps) {
+  private static String throwsClause(Stream<Class<?>> exceptions) {
     List<Class<?>> checked =
-        steps
-            .flatMap(step -> step.operation().declaredExceptions().stream())
+        exceptions
             .filter(
                 each ->
                     !RuntimeException.class.isAssignableFrom(each)

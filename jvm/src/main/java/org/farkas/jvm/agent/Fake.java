@@ -1,0 +1,239 @@
+package org.farkas.jvm.agent;
+
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Array;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.LinkedList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.farkas.jvm.agent.Messages.Style;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The answers of one fake, and the calls that it has had. The answers of a method are given in
+ * order, and the last one repeats.
+ */
+@NullMarked
+public final class Fake {
+  /** The field in which the object holds its {@code Fake}. */
+  static final String FIELD = "farkas$fake";
+
+  private static final int MAX_CALLS = 1000;
+  private static final int MAX_TEXT_LENGTH = 100;
+
+  /** What Mockito's {@code RETURNS_DEFAULTS} gives, besides zero for boxes. */
+  @SuppressWarnings("JdkObsolete") // a method may return a LinkedList
+  private static final Map<Class<?>, Supplier<Object>> EMPTY =
+      Map.ofEntries(
+          Map.entry(Iterable.class, ArrayList::new),
+          Map.entry(Collection.class, ArrayList::new),
+          Map.entry(List.class, ArrayList::new),
+          Map.entry(ArrayList.class, ArrayList::new),
+          Map.entry(LinkedList.class, LinkedList::new),
+          Map.entry(Set.class, HashSet::new),
+          Map.entry(HashSet.class, HashSet::new),
+          Map.entry(LinkedHashSet.class, LinkedHashSet::new),
+          Map.entry(SortedSet.class, TreeSet::new),
+          Map.entry(TreeSet.class, TreeSet::new),
+          Map.entry(Map.class, HashMap::new),
+          Map.entry(HashMap.class, HashMap::new),
+          Map.entry(LinkedHashMap.class, LinkedHashMap::new),
+          Map.entry(SortedMap.class, TreeMap::new),
+          Map.entry(TreeMap.class, TreeMap::new),
+          Map.entry(Optional.class, Optional::empty),
+          Map.entry(OptionalInt.class, OptionalInt::empty),
+          Map.entry(OptionalLong.class, OptionalLong::empty),
+          Map.entry(OptionalDouble.class, OptionalDouble::empty),
+          Map.entry(Stream.class, Stream::empty),
+          Map.entry(IntStream.class, IntStream::empty),
+          Map.entry(LongStream.class, LongStream::empty),
+          Map.entry(DoubleStream.class, DoubleStream::empty),
+          Map.entry(Duration.class, () -> Duration.ZERO));
+
+  private final Style style;
+  private final Log log;
+  private final int step;
+  private final Map<String, List<Answer>> answers = new HashMap<>();
+  private final Map<String, History> histories = new LinkedHashMap<>();
+
+  private record Answer(PartCall part, @Nullable Object value) {}
+
+  /** The calls of one method. */
+  private static final class History {
+    final int firstStep;
+    final List<List<@Nullable Object>> calls = new ArrayList<>();
+    boolean answeredNull;
+
+    History(int firstStep) {
+      this.firstStep = firstStep;
+    }
+  }
+
+  /** The fakes of one run. */
+  static final class Log {
+    private final List<Fake> fakes = new ArrayList<>();
+
+    /** The index of the step that is running. */
+    int step;
+
+    List<Messages.FakeCalls> calls() {
+      List<Messages.FakeCalls> all = new ArrayList<>();
+      fakes.forEach(each -> each.report(all));
+      return all;
+    }
+  }
+
+  Fake(Style style, Log log) {
+    this.style = style;
+    this.log = log;
+    this.step = log.step;
+    log.fakes.add(this);
+  }
+
+  static Fake of(Object fake) throws ReflectiveOperationException {
+    return (Fake) fake.getClass().getField(FIELD).get(fake);
+  }
+
+  void add(PartCall part, @Nullable Object value) {
+    answers
+        .computeIfAbsent(part.target().name() + part.target().descriptor(), _ -> new ArrayList<>())
+        .add(new Answer(part, value));
+  }
+
+  /** Called by each method of the object, with its name and descriptor. */
+  public synchronized @Nullable Object answer(
+      Object self, String method, Class<?> result, @Nullable Object[] arguments) throws Throwable {
+    History history = histories.computeIfAbsent(method, _ -> new History(log.step));
+    int call = history.calls.size();
+    if (call < MAX_CALLS) {
+      history.calls.add(Arrays.asList(arguments));
+    }
+    List<Answer> given = answers.get(method);
+    Object value =
+        given == null
+            ? empty(result)
+            : give(given.get(Math.min(call, given.size() - 1)), self, arguments);
+    history.answeredNull |= value == null && result != Void.class;
+    return value;
+  }
+
+  private static @Nullable Object give(Answer answer, Object self, @Nullable Object[] arguments)
+      throws Throwable {
+    return switch (answer.part.kind()) {
+      case RETURN, FIELD, SETTER, CHAINED -> answer.value;
+      case ECHO -> arguments[answer.part.parameter()];
+      case SELF -> self;
+      case THROW -> {
+        Throwable thrown = (Throwable) Objects.requireNonNull(answer.value);
+        Guards.thrown(thrown);
+        throw thrown;
+      }
+      case CALL_BACK -> callBack(arguments[answer.part.parameter()], answer);
+    };
+  }
+
+  private static @Nullable Object callBack(@Nullable Object function, Answer answer)
+      throws Throwable {
+    Method method =
+        Stream.of(Objects.requireNonNull(function).getClass().getInterfaces())
+            .flatMap(each -> functionOf(each).stream())
+            .findFirst()
+            .orElseThrow();
+    method.trySetAccessible();
+    try {
+      return answer.part.hasValue()
+          ? method.invoke(function, answer.value)
+          : method.invoke(function);
+    } catch (InvocationTargetException e) {
+      throw Objects.requireNonNullElse(e.getCause(), e);
+    }
+  }
+
+  /** The {@code equals} of a mock. */
+  @SuppressWarnings("ReferenceEquality")
+  public static boolean isSame(Object self, @Nullable Object other) {
+    return self == other;
+  }
+
+  /** The only abstract method of an interface. */
+  public static Optional<Method> functionOf(Class<?> type) {
+    List<Method> all =
+        Stream.of(type.getMethods())
+            .filter(each -> Modifier.isAbstract(each.getModifiers()))
+            .toList();
+    return type.isInterface() && all.size() == 1 ? Optional.of(all.getFirst()) : Optional.empty();
+  }
+
+  private @Nullable Object empty(Class<?> type) {
+    Class<?> plain = style == Style.MOCK ? MethodType.methodType(type).unwrap().returnType() : type;
+    if (plain.isPrimitive()) {
+      return plain == void.class ? null : Array.get(Array.newInstance(plain, 1), 0);
+    }
+    Supplier<Object> empty = style == Style.MOCK ? EMPTY.get(type) : null;
+    return empty == null ? null : empty.get();
+  }
+
+  /** The arguments of each call of a method. */
+  synchronized List<List<@Nullable Object>> callsOf(String method) {
+    History history = histories.get(method);
+    if (history != null && history.calls.size() >= MAX_CALLS) {
+      throw new IllegalStateException("too many calls");
+    }
+    return history == null ? List.of() : List.copyOf(history.calls);
+  }
+
+  private synchronized void report(List<Messages.FakeCalls> all) {
+    histories.forEach(
+        (method, history) -> {
+          List<@Nullable Object> common = new ArrayList<>();
+          for (Object first : history.calls.getFirst()) {
+            int position = common.size();
+            boolean same =
+                isLiteral(first)
+                    && history.calls.stream()
+                        .allMatch(each -> Objects.equals(first, each.get(position)));
+            common.add(same ? first : null);
+          }
+          all.add(
+              new Messages.FakeCalls(
+                  step,
+                  method,
+                  history.calls.size(),
+                  history.firstStep,
+                  common,
+                  history.answeredNull));
+        });
+  }
+
+  private static boolean isLiteral(@Nullable Object value) {
+    return value instanceof String text
+        ? text.length() <= MAX_TEXT_LENGTH
+        : value != null && Snapshots.isBoxed(value);
+  }
+}

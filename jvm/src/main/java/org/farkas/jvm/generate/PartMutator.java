@@ -1,0 +1,99 @@
+package org.farkas.jvm.generate;
+
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.sequence.Catalog;
+import org.farkas.jvm.sequence.Part;
+import org.farkas.jvm.sequence.Sequence;
+import org.farkas.jvm.sequence.Settables;
+import org.farkas.jvm.sequence.Step;
+import org.jspecify.annotations.NullMarked;
+
+/** Adds, removes and replaces the answers of fakes and the properties of objects. */
+@NullMarked
+final class PartMutator {
+  /** The last name in the JVM's description of what is null. */
+  private static final Pattern NULL_NAME =
+      Pattern.compile(
+          "because (?:the return value of )?\"[^\"]*\\.(?:get|is)?(\\w+)(?:\\(\\))?\" is null");
+
+  private final Catalog catalog;
+  private final GuidedChoices choices;
+
+  PartMutator(Catalog catalog, GuidedChoices choices) {
+    this.catalog = catalog;
+    this.choices = choices;
+  }
+
+  /** Mostly the same test; the more of its steps can have parts, the more often one changes. */
+  Sequence change(Sequence test) {
+    List<Step> steps = test.steps().stream().filter(this::hasChoice).toList();
+    if (steps.isEmpty() || !choices.chance(Math.min(0.3, 0.1 * steps.size()))) {
+      return test;
+    }
+    Step step = choices.weighted(steps, each -> each.parts().isEmpty() ? 1 : 3);
+    List<Part> injected = catalog.settables().injectedInto(step.type().raw());
+    int index = step.parts().isEmpty() ? -1 : choices.random().nextInt(step.parts().size());
+    if (index < 0 || injected.contains(step.parts().get(index)) || choices.chance(0.4)) {
+      return changed(test, step, PartBuilder::extended);
+    }
+    Part part = step.parts().get(index);
+    Step fewer = step.withoutPart(index);
+    Sequence without = test.withPruned(fewer);
+    return part.kind().isAnswer() && choices.chance(0.8)
+        ? changed(without, fewer, (parts, fake) -> parts.withAnswer(fake, part.method()))
+        : without;
+  }
+
+  private boolean hasChoice(Step step) {
+    return step.isFake() || !propertiesOf(step).isEmpty();
+  }
+
+  private List<Part> propertiesOf(Step step) {
+    return Settables.takesParts(step.operation()) && !step.isFake()
+        ? catalog.settables().propertiesOf(step.type().raw())
+        : List.of();
+  }
+
+  private Sequence changed(Sequence test, Step step, BiFunction<PartBuilder, Step, Step> change) {
+    SequenceBuilder builder = new SequenceBuilder(catalog, choices, test, test.indexOf(step.id()));
+    Step other = change.apply(builder.parts(), test.step(step.result()));
+    return other.equals(step) ? test : builder.replacingNext(other);
+  }
+
+  /**
+   * Answers the calls that had no answer, and sets the property that an exception names as null.
+   */
+  Sequence repair(Sequence test, Messages.Result run) {
+    Sequence repaired = test;
+    for (Messages.FakeCalls calls : run.fakeCalls()) {
+      if (calls.fake() >= test.size()) {
+        continue; // its step was invalid
+      }
+      Step fake = test.steps().get(calls.fake());
+      Method method = fake.operation().fakedMethod(calls.method()).orElse(null);
+      if (method != null
+          && method.getReturnType() != void.class
+          && !fake.answered().contains(method)) {
+        if (!catalog.usage().calls(fake.type().raw(), method)) {
+          choices.need(method);
+        }
+        repaired = changed(repaired, fake, (parts, step) -> parts.withAnswers(step, method));
+      }
+    }
+    Matcher name = NULL_NAME.matcher(run.thrown() == null ? "" : run.thrown().message());
+    for (Step object : name.find() ? test.steps() : List.<Step>of()) {
+      for (Part each : propertiesOf(object)) {
+        if (each.property().equalsIgnoreCase(name.group(1)) && !object.parts().contains(each)) {
+          choices.need(each.member());
+          repaired = changed(repaired, object, (parts, step) -> parts.withProperty(step, each, 1));
+        }
+      }
+    }
+    return repaired;
+  }
+}
