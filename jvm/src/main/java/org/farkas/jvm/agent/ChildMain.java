@@ -14,6 +14,9 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import org.farkas.jvm.agent.ambient.AmbientReads;
+import org.farkas.jvm.agent.container.Container;
 import org.jspecify.annotations.NullMarked;
 
 /** The main class of a child JVM. It answers {@link Messages} on its standard streams. */
@@ -21,6 +24,9 @@ import org.jspecify.annotations.NullMarked;
 public final class ChildMain {
   /** The exit code of a JVM in which earlier runs left too many threads. */
   public static final int THREADS_EXIT_CODE = 76;
+
+  /** The system property with the folder of a patch that reports {@link AmbientReads}. */
+  public static final String PATCH_PROPERTY = "farkas.patch";
 
   private static final int MAX_THREADS = 64;
   private static final long INITIALISER_FUEL = 1_000_000;
@@ -45,12 +51,14 @@ public final class ChildMain {
     readable.add(System.getProperty("java.home"));
     readable.add(System.getProperty("java.home") + "/conf/security");
     readable.addAll(List.of(System.getProperty("java.class.path").split(File.pathSeparator)));
+    Optional<String> patch = Optional.ofNullable(System.getProperty(PATCH_PROPERTY));
+    patch.ifPresent(readable::add);
     Wire.send(out, new Messages.Ready(Container.enter(readable, System.getProperty("user.dir"))));
 
     System.setIn(InputStream.nullInputStream());
     System.setOut(new PrintStream(OutputStream.nullOutputStream()));
     System.setErr(new PrintStream(OutputStream.nullOutputStream()));
-    Guards.shiftClock(setup.clockShiftMillis());
+    patch.ifPresent(_ -> AmbientReads.activate(setup.clockShiftMillis(), SubjectLoader::isOwn));
     Distances.prepare(setup);
     Faults.prepare(setup);
     if (!setup.tests().isEmpty()) {
@@ -61,6 +69,9 @@ public final class ChildMain {
     Invoker invoker = new Invoker(loader, setup.topClass());
     Watchdog watchdog = new Watchdog();
     Thread.ofPlatform().daemon().start(watchdog);
+    VariedRuns varied =
+        new VariedRuns(
+            loader, watchdog, (request, classes) -> run(request, setup, classes, invoker));
     while (true) {
       Object message = Wire.receive(in);
       if (message instanceof Messages.Wanted wanted) {
@@ -70,6 +81,10 @@ public final class ChildMain {
       for (Record request : ((Messages.Batch) message).requests()) {
         if (Thread.activeCount() > MAX_THREADS) {
           Runtime.getRuntime().halt(THREADS_EXIT_CODE);
+        }
+        if (request instanceof Variation variation) {
+          Wire.send(out, varied.of(variation.request()));
+          continue;
         }
         watchdog.toggle();
         Messages.Result result =

@@ -3,6 +3,8 @@ package org.farkas.jvm.agent;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import org.farkas.jvm.agent.ambient.DecisionInstrumenter;
+import org.farkas.jvm.agent.ambient.Decisions;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
@@ -20,7 +22,7 @@ final class GuardInstrumenter extends MethodVisitor {
   private static final String GUARDS = "org/farkas/jvm/agent/Guards";
   private static final String STATIC_STATE = "org/farkas/jvm/agent/StaticState";
   private static final String FAULTS = "org/farkas/jvm/agent/Faults";
-  private static final String CLOCK = "Ljava/time/Clock;";
+  private static final String AMBIENT_READS = "org/farkas/jvm/agent/ambient/AmbientReads";
   private static final int EXTRA_STACK = 3;
 
   private final String className;
@@ -45,8 +47,9 @@ final class GuardInstrumenter extends MethodVisitor {
    * The class with guards; unchanged if a method would become too large.
    *
    * @param own whether it belongs to the project, whose static state is watched more closely
+   * @param decisions whether to add the hooks of {@link Decisions} too
    */
-  static byte[] instrument(byte[] bytes, boolean own) {
+  static byte[] instrument(byte[] bytes, boolean own, boolean decisions) {
     try {
       ClassReader reader = new ClassReader(bytes);
       ClassWriter writer = new ClassWriter(reader, 0);
@@ -57,15 +60,21 @@ final class GuardInstrumenter extends MethodVisitor {
                 int access, String name, String descriptor, String signature, String[] exceptions) {
               MethodVisitor next =
                   super.visitMethod(access, name, descriptor, signature, exceptions);
-              return name.startsWith("$jacoco")
-                  ? next
-                  : new GuardInstrumenter(next, reader.getClassName(), own, name);
+              if (name.startsWith("$jacoco")) {
+                return next;
+              }
+              String owner = reader.getClassName();
+              return new GuardInstrumenter(
+                  decisions ? new DecisionInstrumenter(next, owner + name + descriptor) : next,
+                  owner,
+                  own,
+                  name);
             }
           },
           0);
       return writer.toByteArray();
     } catch (IndexOutOfBoundsException | IllegalArgumentException _) {
-      return bytes;
+      return decisions ? instrument(bytes, own, false) : bytes;
     }
   }
 
@@ -174,9 +183,12 @@ final class GuardInstrumenter extends MethodVisitor {
   @Override
   public void visitInvokeDynamicInsn(
       String name, String descriptor, Handle bootstrap, Object... arguments) {
-    for (Object each : arguments) {
-      if (each instanceof Handle method) {
+    for (int i = 0; i < arguments.length; i++) {
+      if (arguments[i] instanceof Handle method) {
         refuse(method.getOwner(), method.getName(), method.getDesc(), 0);
+        if (isClock(method.getOwner(), method.getName())) {
+          arguments[i] = new Handle(method.getTag(), AMBIENT_READS, method.getName(), "()J", false);
+        }
       }
     }
     super.visitInvokeDynamicInsn(name, descriptor, bootstrap, arguments);
@@ -198,29 +210,18 @@ final class GuardInstrumenter extends MethodVisitor {
       super.visitInsn(Opcodes.DUP);
       guard("open", "(Ljava/net/URL;)V");
     }
-    boolean time = owner.startsWith("java/time/");
-    if (owner.equals("java/lang/System") && name.equals("currentTimeMillis")) {
-      guard(name, descriptor);
-    } else if (owner.equals("java/util/Date")
-        && name.equals("<init>")
-        && descriptor.equals("()V")) {
-      guard("currentTimeMillis", "()J");
-      super.visitMethodInsn(opcode, owner, name, "(J)V", false);
-    } else if (time && name.equals("now") && !descriptor.contains(CLOCK)) {
-      int end = descriptor.indexOf(')') + 1;
-      guard("clock", descriptor.substring(0, end) + CLOCK);
-      super.visitMethodInsn(
-          opcode, owner, name, "(" + CLOCK + ")" + descriptor.substring(end), onInterface);
-    } else {
-      super.visitMethodInsn(opcode, owner, name, descriptor, onInterface);
-      if ((owner.equals("java/util/Calendar") && name.equals("getInstance"))
-          || (owner.equals("java/time/Clock") && name.startsWith("system"))) {
-        guard("shifted", "(L" + owner + ";)L" + owner + ";");
-      } else if (name.equals("assertThrows") && descriptor.endsWith(")Ljava/lang/Throwable;")) {
-        super.visitInsn(Opcodes.DUP);
-        guard("expected", "(Ljava/lang/Throwable;)V");
-      }
+    super.visitMethodInsn(
+        opcode, isClock(owner, name) ? AMBIENT_READS : owner, name, descriptor, onInterface);
+    if (name.equals("assertThrows") && descriptor.endsWith(")Ljava/lang/Throwable;")) {
+      super.visitInsn(Opcodes.DUP);
+      guard("expected", "(Ljava/lang/Throwable;)V");
     }
+  }
+
+  /** The native methods, which a patch of the JDK cannot change. */
+  private static boolean isClock(String owner, String name) {
+    return owner.equals("java/lang/System")
+        && (name.equals("currentTimeMillis") || name.equals("nanoTime"));
   }
 
   @Override

@@ -1,10 +1,8 @@
 package org.farkas.jvm.agent;
 
 import java.net.URL;
-import java.time.Clock;
-import java.time.Duration;
-import java.time.ZoneId;
-import java.util.Calendar;
+import org.farkas.jvm.agent.ambient.Decisions;
+import org.farkas.jvm.agent.container.Container;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +32,6 @@ public final class Guards {
   private static volatile @Nullable String stopped;
   private static @Nullable Throwable lastThrown;
   private static @Nullable Throwable expected;
-  private static long clockShiftMillis;
 
   private Guards() {}
 
@@ -45,10 +42,6 @@ public final class Guards {
     }
   }
 
-  static void shiftClock(long millis) {
-    clockShiftMillis = millis;
-  }
-
   static void begin(long ticks) {
     portion = ticks;
     fuel = ticks;
@@ -56,6 +49,7 @@ public final class Guards {
     stopped = null;
     lastThrown = null;
     expected = null;
+    Decisions.nextPart();
   }
 
   /** At least 1, since 0 stands for a run that ended its JVM. */
@@ -140,26 +134,5 @@ public final class Guards {
 
   static @Nullable Throwable expectedException() {
     return expected;
-  }
-
-  public static long currentTimeMillis() {
-    return System.currentTimeMillis() + clockShiftMillis;
-  }
-
-  public static Clock clock() {
-    return clock(ZoneId.systemDefault());
-  }
-
-  public static Clock clock(ZoneId zone) {
-    return shifted(Clock.system(zone));
-  }
-
-  public static Clock shifted(Clock clock) {
-    return Clock.offset(clock, Duration.ofMillis(clockShiftMillis));
-  }
-
-  public static Calendar shifted(Calendar calendar) {
-    calendar.setTimeInMillis(currentTimeMillis());
-    return calendar;
   }
 }

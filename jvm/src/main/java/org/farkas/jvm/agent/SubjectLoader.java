@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.farkas.jvm.agent.ambient.AmbientReads;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -38,11 +39,25 @@ final class SubjectLoader extends URLClassLoader {
   private final ProtectionDomain domain;
   private final Set<String> ownClasses = ConcurrentHashMap.newKeySet();
 
+  /** Null if this one loads the libraries itself. */
+  private final @Nullable SubjectLoader libraries;
+
   SubjectLoader(Messages.Setup setup) throws MalformedURLException {
+    this(setup, null);
+  }
+
+  private SubjectLoader(Messages.Setup setup, @Nullable SubjectLoader libraries)
+      throws MalformedURLException {
     super(urls(setup.classPath()), parent);
     this.setup = setup;
+    this.libraries = libraries;
     this.domain = new ProtectionDomain(new CodeSource(getURLs()[0], (CodeSigner[]) null), null);
     setDefaultAssertionStatus(true);
+  }
+
+  /** A loader that loads the project's classes again, and shares the libraries with this one. */
+  SubjectLoader withFreshProject() throws MalformedURLException {
+    return new SubjectLoader(setup, this);
   }
 
   /** Called once, before the first compiled test runs. */
@@ -92,16 +107,20 @@ final class SubjectLoader extends URLClassLoader {
     }
     String jar = jarOf(file);
     URL top = fileOf(setup.topClass());
-    return guarded(
-        name, read(name, file), jar.isEmpty() || (top != null && jar.equals(jarOf(top))));
+    boolean own = jar.isEmpty() || (top != null && jar.equals(jarOf(top)));
+    return own || libraries == null
+        ? guarded(name, read(name, file), own)
+        : libraries.loadClass(name);
   }
 
   private Class<?> guarded(String name, byte[] bytes, boolean own) {
     if (own) {
       ownClasses.add(name);
     }
+    boolean decisions = own && AmbientReads.isActive() && !setup.tests().containsKey(name);
     return define(
-        name, GUARDED.computeIfAbsent(name, _ -> GuardInstrumenter.instrument(bytes, own)));
+        name,
+        GUARDED.computeIfAbsent(name, _ -> GuardInstrumenter.instrument(bytes, own, decisions)));
   }
 
   /** Whether a class is the project's: from a class folder, or the jar of the class under test. */

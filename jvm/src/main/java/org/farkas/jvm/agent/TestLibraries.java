@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public final class TestLibraries extends URLClassLoader {
-  private static final String BYTE_BUDDY_AGENT = "net.bytebuddy.agent.Installer";
+  public static final String BYTE_BUDDY_AGENT = "net.bytebuddy.agent.Installer";
 
   private static final List<String> PACKAGES =
       List.of(

@@ -45,7 +45,9 @@ public final class Wire {
           Messages.Result.class,
           Messages.Batch.class,
           Messages.Mutated.class,
-          Messages.FakeCalls.class);
+          Messages.FakeCalls.class,
+          Variation.class,
+          Variation.Outcome.class);
 
   private static final RecordComponent[][] COMPONENTS = new RecordComponent[TYPES.size()][];
   private static final Constructor<?>[] CONSTRUCTORS = new Constructor<?>[TYPES.size()];

@@ -16,6 +16,7 @@ import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.Messages.End;
 import org.farkas.jvm.agent.Messages.Result;
 import org.farkas.jvm.agent.StopReasons;
+import org.farkas.jvm.agent.Variation;
 import org.farkas.jvm.agent.Watchdog;
 import org.farkas.jvm.agent.Wire;
 import org.jspecify.annotations.NullMarked;
@@ -138,6 +139,23 @@ public final class ChildJvm implements AutoCloseable {
       }
     }
     return results.isEmpty() && !requests.isEmpty() ? runSome(requests) : results;
+  }
+
+  /**
+   * Runs a request, and again with other values of the clock, the defaults and the random sources
+   * that it reads. Only in the western environments.
+   */
+  public Variation.Outcome vary(Record request) {
+    prepare();
+    try {
+      return connection.ask(
+          new Messages.Batch(List.of(new Variation(request))), Variation.Outcome.class);
+    } catch (IOException _) {
+      int code = exitCode();
+      DebugLog.log("a varied run has ended JVM %d with %d", connection.process.pid(), code);
+      restart();
+      return code == ChildMain.THREADS_EXIT_CODE ? vary(request) : Variation.Outcome.of(lost(code));
+    }
   }
 
   /** Replaces the process, so that no state of earlier runs is left. */

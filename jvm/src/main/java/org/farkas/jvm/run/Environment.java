@@ -9,14 +9,18 @@ import org.jspecify.annotations.NullMarked;
 public enum Environment {
   SEARCH("UTC", "en", "US", 0),
   EAST("Pacific/Chatham", "en", "GB", 0),
-  /** Its clock is ahead in every field, from the year to the millisecond. */
-  WEST("Pacific/Honolulu", "de", "DE", Duration.parse("P403DT7H23M31.5S").toMillis()),
   /**
-   * The east, with a {@link HashPatch}. It starts slowly, and stored suites need not pass in it.
+   * Its clock is ahead in every field, from the year to the millisecond. It can also vary a run:
+   * see {@link ChildJvm#vary}.
    */
+  WEST("Pacific/Honolulu", "de", "DE", Duration.parse("P403DT7H23M31.5S").toMillis()),
+  /** The east, with fixed hash codes of enum constants. Stored suites need not pass in it. */
   HASHED(EAST.timeZone, EAST.language, EAST.country, EAST.clockShiftMillis),
-  /** The west, with a {@link HashPatch} that reverses the order of hash tables. */
-  REHASHED(WEST.timeZone, WEST.language, WEST.country, WEST.clockShiftMillis);
+  /**
+   * The west, with those hash codes and hash tables in reverse order. Its locale is one that code
+   * hardly names, so that a named one can be told from the default.
+   */
+  REHASHED(WEST.timeZone, WEST.language, "LU", WEST.clockShiftMillis);
 
   private final String timeZone;
   private final String language;
@@ -32,6 +36,16 @@ public enum Environment {
 
   long clockShiftMillis() {
     return clockShiftMillis;
+  }
+
+  /** A JVM with any of them starts more slowly. */
+  List<JdkPatch> patches() {
+    return switch (this) {
+      case SEARCH, EAST -> List.of();
+      case WEST -> List.of(JdkPatch.AMBIENT_READS);
+      case HASHED -> List.of(JdkPatch.ENUM_HASHES);
+      case REHASHED -> List.of(JdkPatch.values());
+    };
   }
 
   /** Identity hash codes, which repeat from JVM to JVM, come from another generator in the west. */

@@ -13,6 +13,7 @@ import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.farkas.base.ChildProcess;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.OwnSession;
@@ -31,16 +32,22 @@ public final class Launcher {
           "-XX:+UseSerialGC",
           "-XX:TieredStopAtLevel=1",
           "-XX:-UsePerfData",
-          "-Xlog:disable",
           "-XX:-OmitStackTraceInFastThrow",
           "-XX:MaxJavaStackTraceDepth=128",
           "-XX:+SuppressFatalErrorMessage",
-          "-XX:-CreateCoredumpOnCrash",
           "-XX:+DisableAttachMechanism",
+          "-Djava.awt.headless=true");
+
+  static final List<String> OWN_JDK_OPTIONS =
+      List.of(
+          "-Xlog:disable",
+          "-XX:-CreateCoredumpOnCrash",
           "--finalization=disabled",
           "--enable-native-access=ALL-UNNAMED",
-          "-Djdk.reflect.useNativeAccessorOnly=true",
-          "-Djava.awt.headless=true");
+          "-Djdk.reflect.useNativeAccessorOnly=true");
+
+  /** Before this release, the default charset comes from the locale. */
+  private static final int UTF_8_RELEASE = 18;
 
   /** Lets a Byte Buddy that is older than Farkas's JDK read the classes of that JDK. */
   private static final String NEWER_CLASS_FILES = "-Dnet.bytebuddy.experimental=true";
@@ -77,13 +84,11 @@ public final class Launcher {
 
   /** A JVM that runs candidates. It dies with the thread that uses it. */
   public ChildJvm forCandidates(Environment environment) {
-    return forTests(
-        environment == Environment.EAST && usesHashTables() ? Environment.HASHED : environment,
-        Map.of());
+    return forTests(environment, Map.of());
   }
 
   /** Only then is it worth a slower start to notice an order that depends on enum constants. */
-  private boolean usesHashTables() {
+  public boolean usesHashTables() {
     return unit.methods().stream()
         .flatMap(each -> each.calls().stream())
         .anyMatch(
@@ -96,6 +101,40 @@ public final class Launcher {
   public ChildJvm forTests(Environment environment, Map<String, byte[]> tests) {
     return new ChildJvm(
         this, environment, unit.setup(tests, exceptions, environment.clockShiftMillis()));
+  }
+
+  /** Whether the tests also run on the project's JDK: it is another one, and installed. */
+  public boolean usesProjectJdk(JUnit junit) {
+    Jdk jdk = platform.jdk();
+    return jdk.isOther()
+        && jdk.home().isPresent()
+        && jdk.release() >= Math.max(8, unit.release())
+        && (jdk.release() >= 17 || junit == JUnit.JUNIT4 || junit.isOn(unit.classPath()));
+  }
+
+  /** A JVM of the project's JDK for these compiled test classes, if they are to run on it. */
+  public Optional<ProjectJvm> onProjectJdk(Map<String, byte[]> tests) {
+    JUnit junit = JUnit.usedIn(text(tests));
+    if (!usesProjectJdk(junit)) {
+      return Optional.empty();
+    }
+    List<String> options =
+        unit.classPath()
+            .entryOf(TestLibraries.BYTE_BUDDY_AGENT)
+            .filter(jar -> usesMockito(tests) && Files.isRegularFile(jar))
+            .map(jar -> List.of("-javaagent:" + jar, NEWER_CLASS_FILES))
+            .orElse(List.of());
+    return Optional.of(
+        new ProjectJvm(
+            this,
+            platform.jdk().home().orElseThrow(),
+            unit.setup(tests, false, 0),
+            junit.isOn(unit.classPath()) ? List.of() : ToolJars.of(junit),
+            options));
+  }
+
+  Path scratch() {
+    return scratch;
   }
 
   /** If uncontained runs are allowed, the protections that the kernel lacks. */
@@ -117,40 +156,22 @@ public final class Launcher {
   Process start(Environment environment, Map<String, byte[]> tests) {
     try {
       Path folder = Files.createTempDirectory(scratch, "jvm");
-      List<String> command =
-          new ArrayList<>(
-              List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
-      command.addAll(OPTIONS);
-      command.addAll(environment.options());
-      if (environment == Environment.HASHED || environment == Environment.REHASHED) {
-        command.add(
-            HashPatch.option(
-                Files.createTempDirectory(scratch, "patch"), environment == Environment.REHASHED));
+      List<String> options = new ArrayList<>(options(environment, folder));
+      options.addAll(OWN_JDK_OPTIONS);
+      List<JdkPatch> patches = environment.patches();
+      if (!patches.isEmpty()) {
+        options.addAll(JdkPatch.options(JdkPatch.folder(scratch, patches), patches));
       }
-      List<Path> classPath = new ArrayList<>(ToolJars.agent());
-      if (!tests.isEmpty()) {
-        classPath.addAll(ToolJars.of(JUnit.usedIn(text(tests))));
+      if (environment == Environment.REHASHED && platform.jdk().release() < UTF_8_RELEASE) {
+        options.add("-Dfile.encoding=US-ASCII");
       }
       if (usesMockito(tests)) {
-        command.add("-javaagent:" + agentJar());
-        command.add(NEWER_CLASS_FILES);
+        options.addAll(List.of("-javaagent:" + agentJar(), NEWER_CLASS_FILES));
       }
-      command.addAll(
-          List.of(
-              "-Djava.io.tmpdir=" + folder,
-              "-Duser.home=" + folder,
-              "-cp",
-              classPath.stream()
-                  .map(Path::toString)
-                  .collect(Collectors.joining(File.pathSeparator)),
-              ChildMain.class.getName()));
-      ProcessBuilder builder =
-          new ProcessBuilder(OwnSession.of(command))
-              .directory(folder.toFile())
-              .redirectError(ProcessBuilder.Redirect.DISCARD);
-      builder.environment().clear(); // no secret of the user's may end up in an assertion
-      builder.environment().put("LC_ALL", "C.UTF-8");
-      return ChildProcess.start(builder);
+      List<Path> libraries = tests.isEmpty() ? List.of() : ToolJars.of(JUnit.usedIn(text(tests)));
+      return ChildProcess.start(
+          command(options, libraries, ChildMain.class, List.of(), folder)
+              .redirectError(ProcessBuilder.Redirect.DISCARD));
     } catch (IOException e) {
       throw DiagnosticException.resources(
           "tool-not-started",
@@ -159,7 +180,42 @@ public final class Launcher {
     }
   }
 
-  static boolean usesMockito(Map<String, byte[]> tests) {
+  /** Those that every JDK since Java 8 takes. */
+  static List<String> options(Environment environment, Path folder) {
+    return Stream.of(
+            OPTIONS,
+            environment.options(),
+            List.of("-Djava.io.tmpdir=" + folder, "-Duser.home=" + folder))
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  /** The command for a main class of the agent on Farkas's JDK. */
+  static ProcessBuilder command(
+      List<String> options,
+      List<Path> libraries,
+      Class<?> main,
+      List<String> arguments,
+      Path folder)
+      throws IOException {
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(options);
+    command.add("-cp");
+    command.add(joined(Stream.concat(ToolJars.agent().stream(), libraries.stream())));
+    command.add(main.getName());
+    command.addAll(arguments);
+    ProcessBuilder builder = new ProcessBuilder(OwnSession.of(command)).directory(folder.toFile());
+    builder.environment().clear(); // no secret of the user's may end up in an assertion
+    builder.environment().put("LC_ALL", "C.UTF-8");
+    return builder;
+  }
+
+  static String joined(Stream<Path> paths) {
+    return paths.map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+  }
+
+  private static boolean usesMockito(Map<String, byte[]> tests) {
     return text(tests).contains("org/mockito/");
   }
 

@@ -6,6 +6,7 @@ import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.farkas.base.Budget;
 import org.farkas.criteria.MutantRun;
@@ -17,6 +18,7 @@ import org.farkas.jvm.run.ChildJvm;
 import org.farkas.jvm.run.Environment;
 import org.farkas.jvm.run.JUnit;
 import org.farkas.jvm.run.Launcher;
+import org.farkas.jvm.run.ProjectJvm;
 import org.farkas.jvm.run.ToolJars;
 import org.farkas.jvm.search.Goals;
 import org.jspecify.annotations.NullMarked;
@@ -25,7 +27,8 @@ import org.objectweb.asm.tree.ClassNode;
 
 /**
  * Compiles a suite at the subject's release and runs it under JaCoCo's probes in two fresh JVMs,
- * with opposite orders and different time zones, locales and clocks.
+ * with opposite orders and different time zones, locales and clocks. The second one varies what a
+ * test reads of these. If the project has another JDK, the suite runs on that too.
  */
 @NullMarked
 public final class JunitTrial {
@@ -41,7 +44,12 @@ public final class JunitTrial {
     this.launcher = launcher;
   }
 
+  /** Runs a stored suite. */
   public Suite of(Map<String, String> sources) {
+    return of(sources, sources.values().stream().anyMatch(each -> each.contains(Suite.VARIED)));
+  }
+
+  Suite of(Map<String, String> sources, boolean varied) {
     if (sources.isEmpty()) {
       return Suite.EMPTY;
     }
@@ -53,32 +61,123 @@ public final class JunitTrial {
     List<Messages.RunTest> all = methods(compiled.classes(), junit.type("Test"));
     List<Messages.RunTest> disabled = methods(compiled.classes(), junit.type("Disabled"));
     List<Messages.RunTest> enabled = all.stream().filter(each -> !disabled.contains(each)).toList();
-    try (ChildJvm east = launcher.forTests(Environment.EAST, compiled.classes());
-        ChildJvm west = launcher.forTests(Environment.WEST, compiled.classes())) {
-      List<Messages.Result> first = east.runAll(enabled);
-      List<Messages.Result> second = west.runAll(enabled.reversed()).reversed();
-      BitSet inBoth = covered(first);
-      inBoth.and(covered(second));
+    Map<String, byte[]> portable = JdkSpecificLines.without(compiled.classes(), sources);
+    List<Suite.Test> tests = new ArrayList<>(run(enabled, portable, varied));
+    // Where the project's JDK is missing or has changed, the marked assertions are not checked.
+    launcher
+        .onProjectJdk(
+            JdkSpecificLines.areFor(launcher.platform().jdk().release(), sources)
+                ? compiled.classes()
+                : portable)
+        .ifPresent(jvm -> confirm(tests, jvm));
+    disabled.forEach(
+        each ->
+            tests.add(
+                new Suite.Test(
+                    each.className(),
+                    each.method(),
+                    Messages.Result.lost(Messages.End.CRASHED, Suite.DISABLED),
+                    new BitSet(),
+                    Optional.empty())));
+    return new Suite(sources, List.of(), tests);
+  }
+
+  private List<Suite.Test> run(
+      List<Messages.RunTest> methods, Map<String, byte[]> classes, boolean varied) {
+    try (ChildJvm east = launcher.forTests(Environment.EAST, classes);
+        ChildJvm west = launcher.forTests(Environment.WEST, classes)) {
+      List<Messages.Result> first = east.runAll(methods);
+      List<List<Messages.Result>> later =
+          methods.reversed().stream()
+              .map(each -> varied ? west.vary(each).results() : List.of(west.run(each)))
+              .toList()
+              .reversed();
+      BitSet inAll = covered(first);
+      inAll.and(covered(later.stream().map(List::getFirst).toList()));
+      inAll.andNot(neverSteady(later));
       List<Suite.Test> tests = new ArrayList<>();
-      for (int i = 0; i < enabled.size(); i++) {
+      for (int i = 0; i < methods.size(); i++) {
         Messages.Result result =
-            second.get(i).end() == Messages.End.RETURNED ? first.get(i) : second.get(i);
+            later.get(i).stream()
+                .filter(each -> each.end() != Messages.End.RETURNED)
+                .findFirst()
+                .orElse(first.get(i));
         BitSet covered =
             result.end() == Messages.End.RETURNED ? goals.coveredBy(result) : new BitSet();
-        covered.and(inBoth);
+        covered.and(inAll);
+        covered.andNot(unsteady(later.get(i)));
         tests.add(
-            new Suite.Test(enabled.get(i).className(), enabled.get(i).method(), result, covered));
+            new Suite.Test(
+                methods.get(i).className(),
+                methods.get(i).method(),
+                result,
+                covered,
+                Optional.empty()));
       }
-      disabled.forEach(
-          each ->
-              tests.add(
-                  new Suite.Test(
-                      each.className(),
-                      each.method(),
-                      Messages.Result.lost(Messages.End.CRASHED, Suite.DISABLED),
-                      new BitSet())));
-      return new Suite(sources, List.of(), tests);
+      return tests;
     }
+  }
+
+  /**
+   * The goals that some repetitions of a test cover and others do not. Its first run does not
+   * count, because only that one runs the static initialisers.
+   */
+  private BitSet unsteady(List<Messages.Result> runs) {
+    List<BitSet> covered = runs.stream().skip(1).map(goals::coveredBy).toList();
+    BitSet unsteady = new BitSet();
+    for (BitSet each : covered) {
+      BitSet difference = (BitSet) each.clone();
+      difference.xor(covered.getFirst());
+      unsteady.or(difference);
+    }
+    return unsteady;
+  }
+
+  /** The goals that are unsteady in each test that covers them. */
+  private BitSet neverSteady(List<List<Messages.Result>> tests) {
+    BitSet unsteady = new BitSet();
+    BitSet steady = new BitSet();
+    for (List<Messages.Result> runs : tests) {
+      BitSet own = unsteady(runs);
+      BitSet covered = goals.coveredBy(runs.getLast());
+      covered.andNot(own);
+      steady.or(covered);
+      unsteady.or(own);
+    }
+    unsteady.andNot(steady);
+    return unsteady;
+  }
+
+  /** Repeats the tests that have passed; a branch counts only if they cover it there too. */
+  private void confirm(List<Suite.Test> tests, ProjectJvm jvm) {
+    List<Suite.Test> passed = tests.stream().filter(each -> !each.failed()).toList();
+    List<ProjectJvm.Run> runs = jvm.runAll(passed.stream().map(JunitTrial::request).toList());
+    BitSet probes = new BitSet();
+    runs.stream()
+        .filter(each -> each.failure().isEmpty())
+        .forEach(each -> probes.or(each.probes()));
+    for (int i = 0; i < passed.size(); i++) {
+      Suite.Test test = passed.get(i);
+      BitSet covered = new BitSet();
+      if (runs.get(i).failure().isEmpty()) {
+        test.covered().stream()
+            .filter(
+                goal ->
+                    goals
+                        .ofUnit(goal)
+                        .filter(each -> each.isBranch() && !each.probes().intersects(probes))
+                        .isEmpty())
+            .forEach(covered::set);
+      }
+      tests.set(
+          tests.indexOf(test),
+          new Suite.Test(
+              test.className(), test.method(), test.result(), covered, runs.get(i).failure()));
+    }
+  }
+
+  private static Messages.RunTest request(Suite.Test test) {
+    return new Messages.RunTest(test.className(), test.method(), FUEL);
   }
 
   /** Runs the tests of a suite that have passed on each mutant. Those of findings do not count. */
@@ -86,9 +185,14 @@ public final class JunitTrial {
     List<Messages.RunTest> tests =
         suite.tests().stream()
             .filter(each -> !each.showsFault() && !each.failed() && !each.disabled())
-            .map(each -> new Messages.RunTest(each.className(), each.method(), FUEL))
+            .map(JunitTrial::request)
             .toList();
-    return MutationTrial.run(mutants, launcher, compile(suite.sources()).classes(), tests, budget);
+    return MutationTrial.run(
+        mutants,
+        launcher,
+        JdkSpecificLines.without(compile(suite.sources()).classes(), suite.sources()),
+        tests,
+        budget);
   }
 
   /** A stored suite keeps its framework, whatever the project has now. */

@@ -1,15 +1,21 @@
 package org.farkas.jvm.suite;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.ToIntFunction;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.farkas.base.DebugLog;
 import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.agent.Variation;
 import org.farkas.jvm.oracle.Accidents;
 import org.farkas.jvm.oracle.AssertedCalls;
 import org.farkas.jvm.oracle.Causes;
@@ -33,14 +39,25 @@ final class RegressionOracle {
   private static final int REPEATS = 12;
   private static final long MAX_TICKS_TO_REPEAT = 20_000;
 
+  /** Before this release, {@code Double.toString} gave some large numbers other digits. */
+  private static final int SHORTEST_DIGITS_RELEASE = 19;
+
+  private static final Pattern SCIENTIFIC = Pattern.compile("\\d\\.\\d+E-?\\d");
+
   private final Catalog catalog;
   private final Accidents accidents;
   private final Observation observation;
   private final long fuel;
+  private final OptionalInt missingJdk;
   private final SortedSet<String> staticWrites = new TreeSet<>();
 
-  /** With {@code allCalls}, the tests assert every call of a fake. */
-  RegressionOracle(Catalog catalog, long fuel, boolean allCalls) {
+  /**
+   * With {@code allCalls}, the tests assert every call of a fake.
+   *
+   * @param missingJdk the release of a JDK on which the tests must pass, but cannot be tried
+   */
+  RegressionOracle(Catalog catalog, long fuel, boolean allCalls, OptionalInt missingJdk) {
+    this.missingJdk = missingJdk;
     this.catalog = catalog;
     this.accidents = new Accidents(catalog);
     ValueSource values = new ValueSource(catalog, new TypeNames(catalog), _ -> "earlier");
@@ -97,7 +114,8 @@ final class RegressionOracle {
   /**
    * The tests that end in the same way in further runs, without the assertions that fail in any.
    *
-   * @param repeated whether to run quick tests often, to notice chance
+   * @param repeated whether to run quick tests often, to notice identity hash codes and leftover
+   *     state
    */
   List<TestCase> stable(List<TestCase> tests, ChildJvm jvm, boolean repeated) {
     ToIntFunction<TestCase> runs =
@@ -126,6 +144,65 @@ final class RegressionOracle {
       stable.ifPresent(kept::add);
     }
     return kept;
+  }
+
+  /**
+   * The tests that end in the same way whatever they read of the clock, the defaults and the random
+   * sources, without the assertions that depend on these.
+   */
+  List<TestCase> invariant(List<TestCase> tests, ChildJvm jvm) {
+    return tests.stream()
+        .flatMap(
+            test ->
+                test.run().crashes()
+                    ? Stream.of(test)
+                    : invariant(test, jvm.vary(test.request(fuel))).stream())
+        .toList();
+  }
+
+  private Optional<TestCase> invariant(TestCase test, Variation.Outcome outcome) {
+    BitSet doubtful = (BitSet) outcome.unsteady().clone();
+    missingJdk.ifPresent(_ -> doubtful.or(outcome.jdkDependent()));
+    List<Check> checks =
+        test.checks().stream()
+            .filter(each -> !needs(test, each, doubtful))
+            .filter(each -> !mayDifferOnMissingJdk(each, outcome.jdkDependentStatics()))
+            .toList();
+    Optional<TestCase> kept = Optional.of(test.with(test.sequence(), checks));
+    for (Messages.Result result : outcome.results()) {
+      kept = kept.flatMap(each -> confirmed(each, result));
+    }
+    if (outcome.results().size() > 1) {
+      DebugLog.log(
+          "a test of %s reads its surroundings; after %d runs %s",
+          test.last().operation(),
+          outcome.results().size(),
+          kept.map(each -> each.checks().size() + " of " + test.checks().size() + " checks hold")
+              .orElse("it is left out"));
+    }
+    return kept;
+  }
+
+  /** Whether a check needs one of some parts of a run: see {@link Variation.Outcome}. */
+  private static boolean needs(TestCase test, Check check, BitSet parts) {
+    Sequence sequence = test.sequence();
+    return parts.get(0)
+        || sequence.retaining(sequence.steps().get(check.step())::equals).steps().stream()
+            .mapToInt(each -> sequence.indexOf(each.id()) - test.regular() + 1)
+            .anyMatch(part -> part > 0 && parts.get(part));
+  }
+
+  private boolean mayDifferOnMissingJdk(Check check, boolean anyText) {
+    return missingJdk.isPresent()
+        && check
+            .expected()
+            .all()
+            .anyMatch(
+                each ->
+                    each instanceof Expected.Literal(String text, double _)
+                        && (anyText
+                            || (missingJdk.getAsInt() < SHORTEST_DIGITS_RELEASE
+                                && SCIENTIFIC.matcher(text).find())));
   }
 
   private Optional<TestCase> confirmed(TestCase test, Messages.Result result) {

@@ -3,7 +3,10 @@ package org.farkas.jvm.suite;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.run.ProjectJvm;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -21,15 +24,21 @@ public record Suite(Map<String, String> sources, List<Javac.Problem> problems, L
    * A test method.
    *
    * @param result of a run that failed, if one did; else of the first. A disabled test has crashed.
-   * @param covered the goals that it covers and that the suite covers in both runs
+   * @param covered the goals that it covers in every run, and that the suite covers in each JVM
+   * @param onProjectJdk its failure there, if it passes on Farkas's JDK
    */
-  public record Test(String className, String method, Messages.Result result, BitSet covered) {
+  public record Test(
+      String className,
+      String method,
+      Messages.Result result,
+      BitSet covered,
+      Optional<ProjectJvm.Failure> onProjectJdk) {
     public boolean showsFault() {
       return className.endsWith(FINDINGS_SUFFIX);
     }
 
     public boolean failed() {
-      return result.end() != Messages.End.RETURNED && !disabled();
+      return (result.end() != Messages.End.RETURNED && !disabled()) || onProjectJdk.isPresent();
     }
 
     public boolean disabled() {
@@ -43,11 +52,30 @@ public record Suite(Map<String, String> sources, List<Javac.Problem> problems, L
     /** Why it failed. */
     public String failure() {
       Messages.Thrown thrown = result.thrown();
-      return thrown == null
-          ? "the code " + result.detail()
-          : thrown.type().matches("org\\.(opentest4j|junit)\\..*")
-              ? thrown.message()
-              : thrown.type() + ": " + thrown.message();
+      return onProjectJdk
+          .map(each -> failure(each.type(), each.message()))
+          .orElseGet(
+              () ->
+                  thrown == null
+                      ? "the code " + result.detail()
+                      : failure(thrown.type(), thrown.message()));
+    }
+
+    private static String failure(String type, String message) {
+      return type.matches("org\\.(opentest4j|junit)\\..*") ? message : type + ": " + message;
+    }
+
+    /** The line of the test class in which it failed. */
+    Optional<Integer> line() {
+      return onProjectJdk
+          .map(ProjectJvm.Failure::line)
+          .or(
+              () ->
+                  Stream.ofNullable(result.thrown())
+                      .flatMap(thrown -> thrown.frames().stream())
+                      .filter(frame -> frame.className().equals(className))
+                      .map(Messages.Frame::line)
+                      .findFirst());
     }
   }
 

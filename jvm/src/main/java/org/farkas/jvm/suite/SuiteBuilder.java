@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -25,6 +26,7 @@ import org.farkas.jvm.oracle.Check;
 import org.farkas.jvm.run.ChildJvm;
 import org.farkas.jvm.run.Environment;
 import org.farkas.jvm.run.Launcher;
+import org.farkas.jvm.run.TestPlatform;
 import org.farkas.jvm.search.Candidate;
 import org.farkas.jvm.search.ClassFitness;
 import org.farkas.jvm.search.ClassSearch;
@@ -38,13 +40,14 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class SuiteBuilder {
   /** After this many trials, a test with a failing assertion is dropped whole. */
-  private static final int LENIENT_TRIALS = 2;
+  private static final int LENIENT_TRIALS = 4;
 
   private final Catalog catalog;
   private final Goals goals;
   private final Launcher launcher;
   private final boolean allCalls;
   private final ParameterNames parameters;
+  private final ProjectJdkValues jdkValues = new ProjectJdkValues();
   private final List<String> notes = new ArrayList<>();
 
   /** With {@code allCalls}, the tests assert every call of a fake. */
@@ -74,17 +77,21 @@ public final class SuiteBuilder {
       Budget budget,
       Optional<Strengthening> strengthening) {
     ClassFitness fitness = search.fitness();
-    RegressionOracle oracle = new RegressionOracle(catalog, 10 * fitness.fuel(), allCalls);
+    RegressionOracle oracle =
+        new RegressionOracle(catalog, 10 * fitness.fuel(), allCalls, missingJdk());
     fitness.chargeTo(budget);
     jvm.want(new BitSet());
     List<TestCase> plain;
     List<TestCase> tests;
-    try (ChildJvm east = launcher.forCandidates(Environment.EAST);
-        ChildJvm west = launcher.forCandidates(Environment.REHASHED)) {
+    try (ChildJvm west = launcher.forCandidates(Environment.REHASHED);
+        ChildJvm east =
+            launcher.usesHashTables() ? launcher.forCandidates(Environment.HASHED) : null) {
       UnaryOperator<List<TestCase>> stable =
-          some ->
-              oracle.stable(
-                  oracle.stable(oracle.stable(some, jvm, true), east, false), west, false);
+          some -> {
+            List<TestCase> repeated = oracle.stable(some, jvm, true);
+            return oracle.invariant(
+                east == null ? repeated : oracle.stable(repeated, east, false), west);
+          };
       List<TestCase> chosen =
           new TestSelection(
                   fitness,
@@ -111,6 +118,14 @@ public final class SuiteBuilder {
       UnshownFaults.note(catalog.unit().goals(), suite).ifPresent(notes::add);
     }
     return suite;
+  }
+
+  /** The release of the project's JDK, if that is another one and the tests cannot run on it. */
+  private OptionalInt missingJdk() {
+    TestPlatform platform = launcher.platform();
+    return platform.jdk().isOther() && !launcher.usesProjectJdk(platform.junit())
+        ? OptionalInt.of(platform.jdk().release())
+        : OptionalInt.empty();
   }
 
   private List<TestCase> strengthened(
@@ -202,15 +217,9 @@ public final class SuiteBuilder {
                 catalog, parameters, part, staticWrites, launcher.platform().junit());
         classes.put(source.path(), source);
       }
-      Suite suite =
-          trial.of(
-              classes.entrySet().stream()
-                  .collect(
-                      Collectors.toMap(
-                          Map.Entry::getKey,
-                          each -> each.getValue().text(),
-                          (a, _) -> a,
-                          TreeMap::new)));
+      Map<String, String> sources = new TreeMap<>();
+      classes.forEach((path, source) -> sources.put(path, text(source)));
+      Suite suite = trial.of(sources, true);
       DebugLog.log("suite trial of %d tests; compile errors: %s", tests.size(), suite.problems());
       if (suite.problems().isEmpty() && suite.tests().stream().noneMatch(Suite.Test::failed)) {
         return suite;
@@ -237,6 +246,18 @@ public final class SuiteBuilder {
     }
   }
 
+  private String text(TestClassSource source) {
+    return JdkSpecificLines.marked(
+        source.text(),
+        line ->
+            source
+                .at(line)
+                .map(TestClassSource.Origin::check)
+                .filter(jdkValues::isReplaced)
+                .isPresent(),
+        launcher.platform().jdk().release());
+  }
+
   private void refused(
       Javac.Problem problem, Optional<TestClassSource.Origin> origin, List<TestCase> tests) {
     TestCase test =
@@ -260,14 +281,16 @@ public final class SuiteBuilder {
   private void failed(
       Suite.Test run, TestClassSource source, List<TestCase> tests, boolean lenient) {
     TestCase test = source.named(run.method()).orElseThrow();
-    Optional<Check> check =
-        Stream.ofNullable(run.result().thrown())
-            .filter(_ -> lenient)
-            .flatMap(thrown -> thrown.frames().stream())
-            .filter(frame -> frame.className().equals(run.className()))
-            .findFirst()
-            .flatMap(frame -> source.at(frame.line()))
-            .map(TestClassSource.Origin::check);
+    Optional<Check> check = run.line().flatMap(source::at).map(TestClassSource.Origin::check);
+    Optional<Check> replacement =
+        check.flatMap(old -> run.onProjectJdk().flatMap(each -> jdkValues.replacement(old, each)));
+    if (replacement.isPresent()) {
+      List<Check> checks = new ArrayList<>(test.checks());
+      checks.set(checks.indexOf(check.orElseThrow()), replacement.get());
+      replace(tests, test, test.with(test.sequence(), checks));
+      return;
+    }
+    check = check.filter(_ -> lenient);
     DebugLog.log(
         "%s %s: %s",
         run.method(), check.isPresent() ? "loses an assertion" : "is left out", run.failure());

@@ -8,13 +8,21 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
+import org.farkas.evolve.fitness.Hybrid;
 import org.farkas.jvm.classes.ClassPath;
 import org.farkas.jvm.classes.ClassUnit;
+import org.farkas.jvm.run.ChildJvm;
+import org.farkas.jvm.run.Environment;
 import org.farkas.jvm.run.Launcher;
 import org.farkas.jvm.run.TestPlatform;
+import org.farkas.jvm.search.ClassSearch;
 import org.farkas.jvm.search.Goals;
+import org.farkas.jvm.search.JavaStrategy;
 import org.farkas.jvm.sequence.Catalog;
+import org.farkas.schedule.Progress;
+import org.farkas.testing.CountedWork;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.AfterEach;
@@ -51,6 +59,26 @@ abstract class SuiteFixture {
 
   Launcher launcher(TestPlatform platform) {
     return new Launcher(unit, false, folder, false, platform);
+  }
+
+  /** Searches briefly, and builds the suite. */
+  Suite generated(TestPlatform platform) {
+    Launcher launcher = launcher(platform);
+    try (ChildJvm jvm = launcher.forCandidates(Environment.SEARCH)) {
+      ClassSearch search =
+          new ClassSearch(catalog, goals, jvm, CountedWork.budget(1_000), 1, Progress.NONE);
+      return new SuiteBuilder(catalog, goals, launcher, false)
+          .build(
+              search.run(JavaStrategy.portfolio(Hybrid.NONE)),
+              search,
+              jvm,
+              CountedWork.budget(3_000),
+              Optional.empty());
+    }
+  }
+
+  static String text(Suite suite) {
+    return suite.sources().get("UnitTest.java");
   }
 
   Suite tried(String source, TestPlatform platform) {

@@ -1,4 +1,4 @@
-package org.farkas.jvm.agent;
+package org.farkas.jvm.agent.container;
 
 import java.util.stream.LongStream;
 import org.jspecify.annotations.NullMarked;
@@ -106,6 +106,9 @@ final class SyscallFilter {
     264
   };
 
+  /** execve, and what a new program needs: arch_prctl and set_tid_address. */
+  private static final int[] TO_EXECUTE = {59, 158, 218};
+
   private static final int LOAD = 0x20, IF_EQUAL = 0x15, IF_ANY_BIT = 0x45, RETURN = 0x06;
   private static final int ALLOW = 0x7fff0000, KILL = 0x80000000, EPERM = 0x50001, ENOSYS = 0x50026;
   private static final int NUMBER = 0, ARCHITECTURE = 4, FIRST_ARGUMENT = 16;
@@ -115,13 +118,16 @@ final class SyscallFilter {
   private SyscallFilter() {}
 
   /** The instructions, each a {@code struct sock_filter}. */
-  static long[] program(int process) {
+  static long[] program(int process, boolean executes) {
     SyscallFilter filter = new SyscallFilter();
     filter.add(LOAD, ARCHITECTURE, 0, 0);
     filter.add(IF_EQUAL, 0xc000003e /* x86-64 */, 1, 0);
     filter.add(RETURN, KILL, 0, 0);
     filter.add(LOAD, NUMBER, 0, 0);
     for (int call : ALLOWED) {
+      filter.answer(call, ALLOW);
+    }
+    for (int call : executes ? TO_EXECUTE : new int[0]) {
       filter.answer(call, ALLOW);
     }
     filter.answer(435 /* clone3, whose flags a filter cannot see; glibc then uses clone */, ENOSYS);

@@ -1,4 +1,4 @@
-package org.farkas.jvm.agent;
+package org.farkas.jvm.agent.container;
 
 import java.io.File;
 import java.lang.foreign.Arena;
@@ -8,6 +8,7 @@ import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -16,7 +17,7 @@ import org.jspecify.annotations.NullMarked;
  * refused. The numbers are those of Linux on x86-64.
  */
 @NullMarked
-final class Container {
+public final class Container {
   private static final int CLOSE = 3,
       OPEN = 2,
       PRCTL = 157,
@@ -24,7 +25,8 @@ final class Container {
       SECCOMP = 317,
       GETPID = 39;
   private static final int CREATE_RULESET = 444, ADD_RULE = 445, RESTRICT_SELF = 446;
-  private static final long READ_FILE = 1 << 2, READ_FOLDER = 1 << 3;
+  private static final int EXECVE = 59;
+  private static final long EXECUTE = 1, READ_FILE = 1 << 2, READ_FOLDER = 1 << 3;
 
   /** Write, read, remove and create files and folders; truncate. */
   private static final long SCRATCH_ACCESS = 0b1_1011_1110 | 1 << 14;
@@ -54,7 +56,11 @@ final class Container {
   private final Arena arena = Arena.global();
   private final MethodHandle syscall;
 
-  private Container() {
+  /** Whether the process may replace itself with a readable program, which stays confined. */
+  private final boolean executes;
+
+  private Container(boolean executes) {
+    this.executes = executes;
     Linker linker = Linker.nativeLinker();
     ValueLayout word = ValueLayout.JAVA_LONG;
     syscall =
@@ -68,18 +74,36 @@ final class Container {
    *
    * @return the protections that the kernel lacks
    */
-  static List<String> enter(List<String> readable, String scratch) {
-    Container container = new Container();
+  public static List<String> enter(List<String> readable, String scratch) {
+    return enter(new Container(false), readable, scratch);
+  }
+
+  /** Confines this process and replaces it with a command. Returns only if that fails. */
+  static void execute(
+      List<String> command, List<String> readable, String scratch, boolean allowUncontained) {
+    Container container = new Container(true);
+    if (enter(container, readable, scratch).isEmpty() || allowUncontained) {
+      container.call(
+          EXECVE,
+          container.arena.allocateFrom(command.getFirst()).address(),
+          container.strings(command),
+          container.strings(List.of("LC_ALL=" + System.getenv("LC_ALL"))));
+    }
+  }
+
+  private static List<String> enter(Container container, List<String> readable, String scratch) {
     container.call(PRCTL, 1 /* signal when the parent dies */, 9, 0);
     container.call(PRCTL, 38 /* no new privileges */, 1, 0);
     container.call(
         SETRLIMIT, 1 /* file size */, container.words(MAX_FILE_BYTES, MAX_FILE_BYTES), 0);
     container.call(SETRLIMIT, 4 /* core file */, container.words(0, 0), 0);
+    // Its class may not be readable any more once Landlock applies.
+    long[] filter =
+        SyscallFilter.program((int) container.call(GETPID, 0, 0, 0), container.executes);
     List<String> missing = new ArrayList<>();
     if (!container.landlock(readable, scratch)) {
       missing.add("Landlock");
     }
-    long[] filter = SyscallFilter.program((int) container.call(GETPID, 0, 0, 0));
     long program = container.words(filter.length, container.words(filter));
     if (container.call(SECCOMP, 1 /* filter */, 1 /* all threads */, program) != 0) {
       missing.add("seccomp");
@@ -98,7 +122,8 @@ final class Container {
     List<String> paths = new ArrayList<>(SYSTEM);
     paths.addAll(readable);
     for (String path : paths) {
-      allow(rules, path, new File(path).isDirectory() ? READ_FILE | READ_FOLDER : READ_FILE);
+      long access = new File(path).isDirectory() ? READ_FILE | READ_FOLDER : READ_FILE;
+      allow(rules, path, executes ? access | EXECUTE : access);
     }
     allow(rules, scratch, SCRATCH_ACCESS & files);
     return call(RESTRICT_SELF, rules, version >= 8 ? 8 /* all threads */ : 0, 0) == 0
@@ -111,6 +136,15 @@ final class Container {
       call(ADD_RULE, rules, 1 /* path beneath */, words(access, file));
       call(CLOSE, file, 0, 0);
     }
+  }
+
+  /** An array of C strings that ends with a null pointer. */
+  private long strings(List<String> texts) {
+    return words(
+        LongStream.concat(
+                texts.stream().mapToLong(each -> arena.allocateFrom(each).address()),
+                LongStream.of(0))
+            .toArray());
   }
 
   private long words(long... values) {

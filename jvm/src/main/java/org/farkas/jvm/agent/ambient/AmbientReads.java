@@ -1,0 +1,248 @@
+package org.farkas.jvm.agent.ambient;
+
+import java.time.Instant;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.WeakHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.farkas.jvm.agent.hooks.JdkHook;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Notes what a run reads of its surroundings, and answers with the values of a {@link Variant}. The
+ * reads come from the patched JDK, and from the calls of the native clocks that the guards
+ * redirect.
+ */
+@NullMarked
+public final class AmbientReads extends JdkHook {
+  /** What differs between two runs of a test, although the code is the same. */
+  public enum Source {
+    CLOCK,
+    LOCALE,
+    TIME_ZONE,
+    RANDOM,
+    /** The order of {@code Set.of} and {@code Map.of}, which each JVM chooses at random. */
+    ORDER,
+    /** What changes with the JDK's release, such as its patterns for dates. */
+    JDK_DATA
+  }
+
+  /** What these read never comes back to their caller. */
+  private static final Pattern WITHOUT_EFFECT =
+      Pattern.compile(
+          "(org\\.slf4j|ch\\.qos\\.logback|org\\.apache\\.(commons\\.)?log\\w+|org\\.jboss\\.logging"
+              + "|java\\.util\\.logging)\\..*(Logger|Log|Factory|Manager)"
+              + "|(org\\.mockito|net\\.bytebuddy)\\..*"
+              + "|java\\.lang\\.(ClassLoader|invoke\\.MethodHandleNatives)");
+
+  /** English formats have stayed the same since Java 8, unlike those of other languages. */
+  private static final List<Locale> STABLE_LOCALES =
+      List.of(Locale.ROOT, Locale.ENGLISH, Locale.US);
+
+  private static final Pattern JDK_PROPERTY = Pattern.compile("java\\..*(version|vendor|name).*");
+
+  /** After this many reads in a run, the caller of a known source is no longer looked up. */
+  private static final int MAX_WALKS = 200;
+
+  private static final StackWalker STACK =
+      StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
+
+  private static final AmbientReads HOOK = new AmbientReads();
+
+  private final ThreadLocal<Boolean> inHook = new ThreadLocal<>();
+  private final Set<Object> unseeded =
+      Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+  private final Set<Source> read = Collections.synchronizedSet(EnumSet.noneOf(Source.class));
+  private final Set<Source> readByInitialisers =
+      Collections.synchronizedSet(EnumSet.noneOf(Source.class));
+  private final AtomicInteger clockReads = new AtomicInteger();
+  private final AtomicInteger draws = new AtomicInteger();
+
+  private boolean active;
+  private Predicate<Class<?>> isOwn = _ -> false;
+  private long clockShiftMillis;
+  private volatile @Nullable Variant variant;
+  private SplittableRandom random = new SplittableRandom(0);
+  private int walks;
+
+  private AmbientReads() {}
+
+  /**
+   * Starts to listen, in a JVM with a patched JDK.
+   *
+   * @param own whether a class is the project's
+   */
+  public static void activate(long clockShiftMillis, Predicate<Class<?>> own) {
+    HOOK.isOwn = own;
+    HOOK.clockShiftMillis = clockShiftMillis;
+    HOOK.active = true;
+    install(HOOK);
+  }
+
+  public static boolean isActive() {
+    return HOOK.active;
+  }
+
+  /** Starts a run; without a variant it has the JVM's own surroundings. */
+  public static void begin(@Nullable Variant variant) {
+    HOOK.read.clear();
+    HOOK.clockReads.set(0);
+    HOOK.draws.set(0);
+    HOOK.walks = variant == null ? 0 : MAX_WALKS;
+    HOOK.random = new SplittableRandom(variant == null ? 0 : variant.seed());
+    HOOK.variant = variant;
+  }
+
+  /** What the current run has read. */
+  public static Set<Source> read() {
+    return copy(HOOK.read);
+  }
+
+  /** What the static initialisers of the project have read in any run. */
+  public static Set<Source> readByInitialisers() {
+    return copy(HOOK.readByInitialisers);
+  }
+
+  private static Set<Source> copy(Set<Source> sources) {
+    Set<Source> copy = EnumSet.noneOf(Source.class);
+    synchronized (sources) {
+      copy.addAll(sources);
+    }
+    return copy;
+  }
+
+  public static long currentTimeMillis() {
+    long millis = System.currentTimeMillis();
+    return HOOK.active && HOOK.replace(millis, null, null, MILLIS) instanceof Long other
+        ? other
+        : millis;
+  }
+
+  /** Unlike the wall clock, it never gives the same value twice. */
+  public static long nanoTime() {
+    if (HOOK.active
+        && HOOK.replace(Instant.EPOCH, null, null, INSTANT) instanceof Instant now
+        && HOOK.variant != null) {
+      return now.getEpochSecond() * 1_000_000_000 + now.getNano() + HOOK.clockReads.get();
+    }
+    return System.nanoTime();
+  }
+
+  @Override
+  protected @Nullable Object replace(
+      @Nullable Object value, @Nullable Object receiver, @Nullable Object argument, int what) {
+    if (inHook.get() != null) {
+      return value;
+    }
+    inHook.set(true);
+    try {
+      return answer(value, receiver, argument, what);
+    } finally {
+      inHook.remove();
+    }
+  }
+
+  private @Nullable Object answer(
+      @Nullable Object value, @Nullable Object receiver, @Nullable Object argument, int what) {
+    Variant now = variant;
+    switch (what) {
+      case MILLIS, INSTANT -> {
+        note(Source.CLOCK);
+        Instant time =
+            now == null
+                ? Instant.now().plusMillis(clockShiftMillis)
+                : now.start().plusNanos(now.stepNanos() * clockReads.getAndIncrement());
+        return what == MILLIS ? (Object) time.toEpochMilli() : time;
+      }
+      case DEFAULT_LOCALE -> {
+        note(Source.LOCALE);
+        return now == null ? value : now.locale();
+      }
+      case DEFAULT_ZONE -> {
+        note(Source.TIME_ZONE);
+        return now == null ? value : now.zone();
+      }
+      case DRAWS, DRAWS_IF_UNSEEDED -> {
+        if (what == DRAWS || unseeded.contains(receiver)) {
+          note(Source.RANDOM);
+          return now == null ? value : draw(now, value instanceof Long, argument);
+        }
+      }
+      case SALT -> {
+        note(Source.ORDER);
+        if (now != null) {
+          return value instanceof Boolean
+              ? (Object) (now.seed() % 2 == 0)
+              : (Object) (now.seed() * 0x9E3779B9L & 0xFFFFFFFFL);
+        }
+      }
+      case CREATES_UNSEEDED -> unseeded.add(receiver);
+      case SETS_SEED -> unseeded.remove(receiver);
+      case RANDOM -> note(Source.RANDOM);
+      default -> {
+        if (now == null && differsBetweenJdks(what, argument)) {
+          note(Source.JDK_DATA);
+        }
+      }
+    }
+    return value;
+  }
+
+  /** The data of the default locale is left to the variants of that locale. */
+  private static boolean differsBetweenJdks(int what, @Nullable Object argument) {
+    return switch (what) {
+      case LOCALE_DATA ->
+          argument instanceof Locale locale
+              && !STABLE_LOCALES.contains(locale)
+              && !locale.equals(Locale.getDefault());
+      case PROPERTY -> argument instanceof String key && JDK_PROPERTY.matcher(key).matches();
+      default -> true;
+    };
+  }
+
+  private synchronized Object draw(Variant now, boolean wide, @Nullable Object width) {
+    long bits = draws.getAndIncrement() == now.chosenDraw() ? now.chosenBits() : random.nextLong();
+    if (wide) {
+      return bits;
+    }
+    return (int) (width instanceof Integer count ? bits & ((1L << count) - 1) : bits);
+  }
+
+  private void note(Source source) {
+    if (walks++ < MAX_WALKS || !read.contains(source)) {
+      STACK.walk(frames -> attribute(source, frames));
+    }
+  }
+
+  /**
+   * A static initialiser of a library runs once, so what it reads varies only from JVM to JVM. One
+   * of the project may affect all later runs.
+   */
+  private boolean attribute(Source source, Stream<StackWalker.StackFrame> frames) {
+    boolean inProject = false;
+    for (Iterator<StackWalker.StackFrame> all = frames.iterator(); all.hasNext(); ) {
+      StackWalker.StackFrame frame = all.next();
+      boolean own = isOwn.test(frame.getDeclaringClass());
+      inProject |= own;
+      if (frame.getMethodName().equals("<clinit>")) {
+        return own && readByInitialisers.add(source);
+      }
+      if (!inProject && WITHOUT_EFFECT.matcher(frame.getClassName()).matches()) {
+        return false;
+      }
+    }
+    if (source == Source.JDK_DATA) {
+      Decisions.markJdkData();
+    }
+    return read.add(source);
+  }
+}

@@ -1,0 +1,151 @@
+package org.farkas.jvm.agent.container;
+
+import java.io.ByteArrayInputStream;
+import java.io.DataOutputStream;
+import java.io.File;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs compiled tests on the project's JDK. It is the only class of Farkas there, and is marked as
+ * Java 8. So it may use no newer API, no string concatenation, no lambda and no nested class.
+ */
+@NullMarked
+public final class PortableRunner {
+  /** Starts the output, and each result in it. */
+  public static final int MARK = 0xFA12CA5E;
+
+  /** A text of this length may have been cut. */
+  public static final int MAX_TEXT_LENGTH = 10_000;
+
+  private static final Map<String, boolean[]> PROBES = new TreeMap<>();
+
+  private PortableRunner() {}
+
+  /** In the place of {@code Probes.of}. */
+  public static synchronized boolean[] of(String className, int count) {
+    boolean[] probes = PROBES.get(className);
+    if (probes == null) {
+      probes = new boolean[count];
+      PROBES.put(className, probes);
+    }
+    return probes;
+  }
+
+  /** The argument is a file with the class and the method of each test, in a line each. */
+  public static void main(String[] arguments) throws IOException {
+    List<String> lines = Files.readAllLines(new File(arguments[0]).toPath());
+    DataOutputStream out = new DataOutputStream(new FileOutputStream(FileDescriptor.out));
+    System.setIn(new ByteArrayInputStream(new byte[0]));
+    System.setOut(new PrintStream(new FileOutputStream(FileDescriptor.err)));
+    out.writeInt(MARK);
+    for (int i = 0; i < lines.size(); i += 2) {
+      Throwable failure = run(lines.get(i), lines.get(i + 1));
+      out.writeInt(MARK);
+      out.writeBoolean(failure != null);
+      if (failure != null) {
+        writeFailure(out, failure, lines.get(i));
+      }
+      writeProbes(out);
+    }
+    Runtime.getRuntime().halt(0);
+  }
+
+  private static @Nullable Throwable run(String className, String method) {
+    try {
+      Constructor<?> constructor = Class.forName(className).getDeclaredConstructor();
+      constructor.setAccessible(true);
+      Object instance = constructor.newInstance();
+      try {
+        call(instance, annotated(instance, "Before(Each)?"));
+        call(instance, Arrays.asList(instance.getClass().getDeclaredMethod(method)));
+      } finally {
+        call(instance, annotated(instance, "After(Each)?"));
+      }
+      return null;
+    } catch (InvocationTargetException e) {
+      return e.getCause();
+    } catch (ReflectiveOperationException | LinkageError e) {
+      return e;
+    }
+  }
+
+  private static List<Method> annotated(Object instance, String pattern) {
+    List<Method> found = new ArrayList<>();
+    for (Method method : instance.getClass().getDeclaredMethods()) {
+      for (Annotation each : method.getAnnotations()) {
+        if (each.annotationType().getSimpleName().matches(pattern)) {
+          found.add(method);
+        }
+      }
+    }
+    return found;
+  }
+
+  private static void call(Object instance, List<Method> methods)
+      throws ReflectiveOperationException {
+    for (Method each : methods) {
+      each.setAccessible(true);
+      each.invoke(instance);
+    }
+  }
+
+  private static void writeFailure(DataOutputStream out, Throwable failure, String className)
+      throws IOException {
+    int line = 0;
+    for (StackTraceElement each : failure.getStackTrace()) {
+      line = line == 0 && each.getClassName().equals(className) ? each.getLineNumber() : line;
+    }
+    out.writeUTF(failure.getClass().getName());
+    out.writeUTF(cut(String.valueOf(failure.getMessage())));
+    out.writeInt(line);
+    String actual = actualText(failure);
+    out.writeBoolean(actual != null);
+    out.writeUTF(actual == null ? "" : cut(actual));
+  }
+
+  /** The string that a failed {@code assertEquals} of JUnit 4 or Jupiter got. */
+  private static @Nullable String actualText(Throwable failure) {
+    try {
+      Object actual = failure.getClass().getMethod("getActual").invoke(failure);
+      if (actual != null && !(actual instanceof String)) {
+        actual = actual.getClass().getMethod("getValue").invoke(actual);
+      }
+      return actual instanceof String ? String.valueOf(actual) : null;
+    } catch (ReflectiveOperationException e) {
+      return null;
+    }
+  }
+
+  private static String cut(String text) {
+    return text.substring(0, Math.min(text.length(), MAX_TEXT_LENGTH));
+  }
+
+  private static synchronized void writeProbes(DataOutputStream out) throws IOException {
+    out.writeInt(PROBES.size());
+    for (Map.Entry<String, boolean[]> each : PROBES.entrySet()) {
+      byte[] hits = new byte[each.getValue().length];
+      for (int i = 0; i < hits.length; i++) {
+        hits[i] = (byte) (each.getValue()[i] ? 1 : 0);
+      }
+      Arrays.fill(each.getValue(), false);
+      out.writeUTF(each.getKey());
+      out.writeInt(hits.length);
+      out.write(hits);
+    }
+  }
+}

@@ -1,0 +1,237 @@
+package org.farkas.jvm.run;
+
+import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.farkas.base.ChildProcess;
+import org.farkas.base.DiagnosticException;
+import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.agent.Probes;
+import org.farkas.jvm.agent.container.ContainedCommand;
+import org.farkas.jvm.agent.container.PortableRunner;
+import org.jspecify.annotations.NullMarked;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.commons.ClassRemapper;
+import org.objectweb.asm.commons.SimpleRemapper;
+
+/**
+ * Runs compiled tests under JaCoCo's probes on the project's JDK. They are contained but have no
+ * guards, so they must have passed those on Farkas's JDK.
+ */
+@NullMarked
+public final class ProjectJvm {
+  /** The last resort against a test that ends on Farkas's JDK but not on this one. */
+  private static final long MAX_SILENCE_SECONDS = 60;
+
+  private static final int MAX_LINK_DEPTH = 5;
+
+  private final Launcher launcher;
+  private final Path home;
+  private final Messages.Setup setup;
+  private final List<Path> libraries;
+  private final List<String> options;
+
+  /** The probes that a test hit, and why it did not pass. */
+  public record Run(BitSet probes, Optional<Failure> failure) {}
+
+  /**
+   * A test that failed on the project's JDK.
+   *
+   * @param line in the test class; 0 if unknown
+   * @param actual the string that a failed {@code assertEquals} got
+   */
+  public record Failure(String type, String message, int line, Optional<String> actual) {}
+
+  ProjectJvm(
+      Launcher launcher,
+      Path home,
+      Messages.Setup setup,
+      List<Path> libraries,
+      List<String> options) {
+    this.launcher = launcher;
+    this.home = home;
+    this.setup = setup;
+    this.libraries = libraries;
+    this.options = options;
+  }
+
+  /** Runs all tests, in as many JVMs as it takes. */
+  public List<Run> runAll(List<Messages.RunTest> tests) {
+    List<Run> runs = new ArrayList<>();
+    try {
+      Path folder = Files.createTempDirectory(launcher.scratch(), "classes");
+      writeClasses(folder);
+      while (runs.size() < tests.size()) {
+        runs.addAll(runSome(folder, tests.subList(runs.size(), tests.size())));
+        if (runs.size() < tests.size()) {
+          Failure lost =
+              new Failure(
+                  "no result", "the test ends its JVM, or does not end", 0, Optional.empty());
+          runs.add(new Run(new BitSet(), Optional.of(lost)));
+        }
+      }
+    } catch (IOException e) {
+      throw notStarted(String.valueOf(e.getMessage()));
+    }
+    return runs;
+  }
+
+  private void writeClasses(Path folder) throws IOException {
+    Map<String, byte[]> classes = new HashMap<>(setup.tests());
+    String runner = Type.getInternalName(PortableRunner.class);
+    SimpleRemapper hooks =
+        new SimpleRemapper(Opcodes.ASM9, Type.getInternalName(Probes.class), runner);
+    setup
+        .classes()
+        .forEach(
+            (name, bytes) -> {
+              ClassWriter writer = new ClassWriter(0);
+              new ClassReader(bytes).accept(new ClassRemapper(writer, hooks), 0);
+              classes.put(name, writer.toByteArray());
+            });
+    try (InputStream in = PortableRunner.class.getResourceAsStream("/" + runner + ".class")) {
+      byte[] bytes = Objects.requireNonNull(in).readAllBytes();
+      bytes[7] = Opcodes.V1_8; // the major version
+      classes.put(runner, bytes);
+    }
+    for (Map.Entry<String, byte[]> each : classes.entrySet()) {
+      Path file = folder.resolve(each.getKey().replace('.', '/') + ".class");
+      Files.createDirectories(file.getParent());
+      Files.write(file, each.getValue());
+    }
+  }
+
+  private List<Run> runSome(Path classes, List<Messages.RunTest> tests) throws IOException {
+    Path list =
+        Files.write(
+            classes.resolve("tests.txt"),
+            tests.stream().flatMap(each -> Stream.of(each.className(), each.method())).toList());
+    Path output = Files.createTempFile(launcher.scratch(), "results", "");
+    Path errors = Files.createTempFile(launcher.scratch(), "errors", "");
+    Path folder = Files.createTempDirectory(launcher.scratch(), "jvm");
+    List<Path> classPath =
+        Stream.of(Stream.of(classes), setup.classPath().stream().map(Path::of), libraries.stream())
+            .flatMap(each -> each)
+            .toList();
+    List<String> arguments =
+        Stream.of(
+                List.of(
+                    Boolean.toString(launcher.missingProtection().isPresent()),
+                    Launcher.joined(Stream.concat(classPath.stream(), filesOfJdk().stream())),
+                    home.resolve("bin/java").toString(),
+                    "-XX:+DisplayVMOutputToStderr",
+                    "-ea"),
+                Launcher.options(Environment.SEARCH, folder),
+                options,
+                List.of("-cp", Launcher.joined(classPath.stream()), PortableRunner.class.getName()),
+                List.of(list.toString()))
+            .flatMap(List::stream)
+            .toList();
+    ProcessBuilder command =
+        Launcher.command(
+            Stream.concat(
+                    Launcher.options(Environment.SEARCH, folder).stream(),
+                    Launcher.OWN_JDK_OPTIONS.stream())
+                .toList(),
+            List.of(),
+            ContainedCommand.class,
+            arguments,
+            folder);
+    Process process =
+        ChildProcess.start(command.redirectOutput(output.toFile()).redirectError(errors.toFile()));
+    try {
+      long size = -1;
+      while (size < Files.size(output)) {
+        size = Files.size(output);
+        size = process.waitFor(MAX_SILENCE_SECONDS, TimeUnit.SECONDS) ? Long.MAX_VALUE : size;
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    } finally {
+      process.destroyForcibly().onExit().join();
+    }
+    DataInputStream in = new DataInputStream(new ByteArrayInputStream(Files.readAllBytes(output)));
+    if (in.available() < Integer.BYTES || in.readInt() != PortableRunner.MARK) {
+      throw notStarted(
+          Files.readAllLines(errors, StandardCharsets.ISO_8859_1).stream()
+              .findFirst()
+              .orElse("it ended with code " + process.exitValue()));
+    }
+    return read(in, tests.size());
+  }
+
+  /** Debian links a JDK's settings to {@code /etc}, and conda keeps its libraries beside it. */
+  private List<Path> filesOfJdk() throws IOException {
+    List<Path> paths = new ArrayList<>(List.of(home));
+    if (home.endsWith("lib/jvm")) {
+      paths.add(home.resolve("..").normalize());
+    }
+    try (Stream<Path> links =
+        Files.find(home, MAX_LINK_DEPTH, (_, facts) -> facts.isSymbolicLink())) {
+      links.filter(each -> !each.startsWith(home.resolve("legal"))).forEach(paths::add);
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
+    return paths;
+  }
+
+  private List<Run> read(DataInputStream in, int tests) {
+    List<Run> runs = new ArrayList<>();
+    try {
+      while (runs.size() < tests && in.readInt() == PortableRunner.MARK) {
+        runs.add(readRun(in));
+      }
+    } catch (IOException | IllegalArgumentException _) {
+      // the output ends with the JVM
+    }
+    return runs;
+  }
+
+  private Run readRun(DataInputStream in) throws IOException {
+    Optional<Failure> failure = in.readBoolean() ? Optional.of(readFailure(in)) : Optional.empty();
+    BitSet probes = new BitSet();
+    for (int classes = in.readInt(); classes > 0; classes--) {
+      Integer offset = setup.probeOffsets().get(in.readUTF());
+      byte[] hits = in.readNBytes(in.readInt());
+      for (int i = 0; offset != null && i < hits.length; i++) {
+        probes.set(offset + i, hits[i] != 0);
+      }
+    }
+    return new Run(probes, failure);
+  }
+
+  private static Failure readFailure(DataInputStream in) throws IOException {
+    String type = in.readUTF();
+    String message = in.readUTF();
+    int line = in.readInt();
+    boolean known = in.readBoolean();
+    Optional<String> actual =
+        Optional.of(in.readUTF())
+            .filter(each -> known && each.length() < PortableRunner.MAX_TEXT_LENGTH);
+    return new Failure(type, message, line, actual);
+  }
+
+  private DiagnosticException notStarted(String reason) {
+    return DiagnosticException.resources(
+        "tool-not-started",
+        "cannot run the tests on the project's JDK in %s: %s".formatted(home, reason),
+        "check that its bin/java runs, or build the project with another JDK");
+  }
+}
