@@ -7,12 +7,15 @@ import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages.Kind;
 import org.jspecify.annotations.NullMarked;
@@ -27,6 +30,7 @@ final class Invoker {
   private final Map<String, Class<?>> classes = new HashMap<>();
   private final Map<List<String>, AccessibleObject> members = new HashMap<>();
   private final Map<String, PartCall> parts = new HashMap<>();
+  private boolean patternsTaken;
 
   Invoker(SubjectLoader loader, String topClass) {
     this.loader = loader;
@@ -65,6 +69,31 @@ final class Invoker {
       }
     }
     return made;
+  }
+
+  /** The method that must undo a call when its run ends. */
+  Optional<Method> resetOf(Messages.Call call) throws ReflectiveOperationException {
+    return call.kind() == Kind.METHOD && Holders.isHolder(call.owner())
+        ? Holders.resetOf((Method) member(call))
+        : Optional.empty();
+  }
+
+  /**
+   * Once, the regular expressions in the constants of the class under test. Code may have built
+   * them.
+   */
+  List<String> takePatterns() throws ReflectiveOperationException {
+    List<String> found = new ArrayList<>();
+    for (Field each : patternsTaken ? new Field[0] : type(topClass).getDeclaredFields()) {
+      if (each.getType() == Pattern.class
+          && Modifier.isStatic(each.getModifiers())
+          && each.trySetAccessible()
+          && each.get(null) instanceof Pattern pattern) {
+        found.add(pattern.pattern());
+      }
+    }
+    patternsTaken = true;
+    return found;
   }
 
   private Object fake(Messages.Call call, Fake fake, @Nullable Object[] arguments)

@@ -211,7 +211,8 @@ public final class Messages {
    * @param probes JaCoCo's probes that were hit
    * @param faults the edges of the operations that raised an exception, caught or not
    * @param present the calls with a result other than null
-   * @param seen strings and numbers that the run compared or returned
+   * @param seen strings and numbers that the run compared or returned; as text snapshots, the
+   *     regular expressions of the class
    * @param results snapshots of each result right after its call
    * @param finalStates snapshots of each result before the first observer
    * @param staticWrites the static state that it changed: the fields on the path to each change, as

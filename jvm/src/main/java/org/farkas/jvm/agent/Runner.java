@@ -21,6 +21,8 @@ final class Runner {
   private final Messages.Setup setup;
   private final BitSet present = new BitSet();
   private final Fake.Log fakes = new Fake.Log();
+  private final List<Method> resets = new ArrayList<>();
+  private final List<String> patterns = new ArrayList<>();
   private final List<Snapshot> snapshots = new ArrayList<>();
   private final List<Snapshot> finalStates = new ArrayList<>();
 
@@ -72,6 +74,7 @@ final class Runner {
   }
 
   void candidate(Messages.Run run, Invoker invoker) {
+    attempt(() -> patterns.addAll(invoker.takePatterns()));
     @Nullable Object[] results = new Object[run.calls().size()];
     int regular = run.observers() < 0 ? results.length : run.observers();
     while (completed < regular
@@ -115,6 +118,7 @@ final class Runner {
       }
     }
     fakes.step = index;
+    invoker.resetOf(call).ifPresent(resets::add);
     results[index] = invoker.invoke(call, arguments, fakes);
     present.set(index, results[index] != null);
     if (results[index] instanceof String text) {
@@ -154,7 +158,8 @@ final class Runner {
     }
   }
 
-  private static void invoke(Method method, Object instance) throws ReflectiveOperationException {
+  private static void invoke(Method method, @Nullable Object instance)
+      throws ReflectiveOperationException {
     method.setAccessible(true);
     method.invoke(instance);
   }
@@ -178,8 +183,10 @@ final class Runner {
     BitSet probes = Probes.take(setup.probeOffsets());
     BitSet faults = Faults.take();
     List<Messages.Comparison> comparisons = Distances.takeComparisons();
-    List<Object> seen = Distances.takeSeen();
+    List<Object> seen = new ArrayList<>(Distances.takeSeen());
+    patterns.forEach(each -> seen.add(new Snapshot(Snapshot.Form.TEXT, each)));
     Guards.begin(Integer.MAX_VALUE);
+    resets.forEach(each -> attempt(() -> invoke(each, null)));
     List<String> staticWrites = StaticState.restore();
     Probes.take(setup.probeOffsets()); // restoring a set calls hashCode() of its elements
     Faults.take();

@@ -101,6 +101,10 @@ public final class ClassPath implements AutoCloseable {
   }
 
   public Optional<byte[]> bytes(String name) {
+    return bytes(loader, name);
+  }
+
+  private static Optional<byte[]> bytes(ClassLoader loader, String name) {
     try (InputStream in = loader.getResourceAsStream(name.replace('.', '/') + ".class")) {
       return in == null ? Optional.empty() : Optional.of(in.readAllBytes());
     } catch (IOException _) {
@@ -206,14 +210,16 @@ public final class ClassPath implements AutoCloseable {
 
   /** The index of the entry that holds a class. */
   public Optional<TypeIndex> indexAround(String name) {
-    return entryOf(name)
-        .map(
-            entry ->
-                indexes.computeIfAbsent(
-                    entry,
-                    _ ->
-                        new TypeIndex(
-                            classesIn(entry).stream().flatMap(each -> bytes(each).stream()))));
+    return entryOf(name).map(entry -> indexes.computeIfAbsent(entry, this::index));
+  }
+
+  /** A loader of its own spares each class the look-up in all earlier entries. */
+  private TypeIndex index(Path entry) {
+    try (URLClassLoader only = new URLClassLoader(new URL[] {url(entry)}, null)) {
+      return new TypeIndex(classesIn(entry).stream().flatMap(each -> bytes(only, each).stream()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   @Override

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.sequence.JdkTypes;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Value;
@@ -30,6 +31,7 @@ final class Literals {
           "a.b",
           "a/b",
           "key=value",
+          "{\"key\":\"value\"}",
           "\n",
           "\r\n",
           "\t",
@@ -93,7 +95,13 @@ final class Literals {
   }
 
   void observe(Object value) {
-    observed.add(value);
+    if (value instanceof Messages.Snapshot(Messages.Snapshot.Form _, String pattern)) {
+      if (!patterns.contains(pattern)) {
+        patterns.add(pattern);
+      }
+    } else {
+      observed.add(value);
+    }
   }
 
   Object next(Class<?> type) {

@@ -5,8 +5,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
+import org.farkas.jvm.agent.Holders;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.classes.MethodFacts;
 import org.farkas.jvm.sequence.Catalog;
@@ -31,6 +33,7 @@ public final class Mutator {
   private final GuidedChoices choices;
   private final RandomGenerator random;
   private final PartMutator parts;
+  private final ValueMutator flows;
   private final Map<MethodFacts, List<Operation>> modifiers = new HashMap<>();
   private final Map<Class<?>, List<Operation>> actions = new HashMap<>();
 
@@ -42,16 +45,32 @@ public final class Mutator {
     this.choices = choices;
     this.random = choices.random();
     this.parts = new PartMutator(catalog, choices);
+    this.flows = new ValueMutator(catalog, choices);
   }
 
   /** A new test that calls the method, if it can be reached. */
   public Sequence create(MethodFacts method) {
     choices.focus(method, Sequence.EMPTY);
-    Sequence test = appendEntry(Sequence.EMPTY, method);
+    Sequence test = withHolders(appendEntry(Sequence.EMPTY, method), method);
     while (test.size() > 0 && choices.chance(0.35)) {
       test = insertCall(test, method);
     }
     return test;
+  }
+
+  /** Mostly sets what the method reads from a holder, such as the current user. */
+  private Sequence withHolders(Sequence test, MethodFacts method) {
+    Set<Class<?>> holders = catalog.usageAround(method).holders();
+    if (holders.isEmpty() || test.size() == 0) {
+      return test;
+    }
+    SequenceBuilder builder = builder(test, test.size() - 1);
+    holders.stream()
+        .flatMap(each -> catalog.operations().of(each).stream())
+        .filter(each -> each.parameters().size() == 1 && Holders.resetOf(each.member()).isPresent())
+        .filter(_ -> choices.chance(0.85))
+        .forEach(each -> builder.call(each, false));
+    return builder.sequence();
   }
 
   /**
@@ -97,14 +116,16 @@ public final class Mutator {
             copy.arguments().getFirst());
   }
 
-  /** The test with values for what its run found to be null or unanswered; else the same. */
+  /**
+   * The test with values for what its run found to be null, unanswered or malformed; else the same.
+   */
   public Sequence repair(Sequence test, Messages.Result run, MethodFacts method) {
     choices.focus(method, test);
-    return parts.repair(test, run);
+    return flows.reformatted(parts.repair(test, run), run.thrown());
   }
 
   private Sequence change(Sequence test, MethodFacts method) {
-    Sequence withParts = parts.change(test);
+    Sequence withParts = choices.chance(0.06) ? flows.linked(test) : parts.change(test);
     if (!withParts.equals(test)) {
       return withParts;
     }

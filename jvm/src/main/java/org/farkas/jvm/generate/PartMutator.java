@@ -1,11 +1,13 @@
 package org.farkas.jvm.generate;
 
 import java.lang.reflect.Method;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.agent.Messages.Kind;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.Part;
 import org.farkas.jvm.sequence.Sequence;
@@ -59,6 +61,15 @@ final class PartMutator {
         : List.of();
   }
 
+  /** A dependency is missing if the search could not make it at first. */
+  private List<Part> settablesOf(Step step) {
+    List<Part> all = new ArrayList<>(propertiesOf(step));
+    if (step.operation().kind() == Kind.CONSTRUCTOR) {
+      all.addAll(catalog.settables().injectedInto(step.type().raw()));
+    }
+    return all;
+  }
+
   private Sequence changed(Sequence test, Step step, BiFunction<PartBuilder, Step, Step> change) {
     SequenceBuilder builder = new SequenceBuilder(catalog, choices, test, test.indexOf(step.id()));
     Step other = change.apply(builder.parts(), test.step(step.result()));
@@ -87,7 +98,7 @@ final class PartMutator {
     }
     Matcher name = NULL_NAME.matcher(run.thrown() == null ? "" : run.thrown().message());
     for (Step object : name.find() ? test.steps() : List.<Step>of()) {
-      for (Part each : propertiesOf(object)) {
+      for (Part each : settablesOf(object)) {
         if (each.property().equalsIgnoreCase(name.group(1)) && !object.parts().contains(each)) {
           choices.need(each.member());
           repaired = changed(repaired, object, (parts, step) -> parts.withProperty(step, each, 1));

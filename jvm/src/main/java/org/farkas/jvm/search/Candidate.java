@@ -36,9 +36,9 @@ public record Candidate(Sequence sequence, Messages.@Nullable Result result) {
     return result != null && !result.fakeCalls().isEmpty();
   }
 
-  /** Whether a further answer or property may take its run further. */
+  /** Whether a further answer, a property or a well-formed text may take its run further. */
   boolean mayLackValues() {
-    return usesFakes() || thrown().filter(Messages.Thrown::fromNull).isPresent();
+    return usesFakes() || thrown().isPresent();
   }
 
   /** The calls of the methods of a fake. */
@@ -77,7 +77,8 @@ public record Candidate(Sequence sequence, Messages.@Nullable Result result) {
         .anyMatch(
             i ->
                 step.arguments().get(i).equals(Value.NULL)
-                    && collaborators.includes(step.parameters().get(i).raw()));
+                    && collaborators.roleOf(step.parameters().get(i).raw())
+                        != Collaborators.Role.DATA);
   }
 
   private Stream<Messages.FakeCalls> fakeCalls() {

@@ -107,7 +107,7 @@ public final class ClassFitness implements Fitness<Candidate> {
   }
 
   private void learn(Evaluation<Candidate> run) {
-    if (!run.test().isMiswired(catalog.collaborators())) {
+    if (!showsNothing(run.test())) {
       findings.offer(run.test());
     }
     Messages.Result result = run.test().result();
@@ -115,6 +115,11 @@ public final class ClassFitness implements Fitness<Candidate> {
       learner.accept(run.test().sequence(), result);
       obstacles.note(run.test().sequence(), result, run.covered());
     }
+  }
+
+  /** Whether the test itself causes its exception, so that it is no finding and covers nothing. */
+  private boolean showsNothing(Candidate test) {
+    return test.isMiswired(catalog.collaborators());
   }
 
   private boolean isWasteful(Sequence test) {
@@ -175,7 +180,10 @@ public final class ClassFitness implements Fitness<Candidate> {
         result.end() == End.STOPPED
             || (result.end() == End.THREW && done.steps().getLast().operation().hasElements())
             || (result.end() == End.INVALID
-                && !test.steps().get(result.completed()).parts().isEmpty());
+                && test.steps().stream()
+                    .skip(result.completed())
+                    .limit(1)
+                    .anyMatch(each -> !each.parts().isEmpty()));
     Candidate candidate = new Candidate(done, result);
     return unusable
         ? new Evaluation<>(candidate, new BitSet(), Map.of(), FAULT_COST)
@@ -194,7 +202,7 @@ public final class ClassFitness implements Fitness<Candidate> {
         .prefix(result.completed())
         .steps()
         .forEach(step -> goals.ofCall(step.operation()).ifPresent(covered::set));
-    if (candidate.isMiswired(catalog.collaborators())) {
+    if (showsNothing(candidate)) {
       covered.clear(); // its distances still lead to a test that is wired well
     }
     Map<Integer, Double> distances = new HashMap<>();

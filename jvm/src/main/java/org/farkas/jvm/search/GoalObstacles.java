@@ -159,7 +159,10 @@ public final class GoalObstacles {
           new OpenReason.Unsupported("cannot instantiate " + first.owner().getName() + cause));
     }
     return entries.stream()
-        .filter(stops::containsKey)
+        .filter(
+            each ->
+                stops.containsKey(each)
+                    && !(failures.containsKey(each) && StopReasons.ENDLESS.equals(stops.get(each))))
         .findFirst()
         .map(
             each ->

@@ -16,6 +16,7 @@ import java.util.SequencedSet;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.farkas.base.DebugLog;
+import org.farkas.jvm.agent.Holders;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.classes.ClassUnit;
 import org.farkas.jvm.classes.MethodFacts;
@@ -30,6 +31,9 @@ import org.jspecify.annotations.NullMarked;
 public final class Catalog {
   private static final int MAX_SUBTYPES = 60;
   private static final int MAX_SUPPLIERS = 60;
+
+  /** Loading the classes of a framework takes much of a short budget. */
+  private static final int MAX_OF_LIBRARY = 20;
 
   private final ClassUnit unit;
   private final Class<?> top;
@@ -253,7 +257,8 @@ public final class Catalog {
         .flatMap(each -> indexes(type).flatMap(index -> index.suppliersOf(each.getName()).stream()))
         .distinct()
         .sorted(nearestFirst())
-        .limit(MAX_SUPPLIERS)
+        .filter(name -> !Holders.isHolder(name) || isUnderTest(type))
+        .limit(isOfLibrary(type) ? MAX_OF_LIBRARY : MAX_SUPPLIERS)
         .flatMap(name -> unit.classPath().find(name).stream())
         .flatMap(
             owner ->
@@ -292,7 +297,7 @@ public final class Catalog {
                   names.stream()
                       .skip(1)
                       .sorted(nearestFirst())
-                      .limit(MAX_SUBTYPES)
+                      .limit(isOfLibrary(type) ? MAX_OF_LIBRARY : MAX_SUBTYPES)
                       .flatMap(name -> unit.classPath().find(name).stream()))
               .toList();
         });

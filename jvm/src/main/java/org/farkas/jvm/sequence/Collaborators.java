@@ -3,6 +3,7 @@ package org.farkas.jvm.sequence;
 import java.lang.reflect.Modifier;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -49,6 +50,7 @@ public final class Collaborators {
   private final ProjectClasses classes;
   private final Map<Class<?>, Role> roles = new HashMap<>();
   private final Set<Class<?>> held = new HashSet<>();
+  private final Set<Class<?>> given = new HashSet<>();
   private final Set<Class<?>> injected = new HashSet<>();
   private final Set<String> comparedWithNull = new HashSet<>();
 
@@ -76,6 +78,9 @@ public final class Collaborators {
       if (ProjectClasses.isInjected(method)
           || (method.name.equals("<init>") && ProjectClasses.isBean(node))) {
         Stream.of(Type.getArgumentTypes(method.desc)).forEach(each -> add(each, injected));
+      } else if (method.name.equals("<init>")
+          && node.name.replace('/', '.').equals(catalog.unit().name())) {
+        Stream.of(Type.getArgumentTypes(method.desc)).forEach(each -> add(each, given));
       }
     }
   }
@@ -113,9 +118,9 @@ public final class Collaborators {
     return roleOf(type) == Role.COLLABORATOR;
   }
 
-  /** Whether a type is a collaborator that the unit never compares with null. */
+  /** Whether a type is a collaborator or a resource that the unit never compares with null. */
   public boolean isRequired(Class<?> type) {
-    return includes(type) && !comparedWithNull.contains(type.getName());
+    return roleOf(type) != Role.DATA && !comparedWithNull.contains(type.getName());
   }
 
   private Role find(Class<?> type) {
@@ -141,15 +146,23 @@ public final class Collaborators {
         && classes.node(type.getName()).filter(ProjectClasses::isBean).isPresent();
   }
 
-  /** By its name, or because a bean implements it. */
+  /**
+   * By its name, because a bean implements it, or because the constructor takes it and nothing
+   * does.
+   */
   private boolean isService(Class<?> type) {
     if (NAME.matcher(type.getSimpleName()).matches()) {
       return true;
     }
-    if (!type.isInterface() || catalog.isOfLibrary(type) || catalog.isUnderTest(type)) {
+    if (!type.isInterface() || catalog.isOfLibrary(type)) {
       return false;
     }
-    return catalog.subtypesOf(type).stream().anyMatch(this::isBean);
+    List<Class<?>> all = catalog.subtypesOf(type);
+    return all.stream().anyMatch(this::isBean)
+        || (all.size() == 1
+            && given.contains(type)
+            && Stream.of(type.getDeclaredMethods())
+                .allMatch(each -> Modifier.isAbstract(each.getModifiers())));
   }
 
   /** Whether a class, or one that it holds, uses files, the network, a database or a service. */

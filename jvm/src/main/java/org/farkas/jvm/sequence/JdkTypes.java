@@ -38,7 +38,7 @@ public final class JdkTypes {
               + "|java\\.io\\.(File|(?!File|Piped|Console|Random)\\w+)|java\\.nio\\.file\\.Paths|java\\.net\\.(URI|URL)"
               + "|java\\.sql\\.(Date|Time|Timestamp)|java\\.awt\\.(Color|Font|Point|Rectangle|Dimension|Insets|image\\.BufferedImage)"
               + "|java\\.util\\.concurrent\\.(Callable|CompletableFuture|TimeUnit)|javax\\.xml\\.namespace\\.QName"
-              + "|java\\.util\\.logging\\.Logger");
+              + "|java\\.util\\.logging\\.Logger|java\\.net\\.Inet(Socket)?Address");
 
   /** Members whose results depend on the time, the machine or chance, or that have effects. */
   private static final Pattern AVOIDED =
@@ -47,6 +47,7 @@ public final class JdkTypes {
               + "|java\\.util\\.(Date|Random|SplittableRandom)\\.<init>\\(\\).*|java\\.util\\.Calendar\\.getInstance.*"
               + "|java\\.util\\.GregorianCalendar\\.<init>\\([^I].*|java\\.io\\.File\\.(?!<init>\\(Ljava/lang/String;\\)).*"
               + "|java\\.util\\.logging\\.Logger\\.(?!getGlobal).*"
+              + "|java\\.net\\.Inet\\w+\\.(?!getLoopbackAddress|<init>\\(Ljava/net).*"
               + "|java\\.net\\.URL\\.(?!<init>\\(Ljava/lang/String;\\)).*|java\\.nio\\.file\\.Paths\\.get\\(Ljava/net.*");
 
   /** For an abstract type, the classes that make one. */
@@ -65,6 +66,7 @@ public final class JdkTypes {
           Map.entry("java.io.DataOutput", "java.io.DataOutputStream"),
           Map.entry("java.io.ObjectOutput", "java.io.ObjectOutputStream"),
           Map.entry("java.nio.file.Path", "java.nio.file.Paths"),
+          Map.entry("java.net.SocketAddress", "java.net.InetSocketAddress"),
           Map.entry("java.nio.Buffer", "java.nio.ByteBuffer"),
           Map.entry("java.nio.charset.Charset", "java.nio.charset.StandardCharsets"),
           Map.entry("java.nio.charset.CharsetEncoder", "java.nio.charset.Charset#newEncoder"),

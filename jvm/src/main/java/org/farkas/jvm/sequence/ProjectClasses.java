@@ -22,7 +22,7 @@ import org.objectweb.asm.tree.MethodNode;
 final class ProjectClasses {
   private static final Pattern BEAN =
       Pattern.compile(
-          "Service|Component|Repository|(Rest)?Controller|Configuration|ConfigurationProperties"
+          "Service|\\w*Component|Repository|(Rest)?Controller|Configuration|ConfigurationProperties"
               + "|Singleton|Stateless|Stateful|(Application|Request|Session)Scoped|Dependent|Mapper|FeignClient");
   private static final Pattern INJECTED =
       Pattern.compile(

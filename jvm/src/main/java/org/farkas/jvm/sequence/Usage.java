@@ -4,12 +4,14 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.farkas.jvm.agent.Fake;
+import org.farkas.jvm.agent.Holders;
 import org.farkas.jvm.classes.MethodFacts;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.Handle;
@@ -40,6 +42,7 @@ public final class Usage {
   private final Map<String, List<Class<?>>> resultTypes = new HashMap<>();
   private final Map<Operation, List<Method>> calledOn = new HashMap<>();
   private final Set<String> lambdas = new HashSet<>();
+  private final Set<Class<?>> holders = new LinkedHashSet<>();
   private final Set<String> used = new HashSet<>();
   private final Set<String> properties = new HashSet<>();
   private final List<Class<?>> caught = new ArrayList<>();
@@ -69,6 +72,9 @@ public final class Usage {
     switch (instruction) {
       case MethodInsnNode call -> {
         called(call.owner, call.name, call.desc, helpers);
+        if (call.getOpcode() == Opcodes.INVOKESTATIC && Holders.isHolder(call.owner)) {
+          classes.find(call.owner).ifPresent(holders::add);
+        }
         int next = call.getNext() == null ? -1 : call.getNext().getOpcode();
         if (next != Opcodes.POP && next != Opcodes.POP2) {
           used.add(call.name + call.desc);
@@ -155,6 +161,11 @@ public final class Usage {
   /** Whether a field of this name is read, or its getter is called. */
   public boolean reads(String property) {
     return properties.contains(property);
+  }
+
+  /** The {@link Holders} that are asked for their values. */
+  public Set<Class<?>> holders() {
+    return holders;
   }
 
   /** The exceptions that the methods themselves catch. */

@@ -155,7 +155,11 @@ final class Strengthener implements MutantSearch.Client {
               && isRegular(run)
               && suffices.test(infected(other));
         };
-    Sequence better = telling(plain, works);
+    Sequence filled =
+        before.test().thrown().isPresent()
+            ? plain
+            : TellingValues.withReadProperties(catalog, plain, works);
+    Sequence better = telling(filled.equals(plain) ? plain : strings.improve(filled, works), works);
     return better.equals(plain)
         ? entry
         : asserted(better)
