@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.ToIntFunction;
@@ -41,6 +42,9 @@ final class RegressionOracle {
 
   /** Before this release, {@code Double.toString} gave some large numbers other digits. */
   private static final int SHORTEST_DIGITS_RELEASE = 19;
+
+  private static final Set<Messages.Snapshot.Form> ATOMS =
+      Set.of(Messages.Snapshot.Form.LITERAL, Messages.Snapshot.Form.TEXT);
 
   private static final Pattern SCIENTIFIC = Pattern.compile("\\d\\.\\d+E-?\\d");
 
@@ -166,6 +170,7 @@ final class RegressionOracle {
     List<Check> checks =
         test.checks().stream()
             .filter(each -> !needs(test, each, doubtful))
+            .filter(each -> !isPartOfVaryingValue(test, each.step(), outcome.results()))
             .filter(each -> !mayDifferOnMissingJdk(each, outcome.jdkDependentStatics()))
             .toList();
     Optional<TestCase> kept = Optional.of(test.with(test.sequence(), checks));
@@ -190,6 +195,34 @@ final class RegressionOracle {
         || sequence.retaining(sequence.steps().get(check.step())::equals).steps().stream()
             .mapToInt(each -> sequence.indexOf(each.id()) - test.regular() + 1)
             .anyMatch(part -> part > 0 && parts.get(part));
+  }
+
+  /**
+   * Whether an observer looks into a time or a text that varies, as the century of a time stamp
+   * does. A snapshot does not show a time of Joda-Time, so that is taken to vary.
+   */
+  private static boolean isPartOfVaryingValue(
+      TestCase test, int observer, List<Messages.Result> runs) {
+    Sequence sequence = test.sequence();
+    if (runs.size() == 1 || observer < test.regular()) {
+      return false;
+    }
+    return sequence
+        .steps()
+        .get(observer)
+        .uses()
+        .map(sequence::indexOf)
+        .anyMatch(
+            index ->
+                sequence.steps().get(index).type().raw().getPackageName().equals("org.joda.time")
+                    || runs.stream()
+                            .filter(test::endsAlike)
+                            .map(each -> each.results().get(index))
+                            .filter(each -> ATOMS.contains(each.form()))
+                            .distinct()
+                            .count()
+                        > 1
+                    || isPartOfVaryingValue(test, index, runs));
   }
 
   private boolean mayDifferOnMissingJdk(Check check, boolean anyText) {
