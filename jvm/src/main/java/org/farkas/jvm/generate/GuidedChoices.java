@@ -30,6 +30,7 @@ import org.jspecify.annotations.NullMarked;
 public final class GuidedChoices implements Choices {
   private static final int MAX_KNOWN = 40;
   private static final int MIN_FAILURES = 5;
+  private static final int MAX_FAILURES = 20;
   private static final int MAX_KNOWN_STEPS = 10;
 
   private static final List<Class<?>> USUAL_CLASSES =
@@ -239,18 +240,23 @@ public final class GuidedChoices implements Choices {
       return family.share;
     }
     if (catalog.fakesData(means)) {
-      return stalled
-          ? 0.3
-          : all.stream().allMatch(each -> each.equals(means) || fails(each)) ? 1 : 0;
+      return stalled ? 0.3 : allFail(all, means) ? 1 : 0;
     }
     return catalog.collaborators().roleOf(means.owner()) == Collaborators.Role.RESOURCE
         ? 5
         : family.share;
   }
 
-  private boolean fails(Operation means) {
-    int[] counts = successesAndRuns.getOrDefault(means, new int[2]);
-    return counts[0] == 0 && counts[1] >= MIN_FAILURES;
+  /** Whether the real means have been tried often, and none has given an object. */
+  private boolean allFail(List<Operation> all, Operation fake) {
+    List<int[]> counts =
+        all.stream()
+            .filter(each -> !each.equals(fake))
+            .map(each -> successesAndRuns.getOrDefault(each, new int[2]))
+            .toList();
+    return counts.stream().allMatch(each -> each[0] == 0)
+        && counts.stream().mapToInt(each -> each[1]).sum()
+            >= Math.min(MAX_FAILURES, MIN_FAILURES * counts.size());
   }
 
   private enum Family {

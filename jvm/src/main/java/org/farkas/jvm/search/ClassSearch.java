@@ -47,7 +47,7 @@ public final class ClassSearch {
   private static final int PROOF_SHARE = 10;
 
   /** After this many runs without progress, mocks also stand in for data. */
-  private static final int RUNS_UNTIL_MOCKED_DATA = 1_500;
+  private static final int RUNS_UNTIL_MOCKED_DATA = 800;
 
   private static final long MIN_RUNS_PER_GOAL = 40;
   private static final long RUNS_UNTIL_RECHECK = 10_000;

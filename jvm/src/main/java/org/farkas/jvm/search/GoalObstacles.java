@@ -71,7 +71,9 @@ public final class GoalObstacles {
     Messages.Thrown thrown = result.thrown();
     if (thrown != null) {
       failures.put(test.steps().getLast().operation(), "throws " + thrown.type());
-      barriers.note(thrown);
+      if (!thrown.fromNull() || !test.passesNull()) {
+        barriers.note(thrown); // the test's own null is no obstacle
+      }
       goals.coveredBy(result).stream()
           .filter(goal -> !credited.get(goal))
           .forEach(goal -> thrownAfter.put(goal, thrown));
