@@ -164,6 +164,7 @@ public final class EmissionTrial implements AutoCloseable {
         tests,
         "unit.c",
         List.of(),
+        List.of(),
         SuiteCompilers.BOTH,
         all,
         stubs,

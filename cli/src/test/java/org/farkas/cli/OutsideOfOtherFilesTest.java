@@ -111,6 +111,26 @@ class OutsideOfOtherFilesTest extends CommandLineFixture {
   }
 
   @Test
+  void forcedHeadersAreReadAfterLibraryFunctionsAreRenamed() throws IOException {
+    String header =
+        other(
+            "forced header.h",
+            "#include <stdlib.h>\n#include <string.h>\nstruct die { int rand; };\nint roll(void);");
+    generate(
+        "int f(struct die d) { return d.rand == rand() && strerror(roll()) ? 1 : 2; }",
+        "--all",
+        "--criterion",
+        "mutation",
+        "--with",
+        other("roll.c", "int roll(void) { struct die d = {.rand = rand()}; return d.rand; }"),
+        "--",
+        "-include",
+        header);
+    assertThat(notCovered(result("f"))).isEmpty();
+    assertThat(suite("f")).contains("forced header.h\"\n#include");
+  }
+
+  @Test
   void proofsByTheirUnwrittenStaticsAreConfirmed() throws IOException {
     String other = other("limit.c", "static int most = 9; int limit(void) { return most; }");
     generate(

@@ -155,7 +155,7 @@ final class SuiteMutants {
       List<String> renamings = build.parts().get(build.parts().size() - others.size() + i).flags();
       trial.compile(
           others.get(i).instrumentedFile(),
-          Stream.concat(flags.stream(), renamings.stream()).toList());
+          Stream.concat(flags.stream(), renamings.stream().filter(each -> each.startsWith("-D"))).toList());
     }
     List<String> libraries = new ArrayList<>(build.libraries());
     if (cpp) {
@@ -174,7 +174,9 @@ final class SuiteMutants {
             .findFirst()
             .orElseThrow();
     String source = Pattern.quote(String.valueOf(program.originalFile().getFileName()));
-    Matcher include = Pattern.compile("(?m)^#include \"(.*/)?" + source + "\"$").matcher(suite);
+    // The text is preprocessed, so it holds the headers of -include already.
+    String forced = cpp ? "" : "(#include \".*\"\n)*";
+    Matcher include = Pattern.compile("(?m)^" + forced + "#include \"(.*/)?" + source + "\"$").matcher(suite);
     if (!include.find()) {
       throw unsupported("it does not include the source");
     }

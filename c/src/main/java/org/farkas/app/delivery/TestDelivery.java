@@ -104,6 +104,17 @@ public final class TestDelivery {
                 .anyMatch(end -> end.allocations() > 0)
             || !program.companions().isEmpty()
                 && suite.stream().anyMatch(test -> !test.inputs().failingAllocations().isEmpty());
+    ReplacedFunctions renamed =
+        ReplacedFunctions.of(program.source(), program.words(), replaced, allocations);
+    boolean renames =
+        !renamed.definitions().isEmpty()
+            || suite.stream().anyMatch(test -> !test.inputs().failingAllocations().isEmpty());
+    ForcedHeaders forced =
+        renames
+            ? ForcedHeaders.of(
+                flags(order),
+                name -> program.copies().nameOf(folder.resolve(name).normalize()).orElse(name))
+            : ForcedHeaders.leftAmong(flags(order));
     SuiteSources sources = SuiteSources.delivered(program.copies(), order);
     SuiteSources trialSources = sources.writtenTo(scratch);
     TrialSource tried =
@@ -112,9 +123,9 @@ public final class TestDelivery {
             compilers.get(),
             folder,
             folder.resolve(trialSources.pathOf(source)).normalize(),
-            otherFiles(trialSources, replaced, allocations),
+            otherFiles(trialSources, renamed, forced),
             inline(),
-            trialSources.flags(flags(order)),
+            trialSources.flags(forced.otherFlags()),
             scratch);
     EmissionRequest whole =
         new EmissionRequest(
@@ -123,9 +134,10 @@ public final class TestDelivery {
             order.unit(),
             suite,
             program.copies().nameOf(source).orElseGet(() -> includePath(folder, source)),
-            otherFiles(sources, replaced, allocations),
+            forced.headers(),
+            otherFiles(sources, renamed, forced),
             tried.suited(),
-            sources.flags(flags(order)),
+            sources.flags(forced.otherFlags()),
             replaced,
             endingStubs,
             allocations,
@@ -164,12 +176,13 @@ public final class TestDelivery {
         .collect(Collectors.toSet());
   }
 
-  private List<OtherFile> otherFiles(SuiteSources sources, Set<String> stubs, boolean allocations) {
+  private List<OtherFile> otherFiles(
+      SuiteSources sources, ReplacedFunctions replaced, ForcedHeaders forced) {
     List<OtherFile> others = new ArrayList<>();
     SourceWords words = program.words();
-    ReplacedFunctions replaced = ReplacedFunctions.of(program.source(), words, stubs, allocations);
     for (Program.Companion each : program.companions()) {
       List<String> renamings = new ArrayList<>(replaced.flags(each.undefined(), words));
+      renamings.addAll(forced.asFlags());
       if (each.definesMain()) {
         renamings.add(OtherFile.RENAMES_MAIN);
       }

@@ -83,6 +83,7 @@ public final class SourceInclude {
     }
     ReplacedFunctions replaced = ReplacedFunctions.of(request).without(request.source().imports());
     out.raw(replaced.definitions());
+    request.firstHeaders().forEach(header -> out.line("#include \"" + header + "\""));
     out.line("#include \"" + path + "\"");
     out.raw(replaced.undefinitions());
     if (program) {

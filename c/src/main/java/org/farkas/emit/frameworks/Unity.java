@@ -110,7 +110,9 @@ final class Unity extends TestFramework {
       if (!each.renamings().isEmpty()) {
         out.line(
             "/* %s must be compiled with %s */"
-                .formatted(CharacterText.inComment(name), String.join(" ", each.renamings())));
+                .formatted(
+                    CharacterText.inComment(name),
+                    CharacterText.inComment(String.join(" ", each.renamings()))));
       }
       if (!each.renamings().contains(OtherFile.RENAMES_MAIN)) {
         out.line("TEST_SOURCE_FILE(%s)".formatted(CharacterText.string(name)));

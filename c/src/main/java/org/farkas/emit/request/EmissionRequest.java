@@ -20,6 +20,7 @@ import org.farkas.source.SourceWords;
  * @param unit names the files
  * @param includePath of the pristine source, as the emitted file's {@code #include} spells it:
  *     relative to the emitted file, or absolute
+ * @param firstHeaders what the emitted file includes before the source
  * @param others the program's other files, to be linked
  * @param compilers that take the source
  * @param compilerFlags of the compile command, valid from the folder of the emitted file: the
@@ -39,6 +40,7 @@ public record EmissionRequest(
     String unit,
     List<EmissionTest> tests,
     String includePath,
+    List<String> firstHeaders,
     List<OtherFile> others,
     SuiteCompilers compilers,
     List<String> compilerFlags,
@@ -86,6 +88,7 @@ public record EmissionRequest(
         unit,
         tests,
         includePath,
+        firstHeaders,
         others,
         suited,
         compilerFlags,
@@ -107,6 +110,7 @@ public record EmissionRequest(
         unit,
         someTests,
         includePath,
+        firstHeaders,
         someOthers,
         compilers,
         compilerFlags,

@@ -34,7 +34,7 @@ public record OtherFile(String path, String object, List<String> renamings) {
 
   /** What a compiler must be told for it alone; if anything, it needs a command of its own. */
   public List<String> ownFlags() {
-    List<String> flags = new ArrayList<>(renamings);
+    List<String> flags = new ArrayList<>(renamings.stream().map(Shell::word).toList());
     if (!object.equals(usualObject(path))) {
       flags.addAll(List.of("-o", Shell.word(object)));
     }
