@@ -7,7 +7,6 @@ import org.farkas.ir.Module;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
 import org.farkas.testcase.InputLayout;
-import org.farkas.testcase.LayoutBuilder;
 import org.farkas.testcase.ShapeGuess;
 import org.farkas.testcase.ShapeOptions;
 
@@ -55,7 +54,7 @@ public record UnitCode(
 
   /** The unit's input objects, with these guesses where nothing else gives a shape. */
   public InputLayout layout(ShapeGuess guess) {
-    return LayoutBuilder.build(source, function, variables, options, guess);
+    return RecentLayouts.of(this, guess);
   }
 
   /** The same in another module, which defines all that the unit uses. */

@@ -1,9 +1,12 @@
 package org.farkas.testcase;
 
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.PointeeGuesses;
@@ -31,12 +34,13 @@ final class PointerDrafts {
   private final ObjectDrafts drafts;
   private final Map<Integer, ArrayRoom.Room> rooms;
   private final boolean program;
+  private final Map<CType.Function, List<PointerTarget>> functions = new IdentityHashMap<>();
 
   /** Whether the pointers that are added lie far into an array of a large variable. */
   private boolean far;
 
   /** What the program takes the {@code void *} for that is being added. */
-  private List<CType.Record> guesses = List.of();
+  private Supplier<List<CType.Record>> guesses = List::of;
 
   /**
    * @param rooms of what parameters lead to that are declared as arrays, by their numbers
@@ -64,13 +68,13 @@ final class PointerDrafts {
       return; // they lead where the program's start left them
     }
     InputObject.Contents contents = draft.contents();
-    if (draft.sparse && !contents.element().containsPointer()) {
+    if (!contents.element().containsPointer()) {
       return;
     }
     long count = contents.count();
     long stride = contents.element().sizeBytes();
     for (long i = 0; i < count && draft.slots.size() < MAX_SLOTS_PER_OBJECT; i++) {
-      guesses = draft.guesses;
+      guesses = () -> draft.guesses;
       String path = count == 1 ? draft.name : ScalarCell.elementName(draft.name, i);
       addElement(draft, i, contents.element(), i * stride, path, draft.pointee);
     }
@@ -123,9 +127,13 @@ final class PointerDrafts {
 
   private void addMemberSlots(
       ObjectDraft draft, CType.Record record, CType.Field field, long offset, String path) {
-    if (!field.bitField()) {
+    if (!field.bitField() && field.type().containsPointer()) {
       guesses =
-          source.pointees().guesses().of(PointeeGuesses.member(record.declared(), field.name()));
+          () ->
+              source
+                  .pointees()
+                  .guesses()
+                  .of(PointeeGuesses.member(record.declared(), field.name()));
       addSlots(
           draft,
           field.type(),
@@ -152,7 +160,7 @@ final class PointerDrafts {
   }
 
   private SlotDraft slot(ObjectDraft draft, UnionSlots.Leaf leaf, long start) {
-    guesses = List.of();
+    guesses = List::of;
     return slot(draft, pointer(leaf), start + leaf.offset(), leaf.path());
   }
 
@@ -176,13 +184,7 @@ final class PointerDrafts {
       slot.choices.add(new PointerTarget.Null());
     }
     if (pointer.pointee() instanceof CType.Function function) {
-      for (FunctionInfo candidate : source.functions()) {
-        if (candidate.addressTaken()
-            && StubNames.forPointerTo(candidate.type()).equals(StubNames.forPointerTo(function))) {
-          slot.choices.add(new PointerTarget.Function(candidate.name()));
-        }
-      }
-      slot.choices.add(new PointerTarget.Function(StubNames.forPointerTo(function)));
+      slot.choices.addAll(functions.computeIfAbsent(function, this::functionsOfType));
       return slot;
     }
     Optional<SlotDraft> equal = Aliases.leader(drafts.all(), path, options);
@@ -203,11 +205,24 @@ final class PointerDrafts {
             .<PointerTarget>map(target -> new PointerTarget.Into(target.id, target.before))
             .orElseGet(PointerTarget.Beyond::new));
     (pointer.pointee() instanceof CType.Void
-            ? guesses.stream().map(each -> new PointeeTypes.Container(each, 0))
+            ? guesses.get().stream().map(each -> new PointeeTypes.Container(each, 0))
             : source.pointees().around(pointer.pointee()).stream())
         .limit(MOST_CONTAINERS)
         .forEach(around -> addContainer(owner, slot, around));
     return slot;
+  }
+
+  /** The source's functions of a type whose addresses are taken, and then its stub. */
+  private List<PointerTarget> functionsOfType(CType.Function type) {
+    String stub = StubNames.forPointerTo(type);
+    List<PointerTarget> targets = new ArrayList<>();
+    for (FunctionInfo candidate : source.functions()) {
+      if (candidate.addressTaken() && StubNames.forPointerTo(candidate.type()).equals(stub)) {
+        targets.add(new PointerTarget.Function(candidate.name()));
+      }
+    }
+    targets.add(new PointerTarget.Function(stub));
+    return targets;
   }
 
   /** Lets a pointer lead to a part of a larger object. */

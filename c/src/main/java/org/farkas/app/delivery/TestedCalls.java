@@ -43,6 +43,9 @@ public final class TestedCalls {
   /** Larger objects are buffers and tables, whose single elements say little. */
   private static final int MAX_OBJECT_BYTES = 2_048;
 
+  /** Objects beyond these many facts lie deep behind pointers. */
+  private static final int ENOUGH_FACTS = 200;
+
   /** Longer numbers say nothing in a name. */
   private static final Pattern TELLING =
       Pattern.compile("-?\\d{1,5}(\\.\\d{1,2})?f?|-?[A-Za-z'].*");
@@ -202,9 +205,14 @@ public final class TestedCalls {
   private List<String> inputs() {
     List<String> facts = new ArrayList<>();
     for (InputObject object : smallObjects().sorted(Comparator.comparingInt(this::rank)).toList()) {
+      if (facts.size() >= ENOUGH_FACTS) {
+        break;
+      }
       ObjectValue value = test.inputs().values().get(object.id());
+      ValueSpelling spelling = spellings.of(object.id());
       for (ScalarCell cell : ScalarCell.of(object)) {
-        spelled(cell, value, object).ifPresent(it -> facts.add(label(object, cell) + " == " + it));
+        spelled(cell.type(), value, cell.bitOffset(), cell.bitWidth(), spelling)
+            .ifPresent(it -> facts.add(label(object, cell) + " == " + it));
       }
       for (PointerSlot slot : object.slots()) {
         boolean none = slot.in(value) instanceof PointerTarget.Null;

@@ -1,7 +1,9 @@
 package org.farkas.exec.machine;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +66,7 @@ final class ProgramImage {
   private final Map<String, MemoryObject> opaqueTargets = new HashMap<>();
   private final Map<String, List<Integer>> streamParameters = new HashMap<>();
   private final Map<String, CType.Function> pointerStubs = new HashMap<>();
+  private final Set<CType.Function> notedTypes = Collections.newSetFromMap(new IdentityHashMap<>());
   private final boolean hasUserFunctions;
   private int objectsWithoutContents;
   private int undefinedConstants;
@@ -451,7 +454,7 @@ final class ProgramImage {
   /** Notes the function-pointer types among an input's slots, whose stubs may be called. */
   void notePointerStubs(InputObject object) {
     for (PointerSlot slot : object.slots()) {
-      if (slot.type().pointee() instanceof CType.Function function) {
+      if (slot.type().pointee() instanceof CType.Function function && notedTypes.add(function)) {
         pointerStubs.merge(StubNames.forPointerTo(function), function, ProgramImage::wider);
       }
     }

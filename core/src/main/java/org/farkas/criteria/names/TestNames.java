@@ -28,11 +28,9 @@ public final class TestNames {
   private final Ledger ledger;
   private final MacroAsides asides;
   private final IntFunction<TestedCall> calls;
-  private final Map<List<String>, List<Named>> byCause = new HashMap<>();
+  private final Map<List<String>, Rivals> byCause = new HashMap<>();
   private final Map<Target, Integer> coveringTests = new HashMap<>();
   private final Set<String> taken = new HashSet<>();
-
-  private record Named(TestedCall call, Set<Fact> facts) {}
 
   private TestNames(Ledger ledger, IntFunction<TestedCall> calls) {
     this.ledger = ledger;
@@ -71,34 +69,32 @@ public final class TestNames {
   private List<String> cause(int test, TestedCall call) {
     RunFacts run = new RunFacts(ledger, test, call.function(), asides);
     List<String> cause = run.cause();
-    List<Named> rivals =
+    Rivals rivals =
         byCause.computeIfAbsent(
-            Stream.concat(Stream.of(call.function()), cause.stream()).toList(),
-            _ -> new ArrayList<>());
+            Stream.concat(Stream.of(call.function()), cause.stream()).toList(), _ -> new Rivals());
     List<Fact> facts = new ArrayList<>(run.all());
+    Map<Boolean, List<String>> mentioned =
+        call.inputs().stream().collect(Collectors.partitioningBy(Wording.mentionedBy(cause)));
     List<Fact> inputs =
-        call.inputs().stream()
-            .sorted(Comparator.comparing(text -> !Wording.mentions(cause, text)))
+        Stream.of(true, false)
+            .flatMap(first -> mentioned.getOrDefault(first, List.of()).stream())
             .map(text -> new Fact(List.of(text), true))
             .toList();
     Set<Fact> all = new HashSet<>(facts);
     all.addAll(inputs);
-    if (rivals.stream().anyMatch(rival -> rival.call().behaviour().equals(call.behaviour()))) {
+    if (rivals.show(call.behaviour())) {
       facts.addAll(inputs);
     }
     Optional<Fact> rarest =
         facts.stream()
+            .filter(fact -> rivals.sharing(fact) < rivals.size())
+            .sorted(Comparator.comparingInt(rivals::sharing))
             .filter(fact -> !cause.containsAll(fact.conditions()))
             // A variable that is assigned several times may have been the opposite earlier.
             .filter(fact -> Wording.joined(fact.conditions(), cause).containsAll(fact.conditions()))
-            .min(Comparator.comparingLong(fact -> sharing(rivals, fact)))
-            .filter(fact -> sharing(rivals, fact) < rivals.size());
-    rivals.add(new Named(call, all));
+            .findFirst();
+    rivals.add(call.behaviour(), all);
     return rarest.map(fact -> shortened(fact.conditions(), cause)).orElse(cause);
-  }
-
-  private static long sharing(List<Named> rivals, Fact fact) {
-    return rivals.stream().filter(rival -> fact.isAmong(rival.facts())).count();
   }
 
   /** The difference, and as much of the end of the common cause as fits. */

@@ -3,12 +3,14 @@ package org.farkas.criteria.names;
 import static java.util.Map.entry;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -125,11 +127,10 @@ final class Wording {
   }
 
   /** Whether some conditions contain the variable with which a fact about an input begins. */
-  static boolean mentions(List<String> conditions, String input) {
-    String name = AROUND_FIRST_WORD.matcher(plain(input)).replaceAll("");
-    return conditions.stream()
-        .flatMap(each -> TOKEN.matcher(each).results())
-        .anyMatch(token -> token.group().equals(name));
+  static Predicate<String> mentionedBy(List<String> conditions) {
+    Set<String> tokens = new HashSet<>();
+    conditions.forEach(each -> TOKEN.matcher(each).results().forEach(it -> tokens.add(it.group())));
+    return input -> tokens.contains(AROUND_FIRST_WORD.matcher(plain(input)).replaceAll(""));
   }
 
   private static boolean areOpposite(String one, String other) {
