@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.BinaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
@@ -23,7 +24,10 @@ public final class Findings {
   /** The type of the finding that a run crashes the JVM. */
   public static final String CRASH = "JVM crash";
 
+  private static final Pattern NAMES_NULL = Pattern.compile("\\bnull\\b");
+
   private final Catalog catalog;
+  private final NullOrigins nulls;
   private final SequencedMap<Key, Candidate> simplest = new LinkedHashMap<>();
 
   /** The type of an exception, and the innermost line of the unit that it passes. */
@@ -31,6 +35,7 @@ public final class Findings {
 
   Findings(Catalog catalog) {
     this.catalog = catalog;
+    this.nulls = new NullOrigins(catalog.unit());
   }
 
   /** Whether a test ends in a way that its subject does not announce. */
@@ -39,9 +44,26 @@ public final class Findings {
         || test.thrown()
             .filter(
                 thrown ->
-                    !thrown.explicit()
-                        && !isDeclared(thrown, test.sequence().steps().getLast().operation()))
+                    thrown.fromNull()
+                        || (!thrown.explicit()
+                            && !isDeclared(thrown, test.sequence().steps().getLast().operation())))
             .isPresent();
+  }
+
+  /**
+   * Whether a test faults because of its own set-up: it passes null, or leaves a field null. Such a
+   * test shows nothing about the code.
+   */
+  public boolean isMisuse(Candidate test) {
+    return test.thrown()
+        .filter(_ -> isFault(test))
+        .filter(
+            thrown ->
+                test.sequence().passesNull()
+                    || (thrown.fromNull()
+                        ? !nulls.isOwn(thrown)
+                        : NAMES_NULL.matcher(thrown.message()).find()))
+        .isPresent();
   }
 
   /** Whether a test returns, or ends in an exception that a call announces. */

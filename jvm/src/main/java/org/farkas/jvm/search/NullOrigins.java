@@ -1,0 +1,108 @@
+package org.farkas.jvm.search;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.classes.ClassUnit;
+import org.farkas.jvm.classes.MethodFacts;
+import org.jspecify.annotations.NullMarked;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.LocalVariableNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.VarInsnNode;
+
+/**
+ * Tells a null that the code under test produces from one that a test has left in a field or
+ * passed. The JVM's message names the expression that was null, and the bytecode shows its origin.
+ */
+@NullMarked
+final class NullOrigins {
+  private static final Pattern RESULT =
+      Pattern.compile("because the return value of \"[^\"(]*\\.(\\w+)\\(");
+  private static final Pattern VARIABLE =
+      Pattern.compile("because \"(?:<local(\\d+)>|(\\w+))\" is null");
+
+  /** Methods of the JDK that return null for something that is absent. */
+  private static final Pattern ABSENT_IF_NULL =
+      Pattern.compile(
+          "java/.*(Map\\.(get|put|remove|(first|last|floor|ceiling|lower|higher)(Key|Entry))"
+              + "|\\.(poll\\w*|peek\\w*|group|orElse|getProperty|getenv|readLine|getParent\\w*))");
+
+  private final ClassUnit unit;
+
+  NullOrigins(ClassUnit unit) {
+    this.unit = unit;
+  }
+
+  /** Whether the null is a literal of the unit, or the JDK's answer that something is absent. */
+  boolean isOwn(Messages.Thrown thrown) {
+    return thrown.frames().stream()
+        .limit(1)
+        .flatMap(this::methodsAt)
+        .flatMap(method -> origins(method, thrown.message()))
+        .anyMatch(this::producesNull);
+  }
+
+  private Stream<MethodNode> methodsAt(Messages.Frame frame) {
+    return methods(frame.className(), frame.method())
+        .filter(each -> each.lines().isEmpty() || each.lines().contains(frame.line()))
+        .map(each -> each.code().node());
+  }
+
+  private Stream<MethodFacts> methods(String owner, String name) {
+    return unit.methods().stream()
+        .filter(each -> each.owner().equals(owner) && each.name().equals(name));
+  }
+
+  private static Stream<AbstractInsnNode> origins(MethodNode method, String message) {
+    Stream<AbstractInsnNode> code = Stream.of(method.instructions.toArray());
+    Matcher result = RESULT.matcher(message);
+    if (result.find()) {
+      return code.filter(
+          each -> each instanceof MethodInsnNode call && call.name.equals(result.group(1)));
+    }
+    Matcher variable = VARIABLE.matcher(message);
+    if (!variable.find()) {
+      return Stream.empty();
+    }
+    return code.filter(
+            each ->
+                each instanceof VarInsnNode store
+                    && store.getOpcode() == Opcodes.ASTORE
+                    && isSlotOf(variable, store.var, method))
+        .flatMap(store -> producer(store).stream());
+  }
+
+  private static boolean isSlotOf(Matcher variable, int slot, MethodNode method) {
+    return variable.group(1) != null
+        ? variable.group(1).equals(Integer.toString(slot))
+        : Objects.requireNonNullElse(method.localVariables, List.<LocalVariableNode>of()).stream()
+            .anyMatch(each -> each.index == slot && each.name.equals(variable.group(2)));
+  }
+
+  /** The instruction whose value another one takes, apart from casts. */
+  private static Optional<AbstractInsnNode> producer(AbstractInsnNode consumer) {
+    return Stream.iterate(consumer.getPrevious(), Objects::nonNull, AbstractInsnNode::getPrevious)
+        .filter(each -> each.getOpcode() >= 0 && each.getOpcode() != Opcodes.CHECKCAST)
+        .findFirst();
+  }
+
+  private boolean producesNull(AbstractInsnNode origin) {
+    if (!(origin instanceof MethodInsnNode call)) {
+      return origin.getOpcode() == Opcodes.ACONST_NULL;
+    }
+    return ABSENT_IF_NULL.matcher(call.owner + "." + call.name).matches()
+        || methods(call.owner.replace('/', '.'), call.name)
+            .filter(each -> each.descriptor().equals(call.desc))
+            .flatMap(each -> Stream.of(each.code().node().instructions.toArray()))
+            .filter(each -> each.getOpcode() == Opcodes.ARETURN)
+            .flatMap(each -> producer(each).stream())
+            .anyMatch(each -> each.getOpcode() == Opcodes.ACONST_NULL);
+  }
+}
