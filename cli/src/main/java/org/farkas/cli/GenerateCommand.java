@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.farkas.app.report.FormatArguments;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.options.Options;
 import org.farkas.job.options.Settings;
@@ -65,7 +66,13 @@ final class GenerateCommand implements Callable<ExitStatus> {
       Settings settings = code.configuration().settings();
       return OutputLock.holding(
           settings.get(Options.OUT),
-          () -> FormatArguments.after(() -> generate(session, code), settings, console));
+          () ->
+              FormatArguments.after(
+                  () -> generate(session, code),
+                  settings,
+                  ResultArguments.languages(_ -> Optional.empty()),
+                  console,
+                  console::print));
     }
 
     private static ExitStatus generate(Session session, CodeUnderTest code) {

@@ -2,6 +2,7 @@ package org.farkas.cli;
 
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.farkas.app.report.FormatArguments;
 import org.farkas.base.DiagnosticException;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.options.Options;
@@ -37,8 +38,9 @@ final class ReportCommand implements Callable<ExitStatus> {
     if (FormatArguments.none(given)) {
       throw DiagnosticException.user("bad-option", "--format none is for generate", "leave it out");
     }
-    FormatArguments.print(
-        results.job(session).write(FormatArguments.formats(given)), session.console());
+    session
+        .console()
+        .print(FormatArguments.lines(results.job(session).write(FormatArguments.formats(given))));
     return session.budget().cancelled() ? ExitStatus.INTERRUPTED : ExitStatus.DECIDED;
   }
 }

@@ -1,4 +1,4 @@
-package org.farkas.cli;
+package org.farkas.app.report;
 
 import static org.farkas.job.options.Values.bad;
 
@@ -6,20 +6,20 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.farkas.app.report.ReportFormat;
-import org.farkas.app.report.ReportJob;
 import org.farkas.base.DiagnosticException;
 import org.farkas.job.ExitStatus;
+import org.farkas.job.UserInterface;
 import org.farkas.job.options.Options;
 import org.farkas.job.options.Settings;
 import org.jspecify.annotations.NullMarked;
 
 /** The option {@code --format} of {@code generate} and {@code report}. */
 @NullMarked
-final class FormatArguments {
+public final class FormatArguments {
   private static final String NONE = "none";
 
   private FormatArguments() {}
@@ -31,11 +31,11 @@ final class FormatArguments {
         .toList();
   }
 
-  static boolean none(Settings settings) {
+  public static boolean none(Settings settings) {
     return names(settings).equals(List.of(NONE));
   }
 
-  static Set<ReportFormat> formats(Settings settings) {
+  public static Set<ReportFormat> formats(Settings settings) {
     return none(settings)
         ? Set.of()
         : names(settings).stream().map(FormatArguments::format).collect(Collectors.toSet());
@@ -57,8 +57,12 @@ final class FormatArguments {
   /**
    * Runs {@code generate}, and then writes its reports. Only one that was asked for can fail it.
    */
-  static ExitStatus after(
-      Supplier<ExitStatus> generate, Settings settings, TerminalConsole console) {
+  public static ExitStatus after(
+      Supplier<ExitStatus> generate,
+      Settings settings,
+      ResultLanguage.Choice languages,
+      UserInterface console,
+      Consumer<String> out) {
     Set<ReportFormat> formats = settings.convert(FormatArguments::formats);
     ExitStatus status = generate.get();
     // What a campaign lacks is on other machines.
@@ -67,12 +71,8 @@ final class FormatArguments {
     }
     try {
       ReportJob job =
-          new ReportJob(
-              settings.get(Options.OUT),
-              Optional.empty(),
-              ResultArguments.languages(_ -> Optional.empty()),
-              console);
-      print(job.update(formats), console);
+          new ReportJob(settings.get(Options.OUT), Optional.empty(), languages, console);
+      out.accept(lines(job.update(formats)));
       return status;
     } catch (DiagnosticException e) {
       if (formats.isEmpty()) {
@@ -83,7 +83,7 @@ final class FormatArguments {
     }
   }
 
-  static void print(List<Path> reports, TerminalConsole console) {
-    reports.forEach(each -> console.print("Report: " + each + "\n"));
+  public static String lines(List<Path> reports) {
+    return reports.stream().map(each -> "Report: " + each + "\n").collect(Collectors.joining());
   }
 }
