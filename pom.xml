@@ -50,6 +50,8 @@
     <snakeyaml.version>2.7</snakeyaml.version>
     <jmustache.version>1.16</jmustache.version>
     <jspecify.version>1.0.1</jspecify.version>
+    <maven-api.version>3.10.3</maven-api.version>
+    <maven-plugin-tools.version>3.16.0</maven-plugin-tools.version>
 
     <asm.version>9.11.1</asm.version>
     <jacoco.version>0.8.16</jacoco.version>
@@ -203,6 +205,13 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Off by default, so that the launcher's build downloads nothing for it. -->
+      <id>maven-plugin</id>
+      <modules>
+        <module>maven-plugin</module>
+      </modules>
+    </profile>
     <profile>
       <!-- Off in the launcher's build, which then downloads nothing that only tests need. -->
       <id>tests</id>

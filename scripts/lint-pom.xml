@@ -25,5 +25,16 @@
       <artifactId>nullaway</artifactId>
       <version>${nullaway.version}</version>
     </dependency>
+    <!-- What the Maven plugin compiles against. -->
+    <dependency>
+      <groupId>org.apache.maven</groupId>
+      <artifactId>maven-core</artifactId>
+      <version>${maven-api.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.maven.plugin-tools</groupId>
+      <artifactId>maven-plugin-annotations</artifactId>
+      <version>${maven-plugin-tools.version}</version>
+    </dependency>
   </dependencies>
 </project>

@@ -1,0 +1,79 @@
+package org.farkas.app.plugin;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Properties;
+import org.farkas.app.certify.CertificateChecks;
+import org.farkas.app.config.RunConfiguration;
+import org.farkas.app.jvm.JavaInput;
+import org.farkas.app.jvm.JavaJob;
+import org.farkas.app.jvm.JavaResult;
+import org.farkas.app.jvm.JavaSettings;
+import org.farkas.app.report.FormatArguments;
+import org.farkas.base.Budget;
+import org.farkas.job.ExitStatus;
+import org.farkas.job.options.Option;
+import org.farkas.job.options.Options;
+import org.farkas.job.options.Settings;
+import org.farkas.job.output.OutputLock;
+import org.farkas.report.ProjectReport;
+import org.farkas.report.console.ProjectSummary;
+import org.farkas.report.console.Style;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Runs the project in the working folder, as a {@link PluginRequest} on standard input describes
+ * it. The exit codes are those of {@code farkas generate}, but open targets alone are no failure.
+ */
+@NullMarked
+public final class PluginMain {
+  private PluginMain() {}
+
+  public static void main(String[] arguments) {
+    BuildLog log = new BuildLog(System.out);
+    ExitStatus status;
+    try {
+      Properties request = new Properties();
+      request.load(System.in);
+      status = run(new PluginRequest(request), Path.of("").toAbsolutePath(), log);
+    } catch (IOException | RuntimeException | VirtualMachineError | LinkageError e) {
+      status = log.failed("", e);
+    }
+    System.exit(status.code());
+  }
+
+  static ExitStatus run(PluginRequest request, Path root, BuildLog log) {
+    Settings given = request.settings();
+    RunConfiguration configuration =
+        RunConfiguration.of(
+            Option.Language.JAVA, given, RunConfiguration.find(given, root, Optional.empty()));
+    Settings settings = configuration.settings();
+    JavaInput input = JavaSettings.input(Optional.of(root), settings).builtAs(request.build(root));
+    return OutputLock.holding(
+        settings.get(Options.OUT),
+        () ->
+            FormatArguments.after(
+                () -> generate(input, configuration, log),
+                settings,
+                (_, folder, _) ->
+                    new JavaResult(folder, new CertificateChecks(folder, _ -> Optional.empty())),
+                log,
+                log::print));
+  }
+
+  private static ExitStatus generate(
+      JavaInput input, RunConfiguration configuration, BuildLog log) {
+    long startNanos = System.nanoTime();
+    JavaJob.Result result =
+        JavaJob.generate(
+            input, configuration, Optional.empty(), log, Budget.ofMillis(Long.MAX_VALUE));
+    ProjectReport report = result.outcome().report();
+    long millis = (System.nanoTime() - startNanos) / 1_000_000;
+    log.print(ProjectSummary.ofJava(report, millis, Style.PLAIN));
+    log.print(result.installation());
+    boolean satisfied =
+        report.changes().isEmpty() && report.requirements().stream().allMatch(report::meets);
+    return result.status() == ExitStatus.OPEN && satisfied ? ExitStatus.DECIDED : result.status();
+  }
+}

@@ -1,0 +1,80 @@
+package org.farkas.app.plugin;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.farkas.app.jvm.builds.BuildTool;
+import org.farkas.app.jvm.builds.BuiltModule;
+import org.farkas.app.jvm.builds.FormatChecks;
+import org.farkas.app.jvm.builds.JavaBuild;
+import org.farkas.app.jvm.builds.MavenProject;
+import org.farkas.base.ProjectFiles;
+import org.farkas.job.options.Option;
+import org.farkas.job.options.Options;
+import org.farkas.job.options.Setting;
+import org.farkas.job.options.Settings;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * What the Maven plugin asks for. Every key has a list of values, as {@code KEY.0}, {@code KEY.1}
+ * and so on. The keys are the flags of options, {@code jdk}, and those below {@code modules.N}.
+ */
+@NullMarked
+record PluginRequest(Properties properties) {
+  Settings settings() {
+    List<Setting> given = new ArrayList<>();
+    for (Option<?> option : Options.declared()) {
+      all(option.flag()).forEach(text -> given.add(new Setting(option, text)));
+    }
+    return new Settings(given);
+  }
+
+  JavaBuild build(Path root) {
+    List<BuiltModule> modules = new ArrayList<>();
+    Set<String> plugins = new LinkedHashSet<>();
+    for (int i = 0; first("modules." + i + ".name").isPresent(); i++) {
+      modules.add(module("modules." + i + "."));
+      plugins.addAll(all("modules." + i + ".plugins"));
+    }
+    return new JavaBuild(BuildTool.MAVEN, root, modules, Map.of(), FormatChecks.ofMaven(plugins));
+  }
+
+  private BuiltModule module(String prefix) {
+    List<Path> classPath = paths(prefix + "class-path");
+    return new BuiltModule(
+        first(prefix + "name").orElseThrow(),
+        paths(prefix + "classes"),
+        classPath,
+        classPath,
+        paths(prefix + "sources").stream()
+            .filter(Files::isDirectory)
+            .flatMap(folder -> ProjectFiles.below(folder, ".java").stream())
+            .toList(),
+        paths(prefix + "tests").getFirst(),
+        first("jdk").map(Path::of),
+        first(prefix + "surefire").map(MavenProject::runsJunitPlatform).orElse(true));
+  }
+
+  private List<Path> paths(String key) {
+    return all(key).stream().map(Path::of).toList();
+  }
+
+  private Optional<String> first(String key) {
+    return all(key).stream().findFirst();
+  }
+
+  private List<String> all(String key) {
+    return IntStream.iterate(0, i -> i + 1)
+        .mapToObj(i -> properties.getProperty(key + "." + i))
+        .takeWhile(Objects::nonNull)
+        .toList();
+  }
+}

@@ -1,0 +1,184 @@
+package org.farkas.maven;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.BufferedReader;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.stream.Collectors;
+import org.apache.maven.artifact.Artifact;
+import org.apache.maven.artifact.DependencyResolutionRequiredException;
+import org.apache.maven.model.Plugin;
+import org.apache.maven.plugin.AbstractMojo;
+import org.apache.maven.plugin.MojoFailureException;
+import org.apache.maven.plugins.annotations.Parameter;
+import org.apache.maven.project.MavenProject;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Runs Farkas on all modules of the build. {@code farkas.yaml} has the other options. */
+@NullMarked
+abstract class FarkasMojo extends AbstractMojo {
+  private static final String SUREFIRE = "org.apache.maven.plugins:maven-surefire-plugin";
+
+  @Parameter(defaultValue = "${reactorProjects}", readonly = true)
+  List<MavenProject> projects = List.of();
+
+  @Parameter(defaultValue = "${project.basedir}", readonly = true)
+  File root = new File("");
+
+  @Parameter(defaultValue = "${plugin.artifacts}", readonly = true)
+  List<Artifact> artifacts = List.of();
+
+  /** The folder of a JDK 25 or newer, which runs Farkas. By default it is searched. */
+  @Parameter(property = "farkas.jdk")
+  @Nullable File jdk;
+
+  /** Globs of the classes to test. */
+  @Parameter(property = "farkas.include")
+  List<String> include = List.of();
+
+  /** Globs of the classes to leave out. */
+  @Parameter(property = "farkas.exclude")
+  List<String> exclude = List.of();
+
+  /** The coverage below which the build fails, such as {@code branch=90}. */
+  @Parameter(property = "farkas.require")
+  List<String> require = List.of();
+
+  /** The longest search for one class, such as {@code 10s}. */
+  @Parameter(property = "farkas.budget")
+  @Nullable String budget;
+
+  /** The longest search for all classes together, such as {@code 5m}. */
+  @Parameter(property = "farkas.totalBudget")
+  @Nullable String totalBudget;
+
+  /** The folder for results; {@code farkas-out} by default. */
+  @Parameter(property = "farkas.out")
+  @Nullable String out;
+
+  /** Whether to do nothing. */
+  @Parameter(property = "farkas.skip", defaultValue = "false")
+  boolean skip;
+
+  /** The flags that tell the goals apart, with their values. */
+  abstract Map<String, String> ownOptions();
+
+  @Override
+  public void execute() throws MojoFailureException {
+    if (skip) {
+      getLog().info("Farkas is skipped.");
+      return;
+    }
+    try {
+      int status = run(request());
+      if (status != 0) {
+        throw new MojoFailureException(
+            status == 1
+                ? "Behaviour has changed, or the required coverage is not reached; see above."
+                : "Farkas ended with exit code " + status + "; see its message above.");
+      }
+    } catch (IOException | DependencyResolutionRequiredException e) {
+      throw new MojoFailureException("Farkas could not be run: " + e.getMessage(), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new MojoFailureException("Farkas was interrupted.", e);
+    }
+  }
+
+  /** The form that {@code org.farkas.app.plugin.PluginRequest} reads. */
+  private Properties request() throws DependencyResolutionRequiredException {
+    Properties request = new Properties();
+    ownOptions().forEach((flag, value) -> put(request, flag, List.of(value)));
+    put(request, "--include", include);
+    put(request, "--exclude", exclude);
+    put(request, "--require", require);
+    putIfSet(request, "--budget", budget);
+    putIfSet(request, "--total-budget", totalBudget);
+    putIfSet(request, "--out", out);
+    putIfSet(request, "jdk", System.getProperty("java.home"));
+    int count = 0;
+    for (MavenProject each : projects) {
+      // The lifecycle that has compiled the module ran on a copy of it.
+      MavenProject built = each.getExecutionProject();
+      if (!built.getPackaging().equals("pom")) {
+        describe(built, "modules." + count++ + ".", request);
+      }
+    }
+    return request;
+  }
+
+  private static void describe(MavenProject module, String prefix, Properties request)
+      throws DependencyResolutionRequiredException {
+    Optional<String> surefire =
+        Optional.ofNullable(module.getPlugin(SUREFIRE)).map(Plugin::getVersion);
+    putIfSet(request, prefix + "name", module.getArtifactId());
+    putIfSet(request, prefix + "classes", module.getBuild().getOutputDirectory());
+    putIfSet(request, prefix + "tests", module.getBuild().getTestSourceDirectory());
+    putIfSet(request, prefix + "surefire", surefire.orElse(null));
+    put(request, prefix + "class-path", module.getTestClasspathElements());
+    put(request, prefix + "sources", module.getCompileSourceRoots());
+    put(
+        request,
+        prefix + "plugins",
+        module.getBuildPlugins().stream().map(Plugin::getKey).collect(Collectors.toList()));
+  }
+
+  private static void put(Properties request, String key, List<String> values) {
+    for (int i = 0; i < values.size(); i++) {
+      request.setProperty(key + "." + i, values.get(i));
+    }
+  }
+
+  private static void putIfSet(Properties request, String key, @Nullable String value) {
+    put(request, key, value == null ? List.of() : List.of(value));
+  }
+
+  private int run(Properties request)
+      throws IOException, InterruptedException, MojoFailureException {
+    String classPath =
+        artifacts.stream()
+            .map(each -> each.getFile().getPath())
+            .collect(Collectors.joining(File.pathSeparator));
+    ProcessBuilder command =
+        new ProcessBuilder(
+            new File(home(), "bin/java").getPath(),
+            "-XX:+UseSerialGC",
+            "-XX:MaxRAMPercentage=60",
+            "--enable-native-access=ALL-UNNAMED",
+            "-Dstdout.encoding=UTF-8",
+            "-cp",
+            classPath,
+            "org.farkas.app.plugin.PluginMain");
+    Process farkas = command.directory(root).redirectErrorStream(true).start();
+    try (BufferedReader output =
+        new BufferedReader(new InputStreamReader(farkas.getInputStream(), UTF_8))) {
+      try (OutputStream input = farkas.getOutputStream()) {
+        request.store(input, null);
+      }
+      output.lines().forEach(getLog()::info);
+      return farkas.waitFor();
+    } finally {
+      farkas.destroy();
+    }
+  }
+
+  private File home() throws MojoFailureException {
+    Optional<File> home = jdk == null ? Jdks.find() : Optional.of(jdk).filter(Jdks::suits);
+    return home.orElseThrow(
+        () ->
+            new MojoFailureException(
+                "Farkas needs a JDK "
+                    + Jdks.REQUIRED
+                    + " or newer, and "
+                    + (jdk == null ? "none was found" : jdk + " is none")
+                    + ". Install one, and name its folder with -Dfarkas.jdk=FOLDER."));
+  }
+}

@@ -1,0 +1,5 @@
+/** The Maven goals. They describe the project to {@code org.farkas.app.plugin.PluginMain}. */
+@NullMarked
+package org.farkas.maven;
+
+import org.jspecify.annotations.NullMarked;
