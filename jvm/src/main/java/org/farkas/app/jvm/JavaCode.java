@@ -18,6 +18,7 @@ import org.farkas.app.jvm.builds.BuiltModule;
 import org.farkas.app.jvm.builds.JavaBuild;
 import org.farkas.app.jvm.builds.ModuleFolder;
 import org.farkas.app.jvm.install.JUnitSetup;
+import org.farkas.base.ContentHash;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.ProjectFiles;
 import org.farkas.jvm.classes.ClassPath;
@@ -339,12 +340,13 @@ final class JavaCode implements AutoCloseable {
     }
   }
 
+  /** A build that compiles its main sources again with the tests leaves equal copies. */
   private boolean isShadowed(String name, ClassPath classPath) {
     BuiltModule module = modules.get(classPath);
     return module != null
         && module.classFolders().stream()
-            .map(each -> each.toAbsolutePath().normalize())
-            .noneMatch(classPath.entryOf(name).orElseThrow()::equals);
+            .map(each -> ContentHash.ofFile(each.resolve(name.replace('.', '/') + ".class")))
+            .noneMatch(ContentHash.ofBytes(classPath.bytes(name).orElseThrow())::equals);
   }
 
   private TestPlatform platform(ClassPath classPath, ClassNode node) {
