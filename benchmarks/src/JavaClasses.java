@@ -224,13 +224,18 @@ final class JavaClasses {
                       () ->
                           options.has("--resume")
                                   && Files.exists(
-                                      folder.resolve(table + "/" + name + "/result.json"))
+                                      folder.resolve(Path.of(table, name, name, "result.json")))
                               ? new JavaRun(
                                   name,
                                   jars,
-                                  folder.resolve(table).resolve(name),
+                                  folder.resolve(Path.of(table, name, name)),
                                   new Measured(0, 0, 0, ""))
-                              : JavaRun.of(root, name, jars, folder.resolve(table), arguments)));
+                              : JavaRun.of(
+                                  root,
+                                  name,
+                                  jars,
+                                  folder.resolve(Path.of(table, name)),
+                                  arguments)));
     }
     List<JavaRun> runs = inParallel(tasks);
     runs.stream()

@@ -90,7 +90,7 @@ final class JavaMeasure implements Measure {
   private static List<String> arguments(
       JavaProject project, Collection<ClassFiles> files, Path folder) throws IOException {
     Path classes = project.mergedClasses(folder.resolve("classes"));
-    List<String> words = new ArrayList<>(List.of(classes.toString()));
+    List<String> words = new ArrayList<>(List.of(classes.toString(), "--framework=junit5"));
     if (!project.libraries().isEmpty()) {
       words.addAll(List.of("--class-path", JavaSuite.joined(project.libraries())));
     }

@@ -142,7 +142,21 @@ public record JavaSuite(JavaTools tools, ClassFiles subject, List<Path> librarie
   }
 
   private List<String> testJvmOptions() {
-    return List.of("-ea", QUICK_START, "-Djava.awt.headless=true", "-Duser.home=" + folder);
+    // Mockito cannot attach its agent in the sandbox, and its Byte Buddy may predate this JDK.
+    Stream<String> agents =
+        libraries.stream()
+            .filter(jar -> String.valueOf(jar.getFileName()).startsWith("byte-buddy-agent"))
+            .limit(1)
+            .map(jar -> "-javaagent:" + jar);
+    return Stream.concat(
+            Stream.of(
+                "-ea",
+                QUICK_START,
+                "-Djava.awt.headless=true",
+                "-Duser.home=" + folder,
+                "-Dnet.bytebuddy.experimental=true"),
+            agents)
+        .toList();
   }
 
   private static Outcome failed(Command command, String what, long branches) {
