@@ -242,6 +242,10 @@ final class LayerRules {
         .and(
             describe(
                 "run in Farkas's process", c -> !within(c.getPackageName(), root + ".jvm.agent")))
+        .and(
+            describe(
+                "are not the Maven plugin's program",
+                c -> !c.getName().equals(root + ".app.plugin.PluginMain")))
         .should()
         .accessTargetWhere(
             describe("is System.out, System.err, exit or halt", LayerRules::touchesTheProcess));

@@ -67,6 +67,32 @@ class JavaCollaboratorsTest extends JavaFixture {
     return tests(name, "Test");
   }
 
+  @Test
+  void onlyTheNullsOfTheClassItselfAreFindings() throws Exception {
+    String source =
+        """
+        import java.util.*;
+        public class Labels {
+          private final Map<Integer, String> names = new HashMap<>();
+          private String prefix;
+          public void setPrefix(String prefix) { this.prefix = prefix; }
+          public int ofArgument(String text) { return text.length(); }
+          public int ofField() { return prefix.length(); }
+          public int ofLookUp(int key) {
+            String name = names.get(key);
+            return name.length();
+          }
+        }
+        """;
+
+    generateFor(java("Labels", source), "--class", "Labels", "--budget", "2s");
+
+    assertThat(tests("Labels", "FindingsTest"))
+        .contains("ofLookUp(")
+        .doesNotContain("ofArgument(", "ofField(");
+    assertThat(tests("Labels", "Test")).doesNotContain("NullPointerException");
+  }
+
   private long failuresWith(String name, String source, String old, String changed)
       throws Exception {
     assertThat(source).contains(old);
