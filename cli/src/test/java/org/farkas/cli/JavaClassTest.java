@@ -45,8 +45,10 @@ class JavaClassTest extends JavaFixture {
         .contains("assertThrows(ArithmeticException.class");
 
     String source = Files.readString(ACCOUNT);
+    long written =
+        tests("com.acme.Account", "Test").lines().filter(it -> it.contains("@Test")).count();
     assertThat(underJunit("com.acme.Account", source, 8))
-        .satisfies(counts -> assertThat(counts.getFirst()).isGreaterThan(7))
+        .satisfies(counts -> assertThat(counts.getFirst()).isPositive().isEqualTo(written))
         .endsWith(0L);
     assertThat(
             underJunit(

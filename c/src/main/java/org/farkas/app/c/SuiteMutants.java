@@ -155,7 +155,8 @@ final class SuiteMutants {
       List<String> renamings = build.parts().get(build.parts().size() - others.size() + i).flags();
       trial.compile(
           others.get(i).instrumentedFile(),
-          Stream.concat(flags.stream(), renamings.stream().filter(each -> each.startsWith("-D"))).toList());
+          Stream.concat(flags.stream(), renamings.stream().filter(each -> each.startsWith("-D")))
+              .toList());
     }
     List<String> libraries = new ArrayList<>(build.libraries());
     if (cpp) {
@@ -176,7 +177,8 @@ final class SuiteMutants {
     String source = Pattern.quote(String.valueOf(program.originalFile().getFileName()));
     // The text is preprocessed, so it holds the headers of -include already.
     String forced = cpp ? "" : "(#include \".*\"\n)*";
-    Matcher include = Pattern.compile("(?m)^" + forced + "#include \"(.*/)?" + source + "\"$").matcher(suite);
+    Matcher include =
+        Pattern.compile("(?m)^" + forced + "#include \"(.*/)?" + source + "\"$").matcher(suite);
     if (!include.find()) {
       throw unsupported("it does not include the source");
     }
