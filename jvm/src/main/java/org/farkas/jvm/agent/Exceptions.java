@@ -16,6 +16,9 @@ final class Exceptions {
   private static final int MAX_FRAMES = 32;
   private static final int MAX_MESSAGE_LENGTH = 200;
 
+  /** The JVM's message names two qualified methods, and the cause comes last. */
+  private static final int MAX_NULL_MESSAGE_LENGTH = 1_000;
+
   /** What the JVM raises by itself. */
   private static final Set<Class<?>> IMPLICIT =
       Set.of(
@@ -100,7 +103,9 @@ final class Exceptions {
   static String message(Throwable thrown) {
     try {
       String message = Objects.requireNonNullElse(thrown.getMessage(), "");
-      return message.substring(0, Math.min(message.length(), MAX_MESSAGE_LENGTH));
+      int limit =
+          thrown instanceof NullPointerException ? MAX_NULL_MESSAGE_LENGTH : MAX_MESSAGE_LENGTH;
+      return message.substring(0, Math.min(message.length(), limit));
     } catch (RuntimeException | Guards.Stop _) {
       return "";
     }

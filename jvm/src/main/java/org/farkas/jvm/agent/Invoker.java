@@ -18,6 +18,12 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages.Kind;
+import org.farkas.jvm.agent.fakes.Fake;
+import org.farkas.jvm.agent.fakes.FakeClasses;
+import org.farkas.jvm.agent.fakes.Holders;
+import org.farkas.jvm.agent.fakes.PartCall;
+import org.farkas.jvm.agent.fakes.PartKind;
+import org.farkas.jvm.agent.fakes.Style;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Type;
@@ -53,7 +59,7 @@ final class Invoker {
     @Nullable Object[] own = Arrays.copyOf(arguments, next);
     Object made;
     if (call.kind() == Kind.FAKE) {
-      Fake fake = new Fake(FakeClasses.style(call), fakes);
+      Fake fake = new Fake(FakeClasses.style(call.name()), fakes);
       for (PartCall each : all) {
         if (each.kind().isAnswer()) {
           fake.add(each, each.hasValue() ? arguments[next++] : null);
@@ -113,11 +119,14 @@ final class Invoker {
   /** No test expects an exception from a part, so one makes the step invalid. */
   private @Nullable Object set(@Nullable Object object, PartCall part, @Nullable Object value)
       throws ReflectiveOperationException {
+    Kind access = part.kind() == PartKind.FIELD ? Kind.SET_FIELD : Kind.METHOD;
+    Messages.Call target =
+        new Messages.Call(access, part.owner(), part.name(), part.descriptor(), "", List.of());
     try {
-      Object result = invoke(part.target(), new @Nullable Object[] {object, value});
-      return part.kind() == Messages.PartKind.CHAINED ? result : object;
+      Object result = invoke(target, new @Nullable Object[] {object, value});
+      return part.kind() == PartKind.CHAINED ? result : object;
     } catch (InvocationTargetException e) {
-      throw new IllegalArgumentException(part.target().name() + " rejects its argument", e);
+      throw new IllegalArgumentException(part.name() + " rejects its argument", e);
     }
   }
 
@@ -192,8 +201,9 @@ final class Invoker {
     return switch (call.kind()) {
       case FAKE -> {
         String name = topClass + "Fake" + members.size();
-        Class<?> type = loader.define(name, FakeClasses.generate(name, owner, call));
-        yield FakeClasses.style(call) == Messages.Style.MOCK
+        Class<?> type =
+            loader.define(name, FakeClasses.generate(name, owner, call.name(), call.descriptor()));
+        yield FakeClasses.style(call.name()) == Style.MOCK
             ? FakeClasses.allocator(type)
             : type.getConstructors()[0];
       }

@@ -3,6 +3,9 @@ package org.farkas.jvm.agent;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import org.farkas.jvm.agent.fakes.FakeCalls;
+import org.farkas.jvm.agent.fakes.PartCall;
+import org.farkas.jvm.agent.fakes.Style;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -51,36 +54,6 @@ public final class Messages {
      * it overrides follow.
      */
     FAKE
-  }
-
-  /** How a test writes a fake, which decides what its methods do without an answer. */
-  public enum Style {
-    /** A lambda or an anonymous class. The methods that it overrides return null or zero. */
-    SUBCLASS,
-    /** A dynamic proxy. All methods return null or zero. */
-    PROXY,
-    /** A mock of Mockito. No constructor runs, and all methods return empty values. */
-    MOCK
-  }
-
-  /** What a step adds to the object that it makes: a property, or an answer of a fake. */
-  public enum PartKind {
-    FIELD,
-    SETTER,
-    /** A setter that returns the builder to go on with. */
-    CHAINED,
-    RETURN,
-    THROW,
-    /** The method returns one of its arguments. */
-    ECHO,
-    /** The method returns the fake. */
-    SELF,
-    /** The method calls a function that it is given, and returns its result. */
-    CALL_BACK;
-
-    public boolean isAnswer() {
-      return this != FIELD && this != SETTER && this != CHAINED;
-    }
   }
 
   /**
@@ -155,23 +128,6 @@ public final class Messages {
    */
   public record Thrown(
       String type, String message, boolean explicit, boolean fromNull, List<Frame> frames) {}
-
-  /**
-   * The calls of one method of a fake.
-   *
-   * @param fake the index of the step that made the fake
-   * @param method its name and descriptor
-   * @param firstStep the index of the step that called it first
-   * @param arguments the string or boxed primitive that all calls passed in each place; else null
-   * @param answeredNull whether a call returned null instead of an object
-   */
-  public record FakeCalls(
-      int fake,
-      String method,
-      int count,
-      int firstStep,
-      List<@Nullable Object> arguments,
-      boolean answeredNull) {}
 
   /** The closest that a run came to taking an edge, with the operands at that moment. */
   public record Comparison(

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages.End;
 import org.farkas.jvm.agent.Messages.Result;
 import org.farkas.jvm.agent.Messages.Snapshot;
+import org.farkas.jvm.agent.fakes.Fake;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class Runner {
   private final Messages.Setup setup;
   private final BitSet present = new BitSet();
-  private final Fake.Log fakes = new Fake.Log();
+  private final Fake.Log fakes = new Fake.Log(Guards::thrown);
   private final List<Method> resets = new ArrayList<>();
   private final List<String> patterns = new ArrayList<>();
   private final List<Snapshot> snapshots = new ArrayList<>();
@@ -85,16 +86,20 @@ final class Runner {
       }
       completed++;
     }
-    if (run.observers() >= 0 && completed == regular) {
+    boolean lastThrew = end == End.THREW && completed == regular - 1 && Guards.stopped() == null;
+    if (run.observers() >= 0 && (completed == regular || lastThrew)) {
+      if (lastThrew) {
+        snapshots.add(Snapshots.NONE);
+      }
       observe(run, invoker, results);
     }
   }
 
   private void observe(Messages.Run run, Invoker invoker, @Nullable Object[] results) {
-    for (int i = 0; i < completed; i++) {
+    for (int i = 0; i < run.observers(); i++) {
       finalStates.add(Snapshots.of(results, i));
     }
-    for (int i = completed; i < results.length; i++) {
+    for (int i = run.observers(); i < results.length; i++) {
       int index = i;
       earlierTicks += Guards.ticks();
       Runner observer = new Runner(setup, run.fuel());
@@ -117,7 +122,7 @@ final class Runner {
         arguments[i] = text.intern(); // as a literal in source is
       }
     }
-    fakes.step = index;
+    fakes.enter(index);
     invoker.resetOf(call).ifPresent(resets::add);
     results[index] = invoker.invoke(call, arguments, fakes);
     present.set(index, results[index] != null);

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.farkas.jvm.agent.fakes.Fake;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 

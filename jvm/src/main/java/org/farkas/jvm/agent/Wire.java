@@ -12,6 +12,7 @@ import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.farkas.jvm.agent.fakes.FakeCalls;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +46,7 @@ public final class Wire {
           Messages.Result.class,
           Messages.Batch.class,
           Messages.Mutated.class,
-          Messages.FakeCalls.class,
+          FakeCalls.class,
           Variation.class,
           Variation.Outcome.class);
 

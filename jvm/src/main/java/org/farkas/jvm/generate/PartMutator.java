@@ -4,10 +4,10 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.Messages.Kind;
+import org.farkas.jvm.agent.fakes.FakeCalls;
+import org.farkas.jvm.classes.NullCause;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.Part;
 import org.farkas.jvm.sequence.Sequence;
@@ -18,11 +18,6 @@ import org.jspecify.annotations.NullMarked;
 /** Adds, removes and replaces the answers of fakes and the properties of objects. */
 @NullMarked
 final class PartMutator {
-  /** The last name in the JVM's description of what is null. */
-  private static final Pattern NULL_NAME =
-      Pattern.compile(
-          "because (?:the return value of )?\"[^\"]*\\.(?:get|is)?(\\w+)(?:\\(\\))?\" is null");
-
   private final Catalog catalog;
   private final GuidedChoices choices;
 
@@ -81,7 +76,7 @@ final class PartMutator {
    */
   Sequence repair(Sequence test, Messages.Result run) {
     Sequence repaired = test;
-    for (Messages.FakeCalls calls : run.fakeCalls()) {
+    for (FakeCalls calls : run.fakeCalls()) {
       if (calls.fake() >= test.size()) {
         continue; // its step was invalid
       }
@@ -96,10 +91,14 @@ final class PartMutator {
         repaired = changed(repaired, fake, (parts, step) -> parts.withAnswers(step, method));
       }
     }
-    Matcher name = NULL_NAME.matcher(run.thrown() == null ? "" : run.thrown().message());
-    for (Step object : name.find() ? test.steps() : List.<Step>of()) {
+    String absent =
+        NullCause.in(run.thrown() == null ? "" : run.thrown().message())
+            .filter(each -> !each.isVariable())
+            .map(each -> Part.property(each.name()))
+            .orElse("");
+    for (Step object : absent.isEmpty() ? List.<Step>of() : test.steps()) {
       for (Part each : settablesOf(object)) {
-        if (each.property().equalsIgnoreCase(name.group(1)) && !object.parts().contains(each)) {
+        if (each.property().equalsIgnoreCase(absent) && !object.parts().contains(each)) {
           choices.need(each.member());
           repaired = changed(repaired, object, (parts, step) -> parts.withProperty(step, each, 1));
         }

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.lang.model.SourceVersion;
-import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.Views;
+import org.farkas.jvm.agent.fakes.PartKind;
 import org.farkas.jvm.classes.ClassPath;
 import org.farkas.jvm.sequence.Operation;
 import org.farkas.jvm.sequence.Part;
@@ -38,7 +38,7 @@ public final class ParameterNames {
     }
     boolean named =
         !part.get().kind().isAnswer()
-            || (part.get().kind() == Messages.PartKind.RETURN
+            || (part.get().kind() == PartKind.RETURN
                 && part.get().method().getParameterCount() == 0
                 && !part.get().property().equals(part.get().member().getName()));
     return part.filter(_ -> named).map(Part::property).filter(ParameterNames::isPlain);

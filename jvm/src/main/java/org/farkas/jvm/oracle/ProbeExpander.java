@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.Snapshots.Shape;
+import org.farkas.jvm.agent.fakes.Style;
 import org.farkas.jvm.oracle.Probe.Source;
 import org.farkas.jvm.search.Candidate;
 import org.farkas.jvm.sequence.Catalog;
@@ -151,7 +152,7 @@ final class ProbeExpander {
     Operation operation = fake.step.operation();
     for (Method method : operation.fakedMethods()) {
       boolean possible =
-          operation.style() == Messages.Style.SUBCLASS
+          operation.style() == Style.SUBCLASS
               || catalog.usage().calledOn(operation).contains(method)
               || run.callsOf(fake.step)
                   .anyMatch(each -> each.method().equals(Operation.key(method)));

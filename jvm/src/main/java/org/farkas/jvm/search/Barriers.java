@@ -6,14 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.classes.Goal;
 import org.farkas.jvm.classes.MethodCode;
 import org.farkas.jvm.classes.MethodFacts;
+import org.farkas.jvm.classes.NullCause;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.model.OpenReason;
 import org.jspecify.annotations.NullMarked;
@@ -26,8 +25,6 @@ import org.objectweb.asm.tree.MethodInsnNode;
 @NullMarked
 final class Barriers {
   private static final int MAX_CALLERS = 3;
-  private static final Pattern NULL_CAUSE =
-      Pattern.compile("because (the return value of )?\"([^\"]*)\" is null");
 
   private final Catalog catalog;
   private final Map<Messages.Frame, Messages.Thrown> thrown = new LinkedHashMap<>();
@@ -120,14 +117,13 @@ final class Barriers {
   }
 
   String describe(Messages.Thrown exception) {
-    Matcher cause = NULL_CAUSE.matcher(exception.message());
-    if (!exception.fromNull() || !cause.find()) {
+    NullCause cause = NullCause.in(exception.message()).orElse(null);
+    if (!exception.fromNull() || cause == null) {
       String message = exception.message().lines().findFirst().orElse("");
       return "it throws " + exception.type() + (message.isBlank() ? "" : " (" + message + ")");
     }
-    String name =
-        cause.group(2).replaceAll("\\b[a-z][a-z\\d_]*\\.(?=([a-z][a-z\\d_]*\\.)*[A-Z])", "");
-    return cause.group(1) != null
+    String name = cause.shortened();
+    return cause.isResult()
         ? "`" + name + "` returns null"
         : "`"
             + name
@@ -137,12 +133,12 @@ final class Barriers {
 
   /** Whether the null is a field of the unit that no constructor, method or injection sets. */
   private boolean isUnwired(Messages.Thrown exception) {
-    Matcher cause = NULL_CAUSE.matcher(exception.message());
-    if (!cause.find() || cause.group(1) != null) {
+    NullCause cause = NullCause.in(exception.message()).orElse(null);
+    if (cause == null || cause.isResult()) {
       return false;
     }
-    String name = cause.group(2);
-    String field = name.substring(name.lastIndexOf('.') + 1);
+    String name = cause.expression();
+    String field = cause.name();
     boolean own = name.equals("this." + field) || name.equals(catalog.unit().name() + "." + field);
     boolean declared =
         Stream.of(catalog.top().getDeclaredFields()).anyMatch(each -> each.getName().equals(field));

@@ -5,6 +5,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.Messages.End;
+import org.farkas.jvm.agent.fakes.FakeCalls;
 import org.farkas.jvm.sequence.Collaborators;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Step;
@@ -42,7 +43,7 @@ public record Candidate(Sequence sequence, Messages.@Nullable Result result) {
   }
 
   /** The calls of the methods of a fake. */
-  public Stream<Messages.FakeCalls> callsOf(Step fake) {
+  public Stream<FakeCalls> callsOf(Step fake) {
     int index = sequence.indexOf(fake.id());
     return fakeCalls().filter(each -> each.fake() == index);
   }
@@ -68,7 +69,7 @@ public record Candidate(Sequence sequence, Messages.@Nullable Result result) {
   boolean isMiswired(Collaborators collaborators) {
     return result != null
         && thrown().filter(Messages.Thrown::fromNull).isPresent()
-        && (result.fakeCalls().stream().anyMatch(Messages.FakeCalls::answeredNull)
+        && (result.fakeCalls().stream().anyMatch(FakeCalls::answeredNull)
             || sequence.steps().stream().anyMatch(step -> lacksCollaborator(step, collaborators)));
   }
 
@@ -81,7 +82,7 @@ public record Candidate(Sequence sequence, Messages.@Nullable Result result) {
                         != Collaborators.Role.DATA);
   }
 
-  private Stream<Messages.FakeCalls> fakeCalls() {
+  private Stream<FakeCalls> fakeCalls() {
     return result == null ? Stream.empty() : result.fakeCalls().stream();
   }
 }

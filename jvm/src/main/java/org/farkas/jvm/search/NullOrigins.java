@@ -3,12 +3,12 @@ package org.farkas.jvm.search;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.classes.ClassUnit;
 import org.farkas.jvm.classes.MethodFacts;
+import org.farkas.jvm.classes.NullCause;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -23,11 +23,6 @@ import org.objectweb.asm.tree.VarInsnNode;
  */
 @NullMarked
 final class NullOrigins {
-  private static final Pattern RESULT =
-      Pattern.compile("because the return value of \"[^\"(]*\\.(\\w+)\\(");
-  private static final Pattern VARIABLE =
-      Pattern.compile("because \"(?:<local(\\d+)>|(\\w+))\" is null");
-
   /** Methods of the JDK that return null for something that is absent. */
   private static final Pattern ABSENT_IF_NULL =
       Pattern.compile(
@@ -45,7 +40,9 @@ final class NullOrigins {
     return thrown.frames().stream()
         .limit(1)
         .flatMap(this::methodsAt)
-        .flatMap(method -> origins(method, thrown.message()))
+        .flatMap(
+            method ->
+                NullCause.in(thrown.message()).stream().flatMap(cause -> origins(method, cause)))
         .anyMatch(this::producesNull);
   }
 
@@ -60,30 +57,24 @@ final class NullOrigins {
         .filter(each -> each.owner().equals(owner) && each.name().equals(name));
   }
 
-  private static Stream<AbstractInsnNode> origins(MethodNode method, String message) {
+  private static Stream<AbstractInsnNode> origins(MethodNode method, NullCause cause) {
     Stream<AbstractInsnNode> code = Stream.of(method.instructions.toArray());
-    Matcher result = RESULT.matcher(message);
-    if (result.find()) {
+    if (cause.isResult()) {
       return code.filter(
-          each -> each instanceof MethodInsnNode call && call.name.equals(result.group(1)));
-    }
-    Matcher variable = VARIABLE.matcher(message);
-    if (!variable.find()) {
-      return Stream.empty();
+          each -> each instanceof MethodInsnNode call && call.name.equals(cause.name()));
     }
     return code.filter(
             each ->
                 each instanceof VarInsnNode store
                     && store.getOpcode() == Opcodes.ASTORE
-                    && isSlotOf(variable, store.var, method))
+                    && isSlotOf(cause, store.var, method))
         .flatMap(store -> producer(store).stream());
   }
 
-  private static boolean isSlotOf(Matcher variable, int slot, MethodNode method) {
-    return variable.group(1) != null
-        ? variable.group(1).equals(Integer.toString(slot))
-        : Objects.requireNonNullElse(method.localVariables, List.<LocalVariableNode>of()).stream()
-            .anyMatch(each -> each.index == slot && each.name.equals(variable.group(2)));
+  private static boolean isSlotOf(NullCause cause, int slot, MethodNode method) {
+    return cause.expression().equals("<local" + slot + ">")
+        || Objects.requireNonNullElse(method.localVariables, List.<LocalVariableNode>of()).stream()
+            .anyMatch(each -> each.index == slot && each.name.equals(cause.expression()));
   }
 
   /** The instruction whose value another one takes, apart from casts. */

@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.farkas.jvm.agent.Messages.Style;
+import org.farkas.jvm.agent.fakes.Style;
 import org.farkas.jvm.classes.ClassUnit;
 import org.jspecify.annotations.NullMarked;
 

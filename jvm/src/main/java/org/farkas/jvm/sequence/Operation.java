@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.Messages.Kind;
-import org.farkas.jvm.agent.Messages.Style;
+import org.farkas.jvm.agent.fakes.Style;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 

@@ -4,9 +4,9 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.util.List;
-import org.farkas.jvm.agent.Fake;
-import org.farkas.jvm.agent.Messages.PartKind;
-import org.farkas.jvm.agent.PartCall;
+import org.farkas.jvm.agent.fakes.Fake;
+import org.farkas.jvm.agent.fakes.PartCall;
+import org.farkas.jvm.agent.fakes.PartKind;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -50,7 +50,8 @@ public record Part(PartKind kind, Member member, int parameter) {
     return member instanceof Method ? property(member.getName()) : member.getName();
   }
 
-  static String property(String method) {
+  /** A name without {@code set}, {@code get} or the like. */
+  public static String property(String method) {
     for (String prefix : List.of("set", "get", "is", "with")) {
       int end = prefix.length();
       if (method.startsWith(prefix)

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.Messages.Kind;
-import org.farkas.jvm.agent.Messages.PartKind;
+import org.farkas.jvm.agent.fakes.PartKind;
+import org.farkas.jvm.agent.fakes.Style;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.FieldInsnNode;
@@ -100,7 +100,7 @@ public final class Settables {
   public static boolean takesParts(Operation operation) {
     return operation.kind() == Kind.CONSTRUCTOR
         || (operation.kind() == Kind.FAKE
-            && operation.style() == Messages.Style.SUBCLASS
+            && operation.style() == Style.SUBCLASS
             && !operation.owner().isInterface())
         || (operation.kind() == Kind.METHOD
             && !operation.hasReceiver()

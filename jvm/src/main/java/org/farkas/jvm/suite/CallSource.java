@@ -15,8 +15,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.Messages.Kind;
+import org.farkas.jvm.agent.fakes.PartKind;
 import org.farkas.jvm.classes.JavaLiterals;
 import org.farkas.jvm.oracle.View;
 import org.farkas.jvm.sequence.Catalog;
@@ -81,7 +81,7 @@ final class CallSource {
     StringBuilder text = new StringBuilder(creation(step));
     for (int i = 0; i < step.parts().size(); i++) {
       Part part = step.parts().get(i);
-      if (part.kind() == Messages.PartKind.CHAINED) {
+      if (part.kind() == PartKind.CHAINED) {
         text.append(".%s(%s)".formatted(part.member().getName(), valueOf(step, i)));
       }
     }
@@ -105,12 +105,12 @@ final class CallSource {
   }
 
   static boolean isStatement(Part part) {
-    return part.kind() == Messages.PartKind.FIELD || part.kind() == Messages.PartKind.SETTER;
+    return part.kind() == PartKind.FIELD || part.kind() == PartKind.SETTER;
   }
 
   static String setting(Catalog catalog, String object, Part part, String value) {
     String name = part.member().getName();
-    if (part.kind() == Messages.PartKind.SETTER) {
+    if (part.kind() == PartKind.SETTER) {
       return "%s.%s(%s);".formatted(object, name, value);
     }
     return isHidden(catalog, part)

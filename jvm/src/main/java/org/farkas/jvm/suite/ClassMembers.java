@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.farkas.jvm.agent.Holders;
+import org.farkas.jvm.agent.fakes.Holders;
 import org.farkas.jvm.source.LineBreaks;
 import org.farkas.jvm.source.SourceContext;
 import org.jspecify.annotations.NullMarked;

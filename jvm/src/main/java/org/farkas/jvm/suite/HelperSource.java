@@ -8,6 +8,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.farkas.jvm.agent.fakes.Style;
 import org.farkas.jvm.source.TypeNames;
 import org.jspecify.annotations.NullMarked;
 
@@ -50,7 +51,7 @@ final class HelperSource {
         .formatted(types.of(Field.class));
   }
 
-  /** Makes a proxy that behaves as {@link Messages.Style#PROXY} says. */
+  /** Makes a proxy that behaves as {@link Style#PROXY} says. */
   private static String fake(TypeNames types) {
     return """
     /** Implements an interface with the methods of an object. Other methods return null or zero. */

@@ -81,7 +81,7 @@ final class InputFacts {
     return switch (call.arguments().get(position)) {
       case Value.Reference used ->
           Optional.of(test.sequence().step(used))
-              .filter(TestBodySource::isConstant)
+              .filter(Inlining::isConstant)
               .map(Step::operation)
               .map(
                   each ->

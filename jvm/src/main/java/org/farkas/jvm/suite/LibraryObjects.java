@@ -65,7 +65,7 @@ final class LibraryObjects {
             && catalog.isOfLibrary(user.parameters().get(position).raw())
         ? Optional.of(test.step(used))
             .filter(each -> each.operation().kind() != Messages.Kind.FAKE)
-            .filter(each -> !TestBodySource.isConstant(each))
+            .filter(each -> !Inlining.isConstant(each))
         : Optional.empty();
   }
 

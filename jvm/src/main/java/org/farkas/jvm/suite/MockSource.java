@@ -14,9 +14,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.farkas.jvm.agent.Messages;
-import org.farkas.jvm.agent.Messages.PartKind;
 import org.farkas.jvm.agent.Snapshots;
+import org.farkas.jvm.agent.fakes.FakeCalls;
+import org.farkas.jvm.agent.fakes.PartKind;
 import org.farkas.jvm.classes.JavaLiterals;
 import org.farkas.jvm.names.Words;
 import org.farkas.jvm.oracle.Check;
@@ -133,7 +133,7 @@ final class MockSource {
         test.run()
             .callsOf(mock)
             .filter(each -> each.method().equals(Operation.key(method)))
-            .map(Messages.FakeCalls::arguments)
+            .map(FakeCalls::arguments)
             .findFirst()
             .orElse(List.of());
     List<Argument> arguments = new ArrayList<>();

@@ -188,7 +188,7 @@ final class SharedSetUp {
     return use.steps().stream()
         .mapToInt(
             each ->
-                !each.equals(use.root()) && TestBodySource.isShort(each, use.test().sequence())
+                !each.equals(use.root()) && Inlining.isShort(each, use.test().sequence())
                     ? 0
                     : FakeSource.isLambda(each)
                         ? 1
@@ -208,7 +208,7 @@ final class SharedSetUp {
   private static Object value(Use use, int hole) {
     Value value = use.holes().get(hole).step().arguments().get(use.holes().get(hole).position());
     return value instanceof Value.Reference used
-            && TestBodySource.isConstant(use.test().sequence().step(used))
+            && Inlining.isConstant(use.test().sequence().step(used))
         ? use.test().sequence().step(used).operation()
         : value;
   }

@@ -192,7 +192,7 @@ final class Shrinker {
             && fitness.catalog().operations().of(type).stream()
                 .filter(each -> each.result() == type && !fitness.catalog().isDeprecated(each))
                 .map(each -> new Step(getter.id(), each, getter.type(), List.of(), List.of()))
-                .filter(TestBodySource::isConstant)
+                .filter(Inlining::isConstant)
                 .limit(MAX_CONSTANTS)
                 .anyMatch(each -> attempt(before.with(index, each)));
   }

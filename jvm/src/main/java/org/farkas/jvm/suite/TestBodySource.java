@@ -1,13 +1,11 @@
 package org.farkas.jvm.suite;
 
 import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
 import java.lang.reflect.TypeVariable;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,9 +18,6 @@ import org.farkas.jvm.oracle.Expected;
 import org.farkas.jvm.oracle.View;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.JavaType;
-import org.farkas.jvm.sequence.Operation;
-import org.farkas.jvm.sequence.Sequence;
-import org.farkas.jvm.sequence.Settables;
 import org.farkas.jvm.sequence.Step;
 import org.farkas.jvm.sequence.Value;
 import org.farkas.jvm.source.AssertionSource;
@@ -38,8 +33,6 @@ final class TestBodySource {
   /** A statement, with the check that it is written for. */
   record Statement(String text, @Nullable Check check) {}
 
-  private static final int MAX_INLINE_ELEMENTS = 6;
-  private static final int MAX_INLINE_ARGUMENTS = 2;
   private static final String NO_ASSERTION =
       "// No assertion: the call has no stable, visible effect. No other test reaches this code.";
 
@@ -50,6 +43,7 @@ final class TestBodySource {
   private final Variables variables;
   private final CallSource calls;
   private final MockSource mocks;
+  private final Inlining inlining;
   private final AssertionSource assertions;
   private final List<Step> steps;
   private final List<Step> written;
@@ -64,6 +58,7 @@ final class TestBodySource {
     this.variables = new Variables(test.sequence(), context.parameters());
     this.calls = new CallSource(test, context, variables);
     this.mocks = new MockSource(test, context, variables, calls);
+    this.inlining = new Inlining(test, shared, calls);
     this.steps = test.sequence().steps();
     this.written = test.written().steps();
     this.assertions =
@@ -83,11 +78,8 @@ final class TestBodySource {
                 && size.shape() == Snapshots.Shape.OPTIONAL);
     return present
         && written.stream()
-            .anyMatch(each -> isObserver(each) && each.arguments().contains(step.result()));
-  }
-
-  private boolean isObserver(Step step) {
-    return test.sequence().indexOf(step.id()) >= test.regular();
+            .anyMatch(
+                each -> inlining.isObserver(each) && each.arguments().contains(step.result()));
   }
 
   private long uses(Step step) {
@@ -241,7 +233,7 @@ final class TestBodySource {
       return;
     }
     long uses = uses(step);
-    if (uses > 0 && check.isEmpty() && isInlined(step, uses)) {
+    if (uses > 0 && check.isEmpty() && inlining.applies(step, uses, isInferred(step))) {
       return;
     }
     String expression = calls.expression(step);
@@ -274,7 +266,7 @@ final class TestBodySource {
   /** If the statement of an observer fails, the test loses a check that needs it. */
   private @Nullable Check needing(Step step) {
     return checks.stream()
-        .filter(_ -> isObserver(step))
+        .filter(_ -> inlining.isObserver(step))
         .filter(
             each ->
                 test.sequence().retaining(steps.get(each.step())::equals).steps().contains(step))
@@ -297,88 +289,6 @@ final class TestBodySource {
         || (step.operation().member() instanceof Method method
             && method.getGenericReturnType() instanceof TypeVariable<?> result
             && result.getGenericDeclaration().equals(method));
-  }
-
-  /** Whether a step is a constant, which is written wherever it is used. */
-  static boolean isConstant(Step step) {
-    Operation operation = step.operation();
-    return operation.kind() == Kind.CLASS
-        || (operation.kind() == Kind.GET_FIELD
-            && !operation.hasReceiver()
-            && Modifier.isFinal(Objects.requireNonNull(operation.member()).getModifiers()));
-  }
-
-  /** Whether a step is short enough to be written as an argument. */
-  static boolean isShort(Step step, Sequence sequence) {
-    boolean plain = step.uses().allMatch(id -> isConstant(sequence.step(new Value.Reference(id))));
-    return plain
-        && step.parts().isEmpty()
-        && switch (step.operation().kind()) {
-          case ARRAY -> step.arguments().size() <= MAX_INLINE_ELEMENTS;
-          case CONSTRUCTOR ->
-              step.arguments().size() <= MAX_INLINE_ARGUMENTS && step.type().arguments().isEmpty();
-          case METHOD ->
-              step.operation().owner().getPackageName().equals("java.time")
-                  && step.operation().name().equals("parse");
-          default -> false;
-        };
-  }
-
-  private boolean isInlined(Step step, long uses) {
-    if (isConstant(step) || calls.isAlias(step)) {
-      return true;
-    }
-    if (uses > 1) {
-      return false;
-    }
-    if (isObserver(step)) {
-      return step.operation().kind() != Kind.CONSTRUCTOR
-          && !isInferred(step)
-          && !step.operation().name().equals("next");
-    }
-    if (!test.isChecked(step)
-        && written.stream().anyMatch(user -> isPartOfExpression(step, user))) {
-      return true;
-    }
-    return isShort(step, test.sequence())
-        && !test.isChecked(step)
-        && written.stream()
-            .filter(user -> user.arguments().contains(step.result()))
-            .allMatch(user -> takesInline(user, step));
-  }
-
-  /**
-   * An optional or a list is written in the answer that gives it, and a builder where it builds.
-   */
-  private boolean isPartOfExpression(Step step, Step user) {
-    if (!user.arguments().contains(step.result())
-        || isObserver(user)
-        || shared.in(test).containsKey(user) != shared.in(test).containsKey(step)) {
-      return false;
-    }
-    if (user.isFake()) {
-      return (step.operation().owner() == Optional.class
-              && step.operation().name().matches("of|ofNullable|empty"))
-          || (user.operation().isMock()
-              && step.operation().kind() == Kind.CONTAINER
-              && (step.arguments().isEmpty() || calls.isInitialised(step)));
-    }
-    return step.operation().kind() == Kind.METHOD
-        && Settables.takesParts(step.operation())
-        && step.parts().stream().noneMatch(CallSource::isStatement)
-        && user.operation().name().equals("build")
-        && user.id() != test.last().id();
-  }
-
-  /** A receiver has a name, and the call in {@code assertThrows} is the only one that can throw. */
-  private boolean takesInline(Step user, Step argument) {
-    boolean array = argument.operation().kind() == Kind.ARRAY;
-    return (!user.isFake() || user.operation().isMock())
-        && !isObserver(user)
-        && (array
-            || !user.operation().needsObject()
-            || !user.arguments().getFirst().equals(argument.result()))
-        && (array || user.id() != test.last().id() || test.run().thrown().isEmpty());
   }
 
   private void check(Check check, String actual) {

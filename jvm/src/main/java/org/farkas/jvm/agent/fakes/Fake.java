@@ -1,4 +1,4 @@
-package org.farkas.jvm.agent;
+package org.farkas.jvm.agent.fakes;
 
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Array;
@@ -26,12 +26,12 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.farkas.jvm.agent.Messages.Style;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class Fake {
   /** The field in which the object holds its {@code Fake}. */
-  static final String FIELD = "farkas$fake";
+  public static final String FIELD = "farkas$fake";
 
   private static final int MAX_CALLS = 1000;
   private static final int MAX_TEXT_LENGTH = 100;
@@ -96,33 +96,43 @@ public final class Fake {
   }
 
   /** The fakes of one run. */
-  static final class Log {
+  public static final class Log {
     private final List<Fake> fakes = new ArrayList<>();
 
-    /** The index of the step that is running. */
-    int step;
+    private final Consumer<Throwable> beforeThrow;
+    private int step;
 
-    List<Messages.FakeCalls> calls() {
-      List<Messages.FakeCalls> all = new ArrayList<>();
+    /** The consumer gets each exception that a fake throws. */
+    public Log(Consumer<Throwable> beforeThrow) {
+      this.beforeThrow = beforeThrow;
+    }
+
+    /** Notes the index of the step that starts. */
+    public void enter(int index) {
+      step = index;
+    }
+
+    public List<FakeCalls> calls() {
+      List<FakeCalls> all = new ArrayList<>();
       fakes.forEach(each -> each.report(all));
       return all;
     }
   }
 
-  Fake(Style style, Log log) {
+  public Fake(Style style, Log log) {
     this.style = style;
     this.log = log;
     this.step = log.step;
     log.fakes.add(this);
   }
 
-  static Fake of(Object fake) throws ReflectiveOperationException {
+  public static Fake of(Object fake) throws ReflectiveOperationException {
     return (Fake) fake.getClass().getField(FIELD).get(fake);
   }
 
-  void add(PartCall part, @Nullable Object value) {
+  public void add(PartCall part, @Nullable Object value) {
     answers
-        .computeIfAbsent(part.target().name() + part.target().descriptor(), _ -> new ArrayList<>())
+        .computeIfAbsent(part.name() + part.descriptor(), _ -> new ArrayList<>())
         .add(new Answer(part, value));
   }
 
@@ -143,7 +153,7 @@ public final class Fake {
     return value;
   }
 
-  private static @Nullable Object give(Answer answer, Object self, @Nullable Object[] arguments)
+  private @Nullable Object give(Answer answer, Object self, @Nullable Object[] arguments)
       throws Throwable {
     return switch (answer.part.kind()) {
       case RETURN, FIELD, SETTER, CHAINED -> answer.value;
@@ -151,7 +161,7 @@ public final class Fake {
       case SELF -> self;
       case THROW -> {
         Throwable thrown = (Throwable) Objects.requireNonNull(answer.value);
-        Guards.thrown(thrown);
+        log.beforeThrow.accept(thrown);
         throw thrown;
       }
       case CALL_BACK -> callBack(arguments[answer.part.parameter()], answer);
@@ -200,7 +210,7 @@ public final class Fake {
   }
 
   /** The arguments of each call of a method. */
-  synchronized List<List<@Nullable Object>> callsOf(String method) {
+  public synchronized List<List<@Nullable Object>> callsOf(String method) {
     History history = histories.get(method);
     if (history != null && history.calls.size() >= MAX_CALLS) {
       throw new IllegalStateException("too many calls");
@@ -208,7 +218,7 @@ public final class Fake {
     return history == null ? List.of() : List.copyOf(history.calls);
   }
 
-  private synchronized void report(List<Messages.FakeCalls> all) {
+  private synchronized void report(List<FakeCalls> all) {
     histories.forEach(
         (method, history) -> {
           List<@Nullable Object> common = new ArrayList<>();
@@ -221,7 +231,7 @@ public final class Fake {
             common.add(same ? first : null);
           }
           all.add(
-              new Messages.FakeCalls(
+              new FakeCalls(
                   step,
                   method,
                   history.calls.size(),
@@ -234,6 +244,6 @@ public final class Fake {
   private static boolean isLiteral(@Nullable Object value) {
     return value instanceof String text
         ? text.length() <= MAX_TEXT_LENGTH
-        : value != null && Snapshots.isBoxed(value);
+        : value != null && MethodType.methodType(value.getClass()).hasWrappers();
   }
 }

@@ -1,4 +1,4 @@
-package org.farkas.jvm.agent;
+package org.farkas.jvm.agent.fakes;
 
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.farkas.jvm.agent.Messages.Style;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.MethodVisitor;
@@ -18,23 +17,25 @@ import org.objectweb.asm.commons.GeneratorAdapter;
 
 /** Generates the class that stands for an emitted test's lambda, anonymous class, proxy or mock. */
 @NullMarked
-final class FakeClasses {
+public final class FakeClasses {
   private static final Type FAKE = Type.getType(Fake.class);
   private static final String ANSWER =
       "(Ljava/lang/Object;Ljava/lang/String;Ljava/lang/Class;[Ljava/lang/Object;)Ljava/lang/Object;";
 
   private FakeClasses() {}
 
-  static Style style(Messages.Call call) {
-    int end = call.name().indexOf('\n');
-    return Style.valueOf(end < 0 ? call.name() : call.name().substring(0, end));
+  /** The first line of a fake's description. The methods that a subclass overrides follow. */
+  public static Style style(String description) {
+    int end = description.indexOf('\n');
+    return Style.valueOf(end < 0 ? description : description.substring(0, end));
   }
 
   /**
    * A subclass whose methods ask a {@link Fake}. Its constructor takes that, and then the arguments
    * of its super constructor. A mock has no constructor.
    */
-  static byte[] generate(String name, Class<?> base, Messages.Call call) {
+  public static byte[] generate(
+      String name, Class<?> base, String description, String superConstructor) {
     Type self = Type.getObjectType(name.replace('.', '/'));
     Type parent = Type.getType(base.isInterface() ? Object.class : base);
     ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
@@ -48,11 +49,11 @@ final class FakeClasses {
         parent.getInternalName(),
         interfaces);
     writer.visitField(Opcodes.ACC_PUBLIC, Fake.FIELD, FAKE.getDescriptor(), null, null);
-    if (style(call) != Style.MOCK) {
-      constructor(writer, self, parent, call.descriptor());
+    if (style(description) != Style.MOCK) {
+      constructor(writer, self, parent, superConstructor);
     }
-    boolean subclass = style(call) == Style.SUBCLASS;
-    for (String each : subclass ? call.name().lines().skip(1).toList() : overridable(base)) {
+    boolean subclass = style(description) == Style.SUBCLASS;
+    for (String each : subclass ? description.lines().skip(1).toList() : overridable(base)) {
       delegate(writer, self, each);
     }
     if (!subclass) {
@@ -161,7 +162,7 @@ final class FakeClasses {
   }
 
   /** A constructor that runs only that of {@code Object}, as Mockito's Objenesis makes it. */
-  static Constructor<?> allocator(Class<?> type) throws ReflectiveOperationException {
+  public static Constructor<?> allocator(Class<?> type) throws ReflectiveOperationException {
     Class<?> factory = Class.forName("sun.reflect.ReflectionFactory");
     return (Constructor<?>)
         factory

@@ -1,4 +1,4 @@
-package org.farkas.jvm.agent;
+package org.farkas.jvm.agent.fakes;
 
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
