@@ -30,6 +30,10 @@ abstract class FarkasMojo extends AbstractMojo {
   @Parameter(defaultValue = "${reactorProjects}", readonly = true)
   List<MavenProject> projects = List.of();
 
+  /** Also those that {@code --projects} leaves out. */
+  @Parameter(defaultValue = "${session.allProjects}", readonly = true)
+  List<MavenProject> allProjects = List.of();
+
   @Parameter(defaultValue = "${project.basedir}", readonly = true)
   File root = new File("");
 
@@ -104,6 +108,7 @@ abstract class FarkasMojo extends AbstractMojo {
     putIfSet(request, "--total-budget", totalBudget);
     putIfSet(request, "--out", out);
     putIfSet(request, "jdk", System.getProperty("java.home"));
+    putIfSet(request, "partial", projects.size() < allProjects.size() ? "true" : null);
     int count = 0;
     for (MavenProject each : projects) {
       // The lifecycle that has compiled the module ran on a copy of it.

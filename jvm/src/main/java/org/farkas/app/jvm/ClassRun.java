@@ -79,7 +79,7 @@ final class ClassRun {
   private Map<String, String> storedTests() {
     Map<String, String> tests = StoredClass.tests(folder);
     return code.moduleOf(entry)
-        .filter(_ -> options.install() && tests.isEmpty())
+        .filter(_ -> tests.isEmpty())
         .flatMap(module -> new TestFolder(module).suiteOf(entry.name()))
         .map(text -> Map.of(StoredClass.suitePath(entry.name()), text))
         .orElse(tests);

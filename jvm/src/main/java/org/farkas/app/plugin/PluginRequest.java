@@ -3,6 +3,7 @@ package org.farkas.app.plugin;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -14,8 +15,10 @@ import java.util.stream.IntStream;
 import org.farkas.app.jvm.builds.BuildTool;
 import org.farkas.app.jvm.builds.BuiltModule;
 import org.farkas.app.jvm.builds.FormatChecks;
+import org.farkas.app.jvm.builds.InactiveModules;
 import org.farkas.app.jvm.builds.JavaBuild;
 import org.farkas.app.jvm.builds.MavenProject;
+import org.farkas.app.jvm.builds.ModuleFolder;
 import org.farkas.base.ProjectFiles;
 import org.farkas.job.options.Option;
 import org.farkas.job.options.Options;
@@ -25,7 +28,8 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * What the Maven plugin asks for. Every key has a list of values, as {@code KEY.0}, {@code KEY.1}
- * and so on. The keys are the flags of options, {@code jdk}, and those below {@code modules.N}.
+ * and so on. The keys are the flags of options, {@code jdk}, those below {@code modules.N}, and
+ * {@code partial} if the user has chosen some of the modules.
  */
 @NullMarked
 record PluginRequest(Properties properties) {
@@ -44,7 +48,15 @@ record PluginRequest(Properties properties) {
       modules.add(module("modules." + i + "."));
       plugins.addAll(all("modules." + i + ".plugins"));
     }
-    return new JavaBuild(BuildTool.MAVEN, root, modules, Map.of(), FormatChecks.ofMaven(plugins));
+    Map<Path, String> untested = new LinkedHashMap<>();
+    if (first("partial").isEmpty()) {
+      untested.putAll(
+          InactiveModules.sources(
+              new ModuleFolder(BuildTool.MAVEN, root),
+              modules.stream().map(BuiltModule::name).toList()));
+    }
+    modules.forEach(module -> module.sources().forEach(untested::remove));
+    return new JavaBuild(BuildTool.MAVEN, modules, untested, FormatChecks.ofMaven(plugins));
   }
 
   private BuiltModule module(String prefix) {

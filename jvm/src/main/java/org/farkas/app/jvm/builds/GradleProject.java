@@ -119,7 +119,6 @@ final class GradleProject {
             .toList();
     return new JavaBuild(
         BuildTool.GRADLE,
-        folder.named(root),
         projects.stream().map(each -> module(folder, each)).toList(),
         Map.of(),
         FormatChecks.ofGradle(

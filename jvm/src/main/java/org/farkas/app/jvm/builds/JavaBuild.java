@@ -8,7 +8,6 @@ import org.jspecify.annotations.NullMarked;
 /**
  * What a build tool has compiled.
  *
- * @param root the folder in which the tool runs
  * @param modules those that the user has named, without the ones that they depend on
  * @param untested the source files that have no classes, each with the reason
  * @param formatAdvice what the user must run after adding a source file, from {@link FormatChecks}
@@ -16,7 +15,6 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record JavaBuild(
     BuildTool tool,
-    Path root,
     List<BuiltModule> modules,
     Map<Path, String> untested,
     List<String> formatAdvice) {}

@@ -7,13 +7,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.ProjectFiles;
 import org.jspecify.annotations.NullMarked;
@@ -28,8 +25,6 @@ final class MavenModules {
   private final Optional<Path> jdk;
   private final Map<Path, BuiltModule> byClassFolder = new LinkedHashMap<>();
   private final Map<Path, String> untested = new LinkedHashMap<>();
-  private final Set<String> built;
-  private final Set<Path> visited = new HashSet<>();
 
   /**
    * Reads what a build has left.
@@ -40,9 +35,10 @@ final class MavenModules {
   MavenModules(ModuleFolder root, List<Pom> effective, Path classPaths, Optional<Path> jdk) {
     this.jdk = jdk;
     this.root = root;
-    this.built = effective.stream().map(pom -> pom.text("artifactId")).collect(Collectors.toSet());
     effective.forEach(pom -> add(pom, classPaths));
-    visit(root.path().resolve(MavenProject.POM), "");
+    untested.putAll(
+        InactiveModules.sources(
+            root, effective.stream().map(pom -> pom.text("artifactId")).toList()));
     modules().forEach(module -> module.sources().forEach(untested::remove));
   }
 
@@ -122,36 +118,12 @@ final class MavenModules {
         .toList();
   }
 
-  /** Finds the modules that the POMs list and the build has left out. */
-  private void visit(Path file, String profile) {
-    if (!visited.add(ProjectFiles.real(file))) {
-      return;
-    }
-    for (Pom pom : Pom.read(file)) {
-      String name = pom.text("artifactId");
-      if (!profile.isEmpty() && !built.contains(name) && !pom.text("packaging").equals("pom")) {
-        String folder =
-            pom.text("build/sourceDirectory").replaceFirst("^\\$\\{(project\\.)?basedir}/", "");
-        Path sources =
-            file.resolveSibling(folder.isEmpty() || folder.contains("${") ? "src/main" : folder);
-        omit(
-            ProjectFiles.below(sources, ".java").stream().map(root::named).toList(),
-            "Maven builds module %s only in the profile %s; add -P%2$s to .mvn/maven.config"
-                .formatted(name, profile));
-      }
-      visitModules(file, pom, profile);
-      pom.all("profiles/profile").forEach(each -> visitModules(file, each, each.text("id")));
-    }
-  }
-
-  private void visitModules(Path file, Pom parent, String profile) {
-    parent.modules(file).forEach(each -> visit(each, profile));
-  }
-
   private void omit(List<Path> sources, String reason) {
-    sources.stream()
-        .filter(each -> !each.endsWith("package-info.java") && !each.endsWith("module-info.java"))
-        .forEach(each -> untested.put(each, reason));
+    sources.stream().filter(MavenModules::hasCode).forEach(each -> untested.put(each, reason));
+  }
+
+  static boolean hasCode(Path source) {
+    return !source.endsWith("package-info.java") && !source.endsWith("module-info.java");
   }
 
   private Path shown(Path path) {

@@ -89,7 +89,6 @@ public final class MavenProject {
     MavenModules modules = new MavenModules(folder, poms, classPaths, jdk(built.output()));
     return new JavaBuild(
         BuildTool.MAVEN,
-        folder.named(root),
         modules.modules(),
         modules.untested(),
         FormatChecks.ofMaven(
