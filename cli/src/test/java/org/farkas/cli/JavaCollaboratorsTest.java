@@ -93,6 +93,35 @@ class JavaCollaboratorsTest extends JavaFixture {
     assertThat(tests("Labels", "Test")).doesNotContain("NullPointerException");
   }
 
+  @Test
+  void aNullThatIsNotTheCauseHidesNoFault() throws Exception {
+    String source =
+        """
+        import java.util.*;
+        public class Shares {
+          public interface CacheService { Integer cached(); }
+          private final Map<Integer, String> names = new HashMap<>();
+          private final CacheService cache;
+          public Shares(CacheService cache) { this.cache = cache; }
+          public int each(int count) {
+            Integer known = cache.cached();
+            return known != null ? 0 : 100 / count;
+          }
+          public int width(int key) {
+            return cache.cached() != null ? 0 : names.get(key).length();
+          }
+          public int next() { return cache.cached() + 1; }
+          public int checked(String text) { assert text != null; return 1; }
+        }
+        """;
+
+    generateFor(java("Shares", source), "--class", "Shares", "--budget", "2s");
+
+    assertThat(tests("Shares", "FindingsTest"))
+        .contains(".each(0)", ".width(")
+        .doesNotContain(".next(", ".checked(");
+  }
+
   private long failuresWith(String name, String source, String old, String changed)
       throws Exception {
     assertThat(source).contains(old);

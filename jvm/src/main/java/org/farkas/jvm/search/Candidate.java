@@ -1,16 +1,13 @@
 package org.farkas.jvm.search;
 
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.Messages.End;
 import org.farkas.jvm.agent.fakes.FakeCalls;
-import org.farkas.jvm.sequence.Collaborators;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Step;
 import org.farkas.jvm.sequence.Usage;
-import org.farkas.jvm.sequence.Value;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -63,23 +60,6 @@ public record Candidate(Sequence sequence, Messages.@Nullable Result result) {
                   .isPresent();
             })
         .count();
-  }
-
-  /** Whether it ends in an exception because a fake answered null, or a collaborator is absent. */
-  boolean isMiswired(Collaborators collaborators) {
-    return result != null
-        && thrown().filter(Messages.Thrown::fromNull).isPresent()
-        && (result.fakeCalls().stream().anyMatch(FakeCalls::answeredNull)
-            || sequence.steps().stream().anyMatch(step -> lacksCollaborator(step, collaborators)));
-  }
-
-  private static boolean lacksCollaborator(Step step, Collaborators collaborators) {
-    return IntStream.range(0, step.arguments().size())
-        .anyMatch(
-            i ->
-                step.arguments().get(i).equals(Value.NULL)
-                    && collaborators.roleOf(step.parameters().get(i).raw())
-                        != Collaborators.Role.DATA);
   }
 
   private Stream<FakeCalls> fakeCalls() {

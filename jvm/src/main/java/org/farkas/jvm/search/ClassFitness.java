@@ -119,8 +119,7 @@ public final class ClassFitness implements Fitness<Candidate> {
 
   /** Whether the test itself causes its exception, so that it is no finding and covers nothing. */
   private boolean showsNothing(Candidate test) {
-    return test.isMiswired(catalog.collaborators())
-        || (!goals.exceptions() && findings.isMisuse(test));
+    return findings.showsNothing(test, goals.exceptions());
   }
 
   private boolean isWasteful(Sequence test) {

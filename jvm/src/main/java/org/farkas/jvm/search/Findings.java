@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.BinaryOperator;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
@@ -24,18 +23,16 @@ public final class Findings {
   /** The type of the finding that a run crashes the JVM. */
   public static final String CRASH = "JVM crash";
 
-  private static final Pattern NAMES_NULL = Pattern.compile("\\bnull\\b");
-
   private final Catalog catalog;
-  private final NullOrigins nulls;
+  private final SuppliedNulls nulls;
   private final SequencedMap<Key, Candidate> simplest = new LinkedHashMap<>();
 
   /** The type of an exception, and the innermost line of the unit that it passes. */
   public record Key(String type, int line, String method) {}
 
-  Findings(Catalog catalog) {
+  public Findings(Catalog catalog) {
     this.catalog = catalog;
-    this.nulls = new NullOrigins(catalog.unit());
+    this.nulls = new SuppliedNulls(catalog);
   }
 
   /** Whether a test ends in a way that its subject does not announce. */
@@ -50,20 +47,20 @@ public final class Findings {
             .isPresent();
   }
 
-  /**
-   * Whether a test faults because of its own set-up: it passes null, or leaves a field null. Such a
-   * test shows nothing about the code.
-   */
+  /** Whether a test faults because of a null that it passes, or leaves in a field. */
   public boolean isMisuse(Candidate test) {
-    return test.thrown()
-        .filter(_ -> isFault(test))
-        .filter(
-            thrown ->
-                test.sequence().passesNull()
-                    || (thrown.fromNull()
-                        ? !nulls.isOwn(thrown)
-                        : NAMES_NULL.matcher(thrown.message()).find()))
-        .isPresent();
+    return test.thrown().filter(thrown -> isFault(test) && nulls.cause(test, thrown)).isPresent();
+  }
+
+  /**
+   * Whether a test itself causes its exception, so that it is no finding and covers nothing.
+   *
+   * @param nullArguments whether null arguments count as inputs; the null of a fake and an absent
+   *     collaborator never do
+   */
+  boolean showsNothing(Candidate test, boolean nullArguments) {
+    return isMisuse(test)
+        && (!nullArguments || nulls.mayBeWiring(test, test.thrown().orElseThrow()));
   }
 
   /** Whether a test returns, or ends in an exception that a call announces. */
@@ -73,7 +70,16 @@ public final class Findings {
         && (result.end() == Messages.End.RETURNED
             || (result.end() == Messages.End.THREW
                 && !test.sequence().steps().getLast().operation().hasElements()
-                && !isFault(test)));
+                && !isFault(test)
+                && !rejectsUnsetField(test)));
+  }
+
+  /** A check for null that no argument explains has met a half-built object. */
+  private static boolean rejectsUnsetField(Candidate test) {
+    return test.thrown()
+            .filter(each -> each.type().equals(NullPointerException.class.getName()))
+            .isPresent()
+        && !test.sequence().passesNull();
   }
 
   /** A {@code throws Exception} does not announce unchecked exceptions. */

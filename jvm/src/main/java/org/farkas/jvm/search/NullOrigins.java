@@ -1,14 +1,17 @@
 package org.farkas.jvm.search;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
-import org.farkas.jvm.classes.ClassUnit;
-import org.farkas.jvm.classes.MethodFacts;
+import org.farkas.jvm.classes.ClassPath;
 import org.farkas.jvm.classes.NullCause;
+import org.farkas.jvm.sequence.Catalog;
+import org.farkas.jvm.sequence.Visibility;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -29,13 +32,14 @@ final class NullOrigins {
           "java/.*(Map\\.(get|put|remove|(first|last|floor|ceiling|lower|higher)(Key|Entry))"
               + "|\\.(poll\\w*|peek\\w*|group|orElse|getProperty|getenv|readLine|getParent\\w*))");
 
-  private final ClassUnit unit;
+  private final Catalog catalog;
+  private final Map<MethodInsnNode, Boolean> returnsNull = new HashMap<>();
 
-  NullOrigins(ClassUnit unit) {
-    this.unit = unit;
+  NullOrigins(Catalog catalog) {
+    this.catalog = catalog;
   }
 
-  /** Whether the null is a literal of the unit, or the JDK's answer that something is absent. */
+  /** Whether the null is a literal of the project, or the JDK's answer that something is absent. */
   boolean isOwn(Messages.Thrown thrown) {
     return thrown.frames().stream()
         .limit(1)
@@ -47,14 +51,11 @@ final class NullOrigins {
   }
 
   private Stream<MethodNode> methodsAt(Messages.Frame frame) {
-    return methods(frame.className(), frame.method())
+    return catalog.unit().methods().stream()
+        .filter(
+            each -> each.owner().equals(frame.className()) && each.name().equals(frame.method()))
         .filter(each -> each.lines().isEmpty() || each.lines().contains(frame.line()))
         .map(each -> each.code().node());
-  }
-
-  private Stream<MethodFacts> methods(String owner, String name) {
-    return unit.methods().stream()
-        .filter(each -> each.owner().equals(owner) && each.name().equals(name));
   }
 
   private static Stream<AbstractInsnNode> origins(MethodNode method, NullCause cause) {
@@ -85,15 +86,26 @@ final class NullOrigins {
   }
 
   private boolean producesNull(AbstractInsnNode origin) {
-    if (!(origin instanceof MethodInsnNode call)) {
-      return origin.getOpcode() == Opcodes.ACONST_NULL;
-    }
-    return ABSENT_IF_NULL.matcher(call.owner + "." + call.name).matches()
-        || methods(call.owner.replace('/', '.'), call.name)
-            .filter(each -> each.descriptor().equals(call.desc))
-            .flatMap(each -> Stream.of(each.code().node().instructions.toArray()))
-            .filter(each -> each.getOpcode() == Opcodes.ARETURN)
-            .flatMap(each -> producer(each).stream())
-            .anyMatch(each -> each.getOpcode() == Opcodes.ACONST_NULL);
+    return isNullOrLookUp(origin)
+        || (origin instanceof MethodInsnNode call
+            && returnsNull.computeIfAbsent(call, this::returnsNull));
+  }
+
+  private static boolean isNullOrLookUp(AbstractInsnNode origin) {
+    return origin instanceof MethodInsnNode call
+        ? ABSENT_IF_NULL.matcher(call.owner + "." + call.name).matches()
+        : origin.getOpcode() == Opcodes.ACONST_NULL;
+  }
+
+  private boolean returnsNull(MethodInsnNode call) {
+    ClassPath classPath = catalog.unit().classPath();
+    return classPath.find(call.owner.replace('/', '.')).stream()
+        .filter(each -> !each.isArray() && !Visibility.isJdk(each) && !catalog.isOfLibrary(each))
+        .flatMap(each -> classPath.read(each.getName()).methods.stream())
+        .filter(each -> each.name.equals(call.name) && each.desc.equals(call.desc))
+        .flatMap(each -> Stream.of(each.instructions.toArray()))
+        .filter(each -> each.getOpcode() == Opcodes.ARETURN)
+        .flatMap(each -> producer(each).stream())
+        .anyMatch(NullOrigins::isNullOrLookUp);
   }
 }

@@ -67,7 +67,10 @@ final class TestSelection {
                           strings,
                           objects,
                           run,
-                          smaller -> findings.keyOf(smaller.test()).equals(Optional.of(key))));
+                          smaller ->
+                              findings.keyOf(smaller.test()).equals(Optional.of(key))
+                                  && (findings.isMisuse(test)
+                                      || !findings.isMisuse(smaller.test()))));
             });
     archive.forEach(
         (goal, test) -> {
