@@ -228,6 +228,118 @@ class JavaAssertionsTest extends JavaFixture {
         .doesNotContain("NumberIsNotPositive", "NumberIsPositive");
   }
 
+  private String jarOf(Path classes) {
+    String jar = folder.resolve("library.jar").toString();
+    ToolProvider.findFirst("jar")
+        .orElseThrow()
+        .run(System.out, System.err, "cf", jar, "-C", classes.toString(), ".");
+    return jar;
+  }
+
+  @Test
+  void ofALibrarysObjectOnlyWhatTheCodeHasPutInIsAsserted() throws Exception {
+    Path library =
+        compiled(
+            8,
+            Map.of(
+                "Reply.java",
+                """
+                public class Reply<T> {
+                  public static class Headers extends java.util.HashMap<String, String> {
+                    public long getExpires() { return 7; }
+                  }
+                  private final int status;
+                  private final T body;
+                  public Reply(int status, T body) { this.status = status; this.body = body; }
+                  public int getStatus() { return status; }
+                  public String getStatusText() { return "status " + status; }
+                  public long getLength() { return -1; }
+                  public Headers getHeaders() { return new Headers(); }
+                  public T getBody() { return body; }
+                  public boolean hasBody() { return body != null; }
+                  @Override public String toString() { return "<reply>"; }
+                }
+                """));
+    Path subject =
+        java(
+            "Api",
+            """
+            public class Api {
+              public static Reply<?> greet(int n) {
+                return new Reply<>(201, new java.util.HashMap<String, Object>() {{ put("count", 3); }});
+              }
+              public static User user() { return new User(); }
+            }
+            class User {
+              public Long getId() { return null; }
+              public String getRole() { return "guest"; }
+            }
+            """);
+
+    assertThat(generateFor(subject, "--class", "Api", "--class-path", jarOf(library)))
+        .as(said())
+        .isZero();
+
+    assertThat(tests("Api", "Test"))
+        .contains("assertEquals(201, ", "singletonMap(\"count\", 3)", "\"guest\"")
+        .doesNotContain("getHeaders", "getLength", "getStatusText", "hasBody", "toString", "getId");
+  }
+
+  @Test
+  void aBlockOfAssertionsIsRepeatedOnlyWhereAMutantNeedsIt() throws Exception {
+    List<String> names = List.of("A", "B", "C", "D", "E");
+
+    String suite =
+        suiteFor(
+            "Cards",
+            8,
+            """
+            public class Cards {
+              public static Card of(int kind) {
+                Card card = new Card();
+                if (kind == 4) card.setRank(40); else if (kind == 5) card.setRank(50);
+                return card;
+              }
+            }
+            class Card {
+              private int rank = 1;
+              void setRank(int rank) { this.rank = rank; }
+              public int getRank() { return rank; }
+              %s
+            }
+            """
+                .formatted(forEach(names, "public String get#() { return \"#\"; }")),
+            "--class",
+            "Cards",
+            "--strengthen",
+            "on");
+
+    assertThat(suite).containsOnlyOnce("getE()");
+    assertThat(failuresWith("card.setRank(40)", "")).isPositive();
+    assertThat(failuresWith("setRank(50)", "setRank(51)")).isPositive();
+  }
+
+  @Test
+  void aTestThatExpectsAnExceptionAssertsTheCommandsBeforeIt() throws Exception {
+    suiteFor(
+        "Door",
+        8,
+        """
+        public class Door {
+          public interface Alarm { void raise(String reason); }
+          public static void open(Alarm alarm, int code) {
+            if (code != 4711) {
+              alarm.raise("wrong code");
+              throw new IllegalStateException();
+            }
+          }
+        }
+        """);
+
+    assertThat(failuresWith("alarm.raise(\"wrong code\");", "")).isPositive();
+    assertThat(failuresWith("wrong code", "fire")).isPositive();
+  }
+
   @Test
   void anObjectOfALibraryIsNullOrMadeInOneWay() throws Exception {
     Path library =
@@ -243,10 +355,7 @@ class JavaAssertionsTest extends JavaFixture {
                   public int scale() { return 2; }
                 }
                 """));
-    String jar = folder.resolve("font.jar").toString();
-    ToolProvider.findFirst("jar")
-        .orElseThrow()
-        .run(System.out, System.err, "cf", jar, "-C", library.toString(), ".");
+    String jar = jarOf(library);
     Path subject =
         java(
             "Label",

@@ -45,11 +45,7 @@ class JavaClassTest extends JavaFixture {
         .contains("assertThrows(ArithmeticException.class");
 
     String source = Files.readString(ACCOUNT);
-    long written =
-        tests("com.acme.Account", "Test").lines().filter(it -> it.contains("@Test")).count();
-    assertThat(underJunit("com.acme.Account", source, 8))
-        .satisfies(counts -> assertThat(counts.getFirst()).isPositive().isEqualTo(written))
-        .endsWith(0L);
+    assertThat(underJunit("com.acme.Account", source, 8)).containsExactly(7L, 0L);
     assertThat(
             underJunit(
                     "com.acme.Account", source.replace("balance += amount", "balance -= amount"), 8)

@@ -238,7 +238,7 @@ public final class TellingValues {
     }
     for (int i = 0; i < OBJECT_ATTEMPTS; i++) {
       SequenceBuilder builder = new SequenceBuilder(catalog, choices, best, best.indexOf(id));
-      Value object = builder.argument(step, position, 0);
+      Value object = builder.argument(step, position, i); // deeper objects are smaller
       Sequence other = builder.replacingNext(step.with(position, object));
       if (!object.equals(Value.NULL)
           && !step.arguments().contains(object)

@@ -22,8 +22,8 @@ import org.farkas.jvm.sequence.Value;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Finds the assertions for a test that returns. It looks ever deeper into the objects of the test,
- * in runs with and without the last call, and keeps the values that tell most.
+ * Finds the assertions for a test. It looks ever deeper into the objects of the test, in runs with
+ * and without the last call, and keeps the values that tell most.
  */
 @NullMarked
 public final class Observation {
@@ -77,7 +77,8 @@ public final class Observation {
    */
   public Result of(Sequence test, Messages.Result setUp, Runs runs) {
     Messages.Result first = runs.run(test, test.size());
-    if (first.end() != Messages.End.RETURNED || setUp.end() != Messages.End.RETURNED) {
+    boolean threw = first.end() == Messages.End.THREW;
+    if (!(threw || first.end() == Messages.End.RETURNED) || setUp.end() != Messages.End.RETURNED) {
       Assertions none = new Assertions(test, List.of());
       return new Result(none, none);
     }
@@ -98,14 +99,15 @@ public final class Observation {
       List<Probe> all = roots.stream().flatMap(Probe::all).filter(each -> each.depth > 0).toList();
       open =
           all.stream().filter(each -> !known.contains(each) && !View.CAST.is(each.step)).toList();
-      if (all.size() == known.size() || !measure(test, all, runs)) {
+      if (all.size() == known.size() || !measure(test, all, first.end(), runs)) {
         break;
       }
       known.clear();
       known.addAll(all);
     }
-    List<Probe> chosen =
-        new ProbeSelection(observers, test, roots, each -> asserted(each, test)).chosen();
+    ProbeSelection selection =
+        new ProbeSelection(observers, test, roots, each -> asserted(each, test));
+    List<Probe> chosen = threw ? selection.commands() : selection.chosen();
     Assertions spare = spare(test, roots, chosen);
     return new Result(checked(test, first, roots, chosen, runs), spare);
   }
@@ -120,7 +122,10 @@ public final class Observation {
             < MAX_PROBES;
   }
 
-  /** The checks that were not chosen, nearest first, except those of distant, unchanged state. */
+  /**
+   * The checks that were not chosen, except those of distant, unchanged state. The nearest come
+   * first, and texts last.
+   */
   private Assertions spare(Sequence test, List<Probe> roots, List<Probe> chosen) {
     Step last = test.steps().getLast();
     List<Probe> spare =
@@ -139,7 +144,10 @@ public final class Observation {
                                   || (near && each.depth == 1));
                 })
             .filter(each -> !chosen.contains(each) && asserted(each, test).isPresent())
-            .sorted(Comparator.comparingInt(each -> each.depth))
+            .sorted(
+                Comparator.<Probe, Boolean>comparing(
+                        each -> each.step.operation().name().equals("toString"))
+                    .thenComparingInt(each -> each.depth))
             .toList();
     Sequence observed =
         observing(test, roots, Stream.concat(chosen.stream(), spare.stream()).toList());
@@ -168,7 +176,7 @@ public final class Observation {
   private List<Probe> roots(Sequence test, Messages.Result run, Messages.Result setUp) {
     Step last = test.steps().getLast();
     List<Probe> roots = new ArrayList<>();
-    if (last.type().raw() != void.class) {
+    if (last.type().raw() != void.class && run.end() == Messages.End.RETURNED) {
       roots.add(new Probe(last, Source.RESULT, 0));
       roots.getFirst().after = value(run.results(), test.size() - 1, test.size());
     }
@@ -196,9 +204,9 @@ public final class Observation {
   }
 
   /** False if an observer ends the JVM. */
-  private boolean measure(Sequence test, List<Probe> probes, Runs runs) {
+  private boolean measure(Sequence test, List<Probe> probes, Messages.End end, Runs runs) {
     Messages.Result after = runs.run(joined(test, probes), test.size());
-    if (after.end() != Messages.End.RETURNED) {
+    if (after.end() != end) {
       return false;
     }
     for (int i = 0; i < probes.size(); i++) {
@@ -220,6 +228,9 @@ public final class Observation {
     Expected value = probe.after;
     if (probe.delegates || value instanceof Expected.Missing) {
       return Optional.empty();
+    }
+    if (probe.isKey() && value.equals(new Expected.Literal(null, 0)) && !probe.changed()) {
+      return Optional.empty(); // the set-up has left it out
     }
     Class<?> type = probe.step.type().raw();
     if (View.comparesHashes(probe.step)) {
@@ -273,7 +284,7 @@ public final class Observation {
   }
 
   /** The plain results of earlier calls of the class under test, which may have no other test. */
-  public List<Check> ofSetUp(Sequence test, Messages.Result run) {
+  private List<Check> ofSetUp(Sequence test, Messages.Result run) {
     List<Check> checks = new ArrayList<>();
     for (int i = 0; i < test.size() - 1; i++) {
       Step step = test.steps().get(i);

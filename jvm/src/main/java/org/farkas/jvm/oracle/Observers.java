@@ -3,6 +3,7 @@ package org.farkas.jvm.oracle;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
+import org.farkas.jvm.agent.Views;
 import org.farkas.jvm.classes.MethodFacts;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.EntryPoints;
@@ -42,6 +44,11 @@ public final class Observers {
               + "|(Point|Rectangle|Dimension|Double|Float|\\w+2D|RectangularShape)\\.get([XY][12]?|Width|Height)"
               + "|AffineTransform\\.get(Scale|Shear|Translate)[XY]|Color\\.getRGB");
 
+  /** The classes of libraries whose {@code toString()} is specified, and shows the whole value. */
+  private static final Pattern WITH_TEXT =
+      Pattern.compile(
+          "(.*\\.)?(Json|JSON)(Node|Element|Value|Object|Array)|org\\.joda\\.time\\.\\w+|.*\\.(Object|Array)Node");
+
   private final Catalog catalog;
   private final Map<Class<?>, List<Operation>> byType = new HashMap<>();
 
@@ -57,7 +64,9 @@ public final class Observers {
           List<Operation> all =
               type.isArray() || JdkTypes.isAtomic(type) || type == void.class
                   ? List.of()
-                  : catalog.operations().of(type).stream().filter(this::observes).toList();
+                  : catalog.operations().of(type).stream()
+                      .filter(each -> observes(each) && suitsLibrary(type, each))
+                      .toList();
           return all.stream()
               .filter(each -> all.stream().noneMatch(other -> isGetterOf(other, each)))
               .limit(MAX_PER_TYPE)
@@ -145,6 +154,31 @@ public final class Observers {
 
   private static boolean isOfJdk(Operation operation) {
     return Visibility.isJdk(Objects.requireNonNull(operation.member()).getDeclaringClass());
+  }
+
+  /** Whether a class of a library declares an operation. */
+  boolean isOfLibrary(Operation operation) {
+    Member member = operation.member();
+    return member != null
+        && operation.owner() != Views.class
+        && catalog.isOfLibrary(member.getDeclaringClass());
+  }
+
+  /** Whether a class under test has an operation. */
+  boolean isUnderTest(Operation operation) {
+    return catalog.isUnderTest(operation.owner());
+  }
+
+  /** A library may change its texts, and the getters of its containers repeat their elements. */
+  private boolean suitsLibrary(Class<?> type, Operation observer) {
+    if (!isOfLibrary(observer)) {
+      return true;
+    }
+    boolean hasText =
+        WITH_TEXT.matcher(type.getName()).matches() || CharSequence.class.isAssignableFrom(type);
+    return observer.name().equals("toString")
+        ? hasText
+        : !hasText && !Map.class.isAssignableFrom(type) && !Collection.class.isAssignableFrom(type);
   }
 
   private boolean observes(Operation operation) {

@@ -61,6 +61,11 @@ final class Probe {
     return source == Source.STATE && !(before.accepts(after) && after.accepts(before));
   }
 
+  /** Whether it is a property such as {@code id} or {@code userId}. */
+  boolean isKey() {
+    return depth > 0 && step.operation().name().matches("id|\\w+Id");
+  }
+
   /** Whether its step advances an iterator, so that no later step may be written without it. */
   boolean consumes() {
     return depth > 0 && step.operation().name().equals("next");

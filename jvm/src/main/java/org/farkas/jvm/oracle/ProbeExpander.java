@@ -1,6 +1,7 @@
 package org.farkas.jvm.oracle;
 
 import java.lang.reflect.Method;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
@@ -100,6 +101,19 @@ final class ProbeExpander {
     if (probe.depth == 0 && isOperandOfEquals(step)) {
       compareHashes(probe, last.arguments().getFirst());
     }
+    Optional<Class<?>> hidden = hiddenContainer(probe);
+    if (hidden.isPresent()) {
+      JavaType[] anything = new JavaType[hidden.get().getTypeParameters().length];
+      Arrays.fill(anything, new JavaType.Wildcard(JavaType.OBJECT, false));
+      probe.delegates = true;
+      members(
+          steps.view(
+              probe,
+              View.CAST,
+              ObserverSteps.generic(hidden.get(), anything),
+              hidden.get().getName()));
+      return;
+    }
     switch (probe.after) {
       case Expected.Parts parts when parts.shape() == Shape.RECORD -> {
         if (!writable.test(parts)) {
@@ -116,6 +130,27 @@ final class ProbeExpander {
           members(probe);
       default -> {}
     }
+  }
+
+  /** The interface of a list or a map that is declared as an object, as a response's body is. */
+  private Optional<Class<?>> hiddenContainer(Probe probe) {
+    if (probe.step.type().raw() != Object.class || probe.source == Source.STATE) {
+      return Optional.empty();
+    }
+    Optional<String> className =
+        switch (probe.after) {
+          case Expected.Present(String type) -> Optional.of(type);
+          case Expected.Parts parts when !writable.test(parts) -> Optional.of(parts.type());
+          default -> Optional.empty();
+        };
+    return className
+        .flatMap(catalog.unit().classPath()::find)
+        .filter(each -> Visibility.isJdk(each) || !catalog.visibility().allows(each))
+        .flatMap(
+            actual ->
+                Stream.<Class<?>>of(Map.class, List.class)
+                    .filter(each -> each.isAssignableFrom(actual))
+                    .findFirst());
   }
 
   /** A hash code may change, but an equal object must have the same one. */

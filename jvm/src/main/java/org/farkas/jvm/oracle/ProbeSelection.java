@@ -8,9 +8,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.oracle.Probe.Source;
+import org.farkas.jvm.sequence.Operation;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Step;
 import org.jspecify.annotations.NullMarked;
@@ -28,6 +30,7 @@ final class ProbeSelection {
 
   private static final int MAX_DEFAULTS = 3;
   private static final int MAX_UNCHANGED = 2;
+  private static final int MAX_OF_LIBRARY_OBJECT = 5;
 
   private final Observers observers;
   private final Step last;
@@ -48,8 +51,24 @@ final class ProbeSelection {
         .flatMap(Probe::all)
         .forEach(probe -> asserted.apply(probe).ifPresent(value -> values.put(probe, value)));
     roots.stream().flatMap(Probe::all).forEach(this::dropRepetitions);
+    roots.stream().flatMap(Probe::all).forEach(this::dropDetailsOfLibrary);
   }
 
+  /** For a call that throws: the commands that it has called before, with their arguments. */
+  List<Probe> commands() {
+    takeCommands();
+    return chosen;
+  }
+
+  private void takeCommands() {
+    take(each -> View.CALLS.is(each.step) && tells(each), Integer.MAX_VALUE);
+    take(
+        each -> each.source == Source.CALL && each.depth == ARGUMENT_DEPTH && !isOpaque(each),
+        MAX_ARGUMENTS);
+    take(each -> each.source == Source.CALL && tells(each), MAX_PASSED);
+  }
+
+  /** For a call that returns. */
   List<Probe> chosen() {
     take(each -> each.source == Source.RESULT && each.depth == 0 && !isNew(each), 1);
     take(
@@ -60,11 +79,7 @@ final class ProbeSelection {
     take(
         each -> each.changed() && (each.depth > 0 || !isOpaque(each)) && !View.CAST.is(each.step),
         MAX_CHANGED);
-    take(each -> View.CALLS.is(each.step) && tells(each), Integer.MAX_VALUE);
-    take(
-        each -> each.source == Source.CALL && each.depth == ARGUMENT_DEPTH && !isOpaque(each),
-        MAX_ARGUMENTS);
-    take(each -> each.source == Source.CALL && tells(each), MAX_PASSED);
+    takeCommands();
     take(this::mayHaveChanged, MAX_UNCHANGED);
     if (chosen.isEmpty()) {
       roots.stream()
@@ -117,9 +132,15 @@ final class ProbeSelection {
     return probe.depth > 0 && !isOpaque(probe) && !probe.after.isDefault();
   }
 
-  /** A look-up that finds nothing says little. */
+  /** A look-up that finds nothing says little, and so does an unset property of another class. */
   private boolean isPlainDefault(Probe probe) {
+    boolean unset =
+        probe.after instanceof Expected.Literal(Object value, double _)
+            && (value == null || probe.isKey());
     return probe.after.isDefault()
+        && (!unset
+            || View.of(probe.step).isPresent()
+            || observers.isUnderTest(probe.step.operation()))
         && probe.depth <= 3
         && (probe.step.arguments().size() == 1 || View.of(probe.step).isPresent());
   }
@@ -138,6 +159,44 @@ final class ProbeSelection {
         && chosen.stream()
             .noneMatch(each -> each.changed() && probe.step.operation().name().equals("toString"))
         && observers.watches(probe.step.operation(), last.operation());
+  }
+
+  /**
+   * Of a library's object, a test asserts what the code has put into it: no default values, no
+   * getters that derive from others, and nothing of the library's objects inside it.
+   */
+  private void dropDetailsOfLibrary(Probe object) {
+    Operation source = object.step.operation();
+    boolean inner =
+        object.depth > 0 && observers.isOfLibrary(source) && source.result() != Object.class;
+    int kept = 0;
+    for (Probe each : object.children) {
+      boolean getter = observers.isOfLibrary(each.step.operation());
+      if (!(getter || inner) || !values.containsKey(each) || each.consumes()) {
+        continue;
+      }
+      boolean unset =
+          each.after.isDefault()
+              || (each.after instanceof Expected.Literal(Number number, double _)
+                  && number.doubleValue() == -1);
+      if ((unset && !each.changed())
+          || (getter
+              && (inner
+                  || isDerived(each, object)
+                  || (!isOpaque(each) && ++kept > MAX_OF_LIBRARY_OBJECT)))) {
+        values.remove(each);
+      }
+    }
+  }
+
+  /** Such as {@code getStatusCodeValue} beside {@code getStatusCode}, and {@code hasBody}. */
+  private static boolean isDerived(Probe getter, Probe object) {
+    String name = getter.step.operation().name();
+    return (getter.after instanceof Expected.Literal(Boolean _, double _) && !getter.changed())
+        || object.children.stream()
+            .map(each -> each.step.operation().name())
+            .anyMatch(
+                other -> other.length() > 3 && name.matches(Pattern.quote(other) + "[A-Z].*"));
   }
 
   private static boolean lists(String text, List<String> literals, int getters) {

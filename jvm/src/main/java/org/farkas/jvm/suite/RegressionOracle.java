@@ -101,18 +101,16 @@ final class RegressionOracle {
         test.with(
             Causes.of(catalog, plain, Objects.requireNonNull(test.run().result()), setUp, runs));
     Optional<Messages.Thrown> thrown = test.run().thrown();
-    if (thrown.isEmpty()) {
-      return explained.with(observation.of(plain, setUp, runs));
-    }
-    if (test.fault()) {
+    if (thrown.isPresent() && test.fault()) {
       return explained;
     }
-    List<Check> checks = new ArrayList<>(observation.ofSetUp(plain, setUp));
-    if (accidents.isOwnMessage(thrown.get(), plain)) {
+    TestCase observed = explained.with(observation.of(plain, setUp, runs));
+    List<Check> checks = new ArrayList<>(observed.checks());
+    if (thrown.isPresent() && accidents.isOwnMessage(thrown.get(), plain)) {
       Expected message = new Expected.Literal(thrown.get().message(), 0);
       checks.add(new Check(last, message, Check.Moment.MESSAGE, false));
     }
-    return explained.with(plain, checks);
+    return observed.with(observed.sequence(), checks);
   }
 
   /**

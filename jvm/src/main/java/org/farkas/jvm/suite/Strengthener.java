@@ -91,6 +91,7 @@ final class Strengthener implements MutantSearch.Client {
       suite.entries().set(i, withTellingValues(suite.entries().get(i), values));
     }
     suite.entries().forEach(each -> each.kills(survivors()));
+    dropRepeatedChecks();
     log("with telling values");
     new MutantSearch(catalog, search.choices(), fitness.findings(), runner, this)
         .run(
@@ -98,8 +99,23 @@ final class Strengthener implements MutantSearch.Client {
             candidates,
             rounds);
     List.copyOf(suite.entries()).stream().filter(this::isIdle).forEach(suite::removeIfRedundant);
+    dropRepeatedChecks();
     log("in the end");
     return suite.entries().stream().map(each -> each.test).toList();
+  }
+
+  /** A test loses the assertions that it repeats, if it kills its mutants without them. */
+  private void dropRepeatedChecks() {
+    RepeatedChecks repeated = new RepeatedChecks();
+    suite
+        .entries()
+        .replaceAll(
+            entry ->
+                Optional.of(repeated.shortened(entry.test))
+                    .filter(each -> !each.equals(entry.test) && !runner.budget().exhausted())
+                    .map(suite::measure)
+                    .filter(each -> each.kills(entry.killed).equals(entry.killed))
+                    .orElse(entry));
   }
 
   /** Whether a test infects no mutant of its method, such as a getter's that expects null. */

@@ -19,6 +19,7 @@ import org.farkas.jvm.names.NamedConstants;
 import org.farkas.jvm.names.ParameterNames;
 import org.farkas.jvm.oracle.Check;
 import org.farkas.jvm.oracle.View;
+import org.farkas.jvm.ranking.FaultNeeds;
 import org.farkas.jvm.run.JUnit;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.JavaType;
@@ -255,6 +256,11 @@ final class TestClassSource {
             + throwsClause(test.declaredExceptions())
             + " {",
         origin);
+    if (test.fault()) {
+      new FaultNeeds(catalog)
+          .of(test.run())
+          .ifPresent(each -> add("    " + each.comment(), origin));
+    }
     if (test.run()
         .thrown()
         .filter(each -> each.type().equals(AssertionError.class.getName()))
