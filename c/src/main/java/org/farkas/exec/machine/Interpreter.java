@@ -166,7 +166,9 @@ final class Interpreter {
           at++;
         }
         case Op.Call op -> {
+          long counted = x.state.instructions();
           calls.call(op);
+          end -= x.state.instructions() - counted; // a stub's call counts as many instructions
           if (stopAtBlocks && x.frame != frame) {
             end = executed;
           }

@@ -47,9 +47,6 @@ public final class Machine {
   /** The most instructions of a round that is seen to repeat. */
   private static final int LONGEST_ROUND = 5_000;
 
-  /** The most instructions of a run on given inputs before what its calls cost is looked at. */
-  private static final long LONGEST_PART = 200_000;
-
   /** After so many instructions a run is first looked at for whether it repeats. */
   private static final long FIRST_LOOK = 50_000;
 
@@ -356,7 +353,6 @@ public final class Machine {
     int vouched = Integer.MAX_VALUE;
     long look = inputs.stop().timer() ? FIRST_LOOK / 64 : FIRST_LOOK;
     StepResult result = interpreter.run(state, Math.min(look, maxInstructions));
-    // In parts, for calls count as many instructions, which an interpreter that runs does not see.
     while (!(result instanceof StepResult.Ended)) {
       if (result instanceof StepResult.Forked forked) {
         // Without inputs to decide about, forks only come from values that are no inputs.
@@ -369,7 +365,7 @@ public final class Machine {
         result = lookForRepetition(state);
       } else {
         long next = Math.min(look, maxInstructions) - state.instructions();
-        result = interpreter.run(state, Math.clamp(next, 1, LONGEST_PART));
+        result = interpreter.run(state, Math.max(next, 1));
       }
     }
     PathEnd end =
