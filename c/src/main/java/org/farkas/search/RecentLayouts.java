@@ -1,5 +1,6 @@
 package org.farkas.search;
 
+import org.farkas.testcase.UsedMembers;
 import java.lang.ref.SoftReference;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
@@ -17,6 +18,9 @@ import org.jspecify.annotations.NullMarked;
 final class RecentLayouts {
   private static final int KEPT = 16;
 
+  /** With more, arrays of structures multiply the objects at every level of pointers. */
+  private static final int FEW_OBJECTS = 24;
+
   private static final SequencedMap<Key, SoftReference<InputLayout>> LAYOUTS =
       new LinkedHashMap<>();
 
@@ -27,6 +31,7 @@ final class RecentLayouts {
         new Key(
             new Same<>(code.source()),
             new Same<>(code.function()),
+            code.precondition().isPresent(),
             code.variables(),
             code.options(),
             guess);
@@ -36,9 +41,8 @@ final class RecentLayouts {
     }
     InputLayout layout = kept == null ? null : kept.get();
     if (layout == null) {
-      layout =
-          LayoutBuilder.build(
-              code.source(), code.function(), code.variables(), code.options(), guess);
+      boolean large = build(code, ShapeGuess.FIRST).objects().size() > FEW_OBJECTS;
+      layout = build(code, large ? guess.withSingleRecords() : guess);
     }
     synchronized (LAYOUTS) {
       LAYOUTS.putLast(key, new SoftReference<>(layout));
@@ -49,9 +53,15 @@ final class RecentLayouts {
     return layout;
   }
 
+  private static InputLayout build(UnitCode code, ShapeGuess guess) {
+    UsedMembers members = code.precondition().isPresent() ? UsedMembers.ALL : UsedMembers.of(code.source(), code.functions());
+    return LayoutBuilder.build(code.source(), code.function(), code.variables(), code.options(), guess, members);
+  }
+
   private record Key(
       Same<SourceModel> source,
       Same<FunctionInfo> function,
+      boolean precondition,
       Set<String> variables,
       ShapeOptions options,
       ShapeGuess guess) {}

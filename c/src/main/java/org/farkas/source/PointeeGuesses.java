@@ -15,11 +15,12 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param casts by pointer, the structures that it is converted to or from
  * @param flows by pointer, the pointers that get its value
+ * @param members by function, the names of the members that it mentions
  */
 @NullMarked
 public record PointeeGuesses(
-    Map<String, List<CType.Record>> casts, Map<String, List<String>> flows) {
-  public static final PointeeGuesses NONE = new PointeeGuesses(Map.of(), Map.of());
+    Map<String, List<CType.Record>> casts, Map<String, List<String>> flows, Map<String, List<String>> members) {
+  public static final PointeeGuesses NONE = new PointeeGuesses(Map.of(), Map.of(), Map.of());
 
   public static String member(CType.Record record, String name) {
     return record.spelling() + "." + name;
@@ -60,7 +61,9 @@ public record PointeeGuesses(
                     types.stream().map(imported).map(CType.Record.class::cast).toList()));
     Map<String, List<String>> allFlows = new TreeMap<>(flows);
     other.flows.forEach((key, targets) -> add(allFlows, key, targets));
-    return new PointeeGuesses(allCasts, allFlows);
+    Map<String, List<String>> allMembers = new TreeMap<>(members);
+    other.members.forEach((key, names) -> add(allMembers, key, names));
+    return new PointeeGuesses(allCasts, allFlows, allMembers);
   }
 
   /** Adds values to those of a key, without duplicates. */

@@ -40,13 +40,16 @@ public final class LayoutBuilder {
   private final ShapeGuess guess;
   private final Map<Integer, ArrayRoom.Room> rooms;
   private final ObjectDrafts drafts;
+  private final UsedMembers members;
   private long largeBytes;
 
   private LayoutBuilder(
       SourceModel source,
       ShapeOptions options,
       ShapeGuess guess,
-      Map<Integer, ArrayRoom.Room> rooms) {
+      Map<Integer, ArrayRoom.Room> rooms,
+      UsedMembers members) {
+    this.members = members;
     this.source = source;
     this.options = options;
     this.guess = guess;
@@ -68,12 +71,24 @@ public final class LayoutBuilder {
       Set<String> variables,
       ShapeOptions options,
       ShapeGuess guess) {
-    LayoutBuilder builder = new LayoutBuilder(source, options, guess, Map.of());
+    return build(source, function, variables, options, guess, UsedMembers.ALL);
+  }
+
+  /** The same, where only some members lead to objects, unless the user speaks of members. */
+  public static InputLayout build(
+      SourceModel source,
+      FunctionInfo function,
+      Set<String> variables,
+      ShapeOptions options,
+      ShapeGuess guess,
+      UsedMembers used) {
+    UsedMembers members = options.longestPath() > 1 ? UsedMembers.ALL : used.at(guess.pointerDepth());
+    LayoutBuilder builder = new LayoutBuilder(source, options, guess, Map.of(), members);
     builder.lay(function, variables);
     Map<Integer, ArrayRoom.Room> rooms =
         ArrayRoom.of(builder.drafts.all(), builder.drafts.freeBytes());
     if (!rooms.isEmpty()) {
-      builder = new LayoutBuilder(source, options, guess, rooms);
+      builder = new LayoutBuilder(source, options, guess, rooms, members);
       builder.lay(function, variables);
     }
     ArrayRoom.addUnlisted(builder.drafts.all());
@@ -83,7 +98,7 @@ public final class LayoutBuilder {
   private void lay(FunctionInfo function, Set<String> variables) {
     boolean program = VolatileReads.runBy(function.name()).equals("main");
     Optional<Preparation> preparation = Preparation.named(function.name(), source);
-    PointerDrafts pointers = new PointerDrafts(source, options, guess, drafts, rooms, program);
+    PointerDrafts pointers = new PointerDrafts(source, options, guess, drafts, rooms, program, members);
     for (int i = 0; i < function.parameters().size(); i++) {
       FunctionInfo.Parameter parameter = function.parameters().get(i);
       String name = CallSequence.nameOf(parameter, i);

@@ -34,10 +34,14 @@ final class PointerDrafts {
   private final ObjectDrafts drafts;
   private final Map<Integer, ArrayRoom.Room> rooms;
   private final boolean program;
+  private final UsedMembers members;
   private final Map<CType.Function, List<PointerTarget>> functions = new IdentityHashMap<>();
 
   /** Whether the pointers that are added lie far into an array of a large variable. */
   private boolean far;
+
+  /** Whether they lie in a member that the unit never names. */
+  private boolean unused;
 
   /** What the program takes the {@code void *} for that is being added. */
   private Supplier<List<CType.Record>> guesses = List::of;
@@ -52,7 +56,9 @@ final class PointerDrafts {
       ShapeGuess guess,
       ObjectDrafts drafts,
       Map<Integer, ArrayRoom.Room> rooms,
-      boolean program) {
+      boolean program,
+      UsedMembers members) {
+    this.members = members;
     this.source = source;
     this.options = options;
     this.guess = guess;
@@ -134,12 +140,15 @@ final class PointerDrafts {
                   .pointees()
                   .guesses()
                   .of(PointeeGuesses.member(record.declared(), field.name()));
+      boolean outer = unused;
+      unused |= !members.has(field);
       addSlots(
           draft,
           field.type(),
           offset + field.offsetBits() / 8,
           ScalarCell.memberName(path, field.name()),
           source.pointees().member(record.declared(), field.name()));
+      unused = outer;
     }
   }
 
@@ -196,7 +205,7 @@ final class PointerDrafts {
       }
       return slot;
     }
-    if (far || owner.depth >= guess.pointerDepth() || drafts.full(owner)) {
+    if (far || unused || owner.depth >= guess.pointerDepth() || drafts.full(owner)) {
       slot.choices.add(new PointerTarget.Beyond());
       return slot;
     }

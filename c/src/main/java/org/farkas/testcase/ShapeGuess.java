@@ -67,6 +67,11 @@ public record ShapeGuess(
     return with(depth, sharing, grown, leads, kin);
   }
 
+  /** This guess with one structure behind each pointer to structures. */
+  public ShapeGuess withSingleRecords() {
+    return new ShapeGuess(scalarCapacity, 1, pointerCapacity, stringCapacity, pointerDepth, sharing, grown, leads, kin);
+  }
+
   /** This guess with or without sharing. */
   public ShapeGuess withSharing(boolean share) {
     return with(pointerDepth, share, grown, leads, kin);

@@ -1,5 +1,6 @@
 package org.farkas.exec.machine;
 
+import org.farkas.testcase.UsedMembers;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -72,6 +73,7 @@ final class ProgramImage {
   private int undefinedConstants;
   private Set<String> escapingVariables;
   private final Map<String, Set<String>> reachable = new HashMap<>();
+  private final Map<String, UsedMembers> usedMembers = new HashMap<>();
 
   ProgramImage(
       Module module,
@@ -103,6 +105,11 @@ final class ProgramImage {
   Set<String> reachableFrom(String function) {
     return reachable.computeIfAbsent(
         function, _ -> CallGraph.of(module).reachableFrom(List.of(function)));
+  }
+
+  /** The members that a function and its callees name. */
+  UsedMembers usedMembers(String function) {
+    return usedMembers.computeIfAbsent(function, _ -> UsedMembers.of(source, reachableFrom(function)));
   }
 
   /** Whether a function is defined in the user's file rather than in a library model. */

@@ -1,5 +1,6 @@
 package org.farkas.exec.machine;
 
+import org.farkas.testcase.UsedMembers;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -70,10 +71,11 @@ public final class StubObjects {
    *
    * @param firstId of the first of them
    */
-  record Room(InputLayout layout, int firstId) {
-    static Room in(InputState inputs) {
-      return new Room(inputs.layout(), inputs.nextId());
-    }
+  record Room(InputLayout layout, int firstId, UsedMembers members) {}
+
+  Room room(InputState inputs) {
+    InputLayout layout = inputs.layout();
+    return new Room(layout, inputs.nextId(), program.usedMembers(layout.function()).at(layout.maxStubDepth()));
   }
 
   /**
@@ -84,7 +86,7 @@ public final class StubObjects {
   List<InputObject> result(
       String function, int call, CType type, InputState inputs, boolean forReading) {
     List<InputObject> made =
-        result(function, call, typed(function, type), Room.in(inputs), forReading);
+        result(function, call, typed(function, type), room(inputs), forReading);
     if (program.promises(function).contains(Function.Promise.NOT_NULL)) {
       made.set(0, neverNull(made.getFirst()));
     }
@@ -123,12 +125,12 @@ public final class StubObjects {
    */
   public static List<InputObject> stream(
       String function, int call, CType type, InputLayout layout, int firstId, boolean forReading) {
-    return result(function, call, type, new Room(layout, firstId), forReading);
+    return result(function, call, type, new Room(layout, firstId, UsedMembers.ALL), forReading);
   }
 
   List<InputObject> output(
       String function, int call, int parameter, StubBuffers.Extent extent, InputState inputs) {
-    return output(function, call, parameter, extent, Room.in(inputs));
+    return output(function, call, parameter, extent, room(inputs));
   }
 
   static List<InputObject> output(
@@ -151,7 +153,7 @@ public final class StubObjects {
       Room room,
       boolean forReading) {
     List<InputObject> made =
-        StubPointees.objects(origin, name, type, count, room.layout(), room.firstId());
+        StubPointees.objects(origin, name, type, count, room);
     boolean opened =
         origin instanceof InputObject.StubResult stub && StreamFunctions.opens(stub.function());
     if (opened) {

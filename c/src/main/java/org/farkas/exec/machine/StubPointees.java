@@ -1,5 +1,6 @@
 package org.farkas.exec.machine;
 
+import org.farkas.testcase.UsedMembers;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,27 +42,27 @@ final class StubPointees {
 
   private final InputLayout layout;
   private final int firstId;
+  private final UsedMembers members;
   private final Queue<Draft> drafts = new ArrayDeque<>();
   private int drafted;
 
-  private StubPointees(InputLayout layout, int firstId) {
-    this.layout = layout;
-    this.firstId = firstId;
+  /** Whether the pointers that are added lie in a member that the unit never names. */
+  private boolean unused;
+
+  private StubPointees(StubObjects.Room room) {
+    this.layout = room.layout();
+    this.firstId = room.firstId();
+    this.members = room.members();
   }
 
-  /**
-   * The object itself first.
-   *
-   * @param firstId its number; the others' follow
-   */
+  /** The object itself first. */
   static List<InputObject> objects(
       InputObject.Origin origin,
       String name,
       CType type,
       long count,
-      InputLayout layout,
-      int firstId) {
-    StubPointees pointees = new StubPointees(layout, firstId);
+      StubObjects.Room room) {
+    StubPointees pointees = new StubPointees(room);
     pointees.draft(origin, name, type, count, false, 0);
     List<InputObject> made = new ArrayList<>();
     while (!pointees.drafts.isEmpty()) {
@@ -129,7 +130,10 @@ final class StubPointees {
       Draft owner, String path, CType.Field field, long offset, List<PointerSlot> slots) {
     if (!field.bitField()) {
       String member = ScalarCell.memberName(path, field.name());
+      boolean outer = unused;
+      unused |= !members.has(field);
       addSlots(owner, member, field.type(), offset + field.offsetBits() / 8, slots);
+      unused = outer;
     }
   }
 
@@ -155,7 +159,7 @@ final class StubPointees {
     CType pointee = pointer.pointee();
     if (pointee instanceof CType.Function function) {
       choices.add(new PointerTarget.Function(StubNames.forPointerTo(function)));
-    } else if (owner.depth() >= layout.maxStubDepth()
+    } else if (unused || owner.depth() >= layout.maxStubDepth()
         || drafted >= MAX_OBJECTS
         || unknowable(pointee)) {
       choices.add(new PointerTarget.Beyond());

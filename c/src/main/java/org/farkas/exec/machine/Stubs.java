@@ -37,6 +37,9 @@ final class Stubs {
    */
   private static final long COST_OF_A_CALL = 100;
 
+  /** In instructions, for each byte that a call makes an input: its variable takes memory. */
+  private static final long COST_OF_A_BYTE = 10;
+
   private static final int MAX_CLEARED_BYTES = 32;
 
   private final Execution x;
@@ -188,6 +191,7 @@ final class Stubs {
     inputs.addDynamic(
         fresh, fresh.stream().map(object -> inputMemory.allocate(x.state, object)).toList());
     for (InputObject object : fresh) {
+      x.state.count(COST_OF_A_BYTE * object.sizeBytes());
       inputMemory.makeSymbolic(
           x.state, object, inputs.objects().get(object.id()), ShapeOptions.DEFAULT);
     }
@@ -308,7 +312,7 @@ final class Stubs {
       }
       inputs
           .unplanned()
-          .add(name, inputs.callsOf(name) - 1, objects.typed(name, type.result()), unset, cleared);
+          .add(name, inputs.callsOf(name) - 1, objects.typed(name, type.result()), unset, cleared, objects.room(inputs).members());
     }
   }
 

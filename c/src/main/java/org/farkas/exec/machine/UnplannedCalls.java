@@ -1,5 +1,6 @@
 package org.farkas.exec.machine;
 
+import org.farkas.testcase.UsedMembers;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -43,13 +44,16 @@ final class UnplannedCalls {
       Map<Integer, StubBuffers.Extent> cleared) {}
 
   private final List<Call> calls = new ArrayList<>();
+  private UsedMembers members = UsedMembers.ALL;
 
   void add(
       String function,
       int number,
       CType result,
       Map<Integer, StubBuffers.Extent> unset,
-      Map<Integer, StubBuffers.Extent> cleared) {
+      Map<Integer, StubBuffers.Extent> cleared,
+      UsedMembers used) {
+    members = used;
     if (number < MAX_CALLS_PER_FUNCTION) {
       calls.add(new Call(function, number, result, unset, cleared));
     }
@@ -93,7 +97,7 @@ final class UnplannedCalls {
   }
 
   private InputVector planned(InputVector inputs, Map<String, Integer> lastNeeded) {
-    Completion completion = new Completion(inputs);
+    Completion completion = new Completion(inputs, members);
     // The planned calls of a function are numbered without gaps.
     calls.stream()
         .filter(call -> call.number() <= lastNeeded.getOrDefault(call.function(), -1))
@@ -103,11 +107,13 @@ final class UnplannedCalls {
 
   private static final class Completion {
     private final InputVector original;
+    private final UsedMembers members;
     private final List<InputObject> objects;
     private final List<ObjectValue> values;
     private final List<StubCall> planned;
 
-    Completion(InputVector original) {
+    Completion(InputVector original, UsedMembers members) {
+      this.members = members;
       this.original = original;
       this.objects = new ArrayList<>(original.dynamicObjects());
       this.values = new ArrayList<>(original.values());
@@ -137,7 +143,7 @@ final class UnplannedCalls {
     }
 
     private StubObjects.Room room() {
-      return new StubObjects.Room(original.layout(), values.size());
+      return new StubObjects.Room(original.layout(), values.size(), members);
     }
 
     /** Adds objects that hold zeros and null pointers, and returns the id of the first. */

@@ -116,8 +116,7 @@ final class BoundedRound implements AutoCloseable {
 
     this.plan = plan;
     this.layout =
-        LayoutBuilder.build(
-            task.source(), task.function(), task.variables(), task.options(), plan.guess());
+        task.layout(plan.guess());
     this.terms = Simplifications.newContext();
     terms.treatIndeterminateAsFree();
     this.machine =

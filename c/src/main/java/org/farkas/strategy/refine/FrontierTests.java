@@ -90,8 +90,7 @@ final class FrontierTests {
   private void use(ShapeGuess next) {
     guess = next;
     layout =
-        LayoutBuilder.build(
-            task.source(), task.function(), task.variables(), task.options(), guess);
+        task.layout(guess);
   }
 
   Runs runs() {

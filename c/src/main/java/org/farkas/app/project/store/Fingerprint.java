@@ -1,5 +1,6 @@
 package org.farkas.app.project.store;
 
+import org.farkas.testcase.LayoutBuilder;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -49,7 +50,7 @@ public record Fingerprint(String code, String numbering) {
     TypeDescription types = new TypeDescription(text);
     for (UnitCode unit : units) {
       symbols.addAll(unit.functions());
-      unit.layout(ShapeGuess.FIRST)
+      LayoutBuilder.build(unit.source(), unit.function(), unit.variables(), unit.options(), ShapeGuess.FIRST)
           .objects()
           .forEach(
               object ->

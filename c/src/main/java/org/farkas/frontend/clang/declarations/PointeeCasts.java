@@ -1,5 +1,8 @@
 package org.farkas.frontend.clang.declarations;
 
+import static org.bytedeco.llvm.global.clang.CXCursor_MemberRefExpr;
+import java.util.TreeSet;
+import java.util.Set;
 import static org.bytedeco.llvm.global.clang.CXBinaryOperator_Assign;
 import static org.bytedeco.llvm.global.clang.CXCursor_ArraySubscriptExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_CStyleCastExpr;
@@ -46,6 +49,8 @@ final class PointeeCasts {
   private final CTypeReader types;
   private final Map<String, List<CType.Record>> casts = new TreeMap<>();
   private final Map<String, List<String>> flows = new TreeMap<>();
+  private final Map<String, List<String>> members = new TreeMap<>();
+  private final Set<String> mentioned = new TreeSet<>();
   private String function = "";
   private List<String> parameters = List.of();
 
@@ -59,16 +64,20 @@ final class PointeeCasts {
         IntStream.range(0, clang_Cursor_getNumArguments(definition.cursor()))
             .mapToObj(i -> spelling(clang_Cursor_getArgument(definition.cursor(), i)))
             .toList();
+    mentioned.clear();
     visit(definition);
+    members.put(function, List.copyOf(mentioned));
   }
 
   PointeeGuesses all() {
-    return new PointeeGuesses(casts, flows);
+    return new PointeeGuesses(casts, flows, members);
   }
 
   private void visit(AstNode node) {
     if (node.kind() == CXCursor_CStyleCastExpr || Expressions.implicitCast(node)) {
       pointer(node.lastChild()).ifPresent(from -> cast(from, node.type()));
+    } else if (node.kind() == CXCursor_MemberRefExpr) {
+      mentioned.add(spelling(node.cursor()));
     } else if (node.binary(CXBinaryOperator_Assign)) {
       pointer(node.child(0)).ifPresent(to -> assigned(node.child(1), to));
     } else if (node.kind() == CXCursor_VarDecl
