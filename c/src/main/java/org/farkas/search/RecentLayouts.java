@@ -1,6 +1,5 @@
 package org.farkas.search;
 
-import org.farkas.testcase.UsedMembers;
 import java.lang.ref.SoftReference;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
@@ -11,6 +10,7 @@ import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.LayoutBuilder;
 import org.farkas.testcase.ShapeGuess;
 import org.farkas.testcase.ShapeOptions;
+import org.farkas.testcase.UsedMembers;
 import org.jspecify.annotations.NullMarked;
 
 /** The layouts last built: all searches of a unit ask for the same few, which can be large. */
@@ -54,8 +54,12 @@ final class RecentLayouts {
   }
 
   private static InputLayout build(UnitCode code, ShapeGuess guess) {
-    UsedMembers members = code.precondition().isPresent() ? UsedMembers.ALL : UsedMembers.of(code.source(), code.functions());
-    return LayoutBuilder.build(code.source(), code.function(), code.variables(), code.options(), guess, members);
+    UsedMembers members =
+        code.precondition().isPresent()
+            ? UsedMembers.ALL
+            : UsedMembers.of(code.source(), code.functions());
+    return LayoutBuilder.build(
+        code.source(), code.function(), code.variables(), code.options(), guess, members);
   }
 
   private record Key(

@@ -19,7 +19,9 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record PointeeGuesses(
-    Map<String, List<CType.Record>> casts, Map<String, List<String>> flows, Map<String, List<String>> members) {
+    Map<String, List<CType.Record>> casts,
+    Map<String, List<String>> flows,
+    Map<String, List<String>> members) {
   public static final PointeeGuesses NONE = new PointeeGuesses(Map.of(), Map.of(), Map.of());
 
   public static String member(CType.Record record, String name) {

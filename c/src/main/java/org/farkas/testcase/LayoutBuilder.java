@@ -82,7 +82,8 @@ public final class LayoutBuilder {
       ShapeOptions options,
       ShapeGuess guess,
       UsedMembers used) {
-    UsedMembers members = options.longestPath() > 1 ? UsedMembers.ALL : used.at(guess.pointerDepth());
+    UsedMembers members =
+        options.longestPath() > 1 ? UsedMembers.ALL : used.at(guess.pointerDepth());
     LayoutBuilder builder = new LayoutBuilder(source, options, guess, Map.of(), members);
     builder.lay(function, variables);
     Map<Integer, ArrayRoom.Room> rooms =
@@ -98,7 +99,8 @@ public final class LayoutBuilder {
   private void lay(FunctionInfo function, Set<String> variables) {
     boolean program = VolatileReads.runBy(function.name()).equals("main");
     Optional<Preparation> preparation = Preparation.named(function.name(), source);
-    PointerDrafts pointers = new PointerDrafts(source, options, guess, drafts, rooms, program, members);
+    PointerDrafts pointers =
+        new PointerDrafts(source, options, guess, drafts, rooms, program, members);
     for (int i = 0; i < function.parameters().size(); i++) {
       FunctionInfo.Parameter parameter = function.parameters().get(i);
       String name = CallSequence.nameOf(parameter, i);

@@ -69,7 +69,16 @@ public record ShapeGuess(
 
   /** This guess with one structure behind each pointer to structures. */
   public ShapeGuess withSingleRecords() {
-    return new ShapeGuess(scalarCapacity, 1, pointerCapacity, stringCapacity, pointerDepth, sharing, grown, leads, kin);
+    return new ShapeGuess(
+        scalarCapacity,
+        1,
+        pointerCapacity,
+        stringCapacity,
+        pointerDepth,
+        sharing,
+        grown,
+        leads,
+        kin);
   }
 
   /** This guess with or without sharing. */

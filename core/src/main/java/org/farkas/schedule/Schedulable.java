@@ -31,7 +31,10 @@ public interface Schedulable extends AutoCloseable {
     return false;
   }
 
-  /** How much time each of the other searches gets before this one starts. */
+  /**
+   * How much time each of the other searches gets before this one starts; or it before them, if
+   * negative.
+   */
   default long joinsAfterMillis() {
     return 0;
   }

@@ -32,6 +32,11 @@ final class Turns<T> {
   /** So few targets that are left may well be infeasible: provers need not wait any longer. */
   private static final int FEW = 6;
 
+  /** A turn is free if it decides at least so many targets, each in so little time. */
+  private static final int FREE_TARGETS = 10;
+
+  private static final long FREE_MILLIS = 50;
+
   /** What of its time the search that decides most is not charged for. */
   private static final double GREATEST_DISCOUNT = 0.75;
 
@@ -130,7 +135,9 @@ final class Turns<T> {
     contender.rate = decided == 0 ? 0 : (contender.rate + (double) decided / used) / 2;
     double greatest = contenders.stream().mapToDouble(each -> each.rate).max().orElseThrow();
     double discount = greatest == 0 ? 0 : GREATEST_DISCOUNT * contender.rate / greatest;
-    contender.chargedMillis += used * Math.min(chargedInVain.applyAsDouble(who), 1 - discount);
+    if (decided < FREE_TARGETS || open - decided <= FEW || used > FREE_MILLIS * decided) {
+      contender.chargedMillis += used * Math.min(chargedInVain.applyAsDouble(who), 1 - discount);
+    }
     contender.nextMillis = Math.min(LAST_MILLIS, contender.nextMillis * 4 / 3);
     if (!left) {
       contenders.remove(contender);

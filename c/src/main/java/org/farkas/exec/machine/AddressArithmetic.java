@@ -3,6 +3,7 @@ package org.farkas.exec.machine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.farkas.exec.library.LibraryNames;
 import org.farkas.exec.memory.Addresses;
 import org.farkas.exec.memory.ChoicePointer;
 import org.farkas.exec.memory.ChoicePointer.Option;
@@ -300,8 +301,22 @@ final class AddressArithmetic {
     if (first != second && first.literal() && second.literal() && mayOverlap(left, right)) {
       return x.terms.eq(number(left, width), number(right, width));
     }
+    if (firstNumber && left.bits() < 0 || secondNumber && right.bits() < 0) {
+      presumeNoErrorNumber(firstNumber ? second : first);
+    }
     // Different objects never share an address, and none lies where no program has any.
     return x.terms.bool(false);
+  }
+
+  /** A stub gives NULL or an object, but a function such as {@code mmap} also gives -1. */
+  private void presumeNoErrorNumber(MemoryObject object) {
+    if (object.input().map(InputObject::origin).orElse(null) instanceof InputObject.Pointee pointee
+        && x.state.inputState().input(pointee.owner()).origin()
+            instanceof InputObject.StubResult result) {
+      x.decisions.presume(
+          "%s() returns no negative number as a pointer"
+              .formatted(LibraryNames.spelled(result.function())));
+    }
   }
 
   /** Whether literals may be parts of one array, as far as their contents go (C11 6.4.5p7). */

@@ -1,6 +1,5 @@
 package org.farkas.exec.machine;
 
-import org.farkas.testcase.UsedMembers;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -42,6 +41,7 @@ import org.farkas.testcase.InputObject;
 import org.farkas.testcase.LayoutBuilder;
 import org.farkas.testcase.PointerSlot;
 import org.farkas.testcase.StubNames;
+import org.farkas.testcase.UsedMembers;
 import org.farkas.testcase.VerifierFunctions;
 
 /** The program as all states share it: decoded functions, global objects, initial memory. */
@@ -109,7 +109,8 @@ final class ProgramImage {
 
   /** The members that a function and its callees name. */
   UsedMembers usedMembers(String function) {
-    return usedMembers.computeIfAbsent(function, _ -> UsedMembers.of(source, reachableFrom(function)));
+    return usedMembers.computeIfAbsent(
+        function, _ -> UsedMembers.of(source, reachableFrom(function)));
   }
 
   /** Whether a function is defined in the user's file rather than in a library model. */

@@ -1,6 +1,5 @@
 package org.farkas.exec.machine;
 
-import org.farkas.testcase.UsedMembers;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -13,6 +12,7 @@ import org.farkas.testcase.InputObject;
 import org.farkas.testcase.PointerSlot;
 import org.farkas.testcase.PointerTarget;
 import org.farkas.testcase.StubNames;
+import org.farkas.testcase.UsedMembers;
 
 /** The input objects that a stub's call makes. */
 public final class StubObjects {
@@ -75,7 +75,8 @@ public final class StubObjects {
 
   Room room(InputState inputs) {
     InputLayout layout = inputs.layout();
-    return new Room(layout, inputs.nextId(), program.usedMembers(layout.function()).at(layout.maxStubDepth()));
+    return new Room(
+        layout, inputs.nextId(), program.usedMembers(layout.function()).at(layout.maxStubDepth()));
   }
 
   /**
@@ -152,8 +153,7 @@ public final class StubObjects {
       long count,
       Room room,
       boolean forReading) {
-    List<InputObject> made =
-        StubPointees.objects(origin, name, type, count, room);
+    List<InputObject> made = StubPointees.objects(origin, name, type, count, room);
     boolean opened =
         origin instanceof InputObject.StubResult stub && StreamFunctions.opens(stub.function());
     if (opened) {

@@ -1,6 +1,5 @@
 package org.farkas.exec.machine;
 
-import org.farkas.testcase.UsedMembers;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +12,7 @@ import org.farkas.testcase.PointerTarget;
 import org.farkas.testcase.ScalarCell;
 import org.farkas.testcase.StubNames;
 import org.farkas.testcase.UnionSlots;
+import org.farkas.testcase.UsedMembers;
 
 /**
  * An input object that a stub's call makes, with what its pointers lead to: nearer objects first,
@@ -57,11 +57,7 @@ final class StubPointees {
 
   /** The object itself first. */
   static List<InputObject> objects(
-      InputObject.Origin origin,
-      String name,
-      CType type,
-      long count,
-      StubObjects.Room room) {
+      InputObject.Origin origin, String name, CType type, long count, StubObjects.Room room) {
     StubPointees pointees = new StubPointees(room);
     pointees.draft(origin, name, type, count, false, 0);
     List<InputObject> made = new ArrayList<>();
@@ -159,7 +155,8 @@ final class StubPointees {
     CType pointee = pointer.pointee();
     if (pointee instanceof CType.Function function) {
       choices.add(new PointerTarget.Function(StubNames.forPointerTo(function)));
-    } else if (unused || owner.depth() >= layout.maxStubDepth()
+    } else if (unused
+        || owner.depth() >= layout.maxStubDepth()
         || drafted >= MAX_OBJECTS
         || unknowable(pointee)) {
       choices.add(new PointerTarget.Beyond());

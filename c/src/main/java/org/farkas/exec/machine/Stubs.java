@@ -312,7 +312,13 @@ final class Stubs {
       }
       inputs
           .unplanned()
-          .add(name, inputs.callsOf(name) - 1, objects.typed(name, type.result()), unset, cleared, objects.room(inputs).members());
+          .add(
+              name,
+              inputs.callsOf(name) - 1,
+              objects.typed(name, type.result()),
+              unset,
+              cleared,
+              objects.room(inputs).members());
     }
   }
 

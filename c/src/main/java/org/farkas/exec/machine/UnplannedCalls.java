@@ -1,6 +1,5 @@
 package org.farkas.exec.machine;
 
-import org.farkas.testcase.UsedMembers;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -16,6 +15,7 @@ import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.PointerSlot;
 import org.farkas.testcase.PointerTarget;
 import org.farkas.testcase.StubCall;
+import org.farkas.testcase.UsedMembers;
 import org.jspecify.annotations.NullMarked;
 
 /**

@@ -1,6 +1,8 @@
 package org.farkas.proof.walk;
 
 import java.util.List;
+import java.util.Set;
+import org.farkas.cfg.CallGraph;
 import org.farkas.proof.query.Unit;
 import org.farkas.source.CallSequence;
 import org.farkas.testcase.Aliases;
@@ -8,6 +10,8 @@ import org.farkas.testcase.BaseAddresses;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.LayoutBuilder;
 import org.farkas.testcase.ShapeGuess;
+import org.farkas.testcase.SharedChoices;
+import org.farkas.testcase.UsedMembers;
 
 /** The layout of inputs that the checker goes by: first guesses of sizes, all ways to share. */
 final class CheckedLayout {
@@ -15,6 +19,16 @@ final class CheckedLayout {
 
   /** Pointers that are equal have objects of their own here; {@link FixedByUser} says the rest. */
   static InputLayout of(Unit unit) {
+    InputLayout whole = of(unit, UsedMembers.ALL);
+    if (SharedChoices.complete(whole)) {
+      return whole;
+    }
+    Set<String> functions =
+        CallGraph.of(unit.module()).reachableFrom(List.of(unit.function().name()));
+    return of(unit, UsedMembers.of(unit.source(), functions));
+  }
+
+  private static InputLayout of(Unit unit, UsedMembers members) {
     List<Aliases.Alias> mayShare =
         unit.shapes().aliases().stream().filter(alias -> !alias.equal()).toList();
     return LayoutBuilder.build(
@@ -22,7 +36,8 @@ final class CheckedLayout {
         unit.function(),
         unit.variables(),
         unit.shapes().with(mayShare),
-        withRegisters(unit, ShapeGuess.FIRST.withSharing(true)));
+        withRegisters(unit, ShapeGuess.FIRST.withSharing(true)),
+        members);
   }
 
   /** A guess with memory where the user says that a parameter is an address. */

@@ -42,7 +42,6 @@ import org.farkas.solve.Answer;
 import org.farkas.solve.Solver;
 import org.farkas.solve.chain.SolverStatistics;
 import org.farkas.testcase.InputLayout;
-import org.farkas.testcase.LayoutBuilder;
 import org.farkas.trace.Trace;
 
 /**
@@ -115,8 +114,7 @@ final class BoundedRound implements AutoCloseable {
     this.task = task;
 
     this.plan = plan;
-    this.layout =
-        task.layout(plan.guess());
+    this.layout = task.layout(plan.guess());
     this.terms = Simplifications.newContext();
     terms.treatIndeterminateAsFree();
     this.machine =

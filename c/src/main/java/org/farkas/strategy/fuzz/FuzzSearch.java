@@ -40,6 +40,10 @@ public final class FuzzSearch implements Search {
   /** With so many open targets, it follows the solvers' first slices, and waits for no stall. */
   private static final int MANY_TARGETS = 80;
 
+  /** With so many, solvers take seconds to prepare, and it goes ahead of them. */
+  private static final int VERY_MANY_TARGETS = 400;
+
+  private static final long LEAD_MILLIS = 500;
   private static final long JOINS_AFTER_MILLIS = 200;
   private static final long BATCH_NANOS = 30_000_000;
   private static final long BATCH_OVERHEAD_NANOS = 1_500_000;
@@ -84,6 +88,9 @@ public final class FuzzSearch implements Search {
 
   @Override
   public long joinsAfterMillis() {
+    if (task.ledger().undecided().size() >= VERY_MANY_TARGETS) {
+      return -LEAD_MILLIS;
+    }
     return isLarge() ? 0 : JOINS_AFTER_MILLIS;
   }
 

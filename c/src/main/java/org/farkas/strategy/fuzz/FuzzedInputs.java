@@ -244,6 +244,14 @@ final class FuzzedInputs {
         choices.add(place);
       }
     }
+    // A native run does not notice that it reads the structure around a part that has none.
+    List<PointerTarget.Into> inContainers =
+        places.stream()
+            .filter(place -> base.object(place.object()).name().endsWith("*)" + slot.path() + ")"))
+            .toList();
+    if (!cursor && !inContainers.isEmpty()) {
+      choices = new ArrayList<>(inContainers);
+    }
     slot.choices().stream()
         .filter(
             each -> !(each instanceof PointerTarget.Into || each instanceof PointerTarget.Beyond))

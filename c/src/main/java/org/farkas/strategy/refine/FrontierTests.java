@@ -38,7 +38,6 @@ import org.farkas.solve.Query;
 import org.farkas.solve.Solver;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputVector;
-import org.farkas.testcase.LayoutBuilder;
 import org.farkas.testcase.ShapeGuess;
 
 /**
@@ -89,8 +88,7 @@ final class FrontierTests {
 
   private void use(ShapeGuess next) {
     guess = next;
-    layout =
-        task.layout(guess);
+    layout = task.layout(guess);
   }
 
   Runs runs() {

@@ -1,6 +1,5 @@
 package org.farkas.app.project.store;
 
-import org.farkas.testcase.LayoutBuilder;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -20,6 +19,7 @@ import org.farkas.ir.Operands;
 import org.farkas.ir.Value;
 import org.farkas.ir.text.IrPrinter;
 import org.farkas.search.UnitCode;
+import org.farkas.testcase.LayoutBuilder;
 import org.farkas.testcase.ShapeGuess;
 import org.jspecify.annotations.NullMarked;
 
@@ -50,7 +50,8 @@ public record Fingerprint(String code, String numbering) {
     TypeDescription types = new TypeDescription(text);
     for (UnitCode unit : units) {
       symbols.addAll(unit.functions());
-      LayoutBuilder.build(unit.source(), unit.function(), unit.variables(), unit.options(), ShapeGuess.FIRST)
+      LayoutBuilder.build(
+              unit.source(), unit.function(), unit.variables(), unit.options(), ShapeGuess.FIRST)
           .objects()
           .forEach(
               object ->
