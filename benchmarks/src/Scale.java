@@ -97,10 +97,10 @@ public final class Scale {
     Measured small = module(functions / 10);
     Measured large = module(functions);
     Results.row(
-        table, functions / 10 + " functions", small.seconds(), small.peakKibibytes() >> 10, "");
+        table, functions / 10 + " functions, `--strengthen off`", small.seconds(), small.peakKibibytes() >> 10, "");
     Results.row(
         table,
-        functions + " functions",
+        functions + " functions, `--strengthen off`",
         large.seconds(),
         large.peakKibibytes() >> 10,
         String.format(Locale.ROOT, "%.2f times the time", large.seconds() / small.seconds()));
@@ -112,6 +112,7 @@ public final class Scale {
             Arguments.ROOT.resolve("farkas").toString(),
             "generate",
             Projects.module(scratch, functions).toString(),
+            "--strengthen=off",
             "--out",
             scratch.resolve("out" + functions).toString());
     return Measured.run(command, scratch).decided();

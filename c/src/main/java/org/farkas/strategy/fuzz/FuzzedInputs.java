@@ -244,7 +244,7 @@ final class FuzzedInputs {
         choices.add(place);
       }
     }
-    // A native run does not notice that it reads the structure around a part that has none.
+    // Without the structure around it, a part ends most runs in a fault.
     List<PointerTarget.Into> inContainers =
         places.stream()
             .filter(place -> base.object(place.object()).name().endsWith("*)" + slot.path() + ")"))
