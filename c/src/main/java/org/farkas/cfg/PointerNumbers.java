@@ -1,5 +1,9 @@
 package org.farkas.cfg;
 
+import org.farkas.ir.Block;
+import org.farkas.ir.Value;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.Collection;
 import org.farkas.ir.Function;
 import org.farkas.ir.Instruction;
@@ -20,12 +24,24 @@ public final class PointerNumbers {
         .anyMatch(function -> function != null && areMadeBy(function));
   }
 
+  /** The difference of two pointers says nothing of where they lie. */
   private static boolean areMadeBy(Function function) {
-    return function.blocks().stream()
-        .flatMap(block -> block.instructions().stream())
-        .anyMatch(
-            instruction ->
-                instruction instanceof Instruction.Convert convert
-                    && convert.conversion() == Instruction.Conversion.POINTER_TO_INT);
+    Set<Value> numbers = new HashSet<>();
+    Set<Value> subtracted = new HashSet<>();
+    for (Block block : function.blocks()) {
+      for (Instruction instruction : block.instructions()) {
+        if (instruction instanceof Instruction.Convert convert
+            && convert.conversion() == Instruction.Conversion.POINTER_TO_INT) {
+          numbers.add(convert.result());
+        } else if (instruction instanceof Instruction.Binary binary
+            && binary.operator() == Instruction.BinaryOperator.SUB
+            && numbers.contains(binary.left())
+            && numbers.contains(binary.right())) {
+          subtracted.add(binary.left());
+          subtracted.add(binary.right());
+        }
+      }
+    }
+    return !subtracted.containsAll(numbers);
   }
 }

@@ -59,6 +59,36 @@ class LargeStructuresTest extends CommandLineFixture {
   }
 
   @Test
+  void aLibraryCallOnAPartDoesNotEndThePath() throws IOException {
+    assertThat(
+            notCoveredIn(
+                """
+                #include <pthread.h>
+                struct node { struct node *next; pthread_mutex_t lock; };
+                int locked(struct node *n, int key) {
+                  pthread_mutex_lock(&n->lock);
+                  return key * 7 == 861 ? 1 : 0;
+                }
+                """,
+                "--strategy",
+                "explore"))
+        .as(said())
+        .isEmpty();
+  }
+
+  @Test
+  void aDifferenceOfPointersNeedsNoAlignedObjects() throws IOException {
+    generate(
+        """
+        #include <string.h>
+        long colon(const char *s) { const char *at = strchr(s, ':'); return at ? at - s : -1; }
+        """,
+        "--all");
+    assertThat(notCovered(result("colon"))).as(said()).isEmpty();
+    assertThat(suite("colon")).doesNotContain("aligned(16)");
+  }
+
+  @Test
   void anErrorNumberFromAStubIsNotProvedImpossible() throws IOException {
     generate(
         """

@@ -72,13 +72,21 @@ final class Decisions {
   /** Takes for granted, as an assumption that blocks what lies behind, what no test can change. */
   void presume(String what) {
     if (x.state.inputState().concrete().isEmpty()) {
-      Assumption assumption = new Assumption(Assumption.Kind.ENVIRONMENT, "", what, false);
-      if (!x.options.presume()) {
-        throw x.bound(assumption);
-      }
-      Term otherwise = x.terms.variable("otherwise." + what, 1, Term.VariableKind.INPUT);
-      bound(x.terms.eq(otherwise, x.terms.constant(1, 0)), assumption, what);
+      setAside(new Assumption(Assumption.Kind.ENVIRONMENT, "", what, false), what);
     }
+  }
+
+  /** Goes on as if a guess were enough here. It still blocks the proofs of what lies behind. */
+  void setAside(Assumption guess) {
+    setAside(guess, "memory outside the inputs may change");
+  }
+
+  private void setAside(Assumption assumption, String what) {
+    if (!x.options.presume()) {
+      throw x.bound(assumption);
+    }
+    Term otherwise = x.terms.variable("otherwise." + what, 1, Term.VariableKind.INPUT);
+    bound(x.terms.eq(otherwise, x.terms.constant(1, 0)), assumption, what);
   }
 
   static Side boundSide(Assumption assumption, String message, CodePoint here) {
