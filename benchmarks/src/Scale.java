@@ -97,7 +97,11 @@ public final class Scale {
     Measured small = module(functions / 10);
     Measured large = module(functions);
     Results.row(
-        table, functions / 10 + " functions, `--strengthen off`", small.seconds(), small.peakKibibytes() >> 10, "");
+        table,
+        functions / 10 + " functions, `--strengthen off`",
+        small.seconds(),
+        small.peakKibibytes() >> 10,
+        "");
     Results.row(
         table,
         functions + " functions, `--strengthen off`",

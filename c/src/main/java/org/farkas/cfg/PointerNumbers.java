@@ -1,13 +1,13 @@
 package org.farkas.cfg;
 
-import org.farkas.ir.Block;
-import org.farkas.ir.Value;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.Collection;
+import org.farkas.ir.Block;
 import org.farkas.ir.Function;
 import org.farkas.ir.Instruction;
 import org.farkas.ir.Module;
+import org.farkas.ir.Value;
 
 /** Whether code turns pointers into numbers, so that it could tell where in memory objects lie. */
 public final class PointerNumbers {
