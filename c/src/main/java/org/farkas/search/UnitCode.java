@@ -7,6 +7,7 @@ import org.farkas.ir.Module;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
 import org.farkas.testcase.InputLayout;
+import org.farkas.testcase.LayoutBuilder;
 import org.farkas.testcase.ShapeGuess;
 import org.farkas.testcase.ShapeOptions;
 
@@ -55,6 +56,11 @@ public record UnitCode(
   /** The unit's input objects, with these guesses where nothing else gives a shape. */
   public InputLayout layout(ShapeGuess guess) {
     return RecentLayouts.of(this, guess);
+  }
+
+  /** The same with objects for all members. Checkpoints and fingerprints are stored with it. */
+  public InputLayout wholeLayout(ShapeGuess guess) {
+    return LayoutBuilder.build(source, function, variables, options, guess);
   }
 
   /** The same in another module, which defines all that the unit uses. */

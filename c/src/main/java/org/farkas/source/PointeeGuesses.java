@@ -11,7 +11,8 @@ import org.jspecify.annotations.NullMarked;
 /**
  * The structures that a program takes its {@code void *} pointers for. Such a pointer may lead to
  * an object of each, besides the bytes that it always may lead to, so no proof rests on a guess.
- * Pointers are known by name, so the guesses of several files combine.
+ * Pointers are known by name, so the guesses of several files combine. The members that functions
+ * mention are a guess of the same kind: they choose which pointers get objects at all.
  *
  * @param casts by pointer, the structures that it is converted to or from
  * @param flows by pointer, the pointers that get its value

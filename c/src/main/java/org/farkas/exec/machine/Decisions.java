@@ -82,7 +82,7 @@ final class Decisions {
   }
 
   private void setAside(Assumption assumption, String what) {
-    if (!x.options.presume()) {
+    if (!x.options.presume() || x.state.inputState().concrete().isPresent()) {
       throw x.bound(assumption);
     }
     Term otherwise = x.terms.variable("otherwise." + what, 1, Term.VariableKind.INPUT);

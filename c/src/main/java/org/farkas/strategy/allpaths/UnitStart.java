@@ -34,8 +34,10 @@ final class UnitStart {
     this.options = options;
     this.machine = machine;
     this.layout =
-        task.layout(
-            ShapeGuess.FIRST.withSharing(options.sharing() == AllPathsOptions.Sharing.FOLLOWED));
+        task.code()
+            .wholeLayout(
+                ShapeGuess.FIRST.withSharing(
+                    options.sharing() == AllPathsOptions.Sharing.FOLLOWED));
     this.entrance =
         UnitEntrance.of(
             task,

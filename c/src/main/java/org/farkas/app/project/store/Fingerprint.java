@@ -19,7 +19,6 @@ import org.farkas.ir.Operands;
 import org.farkas.ir.Value;
 import org.farkas.ir.text.IrPrinter;
 import org.farkas.search.UnitCode;
-import org.farkas.testcase.LayoutBuilder;
 import org.farkas.testcase.ShapeGuess;
 import org.jspecify.annotations.NullMarked;
 
@@ -50,8 +49,7 @@ public record Fingerprint(String code, String numbering) {
     TypeDescription types = new TypeDescription(text);
     for (UnitCode unit : units) {
       symbols.addAll(unit.functions());
-      LayoutBuilder.build(
-              unit.source(), unit.function(), unit.variables(), unit.options(), ShapeGuess.FIRST)
+      unit.wholeLayout(ShapeGuess.FIRST)
           .objects()
           .forEach(
               object ->
