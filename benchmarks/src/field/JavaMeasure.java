@@ -16,10 +16,14 @@ import org.jspecify.annotations.NullMarked;
 final class JavaMeasure implements Measure {
   private static final int FILES = 3;
   private static final int FEWEST_BRANCHES = 6;
-  private static final Duration GENERATE_LIMIT = Duration.ofSeconds(150);
+
+  /** The limits are for two processors. With one, the classes cannot run side by side. */
+  private static final int SLOWDOWN = Runtime.getRuntime().availableProcessors() == 1 ? 2 : 1;
+
+  private static final Duration GENERATE_LIMIT = Duration.ofSeconds(150).multipliedBy(SLOWDOWN);
 
   /** The time for Farkas and the checks together. */
-  private static final Duration TOTAL_LIMIT = Duration.ofMinutes(4);
+  private static final Duration TOTAL_LIMIT = Duration.ofMinutes(4).multipliedBy(SLOWDOWN);
 
   private final Path checkout;
   private final Generator generator;

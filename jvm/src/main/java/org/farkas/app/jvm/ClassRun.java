@@ -26,10 +26,10 @@ import org.jspecify.annotations.NullMarked;
 final class ClassRun {
   static final String STATE_FILE = ModuleReport.FILE_NAME;
 
-  /** What minimising and trying a suite usually takes; a total budget must pay for it too. */
-  static final long DELIVERY_MILLIS = 4_000;
-
   private static final long MIN_SEARCH_MILLIS = 500;
+
+  /** A few long methods need as much time as many short ones. */
+  private static final int TARGETS_PER_METHOD = 2;
 
   private final JavaCode code;
   private final JavaCode.Entry entry;
@@ -95,9 +95,12 @@ final class ClassRun {
 
     boolean keep = changes.isEmpty() ? !stored.tests().isEmpty() && sameCode : !project.accept();
 
-    long taken = time.take(entry.methods(), entry.methods());
+    int byTargets = subject.goals().targets().cardinality() / TARGETS_PER_METHOD;
+    long taken = time.take(entry.methods(), Math.max(entry.methods(), byTargets));
     long share =
-        project.totalMillis().isPresent() ? ClassSubject.searchMillis(options, taken) : taken;
+        project.totalMillis().isPresent()
+            ? ClassSubject.searchMillis(options, taken, subject.deliveryMillis())
+            : taken;
     if (time.whole().cancelled()) {
       return new Project.Done(Optional.empty(), ExitStatus.INTERRUPTED);
     }

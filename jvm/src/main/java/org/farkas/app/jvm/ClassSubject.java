@@ -116,7 +116,9 @@ final class ClassSubject implements Subject, JobOptions {
     }
     Launcher launcher = subject.launcher();
     try (ChildJvm jvm = launcher.forCandidates(Environment.SEARCH)) {
-      jvm.initialisation(); // like building a C file, this comes before the budget
+      // Like building a C file, these come before the budget.
+      ClassSearch.loadClasses(subject.catalog());
+      jvm.initialisation();
       Work work = unit.allowed(work());
       Budget budget = work.budget(unit.whole());
       long startMillis = budget.nowMillis();
@@ -155,7 +157,7 @@ final class ClassSubject implements Subject, JobOptions {
     Work work = unit.allowed(work());
     boolean targets = subject.mutants().isPresent();
     long millis =
-        (long) (STRENGTHENING_SHARE * (searchMillis + ClassRun.DELIVERY_MILLIS))
+        (long) (STRENGTHENING_SHARE * (searchMillis + subject.deliveryMillis()))
             + (targets ? work.budgetMillis() / 2 : 0);
     return Optional.of(
             new Strengthening(
@@ -167,11 +169,10 @@ final class ClassSubject implements Subject, JobOptions {
   }
 
   /** The budget of a search, so that it ends in a given time together with the later steps. */
-  static long searchMillis(JavaOptions options, long millis) {
+  static long searchMillis(JavaOptions options, long millis, long deliveryMillis) {
     double strengthening = options.work().strengthen() ? STRENGTHENING_SHARE : 0;
     double mutants = JavaOptions.hasMutants(options.criterion()) ? 1 : 0;
-    return (long)
-        ((millis - (1 + strengthening) * ClassRun.DELIVERY_MILLIS) / (1 + strengthening + mutants));
+    return (long) ((millis - (1 + strengthening) * deliveryMillis) / (1 + strengthening + mutants));
   }
 
   private UnitOutcome outcome(

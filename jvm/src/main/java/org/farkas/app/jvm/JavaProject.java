@@ -50,7 +50,9 @@ final class JavaProject implements Project {
   }
 
   ProjectJob.Outcome run(Budget whole) {
-    long least = chosen.size() * ClassRun.DELIVERY_MILLIS / project.cores();
+    long least =
+        chosen.stream().mapToLong(each -> each.platform().deliveryMillis(each.classPath())).sum()
+            / project.cores();
     if (project.totalMillis().orElse(least) < least) {
       user.note(
           "--total-budget will be exceeded: compiling and trying the suites alone takes about %d s"

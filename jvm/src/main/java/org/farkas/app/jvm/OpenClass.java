@@ -60,6 +60,10 @@ record OpenClass(
         mutants);
   }
 
+  long deliveryMillis() {
+    return launcher.platform().deliveryMillis(unit.classPath());
+  }
+
   /** The names of the unit and of its methods. */
   Set<String> functions() {
     return model.functions().stream().map(SourceFunction::name).collect(Collectors.toSet());

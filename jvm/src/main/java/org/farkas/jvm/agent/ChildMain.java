@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -67,7 +68,7 @@ public final class ChildMain {
     SubjectLoader loader = new SubjectLoader(setup);
     Thread.currentThread().setContextClassLoader(loader);
     Invoker invoker = new Invoker(loader, setup.topClass());
-    Watchdog watchdog = new Watchdog();
+    Watchdog watchdog = new Watchdog(message -> sendLast(out, message));
     Thread.ofPlatform().daemon().start(watchdog);
     VariedRuns varied =
         new VariedRuns(
@@ -94,6 +95,14 @@ public final class ChildMain {
         watchdog.toggle();
         Wire.send(out, result);
       }
+    }
+  }
+
+  private static void sendLast(DataOutputStream out, Messages.Halted message) {
+    try {
+      Wire.send(out, message);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

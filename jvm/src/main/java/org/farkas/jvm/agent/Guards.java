@@ -89,9 +89,11 @@ public final class Guards {
       if (Thread.currentThread() != RUNNER) {
         throw stop(StopReasons.THREAD);
       }
-      if (stopped != null || ++refills > MAX_REFILLS || !inStaticInitialiser()) {
+      if (++refills > MAX_REFILLS || !inStaticInitialiser()) {
         throw stop(StopReasons.ENDLESS);
       }
+      // Also in a run that has been stopped: a class whose initialiser fails is lost to all later
+      // runs.
       fuel = portion;
     }
   }

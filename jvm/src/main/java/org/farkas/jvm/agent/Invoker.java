@@ -119,6 +119,7 @@ final class Invoker {
   /** No test expects an exception from a part, so one makes the step invalid. */
   private @Nullable Object set(@Nullable Object object, PartCall part, @Nullable Object value)
       throws ReflectiveOperationException {
+    Watchdog.enterSetter(part.name());
     Kind access = part.kind() == PartKind.FIELD ? Kind.SET_FIELD : Kind.METHOD;
     Messages.Call target =
         new Messages.Call(access, part.owner(), part.name(), part.descriptor(), "", List.of());

@@ -103,6 +103,9 @@ public final class Messages {
   /** The edges whose distances are reported from now on. There is no answer. */
   public record Wanted(BitSet edges) {}
 
+  /** The last message of a JVM that ends because its run does not. */
+  public record Halted(Result result) {}
+
   /** How a run ended. */
   public enum End {
     RETURNED,
@@ -192,10 +195,14 @@ public final class Messages {
 
     /** A run of which nothing is known but its end. */
     public static Result lost(End end, String detail) {
+      return lost(end, detail, 0);
+    }
+
+    static Result lost(End end, String detail, int completed) {
       return new Result(
           end,
           detail,
-          0,
+          completed,
           null,
           new BitSet(),
           new BitSet(),

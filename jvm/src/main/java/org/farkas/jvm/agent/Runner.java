@@ -123,6 +123,7 @@ final class Runner {
       }
     }
     fakes.enter(index);
+    Watchdog.enterCall(index);
     invoker.resetOf(call).ifPresent(resets::add);
     results[index] = invoker.invoke(call, arguments, fakes);
     present.set(index, results[index] != null);
@@ -190,7 +191,9 @@ final class Runner {
     List<Messages.Comparison> comparisons = Distances.takeComparisons();
     List<Object> seen = new ArrayList<>(Distances.takeSeen());
     patterns.forEach(each -> seen.add(new Snapshot(Snapshot.Form.TEXT, each)));
-    Guards.begin(Integer.MAX_VALUE);
+    ThreadPools.shutDown();
+Distances.takeComparisons();
+Guards.begin(Integer.MAX_VALUE);
     resets.forEach(each -> attempt(() -> invoke(each, null)));
     List<String> staticWrites = StaticState.restore();
     Probes.take(setup.probeOffsets()); // restoring a set calls hashCode() of its elements

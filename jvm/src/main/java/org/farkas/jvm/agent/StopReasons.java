@@ -17,5 +17,8 @@ public final class StopReasons {
   public static final String PROCESS = "starts a process";
   public static final String SETTINGS = "changes a setting of the JVM";
 
+  /** The name of the setter follows. */
+  public static final String SLOW_SETTER = "runs too long in ";
+
   private StopReasons() {}
 }

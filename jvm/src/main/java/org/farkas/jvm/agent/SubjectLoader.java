@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.farkas.jvm.agent.ambient.AmbientReads;
+import org.farkas.jvm.agent.fakes.InlineMocks;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,10 @@ final class SubjectLoader extends URLClassLoader {
 
   private final Messages.Setup setup;
   private final ProtectionDomain domain;
+
+  /** Candidates imitate mocks by subclasses; compiled tests use Mockito itself. */
+  private final boolean opensFinals;
+
   private final Set<String> ownClasses = ConcurrentHashMap.newKeySet();
 
   /** Null if this one loads the libraries itself. */
@@ -52,6 +57,7 @@ final class SubjectLoader extends URLClassLoader {
     this.setup = setup;
     this.libraries = libraries;
     this.domain = new ProtectionDomain(new CodeSource(getURLs()[0], (CodeSigner[]) null), null);
+    this.opensFinals = setup.tests().isEmpty() && InlineMocks.areUsed(this);
     setDefaultAssertionStatus(true);
   }
 
@@ -120,7 +126,11 @@ final class SubjectLoader extends URLClassLoader {
     boolean decisions = own && AmbientReads.isActive() && !setup.tests().containsKey(name);
     return define(
         name,
-        GUARDED.computeIfAbsent(name, _ -> GuardInstrumenter.instrument(bytes, own, decisions)));
+        GUARDED.computeIfAbsent(
+            name,
+            _ ->
+                GuardInstrumenter.instrument(
+                    opensFinals ? InlineMocks.opened(bytes) : bytes, own, decisions)));
   }
 
   /** Whether a class is the project's: from a class folder, or the jar of the class under test. */

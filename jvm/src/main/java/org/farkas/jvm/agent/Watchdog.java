@@ -3,6 +3,7 @@ package org.farkas.jvm.agent;
 import java.lang.management.ManagementFactory;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -20,15 +21,34 @@ public final class Watchdog implements Runnable {
   private static final int PERIODS_UNTIL_TIMING = 8;
   private static final long MAX_CPU_NANOS = 700_000_000;
 
+  private static volatile int call;
+  private static volatile String setter = "";
+
   private final Thread watched = Thread.currentThread();
 
   /** Odd during a run. */
   private final AtomicLong phase = new AtomicLong();
 
-  Watchdog() {}
+  private final Consumer<Messages.Halted> lastMessage;
+
+  Watchdog(Consumer<Messages.Halted> lastMessage) {
+    this.lastMessage = lastMessage;
+  }
+
+  /** Notes the index of the call that starts. */
+  static void enterCall(int index) {
+    call = index;
+    setter = "";
+  }
+
+  /** Notes a setter that the current call adds to its object. */
+  static void enterSetter(String name) {
+    setter = name;
+  }
 
   /** Marks the start or the end of a run. */
   synchronized void toggle() {
+    enterCall(0);
     phase.incrementAndGet();
     Thread.interrupted();
   }
@@ -52,10 +72,23 @@ public final class Watchdog implements Runnable {
         }
         if (waits > WAITS_UNTIL_EXIT
             || (periods > PERIODS_UNTIL_TIMING && cpuNanos() - startNanos > MAX_CPU_NANOS)) {
-          Runtime.getRuntime().halt(EXIT_CODE);
+          halt();
         }
         LockSupport.parkNanos(PERIOD_MILLIS * 1_000_000);
       }
+    }
+  }
+
+  private void halt() {
+    try {
+      lastMessage.accept(
+          new Messages.Halted(
+              setter.isEmpty()
+                  ? Messages.Result.lost(Messages.End.STOPPED, StopReasons.ENDLESS, call)
+                  : Messages.Result.lost(
+                      Messages.End.INVALID, StopReasons.SLOW_SETTER + setter, call)));
+    } finally {
+      Runtime.getRuntime().halt(EXIT_CODE);
     }
   }
 

@@ -12,6 +12,7 @@ import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.farkas.jvm.agent.fakes.AnswerKey;
 import org.farkas.jvm.agent.fakes.FakeCalls;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +48,8 @@ public final class Wire {
           Messages.Batch.class,
           Messages.Mutated.class,
           FakeCalls.class,
+          AnswerKey.class,
+          Messages.Halted.class,
           Variation.class,
           Variation.Outcome.class);
 

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.farkas.base.DiagnosticException;
+import org.farkas.jvm.agent.fakes.InlineMocks;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Opcodes;
@@ -98,6 +99,16 @@ public final class ClassPath implements AutoCloseable {
     return entries.stream()
         .filter(each -> Collections.binarySearch(classesIn(each), name) >= 0)
         .findFirst();
+  }
+
+  /** Whether it has Mockito 2 or later. */
+  public boolean hasMockito() {
+    return entryOf("org.mockito.ArgumentMatchers").isPresent();
+  }
+
+  /** Whether its Mockito mocks final classes and methods. */
+  public boolean hasInlineMocks() {
+    return InlineMocks.areUsed(loader);
   }
 
   public Optional<byte[]> bytes(String name) {

@@ -192,6 +192,17 @@ public final class ClassUnit {
     return Optional.ofNullable(faults.get(edge));
   }
 
+  /** The method that a stack frame lies in. */
+  public Optional<MethodFacts> methodAt(Messages.Frame frame) {
+    return methods().stream()
+        .filter(
+            each ->
+                each.owner().equals(frame.className())
+                    && each.name().equals(frame.method())
+                    && each.lines().contains(frame.line()))
+        .findFirst();
+  }
+
   public ClassPath classPath() {
     return classPath;
   }

@@ -1,14 +1,17 @@
 package org.farkas.jvm.generate;
 
 import java.lang.reflect.Member;
+import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import java.util.random.RandomGenerator;
+import org.farkas.jvm.agent.fakes.AnswerKey;
 import org.farkas.jvm.sequence.JavaType;
 import org.farkas.jvm.sequence.Operation;
+import org.farkas.jvm.sequence.Part;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Usage;
 import org.jspecify.annotations.NullMarked;
@@ -51,6 +54,16 @@ public interface Choices {
   /** Whether runs have shown that a method of a fake, or a property, needs a value. */
   default boolean isNeeded(Member member) {
     return false;
+  }
+
+  /** Whether a setter has computed until its run was ended, as one that hashes a password does. */
+  default boolean isTooSlow(Part property) {
+    return false;
+  }
+
+  /** The constants by which runs have looked something up in a method of a fake. */
+  default List<AnswerKey> keysOf(Method method) {
+    return List.of();
   }
 
   /** The steps of an earlier test that made an instance; the first component is its id. */

@@ -1,6 +1,7 @@
 package org.farkas.jvm.generate;
 
 import java.lang.reflect.Member;
+import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -13,12 +14,16 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.Messages.Kind;
+import org.farkas.jvm.agent.StopReasons;
+import org.farkas.jvm.agent.fakes.AnswerKey;
+import org.farkas.jvm.agent.fakes.FakeCalls;
 import org.farkas.jvm.classes.MethodFacts;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.Collaborators;
 import org.farkas.jvm.sequence.JavaType;
 import org.farkas.jvm.sequence.JdkTypes;
 import org.farkas.jvm.sequence.Operation;
+import org.farkas.jvm.sequence.Part;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Step;
 import org.farkas.jvm.sequence.Usage;
@@ -57,6 +62,8 @@ public final class GuidedChoices implements Choices {
   private final Map<Class<?>, List<Map.Entry<Integer, Sequence>>> known = new LinkedHashMap<>();
   private final List<Class<?>> knownClasses = new ArrayList<>();
   private final Set<Member> needed = new HashSet<>();
+  private final Map<Method, List<AnswerKey>> keys = new HashMap<>();
+  private final Set<String> slowSetters = new HashSet<>();
   private Focus focus;
   private boolean stalled;
 
@@ -111,7 +118,39 @@ public final class GuidedChoices implements Choices {
     return needed.contains(member);
   }
 
-  /** While the search is stalled, mocks may also stand in for data that could be built. */
+  @Override
+  public List<AnswerKey> keysOf(Method method) {
+    return keys.getOrDefault(method, List.of());
+  }
+
+  @Override
+  public boolean isTooSlow(Part property) {
+    return slowSetters.contains(property.member().getName());
+  }
+
+  /** The keys of some calls that a test can write. A single string or constant needs no key. */
+  List<AnswerKey> keysIn(FakeCalls calls) {
+    return calls.keys().stream()
+        .filter(each -> each.isClass() || calls.keys().size() > 1)
+        .filter(
+            each ->
+                catalog.find(each.namedClass()).filter(catalog.visibility()::allows).isPresent())
+        .toList();
+  }
+
+  private void learnKeys(Step fake, FakeCalls calls) {
+    for (AnswerKey key : keysIn(calls)) {
+      if (!key.isString() || catalog.usage().mentions(key.text())) {
+        fake.operation()
+            .fakedMethod(calls.method())
+            .map(method -> keys.computeIfAbsent(method, _ -> new ArrayList<>()))
+            .filter(known -> known.size() < MAX_KNOWN && !known.contains(key))
+            .ifPresent(known -> known.add(key));
+      }
+    }
+  }
+
+  /** While the search is stalled, fakes may also stand in for data that could be built. */
   public void setStalled(boolean now) {
     stalled = now;
   }
@@ -119,6 +158,12 @@ public final class GuidedChoices implements Choices {
   /** Learns from a run, whose sequence ends with the step that failed, if one did. */
   public void learn(Sequence test, Messages.Result result) {
     result.seen().forEach(literals::observe);
+    if (result.detail().startsWith(StopReasons.SLOW_SETTER)) {
+      slowSetters.add(result.detail().substring(StopReasons.SLOW_SETTER.length()));
+    }
+    result.fakeCalls().stream()
+        .filter(calls -> calls.fake() < test.size())
+        .forEach(calls -> learnKeys(test.steps().get(calls.fake()), calls));
     for (int i = 0; i < test.size(); i++) {
       Step step = test.steps().get(i);
       int[] counts = successesAndRuns.computeIfAbsent(step.operation(), _ -> new int[2]);
@@ -240,18 +285,18 @@ public final class GuidedChoices implements Choices {
       return family.share;
     }
     if (catalog.fakesData(means)) {
-      return stalled ? 0.3 : allFail(all, means) ? 1 : 0;
+      return stalled ? 0.3 : allFail(all) ? 1 : 0;
     }
-    return catalog.collaborators().roleOf(means.owner()) == Collaborators.Role.RESOURCE
-        ? 5
-        : family.share;
+    if (catalog.collaborators().roleOf(means.owner()) == Collaborators.Role.RESOURCE) { return 5; }
+// The implementations of a library's interface often belong to its framework.
+return means.isMock() && catalog.isOfLibrary(means.owner()) ? 1 : family.share;
   }
 
   /** Whether the real means have been tried often, and none has given an object. */
-  private boolean allFail(List<Operation> all, Operation fake) {
+  private boolean allFail(List<Operation> all) {
     List<int[]> counts =
         all.stream()
-            .filter(each -> !each.equals(fake))
+            .filter(each -> each.kind() != Kind.FAKE)
             .map(each -> successesAndRuns.getOrDefault(each, new int[2]))
             .toList();
     return counts.stream().allMatch(each -> each[0] == 0)

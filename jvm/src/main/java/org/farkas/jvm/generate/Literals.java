@@ -32,8 +32,7 @@ final class Literals {
           "a/b",
           "key=value",
           "{\"key\":\"value\"}",
-          "\n",
-          "\r\n",
+          "{\"a\":1}", "[\"a\"]", "\n", "\r\n",
           "\t",
           "\u00e9",
           "\ud83d\ude00",
@@ -250,14 +249,28 @@ final class Literals {
     };
   }
 
+  private String withOtherDigit(String text) {
+    int[] digits =
+        IntStream.range(0, text.length())
+            .filter(i -> Character.digit(text.charAt(i), 16) >= 0)
+            .toArray();
+    if (digits.length == 0) {
+      return text + random.nextInt(10);
+    }
+    int at = digits[random.nextInt(digits.length)];
+    return text.substring(0, at) + random.nextInt(10) + text.substring(at + 1);
+  }
+
   private String varyText(String text) {
     int at = random.nextInt(text.length() + 1);
     String head = text.substring(0, at);
     String tail = text.substring(at);
     String rest = tail.isEmpty() ? "" : tail.substring(1);
     String varied =
-        switch (random.nextInt(12)) {
+        switch (random.nextInt(14)) {
           case 0, 1 -> head + rest;
+          // A digit for a digit keeps a text in the format that a parser has accepted.
+          case 12, 13 -> withOtherDigit(text);
           case 2, 3 -> head + character() + rest;
           case 4, 5 -> head + character() + tail;
           case 6 -> head + token() + tail;

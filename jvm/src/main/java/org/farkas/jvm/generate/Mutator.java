@@ -184,12 +184,23 @@ public final class Mutator {
     if (objects.isEmpty()) {
       return test;
     }
-    Step object = choices.any(objects);
-    Operation action =
-        choices.weighted(
-            actionsOf(object.type().raw()),
-            each -> each.result() == void.class ? 4 : each.result() == each.owner() ? 2 : 1);
+    Step object = choices.weighted(objects, each -> isUsedBy(method, each) ? 4 : 1);
+    Operation action = choices.weighted(actionsOf(object.type().raw()), Mutator::promise);
     return builder.callOn(object, action).isPresent() ? builder.sequence() : test;
+  }
+
+  private boolean isUsedBy(MethodFacts method, Step object) {
+    Class<?> type = object.type().raw();
+    return catalog.isUnderTest(type) || catalog.usageAround(method).callsAnyOf(type);
+  }
+
+  /** How likely an action changes its object. */
+  private static double promise(Operation action) {
+    if (action.result() == void.class) {
+      return 4;
+    }
+    boolean getter = action.parameters().isEmpty() && action.name().startsWith("get");
+    return action.result() == action.owner() ? 2 : getter ? 0.2 : 1;
   }
 
   private List<Operation> modifiersFor(MethodFacts method) {

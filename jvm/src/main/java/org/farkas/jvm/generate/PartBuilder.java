@@ -4,6 +4,7 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.farkas.jvm.agent.fakes.AnswerKey;
 import org.farkas.jvm.agent.fakes.PartKind;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.JavaType;
@@ -23,12 +24,16 @@ final class PartBuilder {
   private static final int MAX_NESTING = 3;
 
   private static final int MAX_ANSWERS = 4;
+  private static final int MAX_KEYED_ANSWERS = 12;
   private static final int MAX_PROPERTIES = 16;
 
   /** A type with no more methods gets an answer for each, since the JDK may be their caller. */
   private static final int FEW_METHODS = 3;
 
-  private final Catalog catalog;
+  /** A text that is looked up is often a setting, which the code goes on to parse. */
+private static final List<String> SETTINGS = List.of("true", "true", "false", "0", "1", "10", "1,2", "{\"a\":1}");
+
+private final Catalog catalog;
   private final Choices choices;
   private final SequenceBuilder builder;
   private int nesting;
@@ -66,7 +71,10 @@ final class PartBuilder {
       return step;
     }
     for (Part each : catalog.settables().injectedInto(step.type().raw())) {
-      step = withProperty(step, each, depth);
+      boolean optional =
+          catalog.collaborators().includes(each.propertyType())
+              && !catalog.collaborators().isRequired(each.propertyType());
+      step = optional && choices.chance(0.1) ? step : withProperty(step, each, depth);
     }
     List<Part> properties = catalog.settables().propertiesOf(step.type().raw());
     if (properties.isEmpty() || choices.usage().isEmpty()) {
@@ -107,7 +115,7 @@ final class PartBuilder {
 
   Step withProperty(Step step, Part property, int depth) {
     JavaType type = Signatures.ofProperty(step.type(), property);
-    if (!catalog.visibility().allows(type)) {
+    if (!catalog.visibility().allows(type) || choices.isTooSlow(property)) {
       return step;
     }
     Value value = builder.value(type, depth + 1);
@@ -130,6 +138,10 @@ final class PartBuilder {
       return fake.withPart(0, part, type, new Value.Literal(false))
           .withPart(0, part, type, new Value.Literal(true));
     }
+    List<AnswerKey> keys = choices.keysOf(method);
+    if (!ignored && !keys.isEmpty() && choices.chance(keys.getFirst().isClass() ? 0.9 : 0.5)) {
+      return withKeyedAnswers(fake, method, keys, choices.chance(0.7) ? 1 : 0.5);
+    }
     Step step = withAnswer(fake, method);
     for (int i = 1; i < Math.min(MAX_ANSWERS, usage().resultTypesOf(method).size()); i++) {
       step = choices.chance(0.5) ? withAnswer(step, method) : step;
@@ -137,21 +149,39 @@ final class PartBuilder {
     return step;
   }
 
+  /**
+   * The fake with answers for a share of the keys that have none. It must have no other answers.
+   */
+  Step withKeyedAnswers(Step fake, Method method, List<AnswerKey> keys, double share) {
+    Step step = fake;
+    for (AnswerKey key : keys) {
+      List<AnswerKey> given = step.keysOf(method);
+      // Mockito would choose otherwise between keys in different positions.
+      if (given.size() < MAX_KEYED_ANSWERS
+          && given.stream().allMatch(each -> each.position() == key.position() && !each.equals(key))
+          && choices.chance(share)) {
+        step = with(step, Part.returning(method, key));
+      }
+    }
+    return step;
+  }
+
   /** The fake with a further answer, which comes after those that the method has. */
   Step withAnswer(Step fake, Method method) {
-    List<Integer> earlier = fake.answersOf(method);
-    if (earlier.size() >= MAX_ANSWERS) {
-      return fake;
+    if (!fake.keysOf(method).isEmpty()) {
+      return withKeyedAnswers(fake, method, choices.keysOf(method), 0.5);
     }
+    return fake.answersOf(method).size() >= MAX_ANSWERS
+        ? fake
+        : answer(fake, method).map(part -> with(fake, part)).orElse(fake);
+  }
+
+  private Step with(Step fake, Part part) {
+    List<Integer> earlier = fake.answersOf(part.method());
     int index =
         earlier.isEmpty()
             ? (int) fake.parts().stream().filter(each -> each.kind().isAnswer()).count()
             : earlier.getLast() + 1;
-    Optional<Part> chosen = answer(fake, method);
-    if (chosen.isEmpty()) {
-      return fake;
-    }
-    Part part = chosen.get();
     JavaType type = typeOf(fake, part);
     if (!catalog.visibility().allows(type)) {
       return fake;
@@ -168,7 +198,11 @@ final class PartBuilder {
       return Optional.of(Part.of(PartKind.THROW, method));
     }
     List<Part> functions = functions(fake, method);
-    if (!functions.isEmpty() && choices.chance(0.8)) {
+    boolean needsResult =
+        result != void.class
+            && !usage().ignoresResultOf(method)
+            && functions.stream().noneMatch(Part::returnsResultOfCallback);
+    if (!functions.isEmpty() && choices.chance(needsResult ? 0.3 : 0.8)) {
       return Optional.of(choices.any(functions));
     }
     if (result == void.class) {
@@ -186,7 +220,7 @@ final class PartBuilder {
     boolean stores = method.getName().matches("(save|merge|persist|store|insert|update|create).*");
     return Optional.of(
         echoed >= 0 && !result.isPrimitive() && choices.chance(stores ? 0.85 : 0.15)
-            ? new Part(PartKind.ECHO, method, echoed)
+            ? Part.echo(method, echoed)
             : Part.of(PartKind.RETURN, method));
   }
 
@@ -194,15 +228,15 @@ final class PartBuilder {
   private List<Part> functions(Step fake, Method method) {
     List<Part> found = new ArrayList<>();
     Class<?>[] parameters = method.getParameterTypes();
-    for (int i = 0; i < parameters.length; i++) {
-      Optional<Method> function = catalog.usage().lambdaMethodOf(parameters[i]);
-      if (function.isPresent()
-          && function.get().getParameterCount() <= 1
-          && (fake.operation().isMock() || function.get().getExceptionTypes().length == 0)
-          && (method.getReturnType() == void.class
-              || (method.getReturnType() == Object.class
-                  && function.get().getReturnType() != void.class))) {
-        found.add(new Part(PartKind.CALL_BACK, method, i));
+    boolean primitive =
+        method.getReturnType().isPrimitive() && method.getReturnType() != void.class;
+    for (int i = 0; i < parameters.length && !primitive; i++) {
+      for (Method each : catalog.usage().callbacksOf(parameters[i])) {
+        if (each.getParameterCount() <= 1
+            && catalog.visibility().allows(each)
+            && (fake.operation().isMock() || each.getExceptionTypes().length == 0)) {
+          found.add(Part.callingBack(method, i, each));
+        }
       }
     }
     return found;
@@ -237,7 +271,11 @@ final class PartBuilder {
       JavaType function = Signatures.parametersOfFake(fake.type(), method).get(answer.parameter());
       return Signatures.parametersOfFake(function, answer.function()).getFirst();
     }
-    List<Class<?>> hints = usage().resultTypesOf(method);
+    AnswerKey key = answer.key();
+    List<Class<?>> hints =
+        key != null && key.isClass() && method.getTypeParameters().length > 0
+            ? catalog.find(key.text()).stream().toList()
+            : usage().resultTypesOf(method);
     int call = fake.answersOf(method).size();
     Class<?> hint =
         hints.isEmpty()
@@ -247,17 +285,22 @@ final class PartBuilder {
     return hint != null && type.raw() == Object.class ? JavaType.of(hint) : type;
   }
 
-  /** A value for a part. Only a result may be null, and not if it has an empty form. */
+  /** A value for a part. A result with an empty form is null only if the code checks for that. */
   Value valueOf(Part part, JavaType type) {
     Class<?> raw = type.raw();
+    boolean checked =
+        part.kind() == PartKind.RETURN && catalog.usage().checksResultOf(part.method());
     boolean nullable =
         part.kind() == PartKind.RETURN
             ? !raw.isPrimitive() && raw != Optional.class && JdkTypes.container(raw).isEmpty()
             : catalog.collaborators().includes(raw) && !catalog.collaborators().isRequired(raw);
-    if (nullable && choices.chance(0.12)) {
+    if (checked ? choices.chance(0.25) : nullable && choices.chance(0.08)) {
       return Value.NULL;
     }
-    nesting++;
+    if (raw == String.class && part.kind() == PartKind.RETURN && part.method().getParameterCount() > 0 && choices.chance(0.25)) {
+return new Value.Literal(choices.any(SETTINGS));
+}
+nesting++;
     Value value = builder.value(type, nesting);
     nesting--;
     return value;

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.BiFunction;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.Messages.Kind;
+import org.farkas.jvm.agent.fakes.AnswerKey;
 import org.farkas.jvm.agent.fakes.FakeCalls;
 import org.farkas.jvm.classes.NullCause;
 import org.farkas.jvm.sequence.Catalog;
@@ -14,6 +15,7 @@ import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Settables;
 import org.farkas.jvm.sequence.Step;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Adds, removes and replaces the answers of fakes and the properties of objects. */
 @NullMarked
@@ -39,10 +41,17 @@ final class PartMutator {
       return changed(test, step, PartBuilder::extended);
     }
     Part part = step.parts().get(index);
+    AnswerKey key = part.key();
     Step fewer = step.withoutPart(index);
     Sequence without = test.withPruned(fewer);
     return part.kind().isAnswer() && choices.chance(0.8)
-        ? changed(without, fewer, (parts, fake) -> parts.withAnswer(fake, part.method()))
+        ? changed(
+            without,
+            fewer,
+            (parts, fake) ->
+                key == null
+                    ? parts.withAnswer(fake, part.method())
+                    : parts.withKeyedAnswers(fake, part.method(), List.of(key), 1))
         : without;
   }
 
@@ -68,7 +77,7 @@ final class PartMutator {
   private Sequence changed(Sequence test, Step step, BiFunction<PartBuilder, Step, Step> change) {
     SequenceBuilder builder = new SequenceBuilder(catalog, choices, test, test.indexOf(step.id()));
     Step other = change.apply(builder.parts(), test.step(step.result()));
-    return other.equals(step) ? test : builder.replacingNext(other);
+    return other.equals(test.step(step.result())) ? test : builder.replacingNext(other);
   }
 
   /**
@@ -84,11 +93,8 @@ final class PartMutator {
       Method method = fake.operation().fakedMethod(calls.method()).orElse(null);
       if (method != null
           && method.getReturnType() != void.class
-          && !fake.answered().contains(method)) {
-        if (!catalog.usage().calls(fake.type().raw(), method)) {
-          choices.need(method);
-        }
-        repaired = changed(repaired, fake, (parts, step) -> parts.withAnswers(step, method));
+          && repaired.steps().stream().anyMatch(each -> each.id() == fake.id())) {
+        repaired = answered(repaired, repaired.step(fake.result()), method, calls, run.thrown());
       }
     }
     String absent =
@@ -96,7 +102,7 @@ final class PartMutator {
             .filter(each -> !each.isVariable())
             .map(each -> Part.property(each.name()))
             .orElse("");
-    for (Step object : absent.isEmpty() ? List.<Step>of() : test.steps()) {
+    for (Step object : absent.isEmpty() ? List.<Step>of() : repaired.steps()) {
       for (Part each : settablesOf(object)) {
         if (each.property().equalsIgnoreCase(absent) && !object.parts().contains(each)) {
           choices.need(each.member());
@@ -105,5 +111,28 @@ final class PartMutator {
       }
     }
     return repaired;
+  }
+
+  private Sequence answered(
+      Sequence test, Step fake, Method method, FakeCalls calls, Messages.@Nullable Thrown thrown) {
+    List<AnswerKey> keys =
+        catalog.usage().ignoresResultOf(method) ? List.of() : choices.keysIn(calls);
+    if (!fake.keysOf(method).isEmpty()) {
+      double share = thrown != null && calls.answeredNull() ? 0.8 : 0.2;
+      return changed(
+          test, fake, (parts, step) -> parts.withKeyedAnswers(step, method, keys, share));
+    }
+    boolean answered = fake.answered().contains(method);
+    if (!answered && !catalog.usage().calls(fake.type().raw(), method)) {
+      choices.need(method);
+    }
+    if (!keys.isEmpty() && choices.chance(keys.getFirst().isClass() ? 0.7 : answered ? 0.1 : 0.4)) {
+      return changed(
+          test.withPruned(fake.withoutAnswers(method)),
+          fake,
+          (parts, step) ->
+              parts.withKeyedAnswers(step, method, keys, choices.chance(0.5) ? 1 : 0.3));
+    }
+    return answered ? test : changed(test, fake, (parts, step) -> parts.withAnswers(step, method));
   }
 }

@@ -30,7 +30,7 @@ final class ValueMutator {
           Map.entry(Pattern.compile("NumberFormatException"), List.of("0", "1", "5", "42", "1000")),
           Map.entry(
               Pattern.compile("Json|JSON|\\.jackson\\."),
-              List.of("{}", "[]", "{\"key\":\"value\"}", "[{}]")),
+              List.of("{}", "[]", "{\"key\":\"value\"}", "{\"key\":1}", "[\"a\"]", "[{}]")),
           Map.entry(
               Pattern.compile("DateTimeParse|text\\.ParseException"),
               List.of(

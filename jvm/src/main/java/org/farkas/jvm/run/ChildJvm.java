@@ -47,6 +47,7 @@ public final class ChildJvm implements AutoCloseable {
     volatile long askedNanos = System.nanoTime();
     volatile boolean waiting;
     boolean prepared;
+    @Nullable Result halted;
 
     Connection() {
       Thread.ofVirtual().start(this::watch);
@@ -71,6 +72,9 @@ public final class ChildJvm implements AutoCloseable {
       waiting = true;
       Object received = Wire.receive(in);
       waiting = false;
+      if (received instanceof Messages.Halted(Result last)) {
+        halted = last;
+      }
       if (!answer.isInstance(received)) {
         throw new IOException("unexpected message");
       }
@@ -133,10 +137,10 @@ public final class ChildJvm implements AutoCloseable {
     } catch (IOException _) {
       int code = exitCode();
       DebugLog.log("a run has ended JVM %d with %d", connection.process.pid(), code);
-      restart();
       if (code != ChildMain.THREADS_EXIT_CODE) {
-        results.add(lost(code));
+        results.add(Objects.requireNonNullElse(connection.halted, lost(code)));
       }
+      restart();
     }
     return results.isEmpty() && !requests.isEmpty() ? runSome(requests) : results;
   }

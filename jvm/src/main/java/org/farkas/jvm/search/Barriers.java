@@ -69,7 +69,7 @@ final class Barriers {
         thrown.entrySet().stream()
             .filter(
                 each ->
-                    isIn(each.getKey(), method)
+                    catalog.unit().methodAt(each.getKey()).equals(Optional.of(method))
                         && each.getKey().line() >= passed
                         && each.getKey().line() <= line)
             .max(Comparator.comparingInt(each -> each.getKey().line()))
@@ -88,12 +88,6 @@ final class Barriers {
                     .flatMap(
                         each -> before(caller, MethodCode.line(each), reached, depth + 1).stream()))
         .findFirst();
-  }
-
-  private static boolean isIn(Messages.Frame frame, MethodFacts method) {
-    return frame.className().equals(method.owner())
-        && frame.method().equals(method.name())
-        && method.lines().contains(frame.line());
   }
 
   private static boolean refersTo(AbstractInsnNode instruction, MethodFacts method) {

@@ -32,6 +32,7 @@ public final class ClassFitness implements Fitness<Candidate> {
 
   private static final int DETOUR_COST = 10;
   private static final int UNANSWERED_COST = 40;
+  private static final int EMPTY_OBJECT_COST = 60;
   private static final int MOCKED_DATA_COST = 200;
   private static final long FIRST_FUEL = 300_000;
   private static final long MAX_FUEL = 100 * FIRST_FUEL;
@@ -165,10 +166,10 @@ public final class ClassFitness implements Fitness<Candidate> {
     }
     spend(NANOS_PER_RUN + NANOS_PER_TICK * result.ticks());
     Sequence done =
-        result.ticks() == 0
-            ? test
-            : test.prefix(
-                result.end() == End.INVALID ? result.completed() : result.completed() + 1);
+        test.prefix(
+            result.end() == End.INVALID && result.ticks() > 0
+                ? result.completed()
+                : result.completed() + 1);
 
     if (result.end() == End.STOPPED) {
       stopped(done, result);
@@ -228,7 +229,9 @@ public final class ClassFitness implements Fitness<Candidate> {
       cost +=
           catalog.fakesData(each.operation())
               ? MOCKED_DATA_COST
-              : catalog.isDetour(each.operation()) ? DETOUR_COST : 0;
+              : catalog.leavesObjectEmpty(each.operation())
+                  ? EMPTY_OBJECT_COST
+                  : catalog.isDetour(each.operation()) ? DETOUR_COST : 0;
     }
     return cost;
   }

@@ -20,6 +20,7 @@ import org.farkas.jvm.generate.Mutator;
 import org.farkas.jvm.relaxed.DeadBranches;
 import org.farkas.jvm.run.ChildJvm;
 import org.farkas.jvm.sequence.Catalog;
+import org.farkas.jvm.sequence.EntryPoints;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.schedule.Progress;
 import org.jspecify.annotations.NullMarked;
@@ -49,6 +50,7 @@ public final class ClassSearch {
   /** After this many runs without progress, mocks also stand in for data. */
   private static final int RUNS_UNTIL_MOCKED_DATA = 800;
 
+  private static final int TESTS_TO_LOAD_CLASSES = 20;
   private static final long MIN_RUNS_PER_GOAL = 40;
   private static final long RUNS_UNTIL_RECHECK = 10_000;
 
@@ -59,6 +61,7 @@ public final class ClassSearch {
   private final RandomGenerator random;
   private final Progress progress;
   private final GuidedChoices choices;
+  private final FailedRuns failed;
   private final ClassFitness fitness;
   private final Archive<Candidate> archive;
   private final DeadBranches dead;
@@ -76,11 +79,30 @@ public final class ClassSearch {
     this.progress = progress;
     this.dead = new DeadBranches(catalog.unit(), progress);
     this.choices = new GuidedChoices(catalog, random);
-    this.fitness = new ClassFitness(catalog, goals, jvm, budget, choices::learn);
+    this.failed = new FailedRuns(catalog, choices);
+    this.fitness = new ClassFitness(catalog, goals, jvm, budget, this::learn);
     this.archive =
         new Archive<>(
             goals.searchable(),
             goal -> goals.isEscape(goal) ? Integer.MAX_VALUE : ClassFitness.FAULT_COST - 1);
+  }
+
+  /**
+   * Loads the classes that tests are likely to use. Those of a framework would use up a short
+   * budget.
+   */
+  public static void loadClasses(Catalog catalog) {
+    Mutator mutator = new Mutator(catalog, new GuidedChoices(catalog, new SplittableRandom(0)));
+    EntryPoints entries = catalog.entryPoints();
+    entries.all().stream()
+        .limit(TESTS_TO_LOAD_CLASSES)
+        .flatMap(each -> entries.body(each).stream())
+        .forEach(mutator::create);
+  }
+
+  private void learn(Sequence test, Messages.Result result) {
+    choices.learn(test, result);
+    failed.note(new Candidate(test, result));
   }
 
   public ClassFitness fitness() {
@@ -254,7 +276,11 @@ public final class ClassSearch {
     return new Variation<>() {
       @Override
       public Candidate create(int goal) {
-        return new Candidate(mutator.create(goals.method(goal)), null);
+        return failed
+            .near(goals.method(goal))
+            .filter(_ -> !fitness.obstacles().isApproached(goal) && random.nextBoolean())
+            .map(test -> mutate(test, goal))
+            .orElseGet(() -> new Candidate(mutator.create(goals.method(goal)), null));
       }
 
       @Override

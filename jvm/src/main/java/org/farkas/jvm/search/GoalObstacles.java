@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.agent.Messages.End;
 import org.farkas.jvm.agent.StopReasons;
+import org.farkas.jvm.classes.ClockReads;
 import org.farkas.jvm.classes.Goal;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.JdkTypes;
@@ -34,6 +35,7 @@ public final class GoalObstacles {
   private final Map<Integer, String> stoppedAt = new HashMap<>();
   private final Map<Integer, Messages.Thrown> thrownAfter = new HashMap<>();
   private final Barriers barriers;
+  private final ClockReads clock;
   private final BitSet compared = new BitSet();
   private final BitSet taken = new BitSet();
   private final BitSet covered = new BitSet();
@@ -43,6 +45,7 @@ public final class GoalObstacles {
     this.catalog = catalog;
     this.goals = goals;
     this.barriers = new Barriers(catalog);
+    this.clock = new ClockReads(catalog.unit());
   }
 
   void initialisationFailed(String detail) {
@@ -93,6 +96,11 @@ public final class GoalObstacles {
     }
   }
 
+  /** Whether a run has covered a goal, or has reached its condition. */
+  boolean isApproached(int goal) {
+    return compared.get(goal) || covered.get(goal);
+  }
+
   /** Why a unit has no test at all. */
   public String explainNoTests() {
     return IntStream.range(0, catalog.unit().goals().size())
@@ -108,6 +116,10 @@ public final class GoalObstacles {
     List<Operation> entries = catalog.entryPoints().nearest(goal.method());
     if (!initialisation.isEmpty()) {
       return new OpenReason.Unsupported("the static initialiser " + initialisation);
+    }
+    Optional<OpenReason> onClock = onClock(number);
+    if (onClock.isPresent()) {
+      return onClock.get();
     }
     if (covered.get(number)) {
       return new OpenReason.NativeMismatch(
@@ -140,6 +152,30 @@ public final class GoalObstacles {
         .or(() -> barrier(number))
         .orElseGet(
             () -> new OpenReason.OutOfBudget(approach(goal, number) + missingArguments(entries)));
+  }
+
+  /** If an input takes part in the condition too, more time may find one that always decides it. */
+  private Optional<OpenReason> onClock(int number) {
+    int guard = outermostGuard(number);
+    if (!compared.get(guard) && !covered.get(guard)) {
+      return Optional.empty();
+    }
+    Goal goal = goals.ofUnit(guard).orElseThrow();
+    String subject = guard == number ? "the condition" : "its guard at line " + goal.line();
+    return clock
+        .of(goal)
+        .filter(each -> each.alone() || covered.get(guard) || !taken.get(guard))
+        .map(
+            each -> {
+              String text =
+                  "%s depends on the clock (`%s`), which a test cannot set"
+                      .formatted(subject, each.call());
+              return each.alone()
+                  ? new OpenReason.Unsupported(
+                      text + "; read the time from a java.time.Clock that the class is given")
+                  : new OpenReason.OutOfBudget(
+                      text + "; no input was found that decides it at any time");
+            });
   }
 
   private Optional<OpenReason> blockedEntry(List<Operation> entries, int number) {

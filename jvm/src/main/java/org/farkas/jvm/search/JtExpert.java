@@ -70,10 +70,13 @@ final class JtExpert {
       for (int from = 0; from < waiting.size() && !stop.getAsBoolean(); from += BATCH) {
         List<Integer> batch = waiting.stream().skip(from).limit(BATCH).filter(open::get).toList();
         List<Candidate> tests =
-            batch.stream().map(goal -> new Candidate(candidate(goal), null)).toList();
+            batch.stream()
+                .takeWhile(_ -> !stop.getAsBoolean())
+                .map(goal -> new Candidate(candidate(goal), null))
+                .toList();
         List<Evaluation<Candidate>> runs = runner.apply(tests);
         runs.forEach(this::keepIfClosest);
-        for (int i = 0; i < batch.size(); i++) {
+        for (int i = 0; i < tests.size(); i++) {
           if (!instantiates(tests.get(i).sequence(), runs.get(i).test().result())) {
             again.add(batch.get(i));
           }

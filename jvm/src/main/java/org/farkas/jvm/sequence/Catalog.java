@@ -12,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -65,7 +66,7 @@ public final class Catalog {
     this.classes = new ProjectClasses(unit);
     this.usage = new Usage(classes, unit.methods());
     this.fakes = new Fakes(unit, visibility, operations, usage);
-    this.entryPoints = new EntryPoints(unit, operations, fakes, generated);
+    this.entryPoints = new EntryPoints(unit, visibility, operations, fakes, generated);
     this.collaborators = new Collaborators(this, classes);
     this.settables = new Settables(this, classes);
   }
@@ -141,6 +142,11 @@ public final class Catalog {
     return entryPoints;
   }
 
+  /** A class of the class path, if it can be loaded. */
+  public Optional<Class<?>> find(String name) {
+    return classes.find(name);
+  }
+
   public boolean isUnderTest(Class<?> type) {
     return unit.classNames().contains(type.getName());
   }
@@ -179,6 +185,18 @@ public final class Catalog {
             && !collaborators.includes(operation.owner()));
   }
 
+  /**
+   * Whether it is a hidden constructor without parameters beside a public one, as an entity has for
+   * its framework.
+   */
+  public boolean leavesObjectEmpty(Operation operation) {
+    return operation.kind() == Messages.Kind.CONSTRUCTOR
+        && operation.member() instanceof Executable code
+        && code.getParameterCount() == 0
+        && !Modifier.isPublic(code.getModifiers())
+        && operation.owner().getConstructors().length > 0;
+  }
+
   /** Whether a test may be able to get a value of a type. */
   public boolean canMake(Class<?> type) {
     return JdkTypes.isAtomic(type)
@@ -192,7 +210,7 @@ public final class Catalog {
     List<Operation> known = means.get(type);
     if (known == null) {
       try {
-        known = find(type);
+        known = findMeans(type);
       } catch (LinkageError | TypeNotPresentException e) {
         DebugLog.log("%s cannot be created: %s", type, e);
         known = List.of(); // a dependency of the type is missing
@@ -202,7 +220,7 @@ public final class Catalog {
     return known;
   }
 
-  private List<Operation> find(Class<?> type) {
+  private List<Operation> findMeans(Class<?> type) {
     if (collaborators.includes(type)) {
       return fakesOf(type);
     }
@@ -229,7 +247,9 @@ public final class Catalog {
       fakesOf(type).stream()
           .filter(
               each ->
-                  !fakesData(each) || (each.isMock() && !Throwable.class.isAssignableFrom(type)))
+                  !fakesData(each)
+                      || (!Throwable.class.isAssignableFrom(type)
+                          && (each.isMock() || (each.writtenMethods() > 0 && !isOfLibrary(type)))))
           .forEach(found::add);
     }
     return List.copyOf(found);
@@ -243,7 +263,7 @@ public final class Catalog {
 
   private Stream<Operation> made(String maker, Class<?> wanted) {
     int hash = maker.indexOf('#');
-    return unit.classPath().find(hash < 0 ? maker : maker.substring(0, hash)).stream()
+    return find(hash < 0 ? maker : maker.substring(0, hash)).stream()
         .flatMap(
             owner ->
                 hash < 0
@@ -259,7 +279,7 @@ public final class Catalog {
         .sorted(nearestFirst())
         .filter(name -> !Holders.isHolder(name) || isUnderTest(type))
         .limit(isOfLibrary(type) ? MAX_OF_LIBRARY : MAX_SUPPLIERS)
-        .flatMap(name -> unit.classPath().find(name).stream())
+        .flatMap(name -> find(name).stream())
         .flatMap(
             owner ->
                 operations.of(owner).stream()
@@ -298,7 +318,7 @@ public final class Catalog {
                       .skip(1)
                       .sorted(nearestFirst())
                       .limit(isOfLibrary(type) ? MAX_OF_LIBRARY : MAX_SUBTYPES)
-                      .flatMap(name -> unit.classPath().find(name).stream()))
+                      .flatMap(name -> find(name).stream()))
               .toList();
         });
   }

@@ -32,7 +32,12 @@ public final class EntryPoints {
   private final Map<MethodFacts, List<MethodFacts>> reached = new HashMap<>();
   private final List<MethodFacts> methods;
 
-  EntryPoints(ClassUnit unit, Operations operations, Fakes fakes, GeneratedMembers generated) {
+  EntryPoints(
+      ClassUnit unit,
+      Visibility visibility,
+      Operations operations,
+      Fakes fakes,
+      GeneratedMembers generated) {
     this.methods = unit.methods();
     unit.classNames()
         .forEach(name -> unit.classPath().find(name).ifPresent(type -> classes.put(name, type)));
@@ -43,8 +48,7 @@ public final class EntryPoints {
         for (MethodFacts callee :
             bySignature.getOrDefault(call.name() + call.descriptor(), List.of())) {
           if (mayDispatch(unit.classPath(), call, callee)) {
-            callers.computeIfAbsent(callee, _ -> new LinkedHashSet<>()).add(caller);
-            callees.computeIfAbsent(caller, _ -> new LinkedHashSet<>()).add(callee);
+            link(caller, callee);
           }
         }
       }
@@ -64,6 +68,37 @@ public final class EntryPoints {
                 });
       }
     }
+    classes.values().stream()
+        .filter(
+            each ->
+                !visibility.allows(each)
+                    && !Enum.class.isAssignableFrom(each)
+                    && creatorsOf(each).isEmpty())
+        .toList()
+        .forEach(this::linkCallbacks);
+  }
+
+  /** No test gets an object of this hidden class, so its methods run when others call it back. */
+  private void linkCallbacks(Class<?> type) {
+    List<MethodFacts> own =
+        methods.stream().filter(each -> each.owner().equals(type.getName())).toList();
+    List<MethodFacts> creators =
+        own.stream()
+            .filter(each -> each.name().equals("<init>"))
+            .flatMap(each -> callers.getOrDefault(each, Set.of()).stream())
+            .toList();
+    for (MethodFacts each : own) {
+      if (!each.name().startsWith("<")
+          && (each.code().node().access & (Modifier.PUBLIC | Modifier.PROTECTED)) != 0) {
+        bodies.remove(direct.remove(each));
+        creators.forEach(creator -> link(creator, each));
+      }
+    }
+  }
+
+  private void link(MethodFacts caller, MethodFacts callee) {
+    callers.computeIfAbsent(callee, _ -> new LinkedHashSet<>()).add(caller);
+    callees.computeIfAbsent(caller, _ -> new LinkedHashSet<>()).add(callee);
   }
 
   private boolean mayDispatch(ClassPath classPath, MethodFacts.Call call, MethodFacts callee) {

@@ -23,6 +23,7 @@ final class Fakes {
   private final Operations operations;
   private final Usage usage;
   private final boolean mockito;
+  private final boolean inline;
   private final Map<Class<?>, List<Operation>> byType = new HashMap<>();
 
   Fakes(ClassUnit unit, Visibility visibility, Operations operations, Usage usage) {
@@ -30,8 +31,8 @@ final class Fakes {
     this.visibility = visibility;
     this.operations = operations;
     this.usage = usage;
-    // Mockito 1 has no such class.
-    this.mockito = unit.classPath().entryOf("org.mockito.ArgumentMatchers").isPresent();
+    this.mockito = unit.classPath().hasMockito();
+    this.inline = mockito && unit.classPath().hasInlineMocks();
   }
 
   List<Operation> of(Class<?> type) {
@@ -40,7 +41,8 @@ final class Fakes {
 
   private List<Operation> find(Class<?> type) {
     boolean underTest = unit.classNames().contains(type.getName());
-    if (Modifier.isFinal(type.getModifiers())
+    if ((Modifier.isFinal(type.getModifiers()) && !inline)
+        || type.isRecord()
         || type.isSealed()
         || type.isEnum()
         || type.isAnnotation()
@@ -95,13 +97,18 @@ final class Fakes {
                 .matches("(hashCode|toString|finalize)\\(\\).*|equals\\(Ljava/lang/Object;\\)Z"));
   }
 
-  /** Whether such a method runs in a mock depends on the version and the settings of Mockito. */
+  /** Only an inline mock replaces a final method, and a candidate cannot do so for the JDK's. */
+  private boolean isFixed(Method method) {
+    return Modifier.isFinal(method.getModifiers())
+        && (!inline || Visibility.isJdk(method.getDeclaringClass()));
+  }
+
   private boolean isCalledFinal(Class<?> type, Method method) {
-    return Modifier.isFinal(method.getModifiers()) && usage.calls(type, method);
+    return isFixed(method) && usage.calls(type, method);
   }
 
   private boolean canOverride(Method method) {
-    return !Modifier.isFinal(method.getModifiers())
+    return !isFixed(method)
         && Operations.isReadable(method)
         && (visibility.allows(method) || Modifier.isProtected(method.getModifiers()))
         && visibility.allows(method.getReturnType())

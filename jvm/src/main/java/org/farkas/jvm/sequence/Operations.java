@@ -7,7 +7,6 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.TypeVariable;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -182,11 +181,14 @@ public final class Operations {
 
   static <T extends Member> List<T> sorted(T[] members) {
     return Stream.of(members)
-        .sorted(
-            Comparator.comparing(
-                each ->
+        .map(
+            each ->
+                Map.entry(
                     each.getName()
-                        + (each instanceof Executable code ? Operation.descriptor(code) : "")))
+                        + (each instanceof Executable code ? Operation.descriptor(code) : ""),
+                    each))
+        .sorted(Map.Entry.comparingByKey())
+        .map(Map.Entry::getValue)
         .toList();
   }
 }

@@ -4,10 +4,12 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.util.List;
-import org.farkas.jvm.agent.fakes.Fake;
+import java.util.Objects;
+import org.farkas.jvm.agent.fakes.AnswerKey;
 import org.farkas.jvm.agent.fakes.PartCall;
 import org.farkas.jvm.agent.fakes.PartKind;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a step adds to the object that it makes: an injected dependency, a property, or an answer of
@@ -15,11 +17,31 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param member the field, the setter, or the method that gives the answer
  * @param parameter the position of the argument that an answer returns or calls
+ * @param callback the method of that argument which it calls
+ * @param key present if an answer is only for the calls with this argument; then all answers of its
+ *     method have keys
  */
 @NullMarked
-public record Part(PartKind kind, Member member, int parameter) {
+public record Part(
+    PartKind kind,
+    Member member,
+    int parameter,
+    @Nullable Method callback,
+    @Nullable AnswerKey key) {
   public static Part of(PartKind kind, Member member) {
-    return new Part(kind, member, 0);
+    return new Part(kind, member, 0, null, null);
+  }
+
+  public static Part echo(Method method, int parameter) {
+    return new Part(PartKind.ECHO, method, parameter, null, null);
+  }
+
+  public static Part callingBack(Method method, int parameter, Method callback) {
+    return new Part(PartKind.CALL_BACK, method, parameter, callback, null);
+  }
+
+  public static Part returning(Method method, AnswerKey key) {
+    return new Part(PartKind.RETURN, method, 0, null, key);
   }
 
   /** Whether its step has an argument for it. */
@@ -38,7 +60,12 @@ public record Part(PartKind kind, Member member, int parameter) {
 
   /** The method that an answer calls back. */
   public Method function() {
-    return Fake.functionOf(method().getParameterTypes()[parameter]).orElseThrow();
+    return Objects.requireNonNull(callback);
+  }
+
+  /** Whether an answer returns the result of its callback, and not null. */
+  public boolean returnsResultOfCallback() {
+    return method().getReturnType() == Object.class && function().getReturnType() != void.class;
   }
 
   public boolean answers(Method method) {
@@ -70,6 +97,15 @@ public record Part(PartKind kind, Member member, int parameter) {
 
   String line() {
     String descriptor = member instanceof Method method ? Operation.descriptor(method) : "";
-    return PartCall.line(kind, member, descriptor, parameter, hasValue());
+    return new PartCall(
+            kind,
+            member.getDeclaringClass().getName(),
+            member.getName(),
+            descriptor,
+            parameter,
+            hasValue(),
+            callback == null ? "" : Operation.key(callback),
+            key)
+        .line();
   }
 }

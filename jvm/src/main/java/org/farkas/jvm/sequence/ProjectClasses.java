@@ -51,6 +51,10 @@ final class ProjectClasses {
                 .map(_ -> unit.classPath().read(key)));
   }
 
+  boolean isUnderTest(String name) {
+    return unit.classNames().contains(name.replace('/', '.'));
+  }
+
   /** Whether a class lies in a jar other than that of the unit. */
   boolean isOfLibrary(String name) {
     return libraries.computeIfAbsent(

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages.Kind;
+import org.farkas.jvm.agent.fakes.AnswerKey;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -114,6 +115,14 @@ public record Step(
         .toList();
   }
 
+  /** The keys of the answers of a method; none if they are given in order. */
+  public List<AnswerKey> keysOf(Method method) {
+    return parts.stream()
+        .filter(each -> each.answers(method))
+        .flatMap(each -> Stream.ofNullable(each.key()))
+        .toList();
+  }
+
   /** The methods that have answers. */
   public List<Method> answered() {
     return parts.stream()
@@ -145,6 +154,14 @@ public record Step(
       values.remove(positionOf(index));
     }
     return new Step(id, operation, type, types, values, fewer);
+  }
+
+  public Step withoutAnswers(Method method) {
+    Step step = this;
+    for (int index : answersOf(method).reversed()) {
+      step = step.withoutPart(index);
+    }
+    return step;
   }
 
   /** The exceptions that its statements declare. The answers of a mock are stubbed by calls. */

@@ -1,16 +1,16 @@
 package org.farkas.jvm.sequence;
 
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.farkas.jvm.agent.fakes.Fake;
 import org.farkas.jvm.agent.fakes.Holders;
 import org.farkas.jvm.classes.MethodFacts;
 import org.jspecify.annotations.NullMarked;
@@ -24,6 +24,7 @@ import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TypeInsnNode;
+import org.objectweb.asm.tree.VarInsnNode;
 
 /**
  * What some methods do with other objects, also through the project's helpers that they call. It
@@ -42,7 +43,11 @@ public final class Usage {
   private final Map<String, List<Class<?>>> resultTypes = new HashMap<>();
   private final Map<Operation, List<Method>> calledOn = new HashMap<>();
   private final Set<String> lambdas = new HashSet<>();
+  private final Set<Class<?>> created = new LinkedHashSet<>();
+  private final Map<Class<?>, List<Method>> callbacks = new HashMap<>();
+  private final Set<String> texts = new HashSet<>();
   private final Set<Class<?>> holders = new LinkedHashSet<>();
+  private final Set<String> checked = new HashSet<>();
   private final Set<String> used = new HashSet<>();
   private final Set<String> properties = new HashSet<>();
   private final List<Class<?>> caught = new ArrayList<>();
@@ -50,6 +55,7 @@ public final class Usage {
   Usage(ProjectClasses classes, List<MethodFacts> methods) {
     this.classes = classes;
     methods.forEach(this::readClassArguments);
+    methods.forEach(this::readNullChecks);
     methods.stream()
         .flatMap(each -> each.code().node().tryCatchBlocks.stream())
         .flatMap(each -> Stream.ofNullable(each.type))
@@ -94,6 +100,13 @@ public final class Usage {
       }
       case FieldInsnNode field when field.getOpcode() == Opcodes.GETFIELD ->
           properties.add(field.name);
+      case LdcInsnNode constant when constant.cst instanceof String text -> texts.add(text);
+      case TypeInsnNode creation
+          when creation.getOpcode() == Opcodes.NEW && classes.isUnderTest(creation.desc) ->
+          classes
+              .find(creation.desc)
+              .filter(each -> each.getEnclosingClass() != null)
+              .ifPresent(created::add);
       default -> {}
     }
   }
@@ -123,6 +136,23 @@ public final class Usage {
     }
   }
 
+  private void readNullChecks(MethodFacts method) {
+    Map<Integer, MethodInsnNode> stored = new HashMap<>();
+    for (AbstractInsnNode each : method.code().node().instructions) {
+      if (each instanceof VarInsnNode store
+          && store.getOpcode() == Opcodes.ASTORE
+          && method.expressions().operand(store, 0) instanceof MethodInsnNode call) {
+        stored.put(store.var, call);
+      } else if (each.getOpcode() == Opcodes.IFNULL || each.getOpcode() == Opcodes.IFNONNULL) {
+        AbstractInsnNode operand = method.expressions().operand(each, 0);
+        if ((operand instanceof VarInsnNode load ? stored.get(load.var) : operand)
+            instanceof MethodInsnNode call) {
+          checked.add(call.name + call.desc);
+        }
+      }
+    }
+  }
+
   private void resultType(MethodInsnNode call, String name) {
     List<Class<?>> known =
         resultTypes.computeIfAbsent(call.name + call.desc, _ -> new ArrayList<>());
@@ -136,15 +166,55 @@ public final class Usage {
         .anyMatch(each -> each.isAssignableFrom(type));
   }
 
+  /** Whether any method is called on an object that is declared with this type. */
+  public boolean callsAnyOf(Class<?> type) {
+    return owners.values().stream().anyMatch(each -> each.contains(type.getName()));
+  }
+
+  /** Whether the methods compare a result of this method with null. */
+  public boolean checksResultOf(Method method) {
+    return checked.contains(Operation.key(method));
+  }
+
   /** The methods of a fake that may be called. */
   public List<Method> calledOn(Operation fake) {
     return calledOn.computeIfAbsent(
         fake, _ -> fake.fakedMethods().stream().filter(each -> calls(fake.owner(), each)).toList());
   }
 
-  /** The method of a functional interface, if the code has a lambda of that type. */
-  public Optional<Method> lambdaMethodOf(Class<?> type) {
-    return lambdas.contains(type.getName()) ? Fake.functionOf(type) : Optional.empty();
+  /**
+   * The methods of a type that the code implements by a lambda, or in a nested class that it
+   * creates.
+   */
+  public List<Method> callbacksOf(Class<?> type) {
+    return callbacks.computeIfAbsent(type, this::findCallbacks);
+  }
+
+  private List<Method> findCallbacks(Class<?> type) {
+    boolean lambda = lambdas.contains(type.getName());
+    Set<String> overridden =
+        created.stream()
+            .filter(each -> type != Object.class && type.isAssignableFrom(each))
+            .flatMap(each -> Stream.of(each.getDeclaredMethods()))
+            .map(Operation::key)
+            .collect(Collectors.toSet());
+    return !lambda && overridden.isEmpty()
+        ? List.of()
+        : Operations.methods(type).stream()
+            .filter(
+                each ->
+                    each.getDeclaringClass() != Object.class
+                        && !Modifier.isStatic(each.getModifiers()))
+            .filter(
+                each ->
+                    (lambda && Modifier.isAbstract(each.getModifiers()))
+                        || overridden.contains(Operation.key(each)))
+            .toList();
+  }
+
+  /** Whether the code has this string constant. */
+  public boolean mentions(String text) {
+    return texts.contains(text);
   }
 
   /** Whether the method is called, and every call drops its result. */

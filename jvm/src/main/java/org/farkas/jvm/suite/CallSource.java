@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages.Kind;
+import org.farkas.jvm.agent.fakes.AnswerKey;
 import org.farkas.jvm.agent.fakes.PartKind;
 import org.farkas.jvm.classes.JavaLiterals;
 import org.farkas.jvm.oracle.View;
@@ -299,5 +300,14 @@ final class CallSource {
                     && each.getName().equals(code.getName())
                     && each.getParameterCount() == code.getParameterCount()
                     && !Arrays.equals(each.getParameterTypes(), code.getParameterTypes()));
+  }
+
+  /** The string, class literal or enum constant. */
+  String key(AnswerKey key) {
+    return key.isString()
+        ? JavaLiterals.of(key.text())
+        : types.of(context.catalog().find(key.namedClass()).orElseThrow())
+            + "."
+            + (key.isClass() ? "class" : key.text());
   }
 }

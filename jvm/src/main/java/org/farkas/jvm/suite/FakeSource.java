@@ -10,6 +10,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.farkas.jvm.agent.fakes.AnswerKey;
 import org.farkas.jvm.agent.fakes.PartKind;
 import org.farkas.jvm.agent.fakes.Style;
 import org.farkas.jvm.classes.JavaLiterals;
@@ -73,7 +74,9 @@ final class FakeSource {
     String body =
         code.isEmpty()
             ? "{}"
-            : code.size() == 1 && !code.getFirst().startsWith("throw ")
+            : code.size() == 1
+                    && !code.getFirst().startsWith("throw ")
+                    && !code.getFirst().contains(";\n")
                 ? code.getFirst().replaceAll("^return |;$", "")
                 : block(code);
     return (names.size() == 1 ? names.getFirst() : "(" + String.join(", ", names) + ")")
@@ -98,7 +101,9 @@ final class FakeSource {
         .forEach(local::fresh);
     List<String> names = parameterNames(fake, method, local);
     String counter =
-        fake.answersOf(method).size() > 1 ? variables.fresh(method.getName() + "Count") : "";
+        fake.answersOf(method).size() > 1 && fake.keysOf(method).isEmpty()
+            ? variables.fresh(method.getName() + "Count")
+            : "";
     JavaType type = calls.written(fake.type());
     boolean generic = method.getTypeParameters().length > 0;
     UnaryOperator<JavaType> erasure = each -> generic && !proxy ? JavaType.of(each.raw()) : each;
@@ -134,7 +139,13 @@ final class FakeSource {
     recording(fake, method, names).ifPresent(code::add);
     List<Integer> answers = fake.answersOf(method);
     Class<?> result = method.getReturnType();
-    if (answers.isEmpty() && result != void.class) {
+    List<AnswerKey> keys = fake.keysOf(method);
+    for (int i = 0; i < keys.size(); i++) {
+      code.add(
+          "if (%s.equals(%s)) ".formatted(calls.key(keys.get(i)), names.get(keys.get(i).position()))
+              + block(List.of(answer(fake, answers.get(i), names))));
+    }
+    if (answers.size() == keys.size() && result != void.class) {
       Object zero = result.isPrimitive() ? Array.get(Array.newInstance(result, 1), 0) : null;
       code.add("return " + JavaLiterals.of(zero) + ";");
     } else if (answers.size() == 1) {
@@ -144,7 +155,10 @@ final class FakeSource {
       for (int call = 0; call < answers.size(); call++) {
         String answer = answer(fake, answers.get(call), names);
         code.add(call < answers.size() - 1 ? "  case " + call + ":" : "  default:");
-        code.add("    " + answer + (answer.matches("(?s)(return|throw) .*") ? "" : "\n    break;"));
+        code.add(
+            (answer.matches("(?s)(.*\\n)?(return|throw) .*") ? answer : answer + "\nbreak;")
+                .indent(4)
+                .stripTrailing());
       }
       code.add("}");
     }
@@ -158,13 +172,13 @@ final class FakeSource {
       case THROW -> "throw " + value + ";";
       case ECHO -> "return " + names.get(part.parameter()) + ";";
       case SELF -> "return this;";
-      case CALL_BACK ->
-          "%s%s.%s(%s);"
-              .formatted(
-                  part.method().getReturnType() == void.class ? "" : "return ",
-                  names.get(part.parameter()),
-                  part.function().getName(),
-                  value);
+      case CALL_BACK -> {
+        String call =
+            "%s.%s(%s);".formatted(names.get(part.parameter()), part.function().getName(), value);
+        yield part.returnsResultOfCallback()
+            ? "return " + call
+            : part.method().getReturnType() == void.class ? call : call + "\nreturn null;";
+      }
       case RETURN, FIELD, SETTER, CHAINED -> "return " + value + ";";
     };
   }

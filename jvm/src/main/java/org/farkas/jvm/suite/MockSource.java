@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.jvm.agent.Snapshots;
+import org.farkas.jvm.agent.fakes.AnswerKey;
 import org.farkas.jvm.agent.fakes.FakeCalls;
 import org.farkas.jvm.agent.fakes.PartKind;
 import org.farkas.jvm.classes.JavaLiterals;
@@ -76,13 +77,32 @@ final class MockSource {
             context.catalog(), types, index -> calls.reference(test.sequence().steps().get(index)));
   }
 
-  /** A statement for each method with answers. */
+  /** A statement for each method with answers, or for each of their keys. */
   List<String> stubs(Step mock, String name) {
-    return mock.answered().stream().map(each -> stub(mock, name, each)).toList();
+    List<String> all = new ArrayList<>();
+    for (Method method : mock.answered()) {
+      List<Integer> answers = mock.answersOf(method);
+      if (mock.keysOf(method).isEmpty()) {
+        all.add(stub(mock, name, method, answers));
+      } else {
+        answers.forEach(each -> all.add(stub(mock, name, method, List.of(each))));
+      }
+    }
+    return all;
   }
 
-  private String stub(Step mock, String name, Method method) {
-    String call = call(method, stubbedArguments(mock, method));
+  private String stub(Step mock, String name, Method method, List<Integer> parts) {
+    List<Argument> arguments = stubbedArguments(mock, method);
+    AnswerKey key = mock.parts().get(parts.getFirst()).key();
+    if (key != null) {
+      Class<?> type = Signatures.parametersOfFake(mock.type(), method).get(key.position()).raw();
+      arguments.set(
+          key.position(),
+          type.getName().equals(key.type()) || !isOverloaded(mock, method)
+              ? new Argument(calls.key(key), true)
+              : new Argument("(%s) eq(%s)".formatted(types.of(type), calls.key(key)), false));
+    }
+    String call = call(method, arguments);
     boolean untyped =
         method.getReturnType() == void.class
             || (method.getTypeParameters().length > 0
@@ -92,7 +112,7 @@ final class MockSource {
                 .parts()
                 .anyMatch(JavaType.Wildcard.class::isInstance);
     String answers =
-        mock.answersOf(method).stream()
+        parts.stream()
             .map(each -> (untyped ? "do" : "then") + answer(mock, name, each))
             .collect(Collectors.joining("."));
     return untyped
@@ -119,7 +139,7 @@ final class MockSource {
                     part.parameter(),
                     part.function().getName(),
                     value);
-        yield part.function().getReturnType() == void.class
+        yield !part.returnsResultOfCallback()
             ? "Answer(%s -> {\n  %s;\n  return null;\n})".formatted(call, back)
             : "Answer(%s -> %s)".formatted(call, back);
       }

@@ -4,7 +4,6 @@ import java.lang.invoke.MethodType;
 import java.lang.reflect.Array;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -34,10 +33,11 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Type;
 
 /**
- * The answers of one fake, and the calls that it has had. The answers of a method are given in
- * order, and the last one repeats.
+ * The answers of one fake, and the calls that it has had. The answers of a method either have keys,
+ * or they are given in order and the last one repeats.
  */
 @NullMarked
 public final class Fake {
@@ -46,6 +46,7 @@ public final class Fake {
 
   private static final int MAX_CALLS = 1000;
   private static final int MAX_TEXT_LENGTH = 100;
+  private static final int MAX_KEYS = 24;
 
   /** What Mockito's {@code RETURNS_DEFAULTS} gives, besides zero for boxes. */
   @SuppressWarnings("JdkObsolete") // a method may return a LinkedList
@@ -144,13 +145,23 @@ public final class Fake {
     if (call < MAX_CALLS) {
       history.calls.add(Arrays.asList(arguments));
     }
-    List<Answer> given = answers.get(method);
-    Object value =
-        given == null
-            ? empty(result)
-            : give(given.get(Math.min(call, given.size() - 1)), self, arguments);
+    Answer given = choose(answers.getOrDefault(method, List.of()), call, arguments);
+    Object value = given == null ? empty(result) : give(given, self, arguments);
     history.answeredNull |= value == null && result != Void.class;
     return value;
+  }
+
+  private static @Nullable Answer choose(List<Answer> all, int call, @Nullable Object[] arguments) {
+    for (Answer each : all) {
+      AnswerKey key = each.part.key();
+      if (key == null) {
+        return all.get(Math.min(call, all.size() - 1));
+      }
+      if (key.matches(arguments)) {
+        return each;
+      }
+    }
+    return null;
   }
 
   private @Nullable Object give(Answer answer, Object self, @Nullable Object[] arguments)
@@ -164,18 +175,24 @@ public final class Fake {
         log.beforeThrow.accept(thrown);
         throw thrown;
       }
-      case CALL_BACK -> callBack(arguments[answer.part.parameter()], answer);
+      case CALL_BACK -> {
+        Object result = callBack(arguments[answer.part.parameter()], answer);
+        yield answer.part.descriptor().endsWith(")Ljava/lang/Object;") ? result : null;
+      }
     };
   }
 
   private static @Nullable Object callBack(@Nullable Object function, Answer answer)
       throws Throwable {
     Method method =
-        Stream.of(Objects.requireNonNull(function).getClass().getInterfaces())
-            .flatMap(each -> functionOf(each).stream())
+        supertypes(Objects.requireNonNull(function).getClass())
+            .flatMap(each -> Stream.of(each.getDeclaredMethods()))
+            .filter(
+                each ->
+                    answer.part.function().equals(each.getName() + Type.getMethodDescriptor(each)))
+            .filter(Method::trySetAccessible)
             .findFirst()
             .orElseThrow();
-    method.trySetAccessible();
     try {
       return answer.part.hasValue()
           ? method.invoke(function, answer.value)
@@ -185,19 +202,18 @@ public final class Fake {
     }
   }
 
+  private static Stream<Class<?>> supertypes(Class<?> type) {
+    return Stream.concat(
+        Stream.of(type),
+        Stream.concat(
+                Stream.<Class<?>>ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()))
+            .flatMap(Fake::supertypes));
+  }
+
   /** The {@code equals} of a mock. */
   @SuppressWarnings("ReferenceEquality")
   public static boolean isSame(Object self, @Nullable Object other) {
     return self == other;
-  }
-
-  /** The only abstract method of an interface. */
-  public static Optional<Method> functionOf(Class<?> type) {
-    List<Method> all =
-        Stream.of(type.getMethods())
-            .filter(each -> Modifier.isAbstract(each.getModifiers()))
-            .toList();
-    return type.isInterface() && all.size() == 1 ? Optional.of(all.getFirst()) : Optional.empty();
   }
 
   private @Nullable Object empty(Class<?> type) {
@@ -237,6 +253,12 @@ public final class Fake {
                   history.calls.size(),
                   history.firstStep,
                   common,
+                  history.calls.stream()
+                      .limit(4L * MAX_KEYS)
+                      .flatMap(each -> AnswerKey.of(each).stream())
+                      .distinct()
+                      .limit(MAX_KEYS)
+                      .toList(),
                   history.answeredNull));
         });
   }

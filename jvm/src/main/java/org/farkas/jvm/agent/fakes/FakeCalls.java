@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param method its name and descriptor
  * @param firstStep the index of the step that called it first
  * @param arguments the string or boxed primitive that all calls passed in each place; else null
+ * @param keys those of its calls, each once
  * @param answeredNull whether a call returned null instead of an object
  */
 @NullMarked
@@ -20,4 +21,5 @@ public record FakeCalls(
     int count,
     int firstStep,
     List<@Nullable Object> arguments,
+    List<AnswerKey> keys,
     boolean answeredNull) {}
