@@ -22,7 +22,7 @@ final class GuardInstrumenter extends MethodVisitor {
   private static final String GUARDS = "org/farkas/jvm/agent/Guards";
   private static final String STATIC_STATE = "org/farkas/jvm/agent/StaticState";
   private static final String THREAD_POOLS = "org/farkas/jvm/agent/ThreadPools";
-private static final String FAULTS = "org/farkas/jvm/agent/Faults";
+  private static final String FAULTS = "org/farkas/jvm/agent/Faults";
   private static final String AMBIENT_READS = "org/farkas/jvm/agent/ambient/AmbientReads";
   private static final int EXTRA_STACK = 3;
 
@@ -31,10 +31,12 @@ private static final String FAULTS = "org/farkas/jvm/agent/Faults";
   private final boolean initialiser;
   private final Set<Label> passed = new HashSet<>();
 
-  /** The pools that are allocated, but not yet constructed; a subclass calls their constructor too. */
-private int newPools;
+  /**
+   * The pools that are allocated, but not yet constructed; a subclass calls their constructor too.
+   */
+  private int newPools;
 
-/** Whether the last instruction loaded a local; a {@code throw} after it is a rethrow. */
+  /** Whether the last instruction loaded a local; a {@code throw} after it is a rethrow. */
   private boolean afterLoad;
 
   /** The same before the last load, which may be the start of a probe of JaCoCo. */
@@ -155,7 +157,7 @@ private int newPools;
   @Override
   public void visitTypeInsn(int opcode, String type) {
     checkLength(opcode == Opcodes.ANEWARRAY);
-newPools += own && opcode == Opcodes.NEW && ThreadPools.isPool(type) ? 1 : 0;
+    newPools += own && opcode == Opcodes.NEW && ThreadPools.isPool(type) ? 1 : 0;
     super.visitTypeInsn(opcode, type);
   }
 
@@ -218,12 +220,17 @@ newPools += own && opcode == Opcodes.NEW && ThreadPools.isPool(type) ? 1 : 0;
     super.visitMethodInsn(
         opcode, isClock(owner, name) ? AMBIENT_READS : owner, name, descriptor, onInterface);
     boolean pool = newPools > 0 && name.equals("<init>") && ThreadPools.isPool(owner);
-if (pool || (own && ThreadPools.isFactory(owner, name, descriptor))) {
-newPools -= pool ? 1 : 0;
-super.visitInsn(Opcodes.DUP);
-super.visitMethodInsn(Opcodes.INVOKESTATIC, THREAD_POOLS, "created", "(Ljava/util/concurrent/ExecutorService;)V", false);
-}
-if (name.equals("assertThrows") && descriptor.endsWith(")Ljava/lang/Throwable;")) {
+    if (pool || (own && ThreadPools.isFactory(owner, name, descriptor))) {
+      newPools -= pool ? 1 : 0;
+      super.visitInsn(Opcodes.DUP);
+      super.visitMethodInsn(
+          Opcodes.INVOKESTATIC,
+          THREAD_POOLS,
+          "created",
+          "(Ljava/util/concurrent/ExecutorService;)V",
+          false);
+    }
+    if (name.equals("assertThrows") && descriptor.endsWith(")Ljava/lang/Throwable;")) {
       super.visitInsn(Opcodes.DUP);
       guard("expected", "(Ljava/lang/Throwable;)V");
     }

@@ -1,6 +1,7 @@
 package org.farkas.jvm.agent;
 
 import java.net.URL;
+import java.util.regex.Pattern;
 import org.farkas.jvm.agent.ambient.Decisions;
 import org.farkas.jvm.agent.container.Container;
 import org.jspecify.annotations.NullMarked;
@@ -20,6 +21,11 @@ public final class Guards {
   private static final int MAX_REFILLS = 300;
 
   private static final int ELEMENTS_PER_TICK = 8;
+
+  /** Where Logback and Log4j write a message, and may roll their files over. */
+  private static final Pattern APPENDER =
+      Pattern.compile(
+          "(ch\\.qos\\.logback|org\\.apache\\.(logging\\.)?log4j)\\..*\\.(doAppend|callAppenders?)");
 
   private static final StackWalker STACK = StackWalker.getInstance();
 
@@ -105,11 +111,23 @@ public final class Guards {
     fuel -= Math.max(0, length) / ELEMENTS_PER_TICK;
   }
 
-  /** Static initialisers may go on, because every user of the class runs them too. */
+  /**
+   * Static initialisers may go on, and so may a logger with its files: every user of the class runs
+   * them too.
+   */
   public static void forbidden(String reason) {
-    if (reason.equals(StopReasons.EXIT) || !inStaticInitialiser()) {
+    boolean files = reason.equals(StopReasons.FILE) || reason.equals(StopReasons.FILE_SYSTEM);
+    if (reason.equals(StopReasons.EXIT) || !(inStaticInitialiser() || (files && inLogAppender()))) {
       throw stop(reason);
     }
+  }
+
+  private static boolean inLogAppender() {
+    return STACK.walk(
+        frames ->
+            frames.anyMatch(
+                each ->
+                    APPENDER.matcher(each.getClassName() + "." + each.getMethodName()).matches()));
   }
 
   public static void open(@Nullable URL url) {

@@ -192,8 +192,8 @@ final class Runner {
     List<Object> seen = new ArrayList<>(Distances.takeSeen());
     patterns.forEach(each -> seen.add(new Snapshot(Snapshot.Form.TEXT, each)));
     ThreadPools.shutDown();
-Distances.takeComparisons();
-Guards.begin(Integer.MAX_VALUE);
+    Distances.takeComparisons();
+    Guards.begin(Integer.MAX_VALUE);
     resets.forEach(each -> attempt(() -> invoke(each, null)));
     List<String> staticWrites = StaticState.restore();
     Probes.take(setup.probeOffsets()); // restoring a set calls hashCode() of its elements

@@ -39,7 +39,8 @@ public final class ThreadPools {
     if (CREATED.isEmpty()) {
       return;
     }
-    Guards.markStopped(StopReasons.THREAD); // a task that ignores the interrupt ends at its next call
+    Guards.markStopped(
+        StopReasons.THREAD); // a task that ignores the interrupt ends at its next call
     CREATED.forEach(ExecutorService::shutdownNow);
     try {
       for (ExecutorService each : CREATED) {

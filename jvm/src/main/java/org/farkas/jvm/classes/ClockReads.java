@@ -90,11 +90,12 @@ public final class ClockReads {
   }
 
   /** The result of any other call may have nothing to do with a time that it is passed. */
-private boolean isFollowed(MethodInsnNode call) {
-return call.owner.matches("java/(lang|time|util|sql|text)/.*|org/joda/.*") || unit.classNames().contains(call.owner.replace('/', '.'));
-}
+  private boolean isFollowed(MethodInsnNode call) {
+    return call.owner.matches("java/(lang|time|util|sql|text)/.*|org/joda/.*")
+        || unit.classNames().contains(call.owner.replace('/', '.'));
+  }
 
-private static boolean isRead(@Nullable AbstractInsnNode instruction) {
+  private static boolean isRead(@Nullable AbstractInsnNode instruction) {
     return instruction instanceof MethodInsnNode call
         && READ.matcher(call.owner + "." + call.name + call.desc).matches();
   }
@@ -153,8 +154,9 @@ private static boolean isRead(@Nullable AbstractInsnNode instruction) {
       if (isRead(instruction)) {
         all = List.of(new SourceValue(1, instruction));
       } else if (instruction instanceof MethodInsnNode call && !isFollowed(call)) {
-all = List.of(new SourceValue(1, INPUT));
-} else if (instruction instanceof MethodInsnNode call) { for (MethodFacts each : unit.methods()) {
+        all = List.of(new SourceValue(1, INPUT));
+      } else if (instruction instanceof MethodInsnNode call) {
+        for (MethodFacts each : unit.methods()) {
           if (each.owner().equals(call.owner.replace('/', '.'))
               && (each.name() + each.descriptor()).equals(call.name + call.desc)) {
             Set<AbstractInsnNode> own = Set.copyOf(flowOf(each).returned);

@@ -287,9 +287,11 @@ public final class GuidedChoices implements Choices {
     if (catalog.fakesData(means)) {
       return stalled ? 0.3 : allFail(all) ? 1 : 0;
     }
-    if (catalog.collaborators().roleOf(means.owner()) == Collaborators.Role.RESOURCE) { return 5; }
-// The implementations of a library's interface often belong to its framework.
-return means.isMock() && catalog.isOfLibrary(means.owner()) ? 1 : family.share;
+    if (catalog.collaborators().roleOf(means.owner()) == Collaborators.Role.RESOURCE) {
+      return 5;
+    }
+    // The implementations of a library's interface often belong to its framework.
+    return means.isMock() && catalog.isOfLibrary(means.owner()) ? 1 : family.share;
   }
 
   /** Whether the real means have been tried often, and none has given an object. */

@@ -31,9 +31,10 @@ final class PartBuilder {
   private static final int FEW_METHODS = 3;
 
   /** A text that is looked up is often a setting, which the code goes on to parse. */
-private static final List<String> SETTINGS = List.of("true", "true", "false", "0", "1", "10", "1,2", "{\"a\":1}");
+  private static final List<String> SETTINGS =
+      List.of("true", "true", "false", "0", "1", "10", "1,2", "{\"a\":1}");
 
-private final Catalog catalog;
+  private final Catalog catalog;
   private final Choices choices;
   private final SequenceBuilder builder;
   private int nesting;
@@ -297,10 +298,13 @@ private final Catalog catalog;
     if (checked ? choices.chance(0.25) : nullable && choices.chance(0.08)) {
       return Value.NULL;
     }
-    if (raw == String.class && part.kind() == PartKind.RETURN && part.method().getParameterCount() > 0 && choices.chance(0.25)) {
-return new Value.Literal(choices.any(SETTINGS));
-}
-nesting++;
+    if (raw == String.class
+        && part.kind() == PartKind.RETURN
+        && part.method().getParameterCount() > 0
+        && choices.chance(0.25)) {
+      return new Value.Literal(choices.any(SETTINGS));
+    }
+    nesting++;
     Value value = builder.value(type, nesting);
     nesting--;
     return value;

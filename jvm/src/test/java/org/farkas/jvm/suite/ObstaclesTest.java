@@ -1,13 +1,13 @@
 package org.farkas.jvm.suite;
 
-import java.util.Collections;
-import org.farkas.jvm.agent.Messages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import org.farkas.evolve.fitness.Hybrid;
+import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.run.ChildJvm;
 import org.farkas.jvm.run.Environment;
 import org.farkas.jvm.run.TestPlatform;
