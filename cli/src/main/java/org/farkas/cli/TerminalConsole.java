@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.farkas.base.Budget;
 import org.farkas.base.Diagnostic;
-import org.farkas.base.SourceSpan;
 import org.farkas.job.CrashReport;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.UserInterface;
@@ -98,13 +97,7 @@ final class TerminalConsole implements UserInterface {
 
   private synchronized void problem(String prefix, String severity, Diagnostic diagnostic) {
     display.clear();
-    String place = diagnostic.where().equals(SourceSpan.UNKNOWN) ? "" : diagnostic.where() + ": ";
-    err.println(
-        "farkas: %s%s%s: %s [%s]"
-            .formatted(prefix, place, severity, diagnostic.message(), diagnostic.code()));
-    if (!diagnostic.advice().isEmpty()) {
-      err.println("  " + diagnostic.advice());
-    }
+    err.println("farkas: " + prefix + diagnostic.printed(severity));
     err.flush();
   }
 

@@ -23,9 +23,20 @@ public record Diagnostic(
     return new Diagnostic(category, code, SourceSpan.UNKNOWN, message, advice);
   }
 
+  /**
+   * As a compiler prints it: place, severity, message and code, and the advice on a second line.
+   */
+  public String printed(String severity) {
+    return "%s%s: %s [%s]%s"
+        .formatted(place(), severity, message, code, advice.isEmpty() ? "" : "\n  " + advice);
+  }
+
+  private String place() {
+    return where.equals(SourceSpan.UNKNOWN) ? "" : where + ": ";
+  }
+
   @Override
   public String toString() {
-    String place = where.equals(SourceSpan.UNKNOWN) ? "" : where + ": ";
-    return place + message + (advice.isEmpty() ? "" : " (" + advice + ")");
+    return place() + message + (advice.isEmpty() ? "" : " (" + advice + ")");
   }
 }

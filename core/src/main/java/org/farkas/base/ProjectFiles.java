@@ -51,6 +51,14 @@ public final class ProjectFiles {
         .or(() -> containing(folders.reversed(), BUILD_FILES));
   }
 
+  /** An absolute path and the folders above it, up to the root of its Git repository. */
+  public static Stream<Path> upwards(Path path) {
+    return Stream.iterate(
+        path,
+        Objects::nonNull,
+        each -> Files.exists(each.resolve(".git")) ? null : each.getParent());
+  }
+
   private static Optional<Path> containing(List<Path> folders, List<String> names) {
     return folders.stream()
         .filter(folder -> names.stream().map(folder::resolve).anyMatch(Files::exists))

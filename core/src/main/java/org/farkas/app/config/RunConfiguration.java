@@ -4,7 +4,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
@@ -75,11 +74,7 @@ public record RunConfiguration(Settings given, Settings top, Optional<Configurat
     if (Files.isDirectory(path)) {
       return Stream.of(root.orElse(path));
     }
-    Stream<Path> above =
-        Stream.iterate(
-            path.toAbsolutePath().getParent(),
-            Objects::nonNull,
-            each -> Files.exists(each.resolve(".git")) ? null : each.getParent());
+    Stream<Path> above = ProjectFiles.upwards(path.toAbsolutePath()).skip(1);
     return Stream.concat(Stream.concat(Stream.of(path.resolveSibling("")), root.stream()), above);
   }
 

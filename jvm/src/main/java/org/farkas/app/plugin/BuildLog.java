@@ -7,7 +7,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.farkas.base.Budget;
 import org.farkas.base.Diagnostic;
-import org.farkas.base.SourceSpan;
 import org.farkas.job.CrashReport;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.UserInterface;
@@ -47,12 +46,7 @@ final class BuildLog implements UserInterface {
   @Override
   public ExitStatus failed(String unit, Throwable failure) {
     Diagnostic problem = CrashReport.of(failure, List.of("mvn"));
-    String subject = unit.isEmpty() ? "" : unit + ": ";
-    String place = problem.where().equals(SourceSpan.UNKNOWN) ? "" : problem.where() + ": ";
-    note(
-        "%s%serror: %s [%s]\n  %s"
-            .formatted(subject, place, problem.message(), problem.code(), problem.advice())
-            .strip());
+    note((unit.isEmpty() ? "" : unit + ": ") + problem.printed("error"));
     return ExitStatus.of(problem.category());
   }
 

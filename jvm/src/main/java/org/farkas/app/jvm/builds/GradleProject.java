@@ -37,7 +37,7 @@ final class GradleProject {
 
   /** The nearest folder with a settings file. */
   static Optional<Path> rootOf(Path folder) {
-    return ModuleFolder.upwards(folder)
+    return ProjectFiles.upwards(ProjectFiles.real(folder))
         .filter(
             each ->
                 Stream.of("settings.gradle", "settings.gradle.kts")

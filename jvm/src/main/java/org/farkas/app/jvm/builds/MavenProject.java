@@ -120,7 +120,7 @@ public final class MavenProject {
 
   /** The outermost folder whose build includes a module. */
   private static Path reactorOf(Path pom) {
-    return ModuleFolder.upwards(pom.resolveSibling(""))
+    return ProjectFiles.upwards(pom.resolveSibling(""))
         .filter(each -> tree(each.resolve(POM), false).contains(pom))
         .toList()
         .getLast();

@@ -2,10 +2,8 @@ package org.farkas.app.jvm.builds;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.farkas.base.ProjectFiles;
 import org.jspecify.annotations.NullMarked;
 
@@ -25,7 +23,7 @@ public record ModuleFolder(BuildTool tool, Path path) {
   /** The module whose {@code src/main} holds a path, or is in it. */
   public static Optional<ModuleFolder> around(Path sources) {
     Path real = ProjectFiles.real(sources);
-    return upwards(real)
+    return ProjectFiles.upwards(real)
         .filter(each -> Files.isDirectory(each.resolve("src/main")))
         .filter(
             each ->
@@ -62,13 +60,5 @@ public record ModuleFolder(BuildTool tool, Path path) {
     Path real = ProjectFiles.real(file);
     Path named = given.resolve(ProjectFiles.real(given).relativize(real)).normalize();
     return ProjectFiles.real(named).equals(real) ? named : file;
-  }
-
-  /** A path and the folders above it in its repository. */
-  static Stream<Path> upwards(Path path) {
-    return Stream.iterate(
-        ProjectFiles.real(path),
-        Objects::nonNull,
-        each -> Files.exists(each.resolve(".git")) ? null : each.getParent());
   }
 }
