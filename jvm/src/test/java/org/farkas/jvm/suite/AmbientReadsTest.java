@@ -112,6 +112,7 @@ class AmbientReadsTest extends SuiteFixture {
   }
 
   @Test
+  @InTier(Tier.ALL)
   void aGeneratedSuiteAssertsAllButTheValuesThatDependOnARead() throws Exception {
     unit(
         IMPORTS
