@@ -320,6 +320,37 @@ class JavaAssertionsTest extends JavaFixture {
   }
 
   @Test
+  void propertiesThatAHelperCopiesHaveValuesAndMessagesTellNamesApart() throws Exception {
+    String suite =
+        suiteFor(
+            "Desk",
+            8,
+            """
+            public class Desk {
+              public static String label(Parcel parcel) { return Labels.of(parcel); }
+              public static void check(java.util.Optional<String> code, java.util.Optional<String> price) {
+                code.orElseThrow(() -> new IllegalStateException("Unknown product: none"));
+                price.orElseThrow(() -> new IllegalStateException("Wrong price"));
+              }
+            }
+            class Labels { static String of(Parcel parcel) { return "to " + parcel.getCity(); } }
+            class Parcel {
+              private String city;
+              public String getCity() { return city; }
+              public void setCity(String city) { this.city = city; }
+            }
+            """,
+            "--class",
+            "Desk",
+            "--strengthen",
+            "on");
+
+    assertThat(suite)
+        .contains(".setCity(", "ExceptionForUnknownProduct", "ExceptionForWrongPrice")
+        .doesNotContain("to null");
+  }
+
+  @Test
   void aTestThatExpectsAnExceptionAssertsTheCommandsBeforeIt() throws Exception {
     suiteFor(
         "Door",

@@ -1,24 +1,25 @@
 package org.farkas.jvm.mutants;
 
+import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.farkas.jvm.agent.Messages;
-import org.farkas.jvm.classes.MethodFacts;
 import org.farkas.jvm.generate.Choices;
 import org.farkas.jvm.generate.Numbers;
 import org.farkas.jvm.generate.SequenceBuilder;
 import org.farkas.jvm.sequence.Catalog;
-import org.farkas.jvm.sequence.EntryPoints;
 import org.farkas.jvm.sequence.JavaType;
 import org.farkas.jvm.sequence.JdkTypes;
 import org.farkas.jvm.sequence.Part;
 import org.farkas.jvm.sequence.Sequence;
 import org.farkas.jvm.sequence.Settables;
 import org.farkas.jvm.sequence.Step;
+import org.farkas.jvm.sequence.Usage;
 import org.farkas.jvm.sequence.Value;
 import org.jspecify.annotations.NullMarked;
 
@@ -77,18 +78,13 @@ public final class TellingValues {
   }
 
   /**
-   * The test with values for the unset properties whose getters its last call may call. Code that
-   * copies or passes on a null or a zero could as well leave it out.
+   * The test with values for the unset properties whose getters its last call may call, also
+   * through helpers. Code that copies or passes on a null or a zero could as well leave it out.
    */
   public static Sequence withReadProperties(
       Catalog catalog, Sequence test, Predicate<Sequence> works) {
-    EntryPoints entries = catalog.entryPoints();
-    List<MethodFacts.Call> getters =
-        entries.body(test.steps().getLast().operation()).stream()
-            .flatMap(each -> entries.reachedFrom(each).stream())
-            .flatMap(each -> each.calls().stream())
-            .filter(each -> each.descriptor().startsWith("()"))
-            .toList();
+    Optional<Usage> usage =
+        catalog.entryPoints().body(test.steps().getLast().operation()).map(catalog::usageAround);
     Sequence best = test;
     for (int index = 0; index < test.size() - 1; index++) {
       Class<?> type = test.steps().get(index).type().raw();
@@ -99,11 +95,12 @@ public final class TellingValues {
       for (Part part : catalog.settables().propertiesOf(type)) {
         Step step = best.steps().get(index);
         boolean read =
-            getters.stream()
+            catalog.operations().of(type).stream()
+                .filter(each -> each.name().equalsIgnoreCase("get" + part.property()))
                 .anyMatch(
                     each ->
-                        each.owner().equals(type.getName())
-                            && each.name().equalsIgnoreCase("get" + part.property()));
+                        each.member() instanceof Method getter
+                            && usage.filter(it -> it.calls(type, getter)).isPresent());
         if (read && JdkTypes.isAtomic(part.propertyType()) && !step.parts().contains(part)) {
           Value value = unused(JdkTypes.boxed(part.propertyType()), false, best);
           Sequence other =

@@ -58,6 +58,8 @@ final class InputFacts {
         constant(test, step, i).ifPresent(each -> facts.add(WITH + each));
         if (name.isPresent() && step.arguments().get(i) instanceof Value.Literal(Object value)) {
           Words.exact(value)
+              // A text that the code does not know is only a filler.
+              .filter(_ -> !(value instanceof String) || catalog.unit().constants().contains(value))
               .filter(each -> !each.matches(".*\\dPoint\\d+"))
               .ifPresent(each -> facts.add(WITH + name.get() + each));
         }

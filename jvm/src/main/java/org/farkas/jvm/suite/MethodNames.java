@@ -14,10 +14,12 @@ import java.util.stream.Stream;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.classes.Goal;
 import org.farkas.jvm.classes.MethodFacts;
+import org.farkas.jvm.classes.NullCause;
 import org.farkas.jvm.names.ConditionWords;
 import org.farkas.jvm.names.NamedConstants;
 import org.farkas.jvm.names.ParameterNames;
 import org.farkas.jvm.names.Words;
+import org.farkas.jvm.oracle.Check;
 import org.farkas.jvm.sequence.Catalog;
 import org.farkas.jvm.sequence.EntryPoints;
 import org.farkas.jvm.sequence.Operation;
@@ -39,10 +41,9 @@ final class MethodNames {
   private static final int MAX_LENGTH = 80;
 
   private static final String WHEN = "When";
-  private static final Pattern NULL_CAUSE =
-      Pattern.compile(
-          "because (?:\"(?:[\\w$]+\\.)*(\\w{2,})|the return value of \"[\\w.$]*\\.(\\w+)\\(.*\\))\""
-              + " is null");
+
+  /** The first words of a message, up to a sign or a value. */
+  private static final Pattern COMPLAINT = Pattern.compile("[A-Za-z]{2,}( [A-Za-z]{2,}\\b){1,3}");
 
   private final Catalog catalog;
   private final ParameterNames parameters;
@@ -160,19 +161,30 @@ final class MethodNames {
     // The other branches before an exception would read as its cause.
     words(branches.stream().filter(_ -> causes > 0 || test.run().thrown().isEmpty()))
         .forEach(traits::add);
+    complaint(test).ifPresent(each -> traits.add(InputFacts.FOR + each));
     traits.addAll(facts.of(test));
     return new Named(subject(test.last().operation()), behaviours.of(test), traits, causes);
   }
 
   /** What the JVM names as null in the message of an exception. */
   private static Optional<String> nullCause(Messages.Thrown thrown) {
-    Matcher cause = NULL_CAUSE.matcher(thrown.message());
-    return cause.find()
-        ? Optional.of(
-            cause.group(1) != null
-                ? Words.capital(cause.group(1)) + "IsNull"
-                : Words.capital(cause.group(2)) + "ReturnsNull")
-        : Optional.empty();
+    return NullCause.in(thrown.message())
+        .filter(each -> each.name().matches("\\w{2,}"))
+        .map(each -> Words.capital(each.name()) + (each.isResult() ? "ReturnsNull" : "IsNull"));
+  }
+
+  /** How the message begins that the test asserts. */
+  private static Optional<String> complaint(TestCase test) {
+    return test.run()
+        .thrown()
+        .filter(_ -> test.checks().stream().anyMatch(each -> each.moment() == Check.Moment.MESSAGE))
+        .map(each -> COMPLAINT.matcher(each.message()))
+        .filter(Matcher::lookingAt)
+        .map(
+            each ->
+                Stream.of(each.group().split(" ", -1))
+                    .map(Words::capital)
+                    .collect(Collectors.joining()));
   }
 
   private Stream<String> words(Stream<Goal> branches) {
