@@ -2,6 +2,7 @@ package org.farkas.report;
 
 import java.util.List;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 import org.farkas.base.SourceSpan;
 import org.jspecify.annotations.NullMarked;
 
@@ -76,6 +77,8 @@ public record ModuleReport(
     FAULT(1, "ordinary arguments"),
     STATE(2, "a state that may never occur"),
     HELPER(2, "a direct call of a static function"),
+    INTERNAL(2, "a direct call of code that is not public"),
+    INPUT(3, "an input that may be invalid"),
     STUB(3, "a stub that misbehaves"),
     EXTREME(4, "extreme values"),
     NULL(4, "a null argument");
@@ -94,6 +97,28 @@ public record ModuleReport(
 
     public String needs() {
       return needs;
+    }
+
+    /** A finding's message that ends with this rank, unless it is the first. */
+    public String marked(String message) {
+      return this == FAULT ? message : (message + " " + mark()).strip();
+    }
+
+    /** The rank with which a message is {@link #marked}. */
+    public static Rank of(String message) {
+      return Stream.of(values())
+          .filter(each -> message.endsWith(each.mark()))
+          .findFirst()
+          .orElse(FAULT);
+    }
+
+    /** Reverses {@link #marked}. */
+    public static String unmarked(String message) {
+      return message.replace(of(message).mark(), "").strip();
+    }
+
+    private String mark() {
+      return "(needs " + needs + ")";
     }
   }
 

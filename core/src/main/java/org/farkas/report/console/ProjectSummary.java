@@ -238,7 +238,13 @@ public final class ProjectSummary {
                     each -> each.rank() == ModuleReport.Rank.FAULT,
                     Collectors.mapping(ProjectSummary::finding, Collectors.toList())));
     list(style.bad("Faults found"), findings.getOrDefault(true, List.of()));
-    list("Less likely faults", findings.getOrDefault(false, List.of()));
+    List<String> unlikely = findings.getOrDefault(false, List.of());
+    if (!java) {
+      list("Less likely faults", unlikely);
+    } else if (!unlikely.isEmpty()) {
+      line("");
+      line(Summary.unlikelyFaults(unlikely.size(), "project.json"));
+    }
     list(
         style.attention("Changed behaviour") + " (--accept rewrites the expectations)",
         report.changes().stream()
@@ -285,12 +291,7 @@ public final class ProjectSummary {
         finding.message().startsWith(finding.kind())
             ? finding.message()
             : finding.kind() + (finding.message().isEmpty() ? "" : ": " + finding.message());
-    return finding.where()
-        + ": "
-        + message
-        + (finding.rank() == ModuleReport.Rank.FAULT
-            ? ""
-            : " (needs " + finding.rank().needs() + ")");
+    return finding.where() + ": " + finding.rank().marked(message);
   }
 
   /** One line for each function and reason. Refused functions have a list of their own. */

@@ -10,6 +10,7 @@ import org.farkas.criteria.MutationCriterion;
 import org.farkas.criteria.ProbeCriterion;
 import org.farkas.criteria.Verdict;
 import org.farkas.model.Assumption;
+import org.farkas.report.ModuleReport;
 import org.farkas.report.Remark;
 import org.farkas.report.Report;
 import org.farkas.report.Totals;
@@ -295,13 +296,30 @@ public final class Summary {
   }
 
   private void findings() {
-    if (report.findings().isEmpty()) {
+    List<Report.FindingEntry> likely =
+        report.findings().stream()
+            .filter(each -> ModuleReport.Rank.of(each.message()) == ModuleReport.Rank.FAULT)
+            .toList();
+    likelyFindings(likely);
+    if (likely.size() < report.findings().size()) {
+      line("");
+      line(unlikelyFaults(report.findings().size() - likely.size(), "result.json"));
+    }
+  }
+
+  /** Most Java findings of the lower ranks are preconditions, so they are only counted. */
+  static String unlikelyFaults(int count, String file) {
+    return "Less likely faults: %d; see \"findings\" in %s".formatted(count, file);
+  }
+
+  private void likelyFindings(List<Report.FindingEntry> findings) {
+    if (findings.isEmpty()) {
       return;
     }
     line("");
     line(style.bold("Faults found"));
-    int listed = listed(report.findings().size());
-    for (Report.FindingEntry finding : report.findings().subList(0, listed)) {
+    int listed = listed(findings.size());
+    for (Report.FindingEntry finding : findings.subList(0, listed)) {
       line("  %s: %s".formatted(finding.where(), style.bad(finding.kind().replace('-', ' '))));
       String message = sentence(beyond(finding.kind().replace('-', ' '), finding.message()));
       String shown = finding.test().isEmpty() ? "" : " Shown by " + finding.test() + ".";
@@ -309,7 +327,7 @@ public final class Summary {
         out.append(style.wrap(message + shown, "      ", "      "));
       }
     }
-    more(report.findings().size() - listed, "findings");
+    more(findings.size() - listed, "findings");
   }
 
   /** What a message says beyond the kind of the finding, which stands before it. */

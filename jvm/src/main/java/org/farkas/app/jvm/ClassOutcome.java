@@ -20,11 +20,13 @@ import org.farkas.job.Delivered;
 import org.farkas.job.Subject;
 import org.farkas.job.UnitOutcome;
 import org.farkas.job.output.OutputFile;
+import org.farkas.jvm.ranking.FaultNeed;
 import org.farkas.jvm.search.Findings;
 import org.farkas.jvm.suite.Suite;
 import org.farkas.model.RunEnd;
 import org.farkas.model.RunFault;
 import org.farkas.report.InputValue;
+import org.farkas.report.ModuleReport.Rank;
 import org.farkas.report.Report;
 import org.farkas.report.SearchResult;
 import org.farkas.trace.Trace;
@@ -33,9 +35,6 @@ import org.jspecify.annotations.NullMarked;
 /** A suite that has been run, as the ledger and the report see it. */
 @NullMarked
 final class ClassOutcome implements UnitOutcome {
-  /** Marks the findings that need a null argument. */
-  static final String NULL_ARGUMENT = " (the test passes null)";
-
   private final OpenClass subject;
   private final Suite suite;
   private final Subject.Unit unit;
@@ -134,24 +133,32 @@ final class ClassOutcome implements UnitOutcome {
     String message =
         Optional.ofNullable(test.result().thrown())
             .map(thrown -> thrown.message().replaceAll("\\p{Cntrl}", " "))
+            // The JVM goes on with the modules and loaders of both classes.
+            .map(text -> text.replaceFirst("( cannot be cast to class \\S+) \\(.*", "$1"))
             .orElse("its test is disabled");
-    boolean passesNull = body.matches("(?s).*[( {]null[,)};].*");
     return new SearchResult.Fault(
         key.type().replaceFirst(".*\\.", ""),
         subject.model().at(key.line()),
-        (message + (passesNull ? NULL_ARGUMENT : "")).strip(),
+        FaultNeed.statedIn(body).map(ClassOutcome::rank).orElse(Rank.FAULT).marked(message.strip()),
         run);
   }
 
-  /** Findings that need no null argument come first. */
-  private List<Map.Entry<String, SearchResult.Fault>> ranked() {
-    return findings.entrySet().stream()
-        .sorted(Comparator.comparing(each -> needsNull(each.getValue().message())))
-        .toList();
+  private static Rank rank(FaultNeed need) {
+    return switch (need) {
+      case STATE -> Rank.STATE;
+      case INTERNAL -> Rank.INTERNAL;
+      case INPUT -> Rank.INPUT;
+      case ANSWER -> Rank.STUB;
+      case EXTREME -> Rank.EXTREME;
+      case NULL -> Rank.NULL;
+    };
   }
 
-  static boolean needsNull(String message) {
-    return message.endsWith(NULL_ARGUMENT.strip());
+  /** The most likely faults come first. */
+  private List<Map.Entry<String, SearchResult.Fault>> ranked() {
+    return findings.entrySet().stream()
+        .sorted(Comparator.comparing(each -> Rank.of(each.getValue().message())))
+        .toList();
   }
 
   @Override

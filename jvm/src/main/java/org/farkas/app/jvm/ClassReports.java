@@ -74,10 +74,8 @@ final class ClassReports {
                     new ModuleReport.RankedFinding(
                         each.kind(),
                         portable.apply(each.where()),
-                        each.message().replace(ClassOutcome.NULL_ARGUMENT.strip(), "").strip(),
-                        ClassOutcome.needsNull(each.message())
-                            ? ModuleReport.Rank.NULL
-                            : ModuleReport.Rank.FAULT,
+                        ModuleReport.Rank.unmarked(each.message()),
+                        ModuleReport.Rank.of(each.message()),
                         report.header().function(),
                         each.test()))
             .toList();

@@ -25,6 +25,7 @@ public final class FaultNeeds {
   private static final double EXTREME = 1 << 24;
   private static final Pattern PAST_THE_END =
       Pattern.compile("[iI]ndex:? ([1-9]\\d{0,8})\\D+(length|[sS]ize):? \\1");
+  private static final Pattern REJECTION = Pattern.compile("\\w*(Pars|Syntax|Malformed)\\w*");
 
   private final Catalog catalog;
   private final Findings findings;
@@ -90,6 +91,10 @@ public final class FaultNeeds {
   private boolean isMistakeOfCode(Messages.Thrown thrown, Candidate test) {
     Step last = test.sequence().steps().getLast();
     Class<?> type = catalog.unit().classPath().find(thrown.type()).orElse(Throwable.class);
+    if (last.operation().declaredExceptions().stream()
+        .anyMatch(each -> REJECTION.matcher(each.getSimpleName()).matches())) {
+      return true; // it promises another exception for an invalid input
+    }
     if (IndexOutOfBoundsException.class.isAssignableFrom(type)) {
       return isOffByOne(thrown, test);
     }
