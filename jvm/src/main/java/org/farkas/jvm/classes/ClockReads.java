@@ -54,15 +54,8 @@ public final class ClockReads {
 
   /** The read of the clock that the condition of a branch depends on. */
   public Optional<Dependence> of(Goal goal) {
-    if (!goal.isBranch() || goal.edges().isEmpty()) {
-      return Optional.empty();
-    }
     Set<AbstractInsnNode> sources =
-        goal.method().code().firstEdges().entrySet().stream()
-            .filter(each -> each.getValue() <= goal.edges().getFirst())
-            .max(Map.Entry.comparingByValue())
-            .map(each -> flowOf(goal.method()).operands.get(each.getKey()))
-            .orElse(Set.of());
+        goal.instruction().map(flowOf(goal.method()).operands::get).orElse(Set.of());
     return sources.stream()
         .flatMap(each -> each instanceof MethodInsnNode call ? Stream.of(text(call)) : Stream.of())
         .sorted()

@@ -1,8 +1,16 @@
 package org.farkas.jvm.classes;
 
+import java.lang.reflect.Field;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
 
 /**
  * Something in a class that a test can cover.
@@ -43,6 +51,40 @@ public record Goal(
   /** Whether its condition compares two constants, as the compiler writes for some patterns. */
   public boolean isConstant() {
     return kind == Kind.JUMP && text.matches("-?\\d+ \\S+ -?\\d+");
+  }
+
+  /** The jump or switch of a branch. */
+  Optional<AbstractInsnNode> instruction() {
+    return method.code().firstEdges().entrySet().stream()
+        .filter(each -> isBranch() && !edges.isEmpty() && each.getValue() <= edges.getFirst())
+        .max(Map.Entry.comparingByValue())
+        .map(Map.Entry::getKey);
+  }
+
+  /** Whether it is the default of a switch that has a case for each constant of its enum. */
+  public boolean isDefaultOfFullSwitch(ClassPath classPath) {
+    AbstractInsnNode choice = kind == Kind.CASE ? instruction().orElse(null) : null;
+    if (choice == null || !edges.equals(List.of(method.code().edge(choice, 0)))) {
+      return false;
+    }
+    AbstractInsnNode index = method.expressions().operand(choice, 0);
+    if (index != null
+        && index.getOpcode() == Opcodes.IALOAD
+        && method.expressions().operand(index, 1) instanceof FieldInsnNode table
+        && table.name.startsWith("$SwitchMap$")) {
+      index = method.expressions().operand(index, 0);
+    }
+    long cases = MethodCode.keys(choice).values().stream().filter(each -> each != 0).count();
+    return index instanceof MethodInsnNode call
+        && call.name.equals("ordinal")
+        && classPath
+            .find(call.owner.replace('/', '.'))
+            .filter(Class::isEnum)
+            .filter(
+                type ->
+                    Stream.of(type.getDeclaredFields()).filter(Field::isEnumConstant).count()
+                        == cases)
+            .isPresent();
   }
 
   /** Whether an exception on any of its edges covers it. */

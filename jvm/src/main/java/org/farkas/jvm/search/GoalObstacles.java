@@ -129,6 +129,10 @@ public final class GoalObstacles {
       return new OpenReason.NotTried(
           "the compiler wrote this constant condition, and JaCoCo counts both outcomes");
     }
+    if (goal.isDefaultOfFullSwitch(catalog.unit().classPath())) {
+      return new OpenReason.NotTried(
+          "the switch has a case for each constant of its enum, so only a new constant gets here");
+    }
     if (entries.isEmpty()) {
       return new OpenReason.NotTried(
           catalog.entryPoints().runsAtInitialisation(goal.method())

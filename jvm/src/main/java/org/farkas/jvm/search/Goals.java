@@ -78,7 +78,12 @@ public final class Goals {
           i,
           !catalog.entryPoints().nearest(method).isEmpty()
               && (exceptions || !isEscape(i))
-              && ofUnit(i).filter(Goal::isConstant).isEmpty());
+              && ofUnit(i)
+                  .filter(
+                      each ->
+                          each.isConstant()
+                              || each.isDefaultOfFullSwitch(catalog.unit().classPath()))
+                  .isEmpty());
     }
     return all;
   }

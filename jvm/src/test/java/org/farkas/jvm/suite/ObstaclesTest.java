@@ -67,6 +67,27 @@ class ObstaclesTest extends SuiteFixture {
   }
 
   @Test
+  void onlyTheDefaultOfASwitchWithAllConstantsIsNotTried() throws IOException {
+    String source =
+        """
+        public class Unit {
+          enum Size { SMALL, LARGE, HUGE }
+          int all(Size size) {
+            switch (size) { case SMALL: return 1; case LARGE: case HUGE: return 2; default: return 0; }
+          }
+          int some(Size size) {
+            switch (size) { case SMALL: return 1; case HUGE: return 2; default: return 0; }
+          }
+        }
+        """;
+
+    assertThat(reasons(source, 100))
+        .singleElement()
+        .asString()
+        .contains("a case for each constant");
+  }
+
+  @Test
   void aFailingStaticInitialiserIsNamedWithItsCause() throws IOException {
     String source =
         """
