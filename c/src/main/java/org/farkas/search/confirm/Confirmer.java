@@ -263,6 +263,7 @@ public final class Confirmer {
       boolean stopped = run.end().kind() == RunEnd.Kind.TIMEOUT && !shownToHang(run, concrete);
       boolean first = !reserve.holdsAll(usable);
       reserve.hold(new Candidate(-1, inputs, run, unknown, usable, fault), concrete.end(), stopped);
+      showProgress();
       return first
           && concrete.end() instanceof PathEnd.Cut cut
           && cut.limit() != PathEnd.Limit.REPEATED_STATE
@@ -283,6 +284,7 @@ public final class Confirmer {
     if (!keep && (stopped || unwritable || undefined)) {
       reserve.hold(
           new Candidate(-1, inputs, run, unknown, usable, Optional.empty()), concrete.end(), false);
+      showProgress();
       return false;
     }
     credit(new Candidate(candidates.size(), inputs, run, unknown, usable, Optional.empty()));
@@ -382,6 +384,11 @@ public final class Confirmer {
     return reserve.holds(target);
   }
 
+  /** How many targets are covered, or will be by a run in reserve. */
+  public synchronized int reached() {
+    return task.ledger().coveredCount() + reserve.size();
+  }
+
   /** Credits the runs in reserve for targets that nothing else reached. */
   public synchronized void creditReserve() {
     reserve.release(
@@ -399,8 +406,12 @@ public final class Confirmer {
   private void credit(Candidate candidate) {
     candidates.add(candidate);
     task.ledger().credit(candidate.number(), candidate.usable());
+    showProgress();
+  }
+
+  private void showProgress() {
     Ledger ledger = task.ledger();
-    int covered = ledger.coveredCount();
+    int covered = reached();
     int infeasible = ledger.infeasibleCount();
     int open = ledger.targets().size() - covered - infeasible;
     task.progress().changed(covered, infeasible, open, candidates.size());

@@ -55,6 +55,11 @@ final class Reserve {
     return held.containsKey(target);
   }
 
+  /** How many targets it will cover if no better run does. */
+  int size() {
+    return (int) held.keySet().stream().filter(each -> !ledger.covered(each)).count();
+  }
+
   /** Whether it has a run for every open target that a trace covers. */
   boolean holdsAll(Trace trace) {
     return held.keySet().containsAll(open(trace));

@@ -232,7 +232,10 @@ public final class FuzzSearch implements Search {
     if (tooLong && futileLongRuns >= MAX_FUTILE_LONG_RUNS) {
       return;
     }
-    if (confirm(ready, find.compact()) || (find.hasSpareRoom() && confirm(ready, find.whole()))) {
+    int reached = confirmer.reached();
+    if (confirm(ready, find.compact())
+        || (find.hasSpareRoom() && confirm(ready, find.whole()))
+        || (!tooLong && confirmer.reached() > reached)) {
       noteGain();
     } else if (tooLong) {
       futileLongRuns++;

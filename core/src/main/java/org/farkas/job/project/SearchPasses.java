@@ -15,7 +15,12 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class SearchPasses {
   private static final long FIRST_MILLIS = 800;
-  private static final long LONGEST_FIRST_MILLIS = 4_000;
+  private static final long LONGEST_FIRST_MILLIS = 10_000;
+
+  /** An entry point that reaches so many targets is worth the fuzzer, whose start takes seconds. */
+  private static final int MANY_TARGETS = 400;
+
+  private static final long MILLIS_PER_TARGET = 10;
   private static final long LEAST_MILLIS = 50;
   private static final int GROWTH = 3;
 
@@ -41,6 +46,7 @@ public final class SearchPasses {
 
   private final SearchTime time;
   private final boolean limited;
+  private final long wholeMillis;
   private final AtomicLong left;
 
   /**
@@ -51,6 +57,7 @@ public final class SearchPasses {
   public SearchPasses(SearchTime time, long coreMillis, boolean limited) {
     this.time = time;
     this.limited = limited;
+    this.wholeMillis = coreMillis;
     this.left = new AtomicLong(coreMillis);
   }
 
@@ -82,15 +89,20 @@ public final class SearchPasses {
 
   private void first(Unit unit, long waiting) {
     long fair = Math.max(LEAST_MILLIS, left.get() / Math.max(1, waiting));
+    if (unit.wanted() >= MANY_TARGETS && left.get() > wholeMillis / 2) {
+      fair = Math.max(fair, left.get() / 4); // what it covers, the others need not
+    }
     long wished = unit.fixedMillis().orElseGet(() -> firstMillis(unit));
     if (unit.untried() && !time.over()) {
       search(unit, limited ? Math.min(wished, fair) : wished);
     }
   }
 
-  /** A large function gets a millisecond for each target, since each pass prepares it anew. */
   private static long firstMillis(Unit unit) {
-    return Math.clamp(unit.wanted(), FIRST_MILLIS, LONGEST_FIRST_MILLIS);
+    int wanted = unit.wanted();
+    return wanted < MANY_TARGETS
+        ? FIRST_MILLIS
+        : Math.min(MILLIS_PER_TARGET * wanted, LONGEST_FIRST_MILLIS);
   }
 
   private boolean deservesMore(Unit unit) {

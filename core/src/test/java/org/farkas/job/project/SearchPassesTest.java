@@ -70,6 +70,7 @@ class SearchPassesTest {
 
   @Test
   void aFunctionWithManyTargetsGetsLongerPasses() {
-    assertThat(passes(1_400, false, 1)).containsExactly(1_400L, 4_200L);
+    assertThat(passes(399, false, 1)).containsExactly(800L, 2_400L);
+    assertThat(passes(500, false, 1)).containsExactly(5_000L, 15_000L);
   }
 }
