@@ -91,6 +91,10 @@ final class HarnessWriter {
       }
     }
     pointerTypes.forEach((name, type) -> writeStub(name, name, Optional.of(type)));
+    source.functions().stream()
+        .filter(each -> each.addressTaken() && each.fromSystemHeader() && !each.defined())
+        .filter(each -> !stubNames.contains(each.name()) && each.cpp().isEmpty())
+        .forEach(each -> writeAddress(Program.nativeName(each.name())));
     Set<String> defined = definedVariables();
     for (VariableInfo variable : source.variables()) {
       if (!defined.contains(variable.name()) && !source.language().has(Trait.GENERATED_ENTRIES)) {
@@ -99,6 +103,16 @@ final class HarnessWriter {
     }
     return new Harness(
         source.language().withCLinkage(text.toString()), List.copyOf(stubs), unsupported);
+  }
+
+  /** A library function has an address in the symbol table only if code takes it; data does not. */
+  private void writeAddress(String symbol) {
+    text.append(
+        """
+        extern void __farkas_library_%1$d(void) __asm__("%2$s");
+        void *__farkas_address_%1$d(void) { return (void *)__farkas_library_%1$d; }
+        """
+            .formatted(text.length(), symbol));
   }
 
   private Optional<CType.Function> typeOf(String name) {

@@ -31,6 +31,9 @@ public final class SearchTime {
   /** A short total budget keeps this much for the suites, but at most a quarter. */
   private static final long SUITE_MILLIS = 2_500;
 
+  /** A long one keeps no more than this. */
+  private static final long MAX_SUITE_MILLIS = 90_000;
+
   /** The default total budget of a smaller project is that of so many functions. */
   private static final int LEAST_FUNCTIONS = 10;
 
@@ -53,6 +56,7 @@ public final class SearchTime {
     long total = options.totalMillis().orElse(0);
     long millis =
         Math.min((long) (SEARCH_SHARE * total), total - Math.min(SUITE_MILLIS, total / 4));
+    millis = Math.max(millis, total - MAX_SUITE_MILLIS);
     this.options = options;
     this.whole = whole;
     this.searching =

@@ -7,8 +7,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Structures with many pointers, of which a function uses few. */
-class LargeStructuresTest extends CommandLineFixture {
+/** Pointers as libraries have them: many in one structure, to library functions, or to nothing. */
+class LibraryPointersTest extends CommandLineFixture {
   private static final String HUB =
       "struct hub { int id; %s struct hub *last; };\n"
           .formatted(
@@ -86,6 +86,21 @@ class LargeStructuresTest extends CommandLineFixture {
         "--all");
     assertThat(notCovered(result("colon"))).as(said()).isEmpty();
     assertThat(suite("colon")).doesNotContain("aligned(16)");
+  }
+
+  @Test
+  void aPointerMayLeadToALibraryFunctionThatOnlyAnInitialiserNames() throws IOException {
+    assertThat(
+            notCoveredIn(
+                """
+                #include <string.h>
+                size_t (*measure)(const char *) = strlen;
+                void *(*volatile clear)(void *, int, size_t) = memset;
+                int wipe(char *c) { *c = 1; clear(c, 0, 1); return *c == 0 && measure(c) == 0; }
+                """))
+        .as(said())
+        .isEmpty();
+    assertThat(said()).doesNotContain("bug");
   }
 
   @Test
