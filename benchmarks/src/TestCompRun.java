@@ -28,7 +28,7 @@ final class TestCompRun {
    *
    * @param seconds the time of each generator
    * @param tests the number of Farkas's
-   * @param remark why Farkas failed; empty if it did not
+   * @param remark why Farkas or random testing failed; empty if neither did
    */
   record Result(
       int branches, double seconds, int farkas, int random, int fuzzer, int tests, String remark) {
@@ -58,20 +58,9 @@ final class TestCompRun {
     Measured farkas = farkas(budgetSeconds);
     String seconds = String.valueOf(Math.max(budgetSeconds, Math.round(farkas.seconds())));
     List<Path> suite = values(work.resolve("out/main/tests"), folder("farkas"));
-    run(in("random.exe"), seconds, folder("random").toString());
-    run(
-        in("fuzzer.exe"),
-        "-max_total_time=" + seconds,
-        "-seed=1",
-        "-use_value_profile=1",
-        "-timeout=0",
-        "-handle_segv=0",
-        "-handle_bus=0",
-        "-handle_fpe=0",
-        "-handle_ill=0",
-        "-verbosity=0",
-        "-artifact_prefix=" + work + "/",
-        folder("corpus").toString());
+    Measured random =
+        Measured.timed(List.of(in("random.exe"), seconds, folder("random").toString()), work);
+    fuzz(Double.parseDouble(seconds));
 
     List<Long> counts = counts("values", suite);
     return new Result(
@@ -81,7 +70,21 @@ final class TestCompRun {
         taken(counts("seed", files(folder("random")))),
         taken(counts("bytes", files(folder("corpus")))),
         suite.size(),
-        remark(farkas));
+        (remark(farkas) + (random.exit() == 0 ? "" : " random testing crashed")).strip());
+  }
+
+  /** A task may overwrite libFuzzer's stack. It then starts again with the time that is left. */
+  private void fuzz(double seconds) throws IOException, InterruptedException {
+    double left = seconds;
+    for (int seed = 1; left >= 1; seed++) {
+      List<String> command =
+          new ArrayList<>(List.of("timeout", "-s", "KILL", left + 2 + "s", in("fuzzer.exe")));
+      command.addAll(List.of("-max_total_time=" + Math.round(left), "-seed=" + seed));
+      command.addAll(List.of("-use_value_profile=1", "-timeout=0", "-verbosity=0"));
+      command.addAll(List.of("-handle_segv=0", "-handle_bus=0", "-handle_fpe=0", "-handle_ill=0"));
+      command.addAll(List.of("-artifact_prefix=" + work + "/", folder("corpus").toString()));
+      left -= Measured.timed(command, work).seconds();
+    }
   }
 
   /** gcov has a pair of branches for each condition, so conditions are targets too. */
