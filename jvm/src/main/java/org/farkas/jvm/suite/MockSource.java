@@ -167,7 +167,20 @@ final class MockSource {
                   .anyMatch(each -> each.arguments().contains(literal));
       arguments.add(input ? literal(mock, method, i, value) : any(mock, method, i));
     }
+    onlyConstant(mock, method)
+        .ifPresent(key -> arguments.set(key.position(), new Argument(calls.key(key), true)));
     return arguments;
+  }
+
+  /** The enum constant that every call passes, as in {@code findByStatus(Status.NEW)}. */
+  private Optional<AnswerKey> onlyConstant(Step mock, Method method) {
+    return test.run()
+        .callsOf(mock)
+        .filter(each -> each.method().equals(Operation.key(method)) && each.keys().size() == 1)
+        .map(each -> each.keys().getFirst())
+        .filter(key -> mock.keysOf(method).isEmpty())
+        .filter(key -> method.getParameterTypes()[key.position()].isEnum())
+        .findFirst();
   }
 
   private Argument literal(Step mock, Method method, int position, @Nullable Object value) {

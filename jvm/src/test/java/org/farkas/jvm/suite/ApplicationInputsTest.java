@@ -115,6 +115,24 @@ class ApplicationInputsTest extends SuiteFixture {
   }
 
   @Test
+  void aStubNamesTheConstantThatTheCodePasses() throws IOException {
+    String source =
+        """
+        public class Unit {
+          public enum Status { NEW, DONE }
+          public interface Orders { int count(Status status); }
+          private final Orders orders;
+          public Unit(Orders orders) { this.orders = orders; }
+          public boolean isBusy() { return orders.count(Status.NEW) > 3; }
+        }
+        """;
+
+    assertThat(suiteOf(source, "mockito5"))
+        .contains("when(orders.count(Unit.Status.NEW))")
+        .doesNotContain("any()");
+  }
+
+  @Test
   void theInlineMockMakerMocksAFinalClass() throws IOException {
     String source =
         """
