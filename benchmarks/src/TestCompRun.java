@@ -85,6 +85,7 @@ final class TestCompRun {
       command.addAll(List.of("-artifact_prefix=" + work + "/", folder("corpus").toString()));
       left -= Measured.timed(command, work).seconds();
     }
+    Files.write(folder("corpus").resolve("empty"), new byte[0]); // run first, but never stored
   }
 
   /** gcov has a pair of branches for each condition, so conditions are targets too. */
