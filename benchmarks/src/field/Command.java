@@ -83,6 +83,10 @@ record Command(int status, String output, double seconds) {
     return status == 0;
   }
 
+  String failure() {
+    return status == TIMED_OUT ? "timed out" : "exit code " + status;
+  }
+
   /** Returns the output of a process that must succeed. */
   String require(String what) throws IOException {
     if (!passed()) {

@@ -26,7 +26,7 @@ public final class Field implements Callable<Integer> {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Path CHECKOUT = Path.of(System.getProperty("checkout", "."));
 
-  @Option(names = "--language", required = true, description = "c, cpp or java")
+  @Option(names = "--language", description = "c, cpp or java")
   String language = "c";
 
   @Option(names = "--set", description = "work, or blind, which prints only its totals")
@@ -49,6 +49,12 @@ public final class Field implements Callable<Integer> {
 
   @Option(names = "--strengthen", description = "passed on to farkas generate")
   @Nullable String strengthen;
+
+  @Option(names = "--callees", description = "stub, auto or real; passed on to farkas generate")
+  @Nullable String callees;
+
+  @Option(names = "--fixes", description = "undo the fixes of fixes.json; count the faults found")
+  boolean fixes;
 
   @Option(
       names = "--time-ratio",
@@ -98,7 +104,17 @@ public final class Field implements Callable<Integer> {
       throw new IOException(
           "--own-tests needs a C or C++ code base of the work set with a field-tests folder");
     }
-    List<String> options = strengthen == null ? List.of() : List.of("--strengthen=" + strengthen);
+    if (fixes && (!language.equals("c") || blind() || ownTests || timeRatio || choose)) {
+      throw new IOException(
+          "--fixes needs the work set of C, without --own-tests, --time-ratio and --choose");
+    }
+    List<String> options = new ArrayList<>();
+    if (strengthen != null) {
+      options.add("--strengthen=" + strengthen);
+    }
+    if (callees != null) {
+      options.add("--callees=" + callees);
+    }
     Generator generator = new Generator(launcher, options, timeRatio);
     OwnTests comparison = new OwnTests(ownTests);
     Measure measure =
@@ -106,8 +122,11 @@ public final class Field implements Callable<Integer> {
             ? new JavaMeasure(CHECKOUT, generator)
             : new NativeMeasure(generator, comparison);
     Path scratch = Files.createTempDirectory("farkas-field").toRealPath();
+    Path results = keep == null ? scratch : keep.toAbsolutePath();
     try {
-      if (choose) {
+      if (fixes) {
+        measureFixes(selected, generator, results);
+      } else if (choose) {
         for (CodeBase base : selected.stream().filter(each -> each.files().isEmpty()).toList()) {
           List<String> files = measure.choose(base, project(base), folderFor(base, scratch));
           all.set(all.indexOf(base), base.withFiles(files));
@@ -120,7 +139,6 @@ public final class Field implements Callable<Integer> {
                 Duration.ofMinutes(1),
                 Command.contained(scratch, List.of(), List.of("true")))
             .require("starting bubblewrap");
-        Path results = keep == null ? scratch : keep.toAbsolutePath();
         ScoreTable table = new ScoreTable(System.out, blind());
         for (CodeBase base : selected) {
           table.add(base, measure.measure(base, project(base), folderFor(base, results)));
@@ -133,6 +151,21 @@ public final class Field implements Callable<Integer> {
       Command.run(folder, Duration.ofMinutes(1), List.of("rm", "-rf", scratch.toString()));
     }
     return 0;
+  }
+
+  private void measureFixes(List<CodeBase> bases, Generator generator, Path results)
+      throws IOException {
+    Fix[] all = JSON.readValue(manifest.resolveSibling("fixes.json").toFile(), Fix[].class);
+    FixMeasure measure = new FixMeasure(generator, System.out);
+    for (CodeBase base : bases) {
+      for (Fix fix : all) {
+        if (fix.repository().equals(base.repository())) {
+          Path scratch = newFolder(results.resolve(base.repository()).resolve(fix.name()));
+          measure.measure(fix, base, project(base), scratch);
+        }
+      }
+    }
+    measure.finish();
   }
 
   private boolean selects(CodeBase base) {
@@ -169,9 +202,12 @@ public final class Field implements Callable<Integer> {
     return folder.resolve(base.repository()).toRealPath();
   }
 
-  /** Returns a new folder, because Farkas would reuse the results in an old one. */
   private static Path folderFor(CodeBase base, Path parent) throws IOException {
-    Path own = parent.resolve(base.repository());
+    return newFolder(parent.resolve(base.repository()));
+  }
+
+  /** Refuses an old folder, because Farkas would reuse the results in it. */
+  private static Path newFolder(Path own) throws IOException {
     if (Files.exists(own)) {
       throw new IOException(own + " exists; delete it, or give another folder to --keep");
     }

@@ -38,8 +38,10 @@ final class Generator {
     Command run = run(folder, limit, arguments, options, out, "generate.txt");
     if (compareTimes) {
       Path second = out.resolveSibling("out-off");
-      Command off =
-          run(folder, limit, arguments, List.of("--strengthen=off"), second, "generate-off.txt");
+      List<String> optionsOff = new ArrayList<>(options);
+      optionsOff.removeIf(option -> option.startsWith("--strengthen="));
+      optionsOff.add("--strengthen=off");
+      Command off = run(folder, limit, arguments, optionsOff, second, "generate-off.txt");
       if (finished(run) && finished(off)) {
         times.add(new Times(base.repository(), run.seconds(), off.seconds()));
       } else {

@@ -90,6 +90,15 @@ final class LlvmCoverage {
     return functions.keySet();
   }
 
+  /** Returns the name of the C function whose body holds the line. */
+  Optional<String> functionAt(Path file, int line) {
+    return functions.getOrDefault(file, List.of()).stream()
+        .filter(each -> each.at("/regions/0/0").asInt() <= line)
+        .filter(each -> line <= each.at("/regions/0/2").asInt())
+        .map(each -> each.path("name").asText().replaceFirst(".*[:;]", "")) // FILE:NAME if static
+        .findFirst();
+  }
+
   List<Body> bodies(Path file, SourceText source) {
     List<Body> bodies = new ArrayList<>();
     for (JsonNode function : functions.getOrDefault(file, List.of())) {

@@ -63,7 +63,7 @@ record NativeMeasure(Generator generator, OwnTests ownTests) implements Measure 
     }
     Command run = generator.generate(base, project, LIMIT, words, out);
     if (!Generator.finished(run)) {
-      remarks.add(run.status() == Command.TIMED_OUT ? "timed out" : "exit code " + run.status());
+      remarks.add(run.failure());
     }
 
     Results results = new Results(project, out, json(out.resolve("project.json")));
@@ -135,7 +135,7 @@ record NativeMeasure(Generator generator, OwnTests ownTests) implements Measure 
     }
   }
 
-  private static JsonNode json(Path file) throws IOException {
+  static JsonNode json(Path file) throws IOException {
     return Files.exists(file)
         ? new ObjectMapper().readTree(file.toFile())
         : MissingNode.getInstance();

@@ -123,6 +123,42 @@ class FieldBenchmarkTest {
         .contains("signed integer overflow");
   }
 
+  /** The launcher reports fixed findings, and copies the file that it gets. */
+  @Test
+  void anUndoneFixIsFoundOnlyByRankOneOfItsKindInItsFunction() throws Exception {
+    Path project = folder.resolve("acme/same");
+    String commit = "git add . && git -c user.name=a -c user.email=a@b commit -qm a";
+    String faulty = "static int get(int *p) {\n  return *p;\n}\nint use() { return get(0); }\n";
+    Files.writeString(project.resolve("same.c"), faulty);
+    run(project, "sh", "-c", commit);
+    Files.writeString(project.resolve("same.c"), SOURCE);
+    run(project, "sh", "-c", commit);
+    Files.writeString(
+        folder.resolve("fixes.json"),
+        """
+        [{"repository": "acme/same", "commit": "HEAD", "file": "same.c", "functions": ["get"],
+          "kind": "NULL_POINTER"}]
+        """);
+    String findings =
+        """
+        {"findings": [
+          {"file": "same.c", "line": 4, "rank": 1, "kind": "null pointer dereference"},
+          {"file": "same.c", "line": 2, "rank": 1, "kind": "signed integer overflow"},
+          {"file": "same.c", "line": 2, "rank": %d, "kind": "null pointer dereference"}]}
+        """;
+    Path launcher =
+        script(
+            "echo \"$*\" | cat - same.c >'%1$s/seen'; mkdir ../out; cp '%1$s/project.json' ../out"
+                .formatted(folder));
+    Files.writeString(folder.resolve("project.json"), findings.formatted(3));
+    assertThat(field("work", launcher, "--fixes", "--callees=real"))
+        .contains("| `get` | no | 3 | same.c:2: null pointer dereference |", "0 of 1 faults");
+    assertThat(folder.resolve("seen")).content().contains("--callees=real", faulty);
+    assertThat(project.resolve("same.c")).hasContent(SOURCE);
+    Files.writeString(folder.resolve("project.json"), findings.formatted(1));
+    assertThat(field("work", launcher, "--fixes")).contains("| `get` | yes | 1 |", "1 of 1 faults");
+  }
+
   private Path script(String text) throws Exception {
     Path script = Files.writeString(folder.resolve("launcher"), "#!/bin/sh\n" + text + "\n");
     run(folder, "chmod", "+x", script.toString());
