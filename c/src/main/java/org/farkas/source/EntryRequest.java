@@ -1,6 +1,7 @@
 package org.farkas.source;
 
 import java.util.Set;
+import org.farkas.source.stubs.StubSummaries;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -10,6 +11,7 @@ import org.jspecify.annotations.NullMarked;
  * @param preconditions functions that say which inputs of a call are valid
  * @param further what variadic functions get
  * @param volatileReads see {@link VolatileReads}; 0 if volatile objects keep what they hold
+ * @param stubs what the project's other files and its configuration say of functions without source
  */
 @NullMarked
 public record EntryRequest(
@@ -18,13 +20,30 @@ public record EntryRequest(
     Set<String> preconditions,
     FurtherArguments further,
     int volatileReads,
-    Preparations preparations) {
+    Preparations preparations,
+    StubSummaries stubs) {
   /** One direct call of any function. */
   public static final EntryRequest DIRECT = direct(0);
 
   public EntryRequest {
     units = Set.copyOf(units);
     preconditions = Set.copyOf(preconditions);
+  }
+
+  /** A request without summaries. */
+  public EntryRequest(
+      Set<String> units,
+      CallCounts calls,
+      Set<String> preconditions,
+      FurtherArguments further,
+      int volatileReads,
+      Preparations preparations) {
+    this(units, calls, preconditions, further, volatileReads, preparations, StubSummaries.NONE);
+  }
+
+  public EntryRequest with(StubSummaries others) {
+    return new EntryRequest(
+        units, calls, preconditions, further, volatileReads, preparations, others);
   }
 
   /** One call of any function, with values for so many reads of volatile objects. */
@@ -34,16 +53,17 @@ public record EntryRequest(
   }
 
   public EntryRequest with(CallCounts others) {
-    return new EntryRequest(units, others, preconditions, further, volatileReads, preparations);
+    return new EntryRequest(
+        units, others, preconditions, further, volatileReads, preparations, stubs);
   }
 
   public EntryRequest with(Preparations others) {
-    return new EntryRequest(units, calls, preconditions, further, volatileReads, others);
+    return new EntryRequest(units, calls, preconditions, further, volatileReads, others, stubs);
   }
 
   /** The same for every function of a file, with {@linkplain CallCounts#automatic repetition}. */
   public EntryRequest ofModule() {
     return new EntryRequest(
-        Set.of(), calls.automatic(), preconditions, further, volatileReads, preparations);
+        Set.of(), calls.automatic(), preconditions, further, volatileReads, preparations, stubs);
   }
 }
