@@ -57,11 +57,11 @@ public record PointeeTypes(
   public record Member(CType.Record record, String name) {}
 
   /**
-   * A structure around another one.
+   * An object that a pointer of another type may point into.
    *
-   * @param offset of the part, in bytes
+   * @param offset where it points, in bytes
    */
-  public record Container(CType.Record type, long offset) {}
+  public record Container(CType type, long offset) {}
 
   /** The structures around what a pointer leads to; none if the file knows of none. */
   public List<Container> around(CType pointee) {

@@ -9,6 +9,7 @@ import org.farkas.source.CType;
 import org.farkas.source.CallSequence;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.PointeeGuesses;
+import org.farkas.source.PointeeTypes;
 import org.farkas.source.Preparation;
 import org.farkas.source.PreparedEntry;
 import org.farkas.source.RepeatedCalls;
@@ -213,7 +214,7 @@ public final class LayoutBuilder {
     return true;
   }
 
-  private List<CType.Record> guesses(FunctionInfo function, int parameter) {
+  private List<PointeeTypes.Container> guesses(FunctionInfo function, int parameter) {
     int ofOneCall = function.parameters().size() / CallSequence.callsOf(function.name());
     return source
         .pointees()
@@ -221,7 +222,7 @@ public final class LayoutBuilder {
         .of(PointeeGuesses.parameter(CallSequence.unitOf(function.name()), parameter % ofOneCall));
   }
 
-  private List<CType.Record> guesses(Preparation.Input input) {
+  private List<PointeeTypes.Container> guesses(Preparation.Input input) {
     return source
         .pointees()
         .guesses()

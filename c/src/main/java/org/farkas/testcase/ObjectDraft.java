@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.farkas.source.CType;
+import org.farkas.source.PointeeTypes;
 
 /** An input object in the making. */
 final class ObjectDraft {
@@ -31,8 +32,8 @@ final class ObjectDraft {
 
   Optional<CType> pointee = Optional.empty();
 
-  /** What else its {@code void *} may lead to. */
-  List<CType.Record> guesses = List.of();
+  /** What else its untyped pointers may lead to. */
+  List<PointeeTypes.Container> guesses = List.of();
 
   /** Of what a parameter leads to that is declared as an array: the array's size, else 0. */
   long declaredBytes;

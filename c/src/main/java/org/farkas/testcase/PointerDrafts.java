@@ -43,8 +43,8 @@ final class PointerDrafts {
   /** Whether they lie in a member that the unit never names. */
   private boolean unused;
 
-  /** What the program takes the {@code void *} for that is being added. */
-  private Supplier<List<CType.Record>> guesses = List::of;
+  /** What the program takes the untyped pointer for that is being added. */
+  private Supplier<List<PointeeTypes.Container>> guesses = List::of;
 
   /**
    * @param rooms of what parameters lead to that are declared as arrays, by their numbers
@@ -134,12 +134,7 @@ final class PointerDrafts {
   private void addMemberSlots(
       ObjectDraft draft, CType.Record record, CType.Field field, long offset, String path) {
     if (!field.bitField() && field.type().containsPointer()) {
-      guesses =
-          () ->
-              source
-                  .pointees()
-                  .guesses()
-                  .of(PointeeGuesses.member(record.declared(), field.name()));
+      guesses = guesses(record, field.name());
       boolean outer = unused;
       unused |= !members.has(field);
       addSlots(
@@ -150,6 +145,10 @@ final class PointerDrafts {
           source.pointees().member(record.declared(), field.name()));
       unused = outer;
     }
+  }
+
+  private Supplier<List<PointeeTypes.Container>> guesses(CType.Record owner, String member) {
+    return () -> source.pointees().guesses().of(PointeeGuesses.member(owner.declared(), member));
   }
 
   private void addUnionSlots(ObjectDraft draft, CType.Record union, long offset, String path) {
@@ -169,7 +168,7 @@ final class PointerDrafts {
   }
 
   private SlotDraft slot(ObjectDraft draft, UnionSlots.Leaf leaf, long start) {
-    guesses = List::of;
+    guesses = guesses(leaf.owner(), leaf.member());
     return slot(draft, pointer(leaf), start + leaf.offset(), leaf.path());
   }
 
@@ -209,12 +208,15 @@ final class PointerDrafts {
       slot.choices.add(new PointerTarget.Beyond());
       return slot;
     }
+    Optional<ObjectDraft> own = pointee(owner, pointer, offset, path);
+    if (pointer.pointee() instanceof CType.Pointer) {
+      own.ifPresent(array -> array.guesses = guesses.get());
+    }
     slot.choices.add(
-        pointee(owner, pointer, offset, path)
-            .<PointerTarget>map(target -> new PointerTarget.Into(target.id, target.before))
+        own.<PointerTarget>map(target -> new PointerTarget.Into(target.id, target.before))
             .orElseGet(PointerTarget.Beyond::new));
-    (pointer.pointee() instanceof CType.Void
-            ? guesses.get().stream().map(each -> new PointeeTypes.Container(each, 0))
+    (PointeeGuesses.isUntyped(pointer.pointee())
+            ? guesses.get().stream().filter(each -> members.casts(each.type()))
             : source.pointees().around(pointer.pointee()).stream())
         .limit(MOST_CONTAINERS)
         .forEach(around -> addContainer(owner, slot, around));
@@ -237,12 +239,18 @@ final class PointerDrafts {
   /** Lets a pointer lead to a part of a larger object. */
   private void addContainer(ObjectDraft owner, SlotDraft slot, PointeeTypes.Container around) {
     long most = drafts.room(owner.depth + 1) / around.type().sizeBytes();
-    if (owner.declaredArray().isPresent() || options.lengthAt(slot.path).isPresent() || most < 1) {
+    long least = around.offset() / around.type().sizeBytes() + 1;
+    if (owner.declaredArray().isPresent()
+        || options.lengthAt(slot.path).isPresent()
+        || options.stringAt(slot.path).isPresent()
+        || most < least) {
       return; // the user says what there is, or it is too large for a guess
     }
     InputObject.Origin origin = new InputObject.Pointee(owner.id, slot.offset);
-    String path = "((%s *)%s)".formatted(around.type().spelling(), slot.path);
-    long count = Math.min(most, guess.grown().getOrDefault(path, 1L));
+    String path = "(" + PointeeGuesses.cast(around.type()).orElse("") + slot.path + ")";
+    long first =
+        around.type() instanceof CType.Record ? 1 : capacity(owner, slot.type.to(around.type(), 0));
+    long count = Math.clamp(guess.grown().getOrDefault(path, first), least, most);
     ObjectDraft target =
         drafts.add(
             origin, "*" + path, around.type(), count, ObjectDraft.Sizing.GUESSED, owner.depth + 1);

@@ -10,6 +10,7 @@ import java.util.Set;
 import org.farkas.source.CType;
 import org.farkas.source.FixedMemory;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.PointeeGuesses;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
 
@@ -211,12 +212,8 @@ public final class SeedFit {
     List<CType> possible = new ArrayList<>();
     for (CType.Pointer pointer : pointersAt(owner, offset)) {
       possible.add(pointer.pointee());
-      if (pointer.pointee() instanceof CType.Void) {
-        source
-            .pointees()
-            .all()
-            .filter(each -> holdsRecord(each) || CType.Opaque.isStream(each))
-            .forEach(possible::add);
+      if (PointeeGuesses.isUntyped(pointer.pointee())) {
+        source.pointees().all().forEach(possible::add);
       }
       source.pointees().around(pointer.pointee()).forEach(each -> possible.add(each.type()));
     }

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.farkas.source.CType;
 import org.farkas.source.Language;
+import org.farkas.source.PointeeGuesses;
 import org.farkas.source.SourceModel;
 import org.jspecify.annotations.NullMarked;
 
@@ -39,6 +40,13 @@ public record UsedMembers(Optional<Set<String>> names) {
   /** The members for a guess that follows pointers so deep. */
   public UsedMembers at(int depth) {
     return depth > MAX_DEPTH ? ALL : this;
+  }
+
+  /** Whether the unit casts an untyped pointer to a pointer to this type. */
+  public boolean casts(CType pointee) {
+    return names
+        .map(all -> PointeeGuesses.cast(pointee).filter(all::contains).isPresent())
+        .orElse(true);
   }
 
   /** Whether a member is used. A structure at the start of another can be reached by a cast. */

@@ -3,6 +3,7 @@ package org.farkas.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.util.List;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Sampled;
 import org.farkas.testing.Tier;
@@ -55,6 +56,43 @@ class ContainerInputsTest extends CommandLineFixture {
                 strategy))
         .as(said())
         .isEmpty();
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void untypedPointersGetTheObjectsThatTheyAreCastTo() throws IOException {
+    assertThat(
+            generate(
+                """
+                struct value { int kind; int count; unsigned char *payload; };
+                struct node { struct node *next; int v; };
+                struct vector { void **items; };
+                unsigned char *pool;
+                int member(const struct value *list) {
+                  struct value **members = (struct value **)list->payload;
+                  return list->count > 1 && members[1]->kind == 1;
+                }
+                int variable(void) {
+                  return ((struct node *)(pool + sizeof(struct node)))->next->v == 5 ? 1 : 0;
+                }
+                int header(char *p) {
+                  return ((struct node *)(p - sizeof(struct node)))->next->v == 5 ? 1 : 0;
+                }
+                int either(void *p, int text) {
+                  if (text) return ((char **)p)[1][0] == 'a' ? 1 : 2;
+                  return ((double *)p)[1] > 2 ? 3 : 4;
+                }
+                int element(struct vector *v, int node) {
+                  if (node) return ((struct node *)v->items[0])->next->v ? 1 : 2;
+                  return ((struct value *)*v->items)->payload[0] ? 3 : 4;
+                }
+                """,
+                "--all"))
+        .as(said())
+        .isZero();
+    for (String function : List.of("member", "variable", "header", "either", "element")) {
+      assertThat(result(function).get("findings")).as(said()).isEmpty();
+    }
   }
 
   @Test

@@ -126,9 +126,10 @@ public final class Names {
 
   /**
    * An identifier that reminds of an input's path: {@code p} for {@code *p}, {@code p_target} for
-   * {@code **p}, {@code p_next} for {@code *p->next}.
+   * {@code **p}, {@code p_next} for {@code *p->next}. Casts are left out.
    */
-  public static String fromPath(String path) {
+  public static String fromPath(String withCasts) {
+    String path = withCasts.replaceAll("\\([\\w ]+ \\*+\\)", "");
     int stars = 0;
     while (stars < path.length() && path.charAt(stars) == '*') {
       stars++;

@@ -235,7 +235,7 @@ final class AccessChecks {
   }
 
   private Interruption absolute(MemoryObject object, long bits, Object reference) {
-    if (object.guess().isPresent()) {
+    if (object.guess().isPresent() && !object.readFromBytes()) {
       // Made from an input's NULL by arithmetic, which leads nowhere (C11 6.5.6p8).
       return x.undefined(
           UndefinedKind.NULL_DEREFERENCE, Pointers.nullMessage(object), object.guess());
@@ -260,7 +260,15 @@ final class AccessChecks {
           mapped, UndefinedKind.NULL_DEREFERENCE, Pointers.nullMessage(object), object.guess());
       return baseAddress(pointer.offset())
           .map(x::bound)
-          .orElseGet(() -> x.unsupported("access through a pointer made from an integer"));
+          .orElseGet(
+              () ->
+                  x.unsupported(
+                      object
+                          .guess()
+                          .map(
+                              "access through a pointer stored in the bytes that '%s' points to"
+                                  ::formatted)
+                          .orElse("access through a pointer made from an integer")));
     }
     long address = x.addresses.truncated(bits);
     boolean device =

@@ -3,6 +3,7 @@ package org.farkas.exec.machine;
 import java.util.Collections;
 import java.util.List;
 import org.farkas.exec.memory.AggregateValue;
+import org.farkas.exec.memory.ChoicePointer;
 import org.farkas.exec.memory.MemoryObject;
 import org.farkas.exec.memory.SymbolicAccess;
 import org.farkas.exec.memory.SymbolicPointer;
@@ -10,6 +11,7 @@ import org.farkas.exec.semantics.UndefinedKind;
 import org.farkas.expr.Operator;
 import org.farkas.expr.Term;
 import org.farkas.ir.Type;
+import org.farkas.testcase.InputObject;
 
 /** Loads, stores, stack objects and pointer arithmetic. */
 final class MemoryOperations {
@@ -40,10 +42,27 @@ final class MemoryOperations {
       unions.read(object, x.bits(address), (op.width() + 7) >>> 3);
     }
     read(x.bits(address), x.reference(address), op.width(), op.pointer());
-    if (!op.pointer()) {
+    if (op.pointer()) {
+      markIfFromBytes(Pointers.object(x.reference(address)));
+    } else {
       numbers.read(x.bits(address), x.reference(address), op.width(), x.slot);
     }
     x.set(op.result(), x.slot);
+  }
+
+  /**
+   * That an input holds plain numbers where the code reads a pointer is only a guess about its
+   * type. A fault at that pointer is then a required precondition, and no finding.
+   */
+  private void markIfFromBytes(MemoryObject source) {
+    if (source.input().orElse(null) instanceof InputObject input
+        && input.origin() instanceof InputObject.Pointee
+        && !input.elementType().containsPointer()
+        && !(x.slot.reference instanceof ChoicePointer)
+        && Pointers.object(x.slot.reference) == MemoryObject.ABSOLUTE) {
+      Term address = pointers.offset(x.slot.bits, x.slot.reference);
+      Pointers.place(x.program.fromBytes(input.name().replaceFirst("^\\*", "")), address, x.slot);
+    }
   }
 
   /** Reads a scalar into the slot; the access has been checked. */

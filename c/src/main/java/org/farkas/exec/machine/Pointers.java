@@ -319,9 +319,11 @@ final class Pointers {
         .guess()
         .map(
             path ->
-                object.holdsNumber()
-                    ? path + " holds no pointer"
-                    : PathEnd.Undefined.nullMessage(path))
+                object.readFromBytes()
+                    ? path + " points to bytes that hold no valid pointer"
+                    : object.holdsNumber()
+                        ? path + " holds no pointer"
+                        : PathEnd.Undefined.nullMessage(path))
         .orElse("null pointer dereference");
   }
 }

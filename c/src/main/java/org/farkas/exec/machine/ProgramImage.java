@@ -269,6 +269,11 @@ final class ProgramImage {
         "beyond " + assumption, _ -> MemoryObject.beyond(assumption, nextSerial()));
   }
 
+  /** The object of pointers that are read from the plain bytes of an input. */
+  MemoryObject fromBytes(String path) {
+    return functions.computeIfAbsent("bytes of " + path, _ -> MemoryObject.fromBytes(path));
+  }
+
   /** Whether a function is declared never to return; without source, calling it is an exit. */
   boolean neverReturns(String name) {
     Function function = module.functions().get(name);

@@ -11,6 +11,7 @@ import org.farkas.testcase.InputObject;
  * identities are shared by all states and compared as objects.
  */
 public final class MemoryObject {
+  private static final String FROM_BYTES = "from bytes";
   private static final String NUMBER = "number";
 
   /** Where "pointers" that are numbers point: the offset is the address; 0 is the null pointer. */
@@ -83,6 +84,18 @@ public final class MemoryObject {
     Builder builder = new Builder(Kind.ABSOLUTE, NUMBER);
     builder.guess = Optional.of(path);
     return builder.build();
+  }
+
+  /** A pointer that is read from an input object which has plain bytes or numbers there. */
+  public static MemoryObject fromBytes(String path) {
+    Builder builder = new Builder(Kind.ABSOLUTE, FROM_BYTES);
+    builder.guess = Optional.of(path);
+    return builder.build();
+  }
+
+  /** Whether it stands for a pointer that was read {@link #fromBytes}. */
+  public boolean readFromBytes() {
+    return kind == Kind.ABSOLUTE && name.equals(FROM_BYTES);
   }
 
   /** Whether it stands for any number that a union holds instead of a pointer. */

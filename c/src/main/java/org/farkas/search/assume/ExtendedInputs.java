@@ -40,6 +40,7 @@ final class ExtendedInputs {
             pointees.members().values().stream(),
             pointees.results().values().stream(),
             pointees.written().values().stream(),
+            pointees.guesses().all(),
             pointees.containers().values().stream()
                 .flatMap(List::stream)
                 .map(PointeeTypes.Container::type))

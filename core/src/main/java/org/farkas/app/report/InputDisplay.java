@@ -109,8 +109,8 @@ final class InputDisplay {
     return pointers.containsKey(path)
         || (path.startsWith("((")
             && path.endsWith(")")
-            && path.contains(" *)")
-            && pointers.containsKey(path.substring(path.indexOf(" *)") + 3, path.length() - 1)));
+            && path.contains("*)")
+            && pointers.containsKey(path.substring(path.indexOf("*)") + 2, path.length() - 1)));
   }
 
   /** Equal elements from index {@code first} on, shown at {@code position}. */

@@ -1,6 +1,8 @@
 package org.farkas.frontend.clang.declarations;
 
+import static org.bytedeco.llvm.global.clang.CXBinaryOperator_Add;
 import static org.bytedeco.llvm.global.clang.CXBinaryOperator_Assign;
+import static org.bytedeco.llvm.global.clang.CXBinaryOperator_Sub;
 import static org.bytedeco.llvm.global.clang.CXCursor_ArraySubscriptExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_CStyleCastExpr;
 import static org.bytedeco.llvm.global.clang.CXCursor_CallExpr;
@@ -12,8 +14,15 @@ import static org.bytedeco.llvm.global.clang.CXCursor_ParmDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_ReturnStmt;
 import static org.bytedeco.llvm.global.clang.CXCursor_VarDecl;
 import static org.bytedeco.llvm.global.clang.CXLinkage_Internal;
+import static org.bytedeco.llvm.global.clang.CXType_Char_S;
+import static org.bytedeco.llvm.global.clang.CXType_Char_U;
+import static org.bytedeco.llvm.global.clang.CXType_Invalid;
 import static org.bytedeco.llvm.global.clang.CXType_Pointer;
+import static org.bytedeco.llvm.global.clang.CXType_SChar;
+import static org.bytedeco.llvm.global.clang.CXType_UChar;
 import static org.bytedeco.llvm.global.clang.CXType_Void;
+import static org.bytedeco.llvm.global.clang.CXUnaryOperator_AddrOf;
+import static org.bytedeco.llvm.global.clang.CXUnaryOperator_Deref;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_getArgument;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_getNumArguments;
 import static org.bytedeco.llvm.global.clang.clang_Type_getSizeOf;
@@ -39,6 +48,8 @@ import org.farkas.frontend.clang.ast.CTypeReader;
 import org.farkas.frontend.clang.ast.Expressions;
 import org.farkas.source.CType;
 import org.farkas.source.PointeeGuesses;
+import org.farkas.source.PointeeGuesses.Flow;
+import org.farkas.source.PointeeTypes.Container;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -47,12 +58,21 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class PointeeCasts {
   private final CTypeReader types;
-  private final Map<String, List<CType.Record>> casts = new TreeMap<>();
-  private final Map<String, List<String>> flows = new TreeMap<>();
+  private final Map<String, List<Container>> casts = new TreeMap<>();
+  private final Map<String, List<Flow>> flows = new TreeMap<>();
   private final Map<String, List<String>> members = new TreeMap<>();
   private final Set<String> mentioned = new TreeSet<>();
   private String function = "";
   private List<String> parameters = List.of();
+
+  /**
+   * The value of a named {@code void *} or byte pointer.
+   *
+   * @param bytes whether it has been a byte pointer
+   * @param moved whether an offset has been added or subtracted
+   * @param back the constant number of bytes that has been subtracted
+   */
+  private record Value(String name, boolean bytes, boolean moved, long back) {}
 
   PointeeCasts(CTypeReader types) {
     this.types = types;
@@ -74,63 +94,117 @@ final class PointeeCasts {
   }
 
   private void visit(AstNode node) {
-    if (node.kind() == CXCursor_CStyleCastExpr || Expressions.implicitCast(node)) {
-      pointer(node.lastChild()).ifPresent(from -> cast(from, node.type()));
+    if (isCast(node)) {
+      converted(node);
     } else if (node.kind() == CXCursor_MemberRefExpr) {
       mentioned.add(spelling(node.cursor()));
     } else if (node.binary(CXBinaryOperator_Assign)) {
-      pointer(node.child(0)).ifPresent(to -> assigned(node.child(1), to));
+      value(node.child(0)).ifPresent(to -> assigned(node.child(1), to));
     } else if (node.kind() == CXCursor_VarDecl
         && untyped(node.type())
         && !node.children().isEmpty()) {
-      assigned(node.lastChild(), variable(node.cursor()));
+      assigned(node.lastChild(), new Value(variable(node.cursor()), bytes(node.type()), false, 0));
     } else if (node.kind() == CXCursor_ReturnStmt && !node.children().isEmpty()) {
-      pointer(node.child(0)).ifPresent(from -> flow(from, function + "()"));
+      flow(node.child(0), PointeeGuesses.result(function));
     } else if (node.kind() == CXCursor_CallExpr
         && node.referenced().kind() == CXCursor_FunctionDecl) {
       for (int i = 1; i < node.children().size(); i++) {
-        String parameter = PointeeGuesses.parameter(spelling(node.referenced()), i - 1);
-        pointer(node.child(i)).ifPresent(from -> flow(from, parameter));
+        flow(node.child(i), PointeeGuesses.parameter(spelling(node.referenced()), i - 1));
       }
     }
     node.children().forEach(this::visit);
   }
 
-  private void assigned(AstNode value, String to) {
-    pointer(value).ifPresent(from -> flow(from, to));
-    cast(to, bare(value).type());
-  }
-
-  private void flow(String from, String to) {
-    PointeeGuesses.add(flows, from, List.of(to));
-  }
-
-  private void cast(String pointer, CXType type) {
-    CXType canonical = clang_getCanonicalType(type);
-    if (canonical.kind() == CXType_Pointer) {
-      CXType pointee = clang_getUnqualifiedType(clang_getPointeeType(canonical));
-      if (clang_Type_getSizeOf(pointee) > 0
-          && types.pointee(type) instanceof CType.Record record
-          && PointeeUses.nameable(pointee, record)) {
-        PointeeGuesses.add(casts, pointer, List.of(record));
-      }
+  private void converted(AstNode cast) {
+    if (untyped(cast.lastChild().type())) {
+      pointee(cast.type())
+          .ifPresent(
+              type -> {
+                PointeeGuesses.cast(type).ifPresent(mentioned::add);
+                value(cast.lastChild()).ifPresent(from -> guess(from, type));
+              });
     }
   }
 
-  /** The name of the {@code void *} whose value an expression has. */
-  private Optional<String> pointer(AstNode expression) {
-    AstNode node = bare(expression);
-    if (node.kind() == CXCursor_ArraySubscriptExpr && untyped(node.type())) {
-      node = Expressions.withoutParentheses(node.child(0));
-    } else if (!untyped(node.type())) {
+  private void assigned(AstNode expression, Value to) {
+    flow(expression, to.name());
+    AstNode node = expression;
+    while (untyped(node.type()) && (isCast(node) || node.kind() == CXCursor_ParenExpr)) {
+      node = node.lastChild();
+    }
+    pointee(node.type()).ifPresent(type -> guess(to, type));
+  }
+
+  private void flow(AstNode expression, String to) {
+    value(expression)
+        .ifPresent(
+            from ->
+                PointeeGuesses.add(
+                    flows, from.name(), List.of(new Flow(to, from.bytes() || from.moved()))));
+  }
+
+  /** Bytes serve as well as numbers where the code also sees them as bytes. */
+  private void guess(Value pointer, CType type) {
+    boolean useful =
+        type.containsPointer()
+            || (!pointer.moved() && (type instanceof CType.Record || !pointer.bytes()));
+    if (useful) {
+      Container object = new Container(type, Math.max(0, pointer.back()));
+      PointeeGuesses.add(casts, pointer.name(), List.of(object));
+    }
+  }
+
+  /** What a pointer type points to, if a test can declare such objects. */
+  private Optional<CType> pointee(CXType type) {
+    CXType canonical = clang_getCanonicalType(type);
+    if (canonical.kind() != CXType_Pointer) {
       return Optional.empty();
     }
-    CXCursor named = node.referenced();
+    CXType pointee = clang_getUnqualifiedType(clang_getPointeeType(canonical));
+    return clang_Type_getSizeOf(pointee) <= 0
+        ? Optional.empty()
+        : Optional.of(types.pointee(type))
+            .filter(each -> PointeeUses.nameable(pointee, each))
+            .filter(each -> PointeeGuesses.cast(each).isPresent());
+  }
+
+  /** The pointer whose value an expression has. An array of such pointers counts as one. */
+  private Optional<Value> value(AstNode node) {
+    if (!untyped(node.type())) {
+      return Optional.empty();
+    }
+    boolean bytes = bytes(node.type());
+    if (isCast(node) || node.kind() == CXCursor_ParenExpr) {
+      return value(node.lastChild())
+          .map(each -> new Value(each.name(), each.bytes() || bytes, each.moved(), each.back()));
+    }
+    if (node.binary(CXBinaryOperator_Add) || node.binary(CXBinaryOperator_Sub)) {
+      long constant = node.child(1).integerValue().orElse(0L);
+      return moved(node.child(0), node.binary(CXBinaryOperator_Sub) ? constant : -constant);
+    }
+    if (node.unary(CXUnaryOperator_AddrOf)) {
+      AstNode element = Expressions.withoutParentheses(node.child(0));
+      return element.kind() == CXCursor_ArraySubscriptExpr
+          ? moved(element.child(0), 0)
+          : Optional.empty();
+    }
+    boolean element =
+        node.kind() == CXCursor_ArraySubscriptExpr || node.unary(CXUnaryOperator_Deref);
+    return name((element ? Expressions.withoutParentheses(node.child(0)) : node).referenced())
+        .map(name -> new Value(name, bytes, false, 0));
+  }
+
+  private Optional<Value> moved(AstNode pointer, long back) {
+    return value(pointer)
+        .map(each -> new Value(each.name(), each.bytes(), true, each.back() + back));
+  }
+
+  private Optional<String> name(CXCursor named) {
     return switch (named.kind()) {
       case CXCursor_ParmDecl ->
           Optional.of(PointeeGuesses.parameter(function, parameters.indexOf(spelling(named))));
       case CXCursor_VarDecl -> Optional.of(variable(named));
-      case CXCursor_FunctionDecl -> Optional.of(spelling(named) + "()");
+      case CXCursor_FunctionDecl -> Optional.of(PointeeGuesses.result(spelling(named)));
       case CXCursor_FieldDecl ->
           types.read(clang_getCursorType(clang_getCursorSemanticParent(named)))
                   instanceof CType.Record record
@@ -145,22 +219,26 @@ final class PointeeCasts {
     return (ofFile ? "" : function + ":") + spelling(declaration);
   }
 
-  /** An expression without parentheses and conversions to {@code void *}. */
-  private static AstNode bare(AstNode expression) {
-    AstNode node = expression;
-    while (untyped(node.type())
-        && (node.kind() == CXCursor_ParenExpr
-            || node.kind() == CXCursor_CStyleCastExpr
-            || Expressions.implicitCast(node))) {
-      node = node.lastChild();
-    }
-    return node;
+  private static boolean isCast(AstNode node) {
+    return node.kind() == CXCursor_CStyleCastExpr || Expressions.implicitCast(node);
   }
 
   private static boolean untyped(CXType type) {
+    return pointeeKind(type) == CXType_Void || bytes(type);
+  }
+
+  private static boolean bytes(CXType type) {
+    return switch (pointeeKind(type)) {
+      case CXType_Char_S, CXType_Char_U, CXType_SChar, CXType_UChar -> true;
+      default -> false;
+    };
+  }
+
+  private static int pointeeKind(CXType type) {
     CXType canonical = clang_getCanonicalType(type);
     return canonical.kind() == CXType_Pointer
-        && clang_getCanonicalType(clang_getPointeeType(canonical)).kind() == CXType_Void;
+        ? clang_getCanonicalType(clang_getPointeeType(canonical)).kind()
+        : CXType_Invalid;
   }
 
   private static String spelling(CXCursor cursor) {
