@@ -71,4 +71,24 @@ public final class Operands {
           Stream.empty();
     };
   }
+
+  /** All values that a block uses. */
+  public static Stream<Value> of(Block block) {
+    return Stream.of(
+            block.phis().stream().flatMap(phi -> phi.incoming().values().stream()),
+            block.instructions().stream().flatMap(each -> of(each).stream()),
+            of(block.terminator()).stream())
+        .flatMap(values -> values);
+  }
+
+  /** The functions and variables whose addresses a value holds. */
+  public static Stream<String> symbolsIn(Value value) {
+    return switch (value) {
+      case Value.FunctionAddress function -> Stream.of(function.name());
+      case Value.GlobalAddress variable -> Stream.of(variable.name());
+      case Value.AggregateConstant aggregate ->
+          aggregate.members().stream().flatMap(Operands::symbolsIn);
+      default -> Stream.empty();
+    };
+  }
 }

@@ -20,6 +20,7 @@ import org.farkas.app.SourceRequest;
 import org.farkas.app.config.ConfigurationFile;
 import org.farkas.app.config.RunConfiguration;
 import org.farkas.app.project.CProject;
+import org.farkas.app.project.callees.Callees;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.sources.ProjectSources;
 import org.farkas.base.ProjectFiles;
@@ -104,15 +105,17 @@ record CRunOptions(
             .orElse(path),
         settings.all(Options.INCLUDE),
         settings.all(Options.EXCLUDE),
-        settings.convert(CRunOptions::realCallees));
+        settings.convert(CRunOptions::callees));
   }
 
-  private static boolean realCallees(Settings settings) {
+  private static Callees callees(Settings settings) {
     String callees = settings.get(Options.CALLEES);
-    if (!Set.of("stub", "stubs", "real").contains(callees)) {
-      throw bad("--callees must be stub or real, not '" + callees + "'", "");
-    }
-    return callees.equals("real");
+    return switch (callees) {
+      case "stub", "stubs" -> Callees.STUB;
+      case "auto" -> Callees.AUTO;
+      case "real" -> Callees.REAL;
+      default -> throw bad("--callees must be stub, auto or real, not '" + callees + "'", "");
+    };
   }
 
   /** Refuses bad options of the whole run, which would otherwise fail in every file. */

@@ -4,6 +4,7 @@ import static org.farkas.job.options.Values.bad;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
 import org.farkas.app.config.RunConfiguration;
 import org.farkas.app.delivery.StoredSeeds;
 import org.farkas.app.project.CProject;
@@ -20,6 +21,7 @@ import org.farkas.job.project.ProjectJob;
 import org.farkas.job.project.ProjectOptions;
 import org.farkas.report.console.ProjectSummary;
 import org.farkas.report.json.ProjectJson;
+import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
 
 /** {@code farkas generate} for C and C++: runs a project or single functions. */
@@ -34,13 +36,18 @@ final class ProjectCommand {
   }
 
   ExitStatus call() {
-    if (options.isSourceFile()
-        && options.configuration().given().get(Options.CALLEES).equals("real")) {
+    String callees = options.configuration().given().get(Options.CALLEES);
+    if (options.isSourceFile() && Set.of("auto", "real").contains(callees)) {
+      boolean links = Language.of(options.path()).has(Language.Trait.LINKED_FILES);
       session
           .console()
           .note(
-              "--callees real finds no other file to link: name the folder instead of the file, or"
-                  + " use --with");
+              "--callees "
+                  + callees
+                  + (links
+                      ? " finds no other file to link: name the folder instead of the file, or use"
+                          + " --with"
+                      : " does not apply to C++ files: their calls into other files are stubs"));
     }
     return options.choosesFunctions() ? functions() : project();
   }
@@ -104,8 +111,10 @@ final class ProjectCommand {
     ProjectOptions project =
         configuration.projectOptions(
             options.criterion(), SparkArguments.cluster(configuration, console));
-    ProjectJob.Outcome outcome =
-        new CProject(options.selection(), project, this::module, console).run(session.budget());
+    ProjectJob.Outcome outcome;
+    try (CProject files = new CProject(options.selection(), project, this::module, console)) {
+      outcome = files.run(session.budget());
+    }
     console.print(
         ProjectSummary.of(
             outcome.report(), (System.nanoTime() - startNanos) / 1_000_000, console.style()));

@@ -12,9 +12,8 @@ import org.farkas.app.config.RunConfiguration;
 import org.farkas.app.jvm.ClassTask;
 import org.farkas.app.jvm.JavaOptions;
 import org.farkas.app.jvm.JavaSettings;
+import org.farkas.app.project.LinkTask;
 import org.farkas.app.project.ModuleTask;
-import org.farkas.app.project.ReadTask;
-import org.farkas.app.project.SymbolsTask;
 import org.farkas.base.json.RecordJson;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.options.Option;
@@ -48,9 +47,6 @@ public final class TaskMain {
               .projectOptions(options.criterion().name(), Optional.empty());
       return RecordJson.parse(order.work(), ClassTask.class).run(place, project, options);
     }
-    if (order.kind().equals(SymbolsTask.class.getSimpleName())) {
-      return RecordJson.parse(order.work(), SymbolsTask.class).run(place);
-    }
     Optional<ConfigurationFile> file =
         Optional.of(order.configuration())
             .filter(each -> !each.isEmpty())
@@ -60,8 +56,8 @@ public final class TaskMain {
     CRunOptions options =
         new CRunOptions(
             RunConfiguration.of(Option.Language.C, given, file), Path.of(""), List.of(), _ -> {});
-    if (order.kind().equals(ReadTask.class.getSimpleName())) {
-      return RecordJson.parse(order.work(), ReadTask.class).run(place, options::module);
+    if (order.kind().equals(LinkTask.class.getSimpleName())) {
+      return RecordJson.parse(order.work(), LinkTask.class).run(place, options::module);
     }
     return RecordJson.parse(order.work(), ModuleTask.class)
         .run(

@@ -74,7 +74,6 @@ import org.farkas.solve.smt.BitwuzlaSolver;
 import org.farkas.solve.smt.Z3Solver;
 import org.farkas.source.CallSequence;
 import org.farkas.source.CppFunction;
-import org.farkas.source.EntryRequest;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
 import org.farkas.source.UnhashedText;
@@ -111,7 +110,7 @@ public final class ClangEngine implements UnitEngine {
     this.request = request;
     this.solvers = solvers;
     this.scratch = scratch;
-    this.loaded = LoadedProgram.of(request.entries(), each -> load(request, each, scratch.path()));
+    this.loaded = load(request, scratch.path());
     this.program = loaded.program();
     this.sourceHash = StoredSuite.hashOf(request.file());
     this.calls = CallGraph.of(program.module());
@@ -125,15 +124,16 @@ public final class ClangEngine implements UnitEngine {
         };
   }
 
-  private static Program load(SourceRequest request, EntryRequest entries, Path scratch) {
+  private static LoadedProgram load(SourceRequest request, Path scratch) {
     try {
-      return ClangFrontEnd.load(
-          request.file(),
-          request.others(),
-          flags(request.clangFlags(), request.wrap()),
-          request.marks(),
-          entries,
-          scratch);
+      return LoadedProgram.of(
+          request.entries(),
+          ClangFrontEnd.loader(
+              request.file(),
+              request.others(),
+              flags(request.clangFlags(), request.wrap()),
+              request.marks(),
+              scratch));
     } catch (DiagnosticException e) {
       if (e.diagnostic().message().contains("file not found")) {
         requireRunnable(request, scratch); // the target's headers may be what is missing

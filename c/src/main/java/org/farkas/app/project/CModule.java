@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +20,7 @@ import org.farkas.app.FlagPaths;
 import org.farkas.app.SourceRequest;
 import org.farkas.app.c.ClangEngine;
 import org.farkas.app.delivery.SuiteBuild;
+import org.farkas.app.project.callees.LinkWrappers;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.module.ModuleRun;
 import org.farkas.app.project.module.OpenModule;
@@ -110,7 +110,7 @@ final class CModule implements Project.Source {
   SourceRequest requestFromHere(ModuleOptions options) {
     Path here = ProjectFiles.real(Path.of(""));
     UnaryOperator<Path> typed = file -> here.relativize(layout.root().resolve(file));
-    ReadTask program = program(options);
+    ReadTask program = project.linked.link(program(options), options);
     return options
         .general()
         .source()
@@ -146,38 +146,26 @@ final class CModule implements Project.Source {
         .toList();
   }
 
-  /** The module with all its flags, and the other files of its program. */
+  /** The module with all its flags, and the files that the user links it with. */
   ReadTask program() {
     return program(options());
   }
 
   private ReadTask program(ModuleOptions options) {
-    return program(options, project.linked);
-  }
-
-  private ReadTask program(ModuleOptions options, Optional<LinkedFiles> linked) {
-    ModuleSource own = withFlags(options);
-    List<String> flags = new ArrayList<>(own.flags());
-    Set<Path> others = new LinkedHashSet<>();
-    if (Language.of(own.file()).has(Language.Trait.LINKED_FILES)) {
-      others.addAll(namedOthers(options));
-      linked
-          .map(files -> files.of(own))
-          .ifPresent(
-              link -> {
-                flags.addAll(link.flags());
-                others.addAll(link.files());
-              });
-    }
-    others.remove(own.file());
-    List<String> names = others.stream().map(Path::toString).toList();
+    List<String> others =
+        namedOthers(options).stream()
+            .filter(_ -> Language.of(source.file()).has(Language.Trait.LINKED_FILES))
+            .filter(each -> !each.equals(source.file()))
+            .distinct()
+            .map(Path::toString)
+            .toList();
     return new ReadTask(
         layout.root().toString(),
-        own.name(),
+        source.name(),
         file(),
-        flags,
-        names,
-        linked.map(files -> files.wrappersAmong(names)).orElse(Map.of()));
+        withFlags(options).flags(),
+        others,
+        LinkWrappers.NONE);
   }
 
   /** Whether it must be read again, whatever functions other modules claim. */
@@ -189,7 +177,8 @@ final class CModule implements Project.Source {
   /** Reads it without the project's other files. */
   boolean hasFunctions() {
     ModuleOptions options = options();
-    Optional<ClangEngine> engine = engine(program(options, Optional.empty()), options);
+    Optional<ClangEngine> engine =
+        withFunctions(() -> ClangEngine.open(program(options).request(layout.root(), options)));
     engine.ifPresent(ClangEngine::close);
     return engine.isPresent();
   }
@@ -235,7 +224,9 @@ final class CModule implements Project.Source {
     hash.add(options.general().format().map(SuiteFormat::name).orElse(""));
     new TreeMap<>(options.settings())
         .forEach((function, settings) -> hash.add(function).add(settings));
-    project.linked.ifPresent(linked -> hash.add(linked.candidates().toString()));
+    if (!project.linked.candidates().isEmpty()) {
+      hash.add(project.linked.candidates().toString());
+    }
     return hash.toString();
   }
 
@@ -253,23 +244,21 @@ final class CModule implements Project.Source {
   }
 
   private Project.Opened compile(ModuleOptions options, String settings) {
-    ReadTask program = program(options);
     // Hashed first, so that an edit during the run is noticed by the next one.
     Map<String, String> before = ModuleState.hashes(List.of(file()), layout.root());
-    Optional<ClangEngine> opened = engine(program, options);
+    Optional<LinkedFiles.Opened> opened = linked(options);
     if (opened.isEmpty()) {
       return withoutFunctions();
     }
-    ClangEngine engine = opened.get();
+    LinkedFiles.Opened linked = opened.get();
     try {
       ModuleSurvey survey =
-          ModuleSurvey.of(
-              engine.program(), options.general(), layout.root(), UnaryOperator.identity());
+          ModuleSurvey.of(linked, options.general(), layout.root(), UnaryOperator.identity());
       Claim claim = claim(survey, before, settings);
       OpenModule module =
-          ModuleTask.checked(program, engine, options, claim.seen().names, layout, project.user);
+          ModuleTask.checked(linked, options, claim.seen().names, layout, project.user);
       return time -> {
-        try (engine) {
+        try (linked) {
           return new ModuleRun(module, project.options, time)
               .run(weight())
               .map(result -> write(result, claim))
@@ -277,22 +266,22 @@ final class CModule implements Project.Source {
         }
       };
     } catch (RuntimeException e) {
-      engine.close();
+      linked.close();
       throw e;
     }
   }
 
   /** The module in a campaign. The driver reads it only if no executor has. */
   private Project.Opened portable(ModuleOptions options, String settings) {
-    ReadTask program = program(options);
     Optional<ReadTask.Result> found =
         answer
             .flatMap(each -> ClusterReading.result(each, ReadTask.Result.class))
-            .or(() -> engine(program, options).map(engine -> readHere(program, engine, options)));
+            .or(() -> linked(options).map(module -> readHere(module, options)));
     if (found.isEmpty()) {
       return withoutFunctions();
     }
     ReadTask.Result read = found.get();
+    LinkWrappers.write(read.program().link().texts(), layout.root());
     return new Project.Portable() {
       @Override
       public Project.Done run(SearchTime time) {
@@ -302,22 +291,31 @@ final class CModule implements Project.Source {
       @Override
       public Parcel pack() {
         Claim claim = claim(read.survey(), Map.of(), settings);
-        return new ModuleTask(program, claim.seen().names, options.settings(), read.programHash())
+        return new ModuleTask(
+                read.program(),
+                project.shared(),
+                claim.seen().names,
+                options.settings(),
+                read.programHash())
             .pack(read, layout, result -> write(result, claim));
       }
     };
   }
 
-  private ReadTask.Result readHere(ReadTask program, ClangEngine engine, ModuleOptions options) {
-    try (engine) {
-      return program.result(engine, options, layout.root(), UnaryOperator.identity());
+  private ReadTask.Result readHere(LinkedFiles.Opened module, ModuleOptions options) {
+    try (module) {
+      return ReadTask.Result.of(module, options, layout.root(), UnaryOperator.identity());
     }
   }
 
+  private Optional<LinkedFiles.Opened> linked(ModuleOptions options) {
+    return withFunctions(() -> project.linked.open(program(options), options));
+  }
+
   /** Empty for a file without functions, such as a table or code that a macro turns off. */
-  private Optional<ClangEngine> engine(ReadTask program, ModuleOptions options) {
+  private <T> Optional<T> withFunctions(Supplier<T> opener) {
     try {
-      return Optional.of(ClangEngine.open(program.request(layout.root(), options)));
+      return Optional.of(opener.get());
     } catch (DiagnosticException e) {
       if (e.diagnostic().code().equals("no-functions") && project.chosen().size() > 1) {
         return Optional.empty();
@@ -337,10 +335,7 @@ final class CModule implements Project.Source {
 
   private Claim claim(ModuleSurvey survey, Map<String, String> earlierHashes, String settings) {
     List<String> linkable =
-        project.linked.stream()
-            .flatMap(linked -> linked.candidates().stream())
-            .map(each -> each.file().toString())
-            .toList();
+        project.linked.candidates().stream().map(each -> each.file().toString()).toList();
     Map<String, String> inputs = new HashMap<>(ModuleState.hashes(linkable, layout.root()));
     inputs.putAll(survey.hashes());
     inputs.putAll(earlierHashes);

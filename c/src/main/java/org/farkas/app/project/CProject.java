@@ -13,6 +13,8 @@ import java.util.stream.Collectors;
 import org.farkas.app.delivery.SuiteBuild;
 import org.farkas.app.project.build.CMakeLists;
 import org.farkas.app.project.build.Makefile;
+import org.farkas.app.project.callees.Callees;
+import org.farkas.app.project.callees.ProjectCode;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.scope.ModuleScope;
 import org.farkas.app.project.scope.UnreachedHeaders;
@@ -40,10 +42,11 @@ import org.farkas.report.ProjectReport;
 import org.farkas.report.Untested;
 import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** A C or C++ code base with the user's options, as {@link ProjectJob} takes it. */
 @NullMarked
-public final class CProject implements Project {
+public final class CProject implements Project, AutoCloseable {
   final ProjectLayout layout;
   final ProjectOptions options;
   final UserInterface user;
@@ -56,8 +59,7 @@ public final class CProject implements Project {
   /** The options of a source file. */
   final Function<Path, ModuleOptions> optionsOf;
 
-  /** Present if modules are linked with other files of the project. */
-  final Optional<LinkedFiles> linked;
+  final LinkedFiles linked;
 
   /** The functions of headers that a module has claimed, by place and name. */
   final Set<String> headerFunctions = new HashSet<>();
@@ -72,14 +74,15 @@ public final class CProject implements Project {
   /** Where headers are looked for; empty if the user names a single source file. */
   private final Optional<Path> tree;
 
+  private LinkedFiles.@Nullable Shared shared;
+
   /**
    * Which files make the project.
    *
    * @param path a compilation database, a folder or a file
-   * @param realCallees whether a module is linked with the files that define what it calls
    */
   public record Selection(
-      Path path, List<String> includes, List<String> excludes, boolean realCallees) {
+      Path path, List<String> includes, List<String> excludes, Callees callees) {
     /** Whether it is a source file, and nothing remains to be chosen. */
     public boolean isOneFile() {
       return !Files.isDirectory(path)
@@ -129,11 +132,14 @@ public final class CProject implements Project {
     this.linked =
         LinkedFiles.of(
             layout,
-            found.files().stream()
-                .filter(each -> !filter.excludes(each.file()))
-                .filter(each -> Language.of(each.file()).has(Language.Trait.LINKED_FILES))
-                .toList(),
-            selection.realCallees(),
+            new ProjectCode(
+                layout.root(),
+                found.files().stream()
+                    .filter(each -> !filter.excludes(each.file()))
+                    .filter(each -> Language.of(each.file()).has(Language.Trait.LINKED_FILES))
+                    .toList(),
+                options.cores()),
+            selection.callees(),
             user);
     this.modules = chosen.stream().map(each -> new CModule(this, each)).toList();
     this.headerOwners =
@@ -179,6 +185,19 @@ public final class CProject implements Project {
         write(List.of(text(SharedRuntimeStyle.HEADER, SharedRuntimeStyle.header())));
     ProjectJob.Outcome outcome = new ProjectJob(this, options, user, whole).run();
     return new ProjectJob.Outcome(outcome.report(), outcome.status().and(header));
+  }
+
+  /** What the executors of a campaign need to link modules. */
+  synchronized LinkedFiles.Shared shared() {
+    if (shared == null) {
+      shared = linked.share();
+    }
+    return shared;
+  }
+
+  @Override
+  public void close() {
+    linked.close();
   }
 
   List<CModule> chosen() {

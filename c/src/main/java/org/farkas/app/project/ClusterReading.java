@@ -17,7 +17,6 @@ import org.farkas.base.DiagnosticException;
 import org.farkas.base.json.RecordJson;
 import org.farkas.emit.SharedRuntimeStyle;
 import org.farkas.job.project.Cluster;
-import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -40,20 +39,16 @@ final class ClusterReading {
         stale.stream()
             .dropWhile(each -> whole.cancelled() || !attempt(each::hasFunctions).orElse(false))
             .toList();
-    List<ModuleSource> linkable =
-        changed.stream()
-            .map(CModule::withFlags)
-            .filter(each -> Language.of(each.file()).has(Language.Trait.LINKED_FILES))
-            .toList();
-    if (!linkable.isEmpty()) {
-      project.linked.ifPresent(files -> files.readOn(cluster, linkable, whole));
-    }
     Map<CModule, Cluster.Query> queries = new LinkedHashMap<>();
     for (CModule module : changed) {
       if (!whole.cancelled()) {
         attempt(module::program)
             .ifPresent(
-                task -> queries.put(module, new Cluster.Query(task.file(), task, module.weight())));
+                task ->
+                    queries.put(
+                        module,
+                        new Cluster.Query(
+                            task.file(), new LinkTask(task, project.shared()), module.weight())));
       }
     }
     Iterator<Supplier<String>> answers =
@@ -68,9 +63,12 @@ final class ClusterReading {
       attempt(module::withFlags).ifPresent(files::add);
       attempt(module::namedOthers).ifPresent(others -> others.forEach(files::add));
     }
-    project.linked.ifPresent(linked -> linked.candidates().forEach(files::add));
+    for (ModuleSource callee : project.linked.code().files()) {
+      attempt(() -> List.copyOf(callee.flags())).ifPresent(_ -> files.add(callee));
+    }
     List<Path> all = new ArrayList<>(files.all());
     all.add(layout.resolve(ProjectLayout.TESTS).resolve(SharedRuntimeStyle.HEADER));
+    all.add(Path.of(project.shared().fileList()));
     return all;
   }
 

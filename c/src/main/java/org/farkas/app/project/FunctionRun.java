@@ -57,7 +57,9 @@ public final class FunctionRun {
       if (selection.isOneFile()) {
         choose(open(given, given.general().source()), given.general().functions());
       } else {
-        chooseIn(new CProject(selection, options, optionsOf, user), given.general().functions());
+        try (CProject project = new CProject(selection, options, optionsOf, user)) {
+          chooseIn(project, given.general().functions());
+        }
       }
       if (whole.cancelled()) {
         user.note(Interruption.WITHOUT_RESULT);

@@ -4,76 +4,92 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Deque;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedSet;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.farkas.app.project.SymbolsTask.Symbols;
+import org.farkas.app.SourceRequest;
+import org.farkas.app.c.ClangEngine;
+import org.farkas.app.campaign.TaskPlace;
+import org.farkas.app.project.callees.Callees;
+import org.farkas.app.project.callees.LinkPlan;
+import org.farkas.app.project.callees.LinkWrappers;
+import org.farkas.app.project.callees.ModuleCallees;
+import org.farkas.app.project.callees.ModuleSymbols;
+import org.farkas.app.project.callees.ProjectCode;
+import org.farkas.app.project.callees.SharedCode;
+import org.farkas.app.project.callees.StubbedCallees;
+import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.store.ProjectLayout;
-import org.farkas.base.Budget;
 import org.farkas.base.DiagnosticException;
 import org.farkas.exec.library.MathRanges;
-import org.farkas.frontend.clang.driver.ClangFlags;
+import org.farkas.job.Suggestions;
 import org.farkas.job.UserInterface;
-import org.farkas.job.project.Cluster;
+import org.farkas.source.Language;
+import org.farkas.source.Preparations;
 import org.jspecify.annotations.NullMarked;
 
-/** For {@code --callees real}: finds the project's files that define what a module uses. */
+/** Opens the modules of a project together with the code that they call in its other files. */
 @NullMarked
-final class LinkedFiles {
-  private static final String WRAPPERS = "generated/linked/";
+final class LinkedFiles implements AutoCloseable {
+  private static final String WRAPPERS = "generated/linked";
   private static final Pattern MATH_DEFINITION =
       Pattern.compile(
           "\\b(?:" + String.join("|", MathRanges.functions()) + ")\\s*\\([^;{}()]*\\)\\s*\\{");
 
-  /** What a module is linked with, and the header folders that those files need besides its own. */
-  record Link(List<Path> files, List<String> flags) {}
-
-  private final ProjectLayout layout;
-  private final List<ModuleSource> files;
+  private final ProjectCode code;
+  private final Policy policy;
   private final UserInterface user;
-  private final Predicate<String> wanted;
-
-  private final Map<Path, Symbols> symbols = new HashMap<>();
-
-  /** In a campaign, what executors have read. */
-  private final Map<Path, Supplier<String>> answers = new HashMap<>();
-
-  /** By their paths from the root, the texts of the wrappers that were written. */
-  private final Map<String, String> wrappers = new HashMap<>();
 
   /**
-   * The files that a project's modules may be linked with. With stubs, those are only the files
-   * that replace a function of {@code math.h}, because the library's ranges do not hold for them.
+   * How a project's modules are linked.
+   *
+   * @param links whether any file may be linked; with stubs, only if one defines a function of
+   *     {@code math.h}
+   * @param wrappers the folder for them, from the root
    */
-  static Optional<LinkedFiles> of(
-      ProjectLayout layout, List<ModuleSource> files, boolean realCallees, UserInterface user) {
-    if (realCallees) {
-      return Optional.of(new LinkedFiles(layout, files, _ -> true, user));
+  record Policy(Callees callees, boolean links, String wrappers) {}
+
+  /** The same for an executor, with the driver's path of the {@link SharedCode}. */
+  record Shared(Policy policy, String fileList) {
+    LinkedFiles at(TaskPlace place, String root) {
+      return new LinkedFiles(
+          SharedCode.read(place.of(fileList), place.of(root)), policy, place.user());
     }
-    List<ModuleSource> definers =
-        files.stream()
-            .filter(each -> definesMathematics(layout.root().resolve(each.file())))
-            .toList();
-    return definers.isEmpty()
-        ? Optional.empty()
-        : Optional.of(new LinkedFiles(layout, definers, MathRanges.functions()::contains, user));
+  }
+
+  /** An open module. Its program has the files that it was linked with. */
+  record Opened(ReadTask program, ClangEngine engine, StubbedCallees stubbed, ModuleCallees callees)
+      implements AutoCloseable {
+    @Override
+    public void close() {
+      try (engine) {
+        callees.close();
+      }
+    }
+  }
+
+  private LinkedFiles(ProjectCode code, Policy policy, UserInterface user) {
+    this.code = code;
+    this.policy = policy;
+    this.user = user;
+  }
+
+  static LinkedFiles of(
+      ProjectLayout layout, ProjectCode code, Callees callees, UserInterface user) {
+    boolean links =
+        callees != Callees.STUB
+            || code.files().stream()
+                .anyMatch(each -> definesMathematics(layout.root().resolve(each.file())));
+    String wrappers = layout.relative(layout.resolve(WRAPPERS)).toString();
+    return new LinkedFiles(code, new Policy(callees, links, wrappers), user);
   }
 
   private static boolean definesMathematics(Path file) {
@@ -84,146 +100,98 @@ final class LinkedFiles {
     }
   }
 
-  private LinkedFiles(
-      ProjectLayout layout,
-      List<ModuleSource> files,
-      Predicate<String> wanted,
-      UserInterface user) {
-    this.wanted = wanted;
-
-    this.layout = layout;
-    this.files = files;
-    this.user = user;
+  ProjectCode code() {
+    return code;
   }
 
   /** All files that could be linked: a change in any of them may change what is. */
   List<ModuleSource> candidates() {
-    return files;
+    return policy.links() ? code.files() : List.of();
   }
 
-  Link of(ModuleSource module) {
-    SequencedSet<ModuleSource> linked = new LinkedHashSet<>();
-    Set<String> defined = new HashSet<>(symbols(module).defined());
-    Deque<String> needed = new ArrayDeque<>(symbols(module).needed());
-    while (!needed.isEmpty()) {
-      String symbol = needed.remove();
-      if (!defined.contains(symbol) && wanted.test(symbol)) {
-        // A file that defines something a second time cannot be linked.
-        files.stream()
-            .filter(
-                each ->
-                    symbols(each).defined().contains(symbol)
-                        && Collections.disjoint(symbols(each).defined(), defined))
-            .findFirst()
-            .ifPresent(
-                definer -> {
-                  linked.add(definer);
-                  defined.addAll(symbols(definer).defined());
-                  needed.addAll(symbols(definer).needed());
-                });
-      }
-    }
-    List<String> folders =
-        new ArrayList<>(
-            linked.stream()
-                .flatMap(each -> joined(each.flags(), "-I|-isystem|-iquote").stream())
-                .distinct()
-                .toList());
-    folders.removeAll(joined(module.flags(), "-I|-isystem|-iquote"));
-    return new Link(linked.stream().map(each -> withOwnMacros(each, module)).toList(), folders);
+  Shared share() {
+    return new Shared(policy, SharedCode.write(code).toString());
   }
 
   /**
-   * All files of a program get the module's flags, so a wrapper restores the macros of another
-   * file.
+   * Links a module and opens it. With {@code auto}, one that cannot be linked gets stubs.
+   *
+   * @throws DiagnosticException if it does not compile
    */
-  private Path withOwnMacros(ModuleSource other, ModuleSource module) {
-    List<String> own = joined(other.flags(), "-D|-U");
-    List<String> ofModule = joined(module.flags(), "-D|-U");
-    if (own.equals(ofModule)) {
-      return other.file();
-    }
-    StringBuilder text =
-        new StringBuilder("/* A file of the project with its own macros. Written by Farkas. */\n");
-    Stream.concat(ofModule.stream(), own.stream())
-        .map(flag -> flag.substring(2).replaceFirst("(?s)[=(].*", ""))
-        .distinct()
-        .forEach(name -> text.append("#undef ").append(name).append('\n'));
-    for (String flag : own) {
-      String macro = flag.substring(2).replace('\n', ' ');
-      text.append(
-              flag.startsWith("-U")
-                  ? "#undef " + macro
-                  : "#define "
-                      + (macro.contains("=") ? macro.replaceFirst("=", " ") : macro + " 1"))
-          .append('\n');
-    }
-    String path = WRAPPERS + module.name() + "/" + other.name() + ".c";
-    Path source =
-        layout.resolve(WRAPPERS + module.name()).relativize(layout.root().resolve(other.file()));
-    text.append("#include \"").append(source).append("\"\n");
-    layout.store(path, text.toString());
-    Path wrapper = layout.relative(layout.resolve(path));
-    wrappers.put(wrapper.toString(), text.toString());
-    return wrapper;
-  }
-
-  /** The texts of those linked files that are wrappers. */
-  Map<String, String> wrappersAmong(List<String> linked) {
-    return linked.stream()
-        .filter(wrappers::containsKey)
-        .collect(Collectors.toMap(each -> each, each -> wrappers.getOrDefault(each, "")));
-  }
-
-  /** The flags of some names, each joined with its value. */
-  static List<String> joined(List<String> flags, String names) {
-    List<String> found = new ArrayList<>();
-    for (Iterator<String> all = flags.iterator(); all.hasNext(); ) {
-      String flag = all.next();
-      String whole = ClangFlags.takesValue(flag) && all.hasNext() ? flag + all.next() : flag;
-      if (whole.matches("(?s)(" + names + ").+")) {
-        found.add(whole);
-      }
-    }
-    return found;
-  }
-
-  private Symbols symbols(ModuleSource file) {
-    return symbols.computeIfAbsent(file.file(), _ -> read(file));
-  }
-
-  private Symbols read(ModuleSource file) {
+  Opened open(ReadTask alone, ModuleOptions options) {
+    ReadTask program = link(alone, options);
     try {
-      return Optional.ofNullable(answers.get(file.file()))
-          .flatMap(answer -> ClusterReading.result(answer, Symbols.class))
-          .orElseGet(
-              () -> {
-                user.status("", "reading the symbols of " + file.file());
-                return task(file).read(layout.root());
-              });
+      return openLinked(program, options);
     } catch (DiagnosticException e) {
-      if (e.diagnostic().code().startsWith(Cluster.CODE_PREFIX)) {
+      if (policy.callees() != Callees.AUTO || program.link().files().isEmpty()) {
         throw e;
       }
-      // Its functions stay stubs; as a module it reports the error.
-      return new Symbols(Set.of(), List.of());
+      Opened opened = openLinked(alone, options);
+      user.note(
+          "%s: all callees are stubs, because linking failed: %s"
+              .formatted(alone.file(), e.diagnostic().message()));
+      return opened;
     }
   }
 
-  private SymbolsTask task(ModuleSource file) {
-    return new SymbolsTask(layout.root().toString(), file.file().toString(), file.flags());
+  /** Opens a module whose files are chosen already. */
+  Opened openLinked(ReadTask program, ModuleOptions options) {
+    LinkWrappers.write(program.link().texts(), code.root());
+    ClangEngine engine = ClangEngine.open(program.request(code.root(), options));
+    StubbedCallees stubbed = new StubbedCallees(code, Path.of(program.file()), engine.program());
+    Supplier<ClangEngine> real =
+        () -> {
+          ReadTask alone = program.with(LinkWrappers.NONE);
+          ReadTask linked = link(alone, options, Callees.REAL, code.scratch(), _ -> {});
+          return ClangEngine.open(linked.request(code.root(), options));
+        };
+    return new Opened(program, engine, stubbed, new ModuleCallees(stubbed.defined(), real));
   }
 
-  /** Has a cluster read all symbols that linking these modules may need. */
-  void readOn(Cluster cluster, List<ModuleSource> modules, Budget whole) {
-    Map<Path, Cluster.Query> queries = new LinkedHashMap<>();
-    for (ModuleSource each : Stream.concat(modules.stream(), files.stream()).toList()) {
-      long bytes = layout.root().resolve(each.file()).toFile().length();
-      queries.putIfAbsent(
-          each.file(), new Cluster.Query(each.file().toString(), task(each), bytes));
+  /** Chooses a module's files, and writes their wrappers. */
+  ReadTask link(ReadTask alone, ModuleOptions options) {
+    if (!policy.links() || !Language.of(Path.of(alone.file())).has(Language.Trait.LINKED_FILES)) {
+      return alone;
     }
-    Iterator<Supplier<String>> results =
-        cluster.ask(List.copyOf(queries.values()), whole).iterator();
-    queries.keySet().forEach(file -> answers.put(file, results.next()));
+    Path folder = code.root().resolve(policy.wrappers()).normalize();
+    return link(alone, options, policy.callees(), folder, user::note);
+  }
+
+  private ReadTask link(
+      ReadTask alone, ModuleOptions options, Callees callees, Path folder, Consumer<String> notes) {
+    SourceRequest asked = alone.request(code.root(), options);
+    ModuleSymbols symbols;
+    try (ClangEngine engine =
+        ClangEngine.open(
+            new SourceRequest(asked.file(), asked.clangFlags(), Set.of(), false, false)
+                .withFiles(asked.file(), asked.others()))) {
+      symbols = ModuleSymbols.of(engine.program());
+    }
+    Set<Path> own = new HashSet<>(alone.linked());
+    own.add(Path.of(alone.file()));
+    LinkPlan plan =
+        LinkPlan.of(code, own, symbols, callees, setups(asked.entries().preparations()));
+    if (callees == Callees.REAL && !plan.beyondLimits().isEmpty()) {
+      notes.accept(
+          "%s: its callees reach too much code, so these stay stubs: %s"
+              .formatted(alone.file(), Suggestions.listing(List.copyOf(plan.beyondLimits()))));
+    }
+    LinkWrappers link =
+        LinkWrappers.of(plan.parts(), alone.source(), code.root(), folder.resolve(alone.name()));
+    LinkWrappers.write(link.texts(), code.root());
+    return alone.with(link);
+  }
+
+  private static Set<String> setups(Preparations preparations) {
+    return Stream.concat(Stream.of(preparations.general()), preparations.own().values().stream())
+        .flatMap(Optional::stream)
+        .map(Preparations.Options::setup)
+        .filter(name -> !name.isEmpty())
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  @Override
+  public void close() {
+    code.close();
   }
 }

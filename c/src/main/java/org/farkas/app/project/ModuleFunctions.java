@@ -113,8 +113,7 @@ final class ModuleFunctions {
 
   /** The folders that {@code -isystem} names; a cross-compiler's headers are all read alike. */
   static Stream<String> systemFolders(ModuleSource source) {
-    return LinkedFiles.joined(source.flags(), "-isystem").stream()
-        .map(flag -> flag.substring("-isystem".length()));
+    return source.joinedFlags("-isystem").stream().map(flag -> flag.substring("-isystem".length()));
   }
 
   private Path file(Definition function) {

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.project.store.ModuleState;
 import org.farkas.app.search.StaticHelpers;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param functions those that the user's files define, in source order
  * @param read the project's files that the module was compiled from, from the root
- * @param hashes of these files
+ * @param hashes of these files, and of those that describe its stubs
  */
 @NullMarked
 record ModuleSurvey(
@@ -69,7 +70,8 @@ record ModuleSurvey(
    * @param original gives the name of a file on the project's machine
    */
   static ModuleSurvey of(
-      Program program, GenerateOptions options, Path root, UnaryOperator<Path> original) {
+      LinkedFiles.Opened module, GenerateOptions options, Path root, UnaryOperator<Path> original) {
+    Program program = module.engine().program();
     SourceModel source = program.source();
     StaticHelpers helpers = new StaticHelpers(program);
     Set<String> preconditions = options.source().entries().preconditions();
@@ -84,6 +86,10 @@ record ModuleSurvey(
             .filter(file -> file.startsWith(root))
             .map(file -> root.relativize(file.normalize()).toString())
             .toList();
+    Stream<String> callees =
+        module.stubbed().files().stream()
+            .filter(file -> file.startsWith(root))
+            .map(file -> root.relativize(file).toString());
     return new ModuleSurvey(
         source.functions().stream()
             .filter(each -> each.defined() && !each.fromSystemHeader())
@@ -104,7 +110,7 @@ record ModuleSurvey(
                         code.reason()))
             .toList(),
         read,
-        ModuleState.hashes(read, root));
+        ModuleState.hashes(Stream.concat(read.stream(), callees).toList(), root));
   }
 
   private static Definition definition(

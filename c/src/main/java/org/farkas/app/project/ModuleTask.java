@@ -1,6 +1,7 @@
 package org.farkas.app.project;
 
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +41,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record ModuleTask(
     ReadTask program,
+    LinkedFiles.Shared shared,
     List<String> functions,
     Map<String, List<String>> settings,
     String programHash) {
@@ -87,11 +89,13 @@ public record ModuleTask(
             .collect(
                 Collectors.partitioningBy(
                     each -> each.startsWith(layout.root()), Collectors.toSet()));
+    Set<Path> sent = new HashSet<>(travels.getOrDefault(true, Set.of()));
+    sent.add(Path.of(shared.fileList()));
     return new Parcel(
         this,
         ProjectLayout.module(program.name()),
         read.size(),
-        travels.getOrDefault(true, Set.of()),
+        sent,
         travels.getOrDefault(false, Set.of()),
         List.of(Language.of(Path.of(program.file())).gnuCompiler()),
         json -> write.apply(RecordJson.parse(json, Result.class).asRun()));
@@ -103,22 +107,23 @@ public record ModuleTask(
     ProjectLayout layout =
         new ProjectLayout(place.of(program.root()), new OutputFolder(project.out(), "", true));
     ModuleOptions given = optionsOf.apply(layout.root().resolve(program.file()));
-    try (ClangEngine engine = reopen(place, given)) {
-      if (!engine.programHash(program.flags()).equals(programHash)) {
+    try (LinkedFiles linked = shared.at(place, program.root());
+        LinkedFiles.Opened opened = reopen(linked, given)) {
+      if (!opened.engine().programHash(program.flags()).equals(programHash)) {
         throw TaskPlace.differs("reads %s differently than before".formatted(program.file()));
       }
       ModuleOptions options =
           new ModuleOptions(given.general(), given.sections(), settings, given.fixedBudgets());
-      OpenModule module = checked(program, engine, options, functions, layout, place.user());
+      OpenModule module = checked(opened, options, functions, layout, place.user());
       return Result.of(
           new ModuleRun(module, project, place.time(project)).run(place.weight()).orElseThrow());
     }
   }
 
   /** The program has compiled before, so an error in it is one of this executor. */
-  private ClangEngine reopen(TaskPlace place, ModuleOptions options) {
+  private LinkedFiles.Opened reopen(LinkedFiles linked, ModuleOptions options) {
     try {
-      return program.open(place, options);
+      return linked.openLinked(program, options);
     } catch (DiagnosticException e) {
       throw e.diagnostic().category() == Category.USER
           ? TaskPlace.differs(
@@ -133,12 +138,13 @@ public record ModuleTask(
    * @throws DiagnosticException if the options do not fit
    */
   static OpenModule checked(
-      ReadTask program,
-      ClangEngine engine,
+      LinkedFiles.Opened opened,
       ModuleOptions given,
       List<String> functions,
       ProjectLayout layout,
       UserInterface user) {
+    ReadTask program = opened.program();
+    ClangEngine engine = opened.engine();
     ModuleOptions options =
         given.withSource(program.request(layout.root(), given), engine.source());
     new ContractCheck(engine.source(), options.general(), options.sections()).check(functions);
@@ -151,6 +157,13 @@ public record ModuleTask(
                     problem.diagnostic().message() + ", so these tests call no setup function"));
     engine.projectRemark(options.general(), program.file()).ifPresent(user::note);
     return new OpenModule(
-        program.source(), program.linked(), engine, options, functions, layout, user);
+        program.source(),
+        program.linked(),
+        engine,
+        opened.callees(),
+        options,
+        functions,
+        layout,
+        user);
   }
 }

@@ -62,16 +62,18 @@ final class TravellingFiles {
 
   void add(ModuleSource source) {
     add(source.file());
-    for (String flag : LinkedFiles.joined(source.flags(), FOLDER_FLAGS)) {
+    for (String flag : source.joinedFlags(FOLDER_FLAGS)) {
       Path folder = resolve(root, flag.replaceFirst("^(" + FOLDER_FLAGS + ")", ""));
       if (folder.startsWith(root) && folders.add(folder)) {
         addHeaders(folder);
         names.forEach(name -> add(resolve(folder, name)));
       }
     }
-    LinkedFiles.joined(source.flags(), FILE_FLAGS)
+    source
+        .joinedFlags(FILE_FLAGS)
         .forEach(flag -> addNamed(root, flag.replaceFirst("^(" + FILE_FLAGS + ")", "")));
-    LinkedFiles.joined(source.flags(), "-D")
+    source
+        .joinedFlags("-D")
         .forEach(flag -> addMacros(root.resolve(source.file()).resolveSibling(""), flag));
   }
 

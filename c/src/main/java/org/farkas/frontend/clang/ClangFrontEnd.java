@@ -7,8 +7,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.Background;
@@ -49,6 +51,13 @@ public final class ClangFrontEnd {
   private final ClangDriver driver;
   private final Path scratchDir;
 
+  /** The tested file and its other files as they were read; later loads only add other entries. */
+  private Optional<Read> read = Optional.empty();
+
+  private record Read(CheckedSources sources, ReadSource unit, List<OtherFile> others) {}
+
+  private record OtherFile(Program.Companion companion, ReadSource read, Path bitcode) {}
+
   private ClangFrontEnd(ClangTools tools, ClangDriver driver, Path scratchDir) {
     this.tools = tools;
     this.driver = driver;
@@ -81,6 +90,15 @@ public final class ClangFrontEnd {
       MarkRequest marks,
       EntryRequest entries,
       Path scratchDir) {
+    return loader(file, others, clangFlags, marks, scratchDir).apply(entries);
+  }
+
+  /**
+   * Loads a program several times, but reads C files once. So the requests may differ only in their
+   * calls, preparations and stubs. Each program replaces the files of the one before.
+   */
+  public static Function<EntryRequest, Program> loader(
+      Path file, List<Path> others, List<String> clangFlags, MarkRequest marks, Path scratchDir) {
     requireReadable(file);
     others.forEach(ClangFrontEnd::requireReadable);
     List<Path> files = Stream.concat(Stream.of(file), others.stream()).toList();
@@ -93,9 +111,16 @@ public final class ClangFrontEnd {
     ClangFlags given = ClangFlags.of(language, clangFlags);
     ClangTools tools = ClangTools.unpacked();
     ClangDriver driver = driver(language, tools.clang(), scratchDir);
+    ClangFrontEnd frontEnd = new ClangFrontEnd(tools, driver, scratchDir);
+    return entries -> frontEnd.load(files, given, marks, entries);
+  }
+
+  private Program load(
+      List<Path> files, ClangFlags given, MarkRequest marks, EntryRequest entries) {
+    Path file = files.getFirst();
     try (Background<?> _ = tools.loadLibrariesAhead()) {
-      return switch (language) {
-        case C -> new ClangFrontEnd(tools, driver, scratchDir).loadC(files, given, marks, entries);
+      return switch (Language.of(file)) {
+        case C -> loadC(files, given, marks, entries);
         case CPP -> new CppFrontEnd(tools, driver, scratchDir).load(file, given, marks, entries);
       };
     } catch (IOException e) {
@@ -121,20 +146,44 @@ public final class ClangFrontEnd {
     };
   }
 
+  private Read read(List<Path> files, ClangFlags given, MarkRequest marks, EntryRequest entries)
+      throws IOException {
+    Path file = files.getFirst();
+    CheckedSources sources = CheckedSources.of(files, driver, given, scratchDir);
+    ReadSource unit =
+        SourceReader.ofUnit(tools, driver, sources, marks, files.size() == 1, entries)
+            .read(file, scratchDir.resolve(stem(file) + ".preprocessed.c"));
+    requireFunctions(file, unit.model());
+    List<OtherFile> others = new ArrayList<>();
+    for (Path other : files.subList(1, files.size())) {
+      Path folder = Files.createDirectories(scratchDir.resolve("other" + others.size()));
+      Path copy = folder.resolve(stem(other) + ".instrumented.c");
+      Path compiled = folder.resolve(stem(other) + ".c" + BitcodeFile.SUFFIX);
+      ReadSource text =
+          SourceReader.ofCompanion(tools, driver, sources, entries.volatileReads())
+              .read(other, folder.resolve(stem(other) + ".preprocessed.c"));
+      Files.writeString(copy, text.instrumented(), StandardCharsets.ISO_8859_1);
+      compile(driver, copy, sources.flags(), text.model(), compiled);
+      Program.Companion companion =
+          new Program.Companion(other, copy, definesMain(text.model()), undefined(text.model()));
+      others.add(new OtherFile(companion, text, compiled));
+    }
+    return new Read(sources, unit, others);
+  }
+
   /** Reads the first file, and links it with the others. */
   private Program loadC(List<Path> files, ClangFlags given, MarkRequest marks, EntryRequest entries)
       throws IOException {
     Path file = files.getFirst();
-    List<Path> others = files.subList(1, files.size());
     String stem = stem(file);
     Path instrumented = scratchDir.resolve(stem + ".instrumented.c");
     Path bitcode = scratchDir.resolve(stem + ".c" + BitcodeFile.SUFFIX);
-    CheckedSources sources = CheckedSources.of(files, driver, given, scratchDir);
+    if (read.isEmpty()) {
+      read = Optional.of(read(files, given, marks, entries));
+    }
+    CheckedSources sources = read.get().sources();
     ClangFlags flags = sources.flags();
-    ReadSource source =
-        SourceReader.ofUnit(tools, driver, sources, marks, others.isEmpty(), entries)
-            .read(file, scratchDir.resolve(stem + ".preprocessed.c"));
-    requireFunctions(file, source.model());
+    ReadSource source = read.get().unit();
     StringBuilder text = new StringBuilder(source.instrumented());
     SourceModel model = CallSequence.added(source.model(), entries, Program::nativeName, text);
     Files.writeString(instrumented, text, StandardCharsets.ISO_8859_1);
@@ -144,22 +193,14 @@ public final class ClangFrontEnd {
     List<Columns> columns = new ArrayList<>();
     List<SourceModel> models = new ArrayList<>();
     Set<String> yielding = new LinkedHashSet<>();
-    for (Path other : others) {
-      Path folder = Files.createDirectories(scratchDir.resolve("other" + companions.size()));
-      Path copy = folder.resolve(stem(other) + ".instrumented.c");
-      Path compiled = folder.resolve(stem(other) + ".c" + BitcodeFile.SUFFIX);
-      ReadSource read =
-          SourceReader.ofCompanion(tools, driver, sources, entries.volatileReads())
-              .read(other, folder.resolve(stem(other) + ".preprocessed.c"));
-      Files.writeString(copy, read.instrumented(), StandardCharsets.ISO_8859_1);
-      compile(driver, copy, flags, read.model(), compiled);
-      model = model.withCompilerChoices(read.model().compilerChoices());
-      companions.add(
-          new Program.Companion(other, copy, definesMain(read.model()), undefined(read.model())));
-      models.add(read.model());
-      bitcodeFiles.add(compiled);
-      columns.add(read.columns());
-      yielding.addAll(inline(read.model()));
+    for (OtherFile other : read.get().others()) {
+      SourceModel its = other.read().model();
+      model = model.withCompilerChoices(its.compilerChoices());
+      companions.add(other.companion());
+      models.add(its);
+      bitcodeFiles.add(other.bitcode());
+      columns.add(other.read().columns());
+      yielding.addAll(inline(its));
     }
     ModuleLinker.Inline inline = new ModuleLinker.Inline(inline(model), yielding);
     BiFunction<Path, Columns, ModuleLinker.Linked> link =

@@ -48,6 +48,7 @@ import org.farkas.frontend.clang.instrument.DecisionFinder;
 import org.farkas.frontend.clang.instrument.Instrumenter;
 import org.farkas.frontend.clang.instrument.Site;
 import org.farkas.frontend.clang.instrument.VolatileAccesses;
+import org.farkas.frontend.clang.link.PartialFile;
 import org.farkas.frontend.clang.mutants.MutantFinder;
 import org.farkas.frontend.clang.mutants.MutatedText;
 import org.farkas.frontend.clang.probes.Probes;
@@ -84,6 +85,9 @@ final class SourceReader {
 
   /** The definitions of the user's macros in the file that is being read. */
   private String macros = "";
+
+  /** Present if only some functions of the file that is being read are linked. */
+  private Optional<PartialFile> partial = Optional.empty();
 
   private SourceReader(
       ClangTools tools,
@@ -174,7 +178,9 @@ final class SourceReader {
   }
 
   private <T> T parsed(Path file, Path preprocessed, Reading<T> reading) throws IOException {
-    String raw = preprocess(file, preprocessed);
+    String output = preprocess(file, preprocessed);
+    partial = marks ? Optional.empty() : PartialFile.in(output);
+    String raw = partial.isPresent() ? PartialFile.withoutDirectives(output) : output;
     macros = onRequest.mutants() ? PreprocessedText.macros(raw) : "";
     List<String> arguments = arguments(sources.flagsFor(file));
     ClangTools.loadLibraries();
@@ -304,8 +310,12 @@ final class SourceReader {
     PaddedInitialisers padded = new PaddedInitialisers(types);
     TargetLayouts layouts = new TargetLayouts(flags.target(), unit, text);
     AddressIdioms idioms = new AddressIdioms(flags.target().isPresent());
+    PartialFile.Cut cut =
+        partial.map(each -> each.cut(unit, text)).orElse(new PartialFile.Cut(Set.of(), text));
     for (AstNode node : unit.topLevel()) {
-      if (node.usersText()) {
+      if (cut.drops(node)) {
+        reader.addWithoutBody(node);
+      } else if (node.usersText()) {
         try (PointerScope _ = new PointerScope()) {
           reader.add(node);
           constants.add(node);
@@ -346,7 +356,7 @@ final class SourceReader {
     SourceModel model =
         new SourceModel(
             file,
-            declarations.functions(),
+            cut.applyTo(declarations.functions()),
             declarations.variables(),
             finder.decisions(),
             finder.conditions(),
@@ -381,7 +391,7 @@ final class SourceReader {
     BiFunction<List<Site>, String, Instrumenter.Instrumented> instrumenter =
         (wrapped, declared) ->
             Instrumenter.instrument(
-                text,
+                cut.text(),
                 wrapped,
                 declarations.namesOfMain(),
                 definitions,

@@ -17,6 +17,7 @@ import org.farkas.app.ScriptedEngine;
 import org.farkas.app.SourceRequest;
 import org.farkas.app.project.CProject;
 import org.farkas.app.project.FunctionRun;
+import org.farkas.app.project.callees.Callees;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.search.Strategies;
 import org.farkas.base.Budget;
@@ -76,7 +77,7 @@ class GenerateJobTest {
   private ExitStatus generate(GenerateOptions options) {
     ModuleOptions module = new ModuleOptions(options, FunctionSections.NONE, Map.of(), Map.of());
     return new FunctionRun(
-            new CProject.Selection(options.file(), List.of(), List.of(), false),
+            new CProject.Selection(options.file(), List.of(), List.of(), Callees.STUB),
             UnitRuns.options(options.out(), options.work().jobs()),
             _ -> module,
             _ -> engine,

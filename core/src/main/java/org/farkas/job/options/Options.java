@@ -110,10 +110,10 @@ public final class Options {
       text("exclude", "GLOB", RUN, LIST, PROJECT, SAME_RESULTS)
           .help("Skip the files and headers that match (repeatable).");
   public static final Option<String> CALLEES =
-      text("callees", "stub|real", RUN, PROJECT, C, new Default("stub"))
+      text("callees", "stub|auto|real", RUN, PROJECT, C, new Default("stub"))
           .help(
-              "Replace functions from other files of the project with stubs (default), or link the"
-                  + " real ones.");
+              "Replace functions from other files of the project with stubs (default), link"
+                  + " constructors, accessors and small helpers (auto), or link all (real).");
   public static final Option<Long> TOTAL_BUDGET =
       declare("total-budget", "TIME", Values::millis, RUN, PROJECT)
           .help("Time for the whole run (default for a project: 3s per function).");

@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.farkas.app.StoredPaths;
 import org.farkas.app.c.ClangEngine;
+import org.farkas.app.project.callees.ModuleCallees;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.app.search.StaticHelpers;
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class OpenModule {
   final String name;
   final ClangEngine engine;
+  final ModuleCallees callees;
   final ModuleOptions options;
   final ProjectLayout layout;
   final StaticHelpers helpers;
@@ -66,12 +68,14 @@ public final class OpenModule {
       ModuleSource source,
       List<Path> others,
       ClangEngine engine,
+      ModuleCallees callees,
       ModuleOptions options,
       List<String> functions,
       ProjectLayout layout,
       UserInterface user) {
     this.name = source.name();
     this.engine = engine;
+    this.callees = callees;
     this.options = options;
     this.functions = List.copyOf(functions);
     this.layout = layout;

@@ -1,7 +1,10 @@
 package org.farkas.app.project.sources;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import org.farkas.frontend.clang.driver.ClangFlags;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -10,4 +13,17 @@ import org.jspecify.annotations.NullMarked;
  * @param name a C identifier that no other module has; it names the suite
  */
 @NullMarked
-public record ModuleSource(String name, Path file, List<String> flags) {}
+public record ModuleSource(String name, Path file, List<String> flags) {
+  /** The flags of some names, each joined with its value. */
+  public List<String> joinedFlags(String names) {
+    List<String> found = new ArrayList<>();
+    for (Iterator<String> all = flags.iterator(); all.hasNext(); ) {
+      String flag = all.next();
+      String whole = ClangFlags.takesValue(flag) && all.hasNext() ? flag + all.next() : flag;
+      if (whole.matches("(?s)(" + names + ").+")) {
+        found.add(whole);
+      }
+    }
+    return found;
+  }
+}

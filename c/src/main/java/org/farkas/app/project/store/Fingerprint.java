@@ -11,7 +11,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.base.ContentHash;
 import org.farkas.frontend.clang.Program;
-import org.farkas.ir.Block;
 import org.farkas.ir.Function;
 import org.farkas.ir.Global;
 import org.farkas.ir.Module;
@@ -62,7 +61,7 @@ public record Fingerprint(String code, String numbering) {
       String name = pending.remove();
       program.source().function(name).ifPresent(function -> types.add(name, function.type()));
       print(module, name, text)
-          .flatMap(Fingerprint::symbols)
+          .flatMap(Operands::symbolsIn)
           .filter(symbols::add)
           .forEach(pending::add);
     }
@@ -94,24 +93,6 @@ public record Fingerprint(String code, String numbering) {
       return Stream.empty();
     }
     text.append(IrPrinter.print(function));
-    return function.blocks().stream().flatMap(Fingerprint::operands);
-  }
-
-  private static Stream<Value> operands(Block block) {
-    return Stream.of(
-            block.phis().stream().flatMap(phi -> phi.incoming().values().stream()),
-            block.instructions().stream().flatMap(each -> Operands.of(each).stream()),
-            Operands.of(block.terminator()).stream())
-        .flatMap(values -> values);
-  }
-
-  private static Stream<String> symbols(Value value) {
-    return switch (value) {
-      case Value.FunctionAddress function -> Stream.of(function.name());
-      case Value.GlobalAddress variable -> Stream.of(variable.name());
-      case Value.AggregateConstant aggregate ->
-          aggregate.members().stream().flatMap(Fingerprint::symbols);
-      default -> Stream.empty();
-    };
+    return function.blocks().stream().flatMap(Operands::of);
   }
 }

@@ -59,11 +59,15 @@ public final class BitcodeReader {
       ModuleLinker.Inline inline,
       java.util.function.Function<Set<String>, List<Path>> libraryModels) {
     List<ModuleLinker.Part> parts = new ArrayList<>();
+    List<Set<String>> strong =
+        program.size() == 1
+            ? List.of(Set.of())
+            : program.stream().map(BitcodeReader::strong).toList();
     for (int i = 0; i < program.size(); i++) {
-      List<Path> others = new ArrayList<>(program);
+      List<Set<String>> others = new ArrayList<>(strong);
       others.remove(i);
       Set<String> elsewhere = new LinkedHashSet<>();
-      others.forEach(other -> elsewhere.addAll(strong(other)));
+      others.forEach(elsewhere::addAll);
       String prefix = i == 0 ? "" : "file" + i + ".";
       parts.add(part(program.get(i), prefix, columns.get(i), elsewhere, false));
     }
@@ -73,6 +77,41 @@ public final class BitcodeReader {
       parts.add(part(models.get(i), prefix, Columns.UNKNOWN, Set.of(), true));
     }
     return ModuleLinker.link(parts, inline);
+  }
+
+  /**
+   * Reads some functions and variables of a C file, and what they use in it. The result describes
+   * the code; it is not fit to be run, because it lacks the checks for undefined behaviour.
+   *
+   * @param internalPrefix put before the names of its statics
+   */
+  public static Module excerpt(Path path, Set<String> names, String internalPrefix) {
+    try (PointerScope _ = new PointerScope();
+        BitcodeFile file = BitcodeFile.load(path)) {
+      List<LLVMValueRef> symbols = new ArrayList<>();
+      Llvm.functions(file.module()).forEach(symbols::add);
+      Llvm.globals(file.module()).forEach(symbols::add);
+      for (LLVMValueRef each : symbols) {
+        // This linkage lets LLVM drop a definition that nothing uses, and keeps its name.
+        if (LLVM.LLVMIsDeclaration(each) == 0
+            && LLVM.LLVMGetLinkage(each) == LLVM.LLVMExternalLinkage
+            && !names.contains(Llvm.name(each))) {
+          LLVM.LLVMSetLinkage(each, LLVM.LLVMLinkOnceODRLinkage);
+        }
+      }
+      file.run("globaldce,function(mem2reg)");
+      LocalNames locals = LocalNames.of(file.module());
+      ModuleContext context =
+          new ModuleContext(
+              new TypeReader(LLVM.LLVMGetModuleDataLayout(file.module())),
+              locals,
+              UninitialisedLocals.mark(file, locals),
+              new OtherNames(file.module()),
+              internalPrefix,
+              Columns.UNKNOWN,
+              Set.of());
+      return part(file, context, false).module();
+    }
   }
 
   private static Set<String> missing(List<ModuleLinker.Part> parts) {

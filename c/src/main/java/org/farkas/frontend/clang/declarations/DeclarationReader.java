@@ -68,6 +68,11 @@ public final class DeclarationReader {
     }
   }
 
+  /** Adds a function whose body is not compiled. */
+  public void addWithoutBody(AstNode node) {
+    addFunction(functions, node);
+  }
+
   private static void addFunction(Map<String, AstNode> known, AstNode node) {
     String name = node.spelling();
     AstNode before = known.get(name);

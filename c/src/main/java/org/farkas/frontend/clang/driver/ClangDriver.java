@@ -119,6 +119,21 @@ public final class ClangDriver {
   }
 
   /**
+   * Compiles the user's file to bitcode without debug information and checks.
+   *
+   * @param dependencies gets a make rule that names the user's headers
+   */
+  public void compilePlain(Path file, List<String> flags, Path output, Path dependencies) {
+    List<String> command = new ArrayList<>(List.of(clang.toString()));
+    command.addAll(flags);
+    command.addAll(COMMON);
+    command.addAll(List.of("-O0", "-g0", "-Xclang", "-disable-O0-optnone", "-c", "-emit-llvm"));
+    command.addAll(List.of("-MMD", "-MT", "rule", "-MF", dependencies.toString()));
+    command.addAll(List.of("-o", output.toString(), "-x", language, argument(file)));
+    run(command);
+  }
+
+  /**
    * Compiles like {@link #compileToBitcode}, and offers all errors to a function that may repair
    * the text.
    *

@@ -1,0 +1,97 @@
+package org.farkas.app.project.callees;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.farkas.app.project.sources.ModuleSource;
+import org.farkas.job.output.OutputFile;
+import org.farkas.job.output.OutputFolder;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Turns a plan into files and flags. All files of a program get the module's flags, so a wrapper
+ * restores the macros of another file. It also says which functions of that file are linked.
+ *
+ * @param files from the root; the project's own where no wrapper is needed
+ * @param flags the header folders that these files need besides the module's
+ * @param texts of the wrappers, by their paths from the root; nobody has written them yet
+ */
+@NullMarked
+public record LinkWrappers(List<String> files, List<String> flags, Map<String, String> texts) {
+  public static final LinkWrappers NONE = new LinkWrappers(List.of(), List.of(), Map.of());
+
+  private static final String FOLDERS = "-I|-isystem|-iquote";
+  private static final String MACROS = "-D|-U";
+
+  /** Both paths are absolute; {@code folder} is where the wrappers will be. */
+  public static LinkWrappers of(
+      List<LinkPlan.Part> parts, ModuleSource module, Path root, Path folder) {
+    List<String> files = new ArrayList<>();
+    Map<String, String> texts = new HashMap<>();
+    for (LinkPlan.Part part : parts) {
+      ModuleSource other = part.source();
+      String lines =
+          macros(other, module)
+              + part.partial().map(each -> each.directives(part.weak())).orElse("");
+      if (lines.isEmpty()) {
+        files.add(other.file().toString());
+      } else {
+        files.add(root.relativize(folder.resolve(other.name() + ".c")).toString());
+        texts.put(
+            files.getLast(),
+            "/* A file of the project%s. Written by Farkas. */\n%s#include \"%s\"\n"
+                .formatted(
+                    part.partial().isEmpty()
+                        ? " with its own macros"
+                        : " of which only some functions are linked",
+                    lines,
+                    folder.relativize(root.resolve(other.file()))));
+      }
+    }
+    List<String> own = module.joinedFlags(FOLDERS);
+    return new LinkWrappers(
+        files,
+        parts.stream()
+            .flatMap(each -> each.source().joinedFlags(FOLDERS).stream())
+            .filter(flag -> !own.contains(flag))
+            .distinct()
+            .toList(),
+        texts);
+  }
+
+  private static String macros(ModuleSource other, ModuleSource module) {
+    List<String> own = other.joinedFlags(MACROS);
+    List<String> ofModule = module.joinedFlags(MACROS);
+    if (own.equals(ofModule)) {
+      return "";
+    }
+    StringBuilder text = new StringBuilder();
+    Stream.concat(ofModule.stream(), own.stream())
+        .map(flag -> flag.substring(2).replaceFirst("(?s)[=(].*", ""))
+        .distinct()
+        .forEach(name -> text.append("#undef ").append(name).append('\n'));
+    for (String flag : own) {
+      String macro = flag.substring(2).replace('\n', ' ');
+      text.append(
+              flag.startsWith("-U")
+                  ? "#undef " + macro
+                  : "#define "
+                      + (macro.contains("=") ? macro.replaceFirst("=", " ") : macro + " 1"))
+          .append('\n');
+    }
+    return text.toString();
+  }
+
+  /** Writes wrappers; see {@link #texts}. */
+  public static void write(Map<String, String> texts, Path root) {
+    texts.forEach(
+        (path, text) -> {
+          Path file = root.resolve(path).normalize();
+          new OutputFolder(file.resolveSibling(""), "", true)
+              .store(OutputFile.text(String.valueOf(file.getFileName()), text, false));
+        });
+  }
+}

@@ -1,0 +1,124 @@
+package org.farkas.app.project.callees;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
+import java.util.function.Supplier;
+import org.farkas.app.GeneratedFrom;
+import org.farkas.app.ScratchFolder;
+import org.farkas.app.project.sources.ModuleSource;
+import org.farkas.base.DebugLog;
+import org.farkas.frontend.clang.PlainBitcode;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The files of a project that modules may call into. A file is compiled when a symbol is looked for
+ * in it, once in a run. One that does not compile defines nothing. Safe for several threads.
+ */
+@NullMarked
+public final class ProjectCode implements AutoCloseable {
+  private final Path root;
+  private final List<ModuleSource> files;
+  private final int cores;
+  private final Map<Path, FutureTask<Optional<CalleeFile>>> compiled = new ConcurrentHashMap<>();
+  private final Supplier<DefinitionIndex> indexer;
+  private @Nullable DefinitionIndex index;
+  private volatile boolean missesHeaders;
+  private @Nullable ScratchFolder scratch;
+
+  /**
+   * Reads nothing yet.
+   *
+   * @param cores how many files are compiled at a time
+   */
+  public ProjectCode(Path root, List<ModuleSource> files, int cores) {
+    this(root, files, cores, () -> new DefinitionIndex(root, files));
+  }
+
+  ProjectCode(Path root, List<ModuleSource> files, int cores, Supplier<DefinitionIndex> indexer) {
+    this.indexer = indexer;
+    this.root = root;
+    this.files = files;
+    this.cores = cores;
+  }
+
+  public Path root() {
+    return root;
+  }
+
+  public List<ModuleSource> files() {
+    return files;
+  }
+
+  /** The files whose text suggests that they define a symbol, the likeliest first. */
+  synchronized List<ModuleSource> candidates(String symbol) {
+    if (index == null) {
+      index = indexer.get();
+    }
+    return index.candidates(symbol);
+  }
+
+  /** Compiles files in parallel, so that {@link #compiled} need not wait. */
+  void compile(Collection<ModuleSource> some) {
+    List<ModuleSource> missing =
+        some.stream().filter(each -> !compiled.containsKey(each.file())).toList();
+    if (missing.size() > 1 && cores > 1) {
+      try (ExecutorService pool = Executors.newFixedThreadPool(cores)) {
+        missing.forEach(each -> pool.execute(() -> compiled(each)));
+      }
+    }
+  }
+
+  Optional<CalleeFile> compiled(ModuleSource file) {
+    FutureTask<Optional<CalleeFile>> task =
+        compiled.computeIfAbsent(file.file(), _ -> new FutureTask<>(() -> compile(file)));
+    task.run();
+    try {
+      return task.get();
+    } catch (ExecutionException e) {
+      DebugLog.failure("compiling the callees in " + file.file(), e);
+      if (String.valueOf(e.getMessage()).contains("file not found")) {
+        missesHeaders = true;
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+    return Optional.empty();
+  }
+
+  private Optional<CalleeFile> compile(ModuleSource file) throws IOException {
+    DebugLog.log("compiling the callees in %s", file.file());
+    List<String> flags = new GeneratedFrom(root, true).flags(file.flags(), file.file());
+    return Optional.of(
+        new CalleeFile(file, PlainBitcode.of(root.resolve(file.file()), flags, scratch())));
+  }
+
+  /** Whether a file has not compiled because it includes one that is not there. */
+  public boolean missesHeaders() {
+    return missesHeaders;
+  }
+
+  /** A folder that lasts until this is closed. */
+  public synchronized Path scratch() {
+    if (scratch == null) {
+      scratch = ScratchFolder.create();
+    }
+    return scratch.path();
+  }
+
+  @Override
+  public synchronized void close() {
+    if (scratch != null) {
+      scratch.close();
+    }
+  }
+}

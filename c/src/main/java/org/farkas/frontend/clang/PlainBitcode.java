@@ -1,0 +1,81 @@
+package org.farkas.frontend.clang;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.farkas.base.Category;
+import org.farkas.base.DiagnosticException;
+import org.farkas.frontend.clang.bitcode.BitcodeFile;
+import org.farkas.frontend.clang.bitcode.BitcodeReader;
+import org.farkas.frontend.clang.bitcode.BitcodeSymbols;
+import org.farkas.frontend.clang.driver.ClangDriver;
+import org.farkas.frontend.clang.driver.ClangFlags;
+import org.farkas.frontend.clang.driver.ClangTools;
+import org.farkas.ir.Module;
+import org.farkas.source.Language;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * A file compiled with one run of clang, to learn what it defines and what its functions do. This
+ * is many times faster than loading it as a {@link Program}.
+ *
+ * @param files the file and its headers, without system headers
+ */
+@NullMarked
+public record PlainBitcode(Path bitcode, BitcodeSymbols symbols, List<Path> files) {
+  private static final Pattern FILE_NAME = Pattern.compile("(?:\\\\[ #]|[^\\s\\\\])++");
+
+  /**
+   * Compiles a file.
+   *
+   * @param scratch an existing folder, in which the bitcode stays
+   * @throws DiagnosticException if the file does not compile
+   */
+  public static PlainBitcode of(Path file, List<String> clangFlags, Path scratch)
+      throws IOException {
+    Language language = Language.of(file);
+    ClangFlags flags = ClangFlags.of(language, clangFlags);
+    Path folder = Files.createTempDirectory(scratch, "callee");
+    ClangDriver driver = ClangFrontEnd.driver(language, ClangTools.unpacked().clang(), folder);
+    Path bitcode = folder.resolve("plain" + BitcodeFile.SUFFIX);
+    Path rule = folder.resolve("plain.d");
+    boolean asWritten = flags.target().isEmpty() && flags.inputCharset().isEmpty();
+    if (!asWritten || !compiles(() -> driver.compilePlain(file, flags.original(), bitcode, rule))) {
+      CheckedSources adapted = CheckedSources.of(List.of(file), driver, flags, folder);
+      driver.compilePlain(file, adapted.flagsFor(file), bitcode, rule);
+    }
+    ClangTools.loadLibraries();
+    return new PlainBitcode(bitcode, BitcodeSymbols.of(bitcode), prerequisites(rule));
+  }
+
+  private static boolean compiles(Runnable compilation) {
+    try {
+      compilation.run();
+      return true;
+    } catch (DiagnosticException e) {
+      if (e.diagnostic().category() != Category.USER) {
+        throw e;
+      }
+      return false;
+    }
+  }
+
+  private static List<Path> prerequisites(Path rule) throws IOException {
+    return FILE_NAME
+        .matcher(new String(Files.readAllBytes(rule), StandardCharsets.UTF_8))
+        .results()
+        .skip(1)
+        .map(each -> each.group().replace("\\", "").replace("$$", "$"))
+        .map(name -> Path.of(name).toAbsolutePath().normalize())
+        .toList();
+  }
+
+  /** See {@link BitcodeReader#excerpt}. */
+  public Module read(Set<String> names, String internalPrefix) {
+    return BitcodeReader.excerpt(bitcode, names, internalPrefix);
+  }
+}
