@@ -12,10 +12,10 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -47,7 +47,7 @@ public final class CalleeGraph {
   private final Map<String, Function> declarations = new HashMap<>();
   private final Map<String, Set<String>> references = new HashMap<>();
   private final Set<String> sought = new HashSet<>();
-  private final SortedSet<String> beyondLimits = new TreeSet<>();
+  private final NavigableSet<String> beyondLimits = new TreeSet<>();
   private long instructions;
 
   /** How far a graph grows. The number of instructions is checked after each file. */
@@ -239,7 +239,7 @@ public final class CalleeGraph {
   }
 
   /** The symbols that the project seems to define, but that the limits have left out. */
-  SortedSet<String> beyondLimits() {
+  NavigableSet<String> beyondLimits() {
     return beyondLimits;
   }
 }

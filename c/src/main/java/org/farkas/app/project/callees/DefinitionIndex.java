@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -123,6 +124,6 @@ final class DefinitionIndex {
   }
 
   private static Stream<ModuleSource> in(Map<String, SequencedSet<ModuleSource>> map, String word) {
-    return Stream.ofNullable(map.get(word)).flatMap(Collection::stream);
+    return Optional.ofNullable(map.get(word)).stream().flatMap(Collection::stream);
   }
 }

@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -150,7 +150,7 @@ public final class LinkPlan {
   }
 
   /** The symbols that stay stubs because too much is linked already. */
-  public SortedSet<String> beyondLimits() {
+  public NavigableSet<String> beyondLimits() {
     return graph.beyondLimits();
   }
 }

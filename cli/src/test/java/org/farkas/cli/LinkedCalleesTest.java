@@ -1,0 +1,89 @@
+package org.farkas.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
+import org.junit.jupiter.api.Test;
+
+/** {@code --callees auto} and {@code real} link a file function by function. */
+@InTier(Tier.ALL)
+class LinkedCalleesTest extends ProjectFixture {
+  private static final String HEADER =
+      """
+      typedef struct box box;
+      box *box_new(int weight);
+      int box_weight(const box *b);
+      int clamp(int x);
+      int transmit(int x);
+      int mode(void);
+      """;
+
+  private static final String LIBRARY =
+      """
+      #include <stdlib.h>
+      #include "lib.h"
+      struct box { int weight; };
+      int port_write(int);
+      int only_in_unused_code(void);
+      static int current;
+      static int twice(int x) { return only_in_unused_code() + x; }
+      box *box_new(int weight) { box *b = malloc(sizeof *b); if (b) b->weight = weight; return b; }
+      int box_weight(const box *b) { return b->weight; }
+      int clamp(int x) { return x < 0 ? 0 : x > 9 ? 9 : x; }
+      int transmit(int x) { return port_write(x); }
+      int mode(void) { return current; }
+      void set_mode(m) int m; { current = twice(m); }
+      int main(void) { return 0; }
+      """;
+
+  @Test
+  void autoLinksConstructorsAndHelpersAndStubsTheRestOfTheirFile() throws Exception {
+    file("lib.h", HEADER);
+    file("lib.c", LIBRARY);
+    file(
+        "a.c",
+        """
+        #include "lib.h"
+        int heavy(const box *b) { if (box_weight(b) == 77) return 1; return 0; }
+        int send(int x) {
+          if (clamp(x) > 9) return 2;
+          if (transmit(x) < 0) return -1;
+          return mode() == 3 ? 1 : 0;
+        }
+        """);
+
+    assertThat(run("--callees", "auto", "--include", "a.c", "--strengthen=off"))
+        .as(said())
+        .isZero();
+
+    assertThat(project().at("/targets/infeasible").asInt()).isOne();
+    assertThat(text("farkas-out/tests/test_a.c"))
+        .contains("box_new(77)", "int transmit(", "int mode(")
+        .doesNotContain("int clamp(", "port_write", "only_in_unused_code");
+    moveCheckout();
+    assertThat(shell("make -C farkas-out/tests test CFLAGS=-O2")).isZero();
+    assertThat(farkas("certify", output().toString())).as(said()).isZero();
+    assertThat(farkas("replay", output().toString())).as(said()).isZero();
+  }
+
+  @Test
+  void aVariableThatOnlyUnlinkedFunctionsWriteIsNoConstant() throws Exception {
+    file("lib.h", HEADER);
+    file("lib.c", LIBRARY);
+    file("a.c", "int mode(void);\nint f(void) { if (mode() == 3) return 1; return 0; }\n");
+
+    assertThat(run("--callees", "real", "--include", "a.c", "--strengthen=off")).as(said()).isOne();
+
+    assertThat(project().at("/targets/infeasible").asInt()).isZero();
+    assertThat(said()).contains("initial");
+    assertThat(shell("make -C farkas-out/tests test")).isZero();
+  }
+
+  @Test
+  void aCppFileIsNotOfferedTheOptionWith() throws Exception {
+    run(file("a.cpp", "int f(int x) { return x; }\n"), "--callees=real", "--strengthen=off");
+
+    assertThat(said()).contains("--callees real does not apply to C++").doesNotContain("--with");
+  }
+}
