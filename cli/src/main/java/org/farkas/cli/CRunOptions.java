@@ -199,7 +199,8 @@ record CRunOptions(
             preconditions,
             new FurtherArguments(general.convert(CallArguments::variadic), variadic),
             general.get(Options.VOLATILE_READS),
-            general.convert(CallArguments::preparations).withOwn(preparations)),
+            general.convert(CallArguments::preparations).withOwn(preparations),
+            general.convert(AllocatorArguments::of)),
         general.get(Options.WRAP),
         general.get(Options.ALLOW_UNCONTAINED));
   }

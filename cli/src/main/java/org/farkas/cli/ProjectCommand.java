@@ -4,6 +4,7 @@ import static org.farkas.job.options.Values.bad;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.Set;
 import org.farkas.app.config.RunConfiguration;
 import org.farkas.app.delivery.StoredSeeds;
@@ -112,12 +113,15 @@ final class ProjectCommand {
         configuration.projectOptions(
             options.criterion(), SparkArguments.cluster(configuration, console));
     ProjectJob.Outcome outcome;
+    Optional<String> advice;
     try (CProject files = new CProject(options.selection(), project, this::module, console)) {
       outcome = files.run(session.budget());
+      advice = files.advice();
     }
     console.print(
         ProjectSummary.of(
             outcome.report(), (System.nanoTime() - startNanos) / 1_000_000, console.style()));
+    advice.ifPresent(each -> console.print("\n" + each + "\n"));
     if (outcome.report().failures().stream()
         .anyMatch(each -> each.message().contains("file not found"))) {
       console.note(

@@ -79,6 +79,7 @@ import org.farkas.source.SourceModel;
 import org.farkas.source.UnhashedText;
 import org.farkas.source.UnmarkedCode;
 import org.farkas.source.VolatileReads;
+import org.farkas.source.stubs.StubSummaries;
 import org.farkas.strategy.refine.InvariantHints;
 import org.farkas.strategy.strengthen.SuiteStrengthener;
 import org.farkas.testcase.InputVector;
@@ -106,11 +107,12 @@ public final class ClangEngine implements UnitEngine {
   private String othersHash;
   private List<String> missingProtection;
 
-  private ClangEngine(SourceRequest request, SolverFactory solvers, ScratchFolder scratch) {
+  private ClangEngine(
+      SourceRequest request, SolverFactory solvers, ScratchFolder scratch, LoadedProgram loaded) {
     this.request = request;
     this.solvers = solvers;
     this.scratch = scratch;
-    this.loaded = load(request, scratch.path());
+    this.loaded = loaded;
     this.program = loaded.program();
     this.sourceHash = StoredSuite.hashOf(request.file());
     this.calls = CallGraph.of(program.module());
@@ -165,9 +167,23 @@ public final class ClangEngine implements UnitEngine {
   public static ClangEngine open(SourceRequest request, SolverFactory solvers) {
     ScratchFolder scratch = ScratchFolder.create();
     try {
-      return WarmUp.during(() -> new ClangEngine(request, solvers, scratch));
+      return WarmUp.during(
+          () -> new ClangEngine(request, solvers, scratch, load(request, scratch.path())));
     } catch (RuntimeException | Error e) {
       scratch.close();
+      throw e;
+    }
+  }
+
+  /** An engine with other summaries of its stubs. It replaces this one, which must be unused. */
+  public ClangEngine with(StubSummaries stubs) {
+    if (stubs.equals(request.entries().stubs())) {
+      return this;
+    }
+    try {
+      return new ClangEngine(request, solvers, scratch, loaded.with(stubs));
+    } catch (RuntimeException | Error e) {
+      close();
       throw e;
     }
   }

@@ -14,15 +14,20 @@ import org.farkas.source.CallSequence;
 import org.farkas.source.EntryRequest;
 import org.farkas.source.Preparations;
 import org.farkas.source.PreparedEntry;
+import org.farkas.source.stubs.StubSummaries;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * A program with those of its generated entries that compile.
  *
  * @param refused the functions whose entries do not compile, each with the error
+ * @param described gives the same program with other summaries of its stubs
  */
 @NullMarked
-record LoadedProgram(Program program, Map<String, DiagnosticException> refused) {
+record LoadedProgram(
+    Program program,
+    Map<String, DiagnosticException> refused,
+    Function<StubSummaries, Program> described) {
 
   /** Prepared entries are chosen from the linked program, so one that needs any is built twice. */
   static LoadedProgram of(EntryRequest asked, Function<EntryRequest, Program> frontEnd) {
@@ -35,9 +40,11 @@ record LoadedProgram(Program program, Map<String, DiagnosticException> refused) 
             PreparedEntries.choose(program, request).stream()
                 .filter(entry -> !refused.containsKey(entry.unit()))
                 .toList();
+        EntryRequest complete = request.with(Preparations.of(entries));
         return new LoadedProgram(
-            entries.isEmpty() ? program : frontEnd.apply(request.with(Preparations.of(entries))),
-            refused);
+            entries.isEmpty() ? program : frontEnd.apply(complete),
+            refused,
+            stubs -> frontEnd.apply(complete.with(stubs)));
       } catch (DiagnosticException e) {
         Optional<String> function =
             CallSequence.ownerOfEntryIn(e.diagnostic().message())
@@ -48,6 +55,10 @@ record LoadedProgram(Program program, Map<String, DiagnosticException> refused) 
         request = request.with(request.calls().callingOnce(function.get()));
       }
     }
+  }
+
+  LoadedProgram with(StubSummaries stubs) {
+    return new LoadedProgram(described.apply(stubs), refused, described);
   }
 
   /** The notes of the front end, and one for each refused function. */

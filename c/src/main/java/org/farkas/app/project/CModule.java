@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.app.FlagPaths;
 import org.farkas.app.SourceRequest;
+import org.farkas.app.UnitEngine;
 import org.farkas.app.c.ClangEngine;
 import org.farkas.app.delivery.SuiteBuild;
 import org.farkas.app.project.callees.LinkWrappers;
@@ -57,6 +58,9 @@ final class CModule implements Project.Source {
   private volatile List<SuiteBuild> build;
   private volatile ModuleScope scope = new ModuleScope(List.of(), Map.of(), List.of());
 
+  /** Stubs that {@code --callees auto} would replace in functions with uncovered targets. */
+  private volatile List<String> obstructingStubs = List.of();
+
   /** In a campaign, what an executor has read. */
   private Optional<Supplier<String>> answer = Optional.empty();
 
@@ -81,6 +85,10 @@ final class CModule implements Project.Source {
   /** How its suite is built: the one that stands in the output folder now. */
   List<SuiteBuild> build() {
     return build;
+  }
+
+  List<String> obstructingStubs() {
+    return obstructingStubs;
   }
 
   Stream<String> systemFolders() {
@@ -116,6 +124,16 @@ final class CModule implements Project.Source {
         .source()
         .withFiles(typed.apply(source.file()), program.linked().stream().map(typed).toList())
         .withFlags(FlagPaths.rebased(program.flags(), layout.root(), here));
+  }
+
+  /** Opens files with a factory, and gives their stubs the summaries of the project's code. */
+  UnitEngine.Factory summarising(UnitEngine.Factory engines) {
+    return request -> {
+      UnitEngine engine = engines.open(request);
+      return engine instanceof ClangEngine clang
+          ? project.linked.summarised(clang, request, source.file())
+          : engine;
+    };
   }
 
   /** The module with the user's flags. */
@@ -331,7 +349,11 @@ final class CModule implements Project.Source {
   }
 
   /** The functions that the module has taken, and what its result will be made from. */
-  private record Claim(ModuleFunctions seen, String settings, Map<String, String> inputs) {}
+  private record Claim(
+      ModuleFunctions seen,
+      String settings,
+      Map<String, String> inputs,
+      Map<String, String> helpedByAuto) {}
 
   private Claim claim(ModuleSurvey survey, Map<String, String> earlierHashes, String settings) {
     List<String> linkable =
@@ -341,12 +363,17 @@ final class CModule implements Project.Source {
     inputs.putAll(earlierHashes);
     ModuleFunctions seen = new ModuleFunctions(project, source, survey);
     scope = seen.unfinishedScope();
-    return new Claim(seen, settings, inputs);
+    return new Claim(seen, settings, inputs, survey.helpedByAuto());
   }
 
   private Project.Done write(ModuleRun.Result result, Claim claim) {
     Project.Done done = store(result, claim);
     scope = claim.seen().scope();
+    obstructingStubs =
+        result.report().gaps().stream()
+            .filter(gap -> gap.kind().needsJustification())
+            .flatMap(gap -> Optional.ofNullable(claim.helpedByAuto().get(gap.function())).stream())
+            .toList();
     return done;
   }
 

@@ -200,6 +200,17 @@ public final class CProject implements Project, AutoCloseable {
     linked.close();
   }
 
+  /** After a run with stubs, suggests {@code --callees auto} if it may cover more. */
+  public Optional<String> advice() {
+    List<String> stubs =
+        modules.stream().flatMap(each -> each.obstructingStubs().stream()).distinct().toList();
+    return stubs.isEmpty() || linked.callees() != Callees.STUB
+        ? Optional.empty()
+        : Optional.of(
+            "Try --callees auto: uncovered code calls stubs that it would replace (%s)."
+                .formatted(Suggestions.listing(stubs)));
+  }
+
   List<CModule> chosen() {
     return modules;
   }

@@ -52,14 +52,14 @@ public final class FunctionRun {
    * @throws DiagnosticException if they cannot be found or read
    */
   public Optional<ProjectJob.Outcome> run(Budget whole) {
+    Optional<CProject> project = Optional.empty();
     try {
       ModuleOptions given = optionsOf.apply(selection.path());
       if (selection.isOneFile()) {
-        choose(open(given, given.general().source()), given.general().functions());
+        choose(open(engines, given, given.general().source()), given.general().functions());
       } else {
-        try (CProject project = new CProject(selection, options, optionsOf, user)) {
-          chooseIn(project, given.general().functions());
-        }
+        project = Optional.of(new CProject(selection, options, optionsOf, user));
+        chooseIn(project.get(), given.general().functions());
       }
       if (whole.cancelled()) {
         user.note(Interruption.WITHOUT_RESULT);
@@ -68,18 +68,19 @@ public final class FunctionRun {
       return Optional.of(UnitProject.run(units, options, user, whole));
     } finally {
       opened.forEach(CSubject::close);
+      project.ifPresent(CProject::close);
     }
   }
 
-  private CSubject open(ModuleOptions given, SourceRequest request) {
+  private CSubject open(UnitEngine.Factory factory, ModuleOptions given, SourceRequest request) {
     user.status("", "reading " + request.file());
-    opened.add(new CSubject(engines, given.general().withSource(request), given.sections(), user));
+    opened.add(new CSubject(factory, given.general().withSource(request), given.sections(), user));
     return opened.getLast();
   }
 
   private CSubject open(CModule module) {
     ModuleOptions given = module.options();
-    return open(given, module.requestFromHere(given));
+    return open(module.summarising(engines), given, module.requestFromHere(given));
   }
 
   /** Without names, all functions of the file are meant. */

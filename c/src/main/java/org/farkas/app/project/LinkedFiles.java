@@ -1,8 +1,5 @@
 package org.farkas.app.project;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -11,7 +8,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.SourceRequest;
@@ -28,6 +24,7 @@ import org.farkas.app.project.callees.StubbedCallees;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.store.ProjectLayout;
+import org.farkas.app.project.summaries.SourceSummaries;
 import org.farkas.base.DiagnosticException;
 import org.farkas.exec.library.MathRanges;
 import org.farkas.job.Suggestions;
@@ -40,9 +37,6 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class LinkedFiles implements AutoCloseable {
   private static final String WRAPPERS = "generated/linked";
-  private static final Pattern MATH_DEFINITION =
-      Pattern.compile(
-          "\\b(?:" + String.join("|", MathRanges.functions()) + ")\\s*\\([^;{}()]*\\)\\s*\\{");
 
   private final ProjectCode code;
   private final Policy policy;
@@ -85,19 +79,13 @@ final class LinkedFiles implements AutoCloseable {
   static LinkedFiles of(
       ProjectLayout layout, ProjectCode code, Callees callees, UserInterface user) {
     boolean links =
-        callees != Callees.STUB
-            || code.files().stream()
-                .anyMatch(each -> definesMathematics(layout.root().resolve(each.file())));
+        callees != Callees.STUB || MathRanges.functions().stream().anyMatch(code::hasFunction);
     String wrappers = layout.relative(layout.resolve(WRAPPERS)).toString();
     return new LinkedFiles(code, new Policy(callees, links, wrappers), user);
   }
 
-  private static boolean definesMathematics(Path file) {
-    try {
-      return MATH_DEFINITION.matcher(Files.readString(file, StandardCharsets.ISO_8859_1)).find();
-    } catch (IOException _) {
-      return false; // as a module it reports the error
-    }
+  Callees callees() {
+    return policy.callees();
   }
 
   ProjectCode code() {
@@ -137,15 +125,33 @@ final class LinkedFiles implements AutoCloseable {
   /** Opens a module whose files are chosen already. */
   Opened openLinked(ReadTask program, ModuleOptions options) {
     LinkWrappers.write(program.link().texts(), code.root());
-    ClangEngine engine = ClangEngine.open(program.request(code.root(), options));
+    SourceRequest request = program.request(code.root(), options);
+    ClangEngine engine = ClangEngine.open(request);
     StubbedCallees stubbed = new StubbedCallees(code, Path.of(program.file()), engine.program());
     Supplier<ClangEngine> real =
         () -> {
           ReadTask alone = program.with(LinkWrappers.NONE);
           ReadTask linked = link(alone, options, Callees.REAL, code.scratch(), _ -> {});
-          return ClangEngine.open(linked.request(code.root(), options));
+          SourceRequest all = linked.request(code.root(), options);
+          return summarised(ClangEngine.open(all), all, Path.of(program.file()));
         };
-    return new Opened(program, engine, stubbed, new ModuleCallees(stubbed.defined(), real));
+    return new Opened(
+        program,
+        summarised(engine, request, stubbed),
+        stubbed,
+        new ModuleCallees(stubbed.defined(), real));
+  }
+
+  /** Gives the stubs of a file, which is named from the root, the summaries of its callees. */
+  ClangEngine summarised(ClangEngine engine, SourceRequest request, Path file) {
+    return summarised(engine, request, new StubbedCallees(code, file, engine.program()));
+  }
+
+  private static ClangEngine summarised(
+      ClangEngine engine, SourceRequest request, StubbedCallees stubbed) {
+    return engine.source().language().has(Language.Trait.LINKED_FILES)
+        ? engine.with(SourceSummaries.of(engine.program(), stubbed, request.entries().stubs()))
+        : engine;
   }
 
   /** Chooses a module's files, and writes their wrappers. */

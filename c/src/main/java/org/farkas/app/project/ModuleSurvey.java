@@ -27,13 +27,15 @@ import org.jspecify.annotations.NullMarked;
  * @param functions those that the user's files define, in source order
  * @param read the project's files that the module was compiled from, from the root
  * @param hashes of these files, and of those that describe its stubs
+ * @param helpedByAuto see {@link org.farkas.app.project.callees.StubbedCallees#helpedByAuto}
  */
 @NullMarked
 record ModuleSurvey(
     List<Definition> functions,
     List<Unmarked> unmarked,
     List<String> read,
-    Map<String, String> hashes) {
+    Map<String, String> hashes,
+    Map<String, String> helpedByAuto) {
 
   /**
    * A function.
@@ -110,7 +112,8 @@ record ModuleSurvey(
                         code.reason()))
             .toList(),
         read,
-        ModuleState.hashes(Stream.concat(read.stream(), callees).toList(), root));
+        ModuleState.hashes(Stream.concat(read.stream(), callees).toList(), root),
+        module.stubbed().helpedByAuto());
   }
 
   private static Definition definition(

@@ -56,6 +56,11 @@ public final class ClangFrontEnd {
 
   private record Read(CheckedSources sources, ReadSource unit, List<OtherFile> others) {}
 
+  /** The last instrumented text, and the module that was made of it. */
+  private Optional<Compiled> compiled = Optional.empty();
+
+  private record Compiled(String text, ModuleLinker.Linked linked) {}
+
   private record OtherFile(Program.Companion companion, ReadSource read, Path bitcode) {}
 
   private ClangFrontEnd(ClangTools tools, ClangDriver driver, Path scratchDir) {
@@ -186,8 +191,11 @@ public final class ClangFrontEnd {
     ReadSource source = read.get().unit();
     StringBuilder text = new StringBuilder(source.instrumented());
     SourceModel model = CallSequence.added(source.model(), entries, Program::nativeName, text);
-    Files.writeString(instrumented, text, StandardCharsets.ISO_8859_1);
-    compile(driver, instrumented, flags, model, bitcode);
+    compiled = compiled.filter(each -> each.text().contentEquals(text));
+    if (compiled.isEmpty()) {
+      Files.writeString(instrumented, text, StandardCharsets.ISO_8859_1);
+      compile(driver, instrumented, flags, model, bitcode);
+    }
     List<Program.Companion> companions = new ArrayList<>();
     List<Path> bitcodeFiles = new ArrayList<>(List.of(bitcode));
     List<Columns> columns = new ArrayList<>();
@@ -210,7 +218,9 @@ public final class ClangFrontEnd {
                 Stream.concat(Stream.of(places), columns.stream()).toList(),
                 inline,
                 missing -> LibraryBitcode.files(tools, flags.original(), missing));
-    ModuleLinker.Linked linked = link.apply(bitcode, source.columns());
+    ModuleLinker.Linked linked =
+        compiled.map(Compiled::linked).orElseGet(() -> link.apply(bitcode, source.columns()));
+    compiled = Optional.of(new Compiled(text.toString(), linked));
     Module module = linked.module();
     SourceModel named =
         Companions.withAliases(withNamedStaticLocals(model, source, bitcode), linked.aliases());

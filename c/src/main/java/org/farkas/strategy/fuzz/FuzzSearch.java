@@ -23,6 +23,7 @@ import org.farkas.search.confirm.Confirmer;
 import org.farkas.search.random.SeedVectors;
 import org.farkas.search.spi.Search;
 import org.farkas.solve.chain.SolverStatistics;
+import org.farkas.source.Language;
 import org.farkas.testcase.ContractWalk;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.fuzz.Fuzzer;
@@ -42,6 +43,9 @@ public final class FuzzSearch implements Search {
 
   /** With so many, solvers take seconds to prepare, and it goes ahead of them. */
   private static final int VERY_MANY_TARGETS = 400;
+
+  /** It also goes ahead with so many blocks of linked files, among whose paths solvers get lost. */
+  private static final int MANY_LINKED_BLOCKS = 300;
 
   private static final long LEAD_MILLIS = 500;
   private static final long JOINS_AFTER_MILLIS = 200;
@@ -67,6 +71,7 @@ public final class FuzzSearch implements Search {
   private final Deque<ImageDecoder> finds = new ArrayDeque<>();
   private final List<InputVector> seeds = new ArrayList<>();
   private final BranchFlipper flipper;
+  private final boolean linksMuchCode;
   private @Nullable Tools tools;
   private @Nullable Boolean essential;
   private boolean unavailable;
@@ -84,11 +89,12 @@ public final class FuzzSearch implements Search {
     this.task = task;
     this.confirmer = confirmer;
     this.flipper = new BranchFlipper(task, confirmer, statistics);
+    this.linksMuchCode = linkedBlocks(task) >= MANY_LINKED_BLOCKS;
   }
 
   @Override
   public long joinsAfterMillis() {
-    if (task.ledger().undecided().size() >= VERY_MANY_TARGETS) {
+    if (task.ledger().undecided().size() >= VERY_MANY_TARGETS || linksMuchCode) {
       return -LEAD_MILLIS;
     }
     return isLarge() ? 0 : JOINS_AFTER_MILLIS;
@@ -101,7 +107,17 @@ public final class FuzzSearch implements Search {
   }
 
   private boolean isLarge() {
-    return task.ledger().undecided().size() >= MANY_TARGETS;
+    return task.ledger().undecided().size() >= MANY_TARGETS || linksMuchCode;
+  }
+
+  private static int linkedBlocks(UnitTask task) {
+    return task.source().language().has(Language.Trait.LINKED_FILES)
+        ? task.functions().stream()
+            .filter(task.source().otherFunctions()::contains)
+            .flatMap(name -> Optional.ofNullable(task.module().functions().get(name)).stream())
+            .mapToInt(each -> each.blocks().size())
+            .sum()
+        : 0;
   }
 
   /** A unit that the solvers finish before the fuzzer starts needs no second native build. */

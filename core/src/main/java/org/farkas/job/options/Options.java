@@ -187,6 +187,11 @@ public final class Options {
               "Let each of the first N volatile reads of a run return a new value, as hardware and"
                   + " interrupts do. Used only for targets that constant values do not reach. Such"
                   + " tests run only with 'farkas replay' (default: 0).");
+  public static final Option<String> ALLOCATORS =
+      text("allocators", "NAME[(ROLES)]", INPUTS, LIST, FILE, C)
+          .help(
+              "A stubbed function or function pointer that allocates or frees memory, such as"
+                  + " pool_get, 'arena_alloc(_, size)' or 'pool_put(free)' (repeatable).");
   public static final Option<String> VARIADIC =
       text("variadic", "TYPE[,TYPE...]", INPUTS, C)
           .help(

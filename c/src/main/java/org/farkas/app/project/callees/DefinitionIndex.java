@@ -12,8 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.app.project.sources.ModuleSource;
@@ -30,12 +28,6 @@ final class DefinitionIndex {
   private static final int MIN_PART_LENGTH = 4;
 
   private static final int MAX_GUESSES = 4;
-
-  /** Comments, literals and directives, which are skipped; or a word or a bracket. */
-  private static final Pattern TOKEN =
-      Pattern.compile(
-          "//[^\\n]*+|/\\*(?s:.*?)\\*/|\"(?:[^\"\\\\\\n]++|\\\\.)*+\"|'(?:[^'\\\\\\n]++|\\\\.)*+'"
-              + "|#(?:[^\\n\\\\]++|\\\\\\r?(?s:.))*+|([\\w$]++|[{}();=\\[,])");
 
   /** By name, the files in which it is followed by a parameter list and a body. */
   private final Map<String, SequencedSet<ModuleSource>> functions = new HashMap<>();
@@ -56,27 +48,57 @@ final class DefinitionIndex {
     }
   }
 
+  /** Regular expressions take ten times as long, and every run reads all sources. */
   private void scan(String text, ModuleSource file) {
     List<String> head = new ArrayList<>();
     int depth = 0;
-    for (Matcher token = TOKEN.matcher(text); token.find(); ) {
-      if (token.start(1) < 0) {
-        continue;
-      }
-      char first = text.charAt(token.start());
+    for (int at = 0, end; at < text.length(); at = end) {
+      char first = text.charAt(at);
+      end = tokenEnd(text, at);
       if (first == '}') {
         // Branches of #if may open more braces than they close.
-        boolean atLineStart = token.start() > 0 && text.charAt(token.start() - 1) == '\n';
-        depth = atLineStart ? 0 : Math.max(0, depth - 1);
+        depth = at > 0 && text.charAt(at - 1) == '\n' ? 0 : Math.max(0, depth - 1);
       } else if (depth == 0 && (first == '{' || first == ';')) {
         add(head, first == '{' && !head.isEmpty() && head.getLast().equals(")"), file);
         head.clear();
-      } else if (depth == 0) {
-        head.add(token.group());
+      } else if (depth == 0 && (isInWord(first) || "()=[,".indexOf(first) >= 0)) {
+        head.add(text.substring(at, end));
       }
       depth += first == '{' ? 1 : 0;
     }
     add(head, false, file);
+  }
+
+  /** The end of the comment, literal, directive, word or other character at an offset. */
+  private static int tokenEnd(String text, int at) {
+    char first = text.charAt(at);
+    int end = at + 1;
+    if (isInWord(first)) {
+      while (end < text.length() && isInWord(text.charAt(end))) {
+        end++;
+      }
+    } else if (first == '/' && text.startsWith("*", end)) {
+      int close = text.indexOf("*/", at + 2);
+      end = close < 0 ? text.length() : close + 2;
+    } else if (first == '#'
+        || first == '"'
+        || first == '\''
+        || (first == '/' && text.startsWith("/", end))) {
+      char close = first == '#' || first == '/' ? '\n' : first;
+      while (end < text.length() && text.charAt(end) != close && text.charAt(end) != '\n') {
+        end += text.charAt(end) != '\\' ? 1 : text.startsWith("\r\n", end + 1) ? 3 : 2;
+      }
+      end = Math.min(end + 1, text.length());
+    }
+    return end;
+  }
+
+  private static boolean isInWord(char c) {
+    return (c >= 'a' && c <= 'z')
+        || (c >= 'A' && c <= 'Z')
+        || (c >= '0' && c <= '9')
+        || c == '_'
+        || c == '$';
   }
 
   private void add(List<String> head, boolean hasBody, ModuleSource file) {
@@ -99,6 +121,11 @@ final class DefinitionIndex {
   private static void add(
       Map<String, SequencedSet<ModuleSource>> map, String word, ModuleSource file) {
     map.computeIfAbsent(word, _ -> new LinkedHashSet<>()).add(file);
+  }
+
+  /** Whether some file has the text of an external function of this name. */
+  boolean hasFunction(String name) {
+    return functions.containsKey(name);
   }
 
   /** The files that may define a symbol, the likeliest first. */

@@ -163,6 +163,13 @@ public record ModuleSymbols(
         .collect(Collectors.toSet());
   }
 
+  /** The same as if the module declared only what it uses. */
+  ModuleSymbols onlyNeeded() {
+    List<Signature> used =
+        signatures.stream().filter(each -> needed.contains(each.name())).toList();
+    return new ModuleSymbols(defined, needed, List.of(), used, states);
+  }
+
   /** The constructors of the states, and of the handles that those constructors take. */
   List<Signature> constructors() {
     Set<Integer> wanted = new HashSet<>(states);

@@ -60,11 +60,20 @@ public final class ProjectCode implements AutoCloseable {
   }
 
   /** The files whose text suggests that they define a symbol, the likeliest first. */
-  synchronized List<ModuleSource> candidates(String symbol) {
+  List<ModuleSource> candidates(String symbol) {
+    return index().candidates(symbol);
+  }
+
+  /** Whether some file has the text of an external function of this name. */
+  public boolean hasFunction(String name) {
+    return index().hasFunction(name);
+  }
+
+  private synchronized DefinitionIndex index() {
     if (index == null) {
       index = indexer.get();
     }
-    return index.candidates(symbol);
+    return index;
   }
 
   /** Compiles files in parallel, so that {@link #compiled} need not wait. */
