@@ -1,5 +1,9 @@
 package org.farkas.search;
 
+import org.farkas.source.PreparedEntry;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.List;
 import org.farkas.base.SourceSpan;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
@@ -12,4 +16,22 @@ import org.farkas.testcase.NativeRun;
  * @param run what the real program did on them, which undefined behaviour leaves open
  */
 public record Finding(
-    String kind, SourceSpan where, String message, InputVector inputs, NativeRun run) {}
+    String kind, SourceSpan where, String message, InputVector inputs, NativeRun run) {
+  /** The fault, whatever its inputs. */
+  public String place() {
+    return kind + "@" + where;
+  }
+
+  /** One finding for each fault: the first, unless a later one builds its state by calls. */
+  public static List<Finding> distinct(List<Finding> findings) {
+    Map<String, Finding> best = new LinkedHashMap<>();
+    for (Finding each : findings) {
+      best.merge(each.place(), each, (first, later) -> later.built() && !first.built() ? later : first);
+    }
+    return List.copyOf(best.values());
+  }
+
+  private boolean built() {
+    return PreparedEntry.isEntry(inputs.layout().function());
+  }
+}

@@ -32,6 +32,9 @@ public record Preparation(
   /** The name of a parameter that a handle replaces. */
   public static final String UNUSED = "__unused";
 
+  /** Starts the name of a parameter that points to the zeroed memory in which a handle is kept. */
+  public static final String STORAGE = "__storage_";
+
   public sealed interface Argument {}
 
   /**
@@ -56,18 +59,32 @@ public record Preparation(
    * @param holder the argument that points to the structure in which it is stored
    * @param place the member path in that structure, or a file-scope lvalue; empty if it is only
    *     passed
+   * @param storage for a complete type, the parameter that points to the handle. Its pointee is an
+   *     input object, so tests check it like any other.
+   * @param inPlace whether that parameter points to the structure itself
    */
   public record Handle(
-      int number, String name, CType.Record type, Optional<Input> holder, String place)
+      int number,
+      String name,
+      CType.Record type,
+      Optional<Input> holder,
+      String place,
+      Optional<Input> storage,
+      boolean inPlace)
       implements Argument {}
 
-  /** The address of a handle, for a constructor with an output parameter. */
+  /** The address of a handle, for a function that stores or replaces it. */
   public record Output(Handle handle) implements Argument {}
 
   public record Call(FunctionInfo function, List<Argument> arguments) {
-    /** Whether a constructor stores the handle, instead of returning it. */
-    public boolean hasOutput() {
-      return arguments.stream().anyMatch(Output.class::isInstance);
+    /** By position, the index of each argument among the inputs; negative for a handle. */
+    public List<Integer> inputIndices() {
+      return arguments.stream().map(each -> each instanceof Input input ? input.index() : -1).toList();
+    }
+
+    /** Whether a constructor returns a handle, instead of getting it as an argument. */
+    public boolean returns(Handle handle) {
+      return !arguments.contains(handle) && !arguments.contains(new Output(handle));
     }
   }
 

@@ -23,19 +23,38 @@ final class PreparationBuilder {
   /** Further handles of a unit stay ordinary inputs. */
   private static final int MAX_HANDLES = 4;
 
+  /** In an automatic entry, only the last steps choose among all operations, to keep it small. */
+  private static final int FULL_STEPS = 2;
+
+  private static final int FILLING_CHOICES = 2;
+
   private static final CType.Int COUNT =
       new CType.Int("unsigned short", 16, false, CType.IntKind.OTHER, 2);
 
   private final FunctionInfo unit;
-  private final List<FunctionInfo> constructors;
+  private final List<Constructor> constructors;
+  private final List<FunctionInfo> operations;
+  private final HandleTypes types;
   private final List<Input> parameters = new ArrayList<>();
   private final List<Handle> handles = new ArrayList<>();
   private final List<Step> steps = new ArrayList<>();
   private final List<Argument> unitArguments = new ArrayList<>();
 
-  private PreparationBuilder(FunctionInfo unit, List<FunctionInfo> constructors) {
-    this.unit = unit;
-    this.constructors = constructors;
+  private final int pointerBytes;
+  private final boolean automatic;
+  private int stepsLeft;
+
+  private PreparationBuilder(PreparedEntry entry, SourceModel source) {
+    this.unit = source.function(entry.unit()).orElseThrow();
+    this.constructors =
+        functions(entry.constructors(), source).stream()
+            .flatMap(each -> Constructor.of(each).stream())
+            .toList();
+    this.operations = functions(entry.operations(), source);
+    this.types = HandleTypes.builtBy(constructors);
+    this.pointerBytes = source.pointerBytes();
+    this.automatic = entry.automatic();
+    this.stepsLeft = entry.steps();
   }
 
   static Optional<Preparation> build(PreparedEntry entry, SourceModel source) {
@@ -50,11 +69,7 @@ final class PreparationBuilder {
     if (!callable || entry.unit().isEmpty()) {
       return Optional.empty();
     }
-    return Optional.of(
-        new PreparationBuilder(
-                source.function(entry.unit()).orElseThrow(),
-                functions(entry.constructors(), source))
-            .finish(entry, source));
+    return Optional.of(new PreparationBuilder(entry, source).finish(entry, source));
   }
 
   private static List<FunctionInfo> functions(List<String> names, SourceModel source) {
@@ -68,27 +83,34 @@ final class PreparationBuilder {
     if (!entry.setup().equals(entry.unit())) {
       source
           .function(entry.setup())
-          .ifPresent(setup -> addStep(List.of(call(setup, List.of())), false, Optional.empty()));
+          .ifPresent(setup -> addStep(List.of(call(setup, Optional.empty())), false, Optional.empty()));
     }
-    List.copyOf(parameters.subList(0, unitArguments.size())).forEach(this::buildArgument);
+    List.copyOf(parameters.subList(0, unit.type().parameters().size())).forEach(this::buildArgument);
     for (VariableInfo variable : source.variables()) {
       if (entry.variables().contains(variable.irName())) {
-        for (HandleTypes.Member member : HandleTypes.in(variable.type())) {
+        for (HandleTypes.Member member : types.in(variable.type())) {
           String place = variable.name() + member.path();
           buildHandle(member.type(), Optional.empty(), place, nameOf(place), Set.of());
         }
       }
     }
-    for (int i = 0; i < entry.steps(); i++) {
-      List<Call> calls = new ArrayList<>();
-      functions(entry.operations(), source).forEach(each -> calls.addAll(operationCalls(each)));
-      addStep(calls, true, Optional.empty());
-    }
+    addOperations(stepsLeft, operations);
     return new Preparation(entry, parameters, handles, steps, new Call(unit, unitArguments));
   }
 
+  private void addOperations(int count, List<FunctionInfo> choices) {
+    for (int i = 0; i < count; i++) {
+      List<Call> calls = new ArrayList<>();
+      choices.stream()
+          .limit(automatic && stepsLeft > FULL_STEPS ? FILLING_CHOICES : choices.size())
+          .forEach(each -> calls.addAll(operationCalls(each)));
+      addStep(calls, true, Optional.empty());
+      stepsLeft -= calls.isEmpty() ? 0 : 1;
+    }
+  }
+
   private void buildArgument(Input input) {
-    for (HandleTypes.Member member : HandleTypes.inArgument(input.type())) {
+    for (HandleTypes.Member member : types.inArgument(unit, input.position())) {
       if (!member.path().isEmpty()) {
         buildHandle(
             member.type(), Optional.of(input), member.path(), nameOf(member.path()), Set.of());
@@ -97,7 +119,8 @@ final class PreparationBuilder {
       Optional<Handle> handle =
           buildHandle(member.type(), Optional.empty(), "", input.parameter().name(), Set.of());
       if (handle.isPresent()) {
-        unitArguments.set(input.index(), handle.get());
+        unitArguments.set(
+            input.index(), types.of(input.type()).isPresent() ? handle.get() : new Output(handle.get()));
         parameters.set(
             input.index(), control(input.index(), Preparation.UNUSED + input.index(), COUNT));
       }
@@ -124,27 +147,58 @@ final class PreparationBuilder {
     }
     Set<CType.Record> outer = new HashSet<>(waiting);
     outer.add(type);
-    List<FunctionInfo> usable = new ArrayList<>();
-    for (FunctionInfo constructor : constructors) {
-      if (HandleTypes.builtBy(constructor).equals(Optional.of(type))
-          && HandleTypes.takenBy(constructor).stream().allMatch(each -> provide(each, outer))) {
+    List<Constructor> usable = new ArrayList<>();
+    for (Constructor constructor : constructors) {
+      if (constructor.type().equals(type)
+          && types.takenBy(constructor.function()).stream().allMatch(each -> provide(each, outer))) {
         usable.add(constructor);
       }
     }
     if (usable.isEmpty()) {
       return Optional.empty();
     }
-    Handle handle = new Handle(handles.size(), name, type, holder, place);
+    if (type.complete() && !types.takenBy(usable.getFirst().function()).isEmpty()) {
+      // An iterator or a node is made from a container, which should have contents by then.
+      addOperations(
+          Math.ceilDiv(stepsLeft, 2),
+          operations.stream().filter(each -> !each.equals(unit)).toList());
+    }
+    boolean inPlace = usable.getFirst().form().inPlace();
+    Handle handle =
+        new Handle(
+            handles.size(), name, type, holder, place, storage(name, type, usable.getFirst()), inPlace);
     addStep(
-        usable.stream().map(each -> call(each, List.of(new Output(handle)))).toList(),
+        usable.stream()
+            .filter(each -> each.form().inPlace() == inPlace)
+            .map(each -> call(each.function(), Optional.of(handle)))
+            .toList(),
         false,
         Optional.of(handle));
     handles.add(handle);
     return Optional.of(handle);
   }
 
+  private Optional<Input> storage(String name, CType.Record type, Constructor constructor) {
+    if (!type.complete()) {
+      return Optional.empty();
+    }
+    CType pointer = new CType.Pointer(type, false, pointerBytes);
+    CType kept = constructor.form().inPlace() ? pointer : new CType.Pointer(pointer, false, pointerBytes);
+    String unique = Preparation.STORAGE + handles.size() + "_" + name;
+    parameters.add(control(parameters.size(), unique, kept));
+    return Optional.of(parameters.getLast());
+  }
+
   private boolean provide(CType.Record type, Set<CType.Record> waiting) {
-    String name = type.spelling().replaceFirst("^(struct|union) ", "") + "_handle";
+    String name =
+        constructors.stream()
+            .map(Constructor::function)
+            .flatMap(each -> each.parameters().stream())
+            .filter(each -> type.complete() && !each.name().isEmpty())
+            .filter(each -> types.of(each.declaredType()).equals(Optional.of(type)))
+            .map(FunctionInfo.Parameter::name)
+            .findFirst()
+            .orElse(type.spelling().replaceFirst("^(struct|union) ", "") + "_handle");
     return firstOf(type).isPresent()
         || buildHandle(type, Optional.empty(), "", name, waiting).isPresent();
   }
@@ -158,14 +212,14 @@ final class PreparationBuilder {
     if (operation.name().equals(unit.name())) {
       return List.of(earlierUnitCall());
     }
-    List<CType.Record> taken = HandleTypes.takenBy(operation);
+    List<CType.Record> taken = types.takenBy(operation);
     if (taken.isEmpty()) {
-      return List.of(call(operation, List.of()));
+      return List.of(call(operation, Optional.empty()));
     }
     if (taken.stream().anyMatch(type -> firstOf(type).isEmpty())) {
       return List.of();
     }
-    Call first = call(operation, List.of());
+    Call first = call(operation, Optional.empty());
     Handle replaced = firstOf(taken.getFirst()).orElseThrow();
     int position = first.arguments().indexOf(replaced);
     List<Call> calls = new ArrayList<>();
@@ -192,18 +246,25 @@ final class PreparationBuilder {
     return new Call(unit, arguments);
   }
 
-  /** A call with the handles built so far, at most one output, and new inputs for the rest. */
-  private Call call(FunctionInfo function, List<Output> outputs) {
-    List<CType> types = CallSequence.parameterTypes(function);
-    Deque<Output> pending = new ArrayDeque<>(outputs);
-    pending.removeIf(_ -> HandleTypes.mutable(function.type().result()).isPresent());
+  /**
+   * A call with the handles built so far, and new inputs for the rest.
+   *
+   * @param builds the handle of which the function is a constructor
+   */
+  private Call call(FunctionInfo function, Optional<Handle> builds) {
+    List<CType> parameterTypes = CallSequence.parameterTypes(function);
+    int own = Constructor.of(function).map(Constructor::position).orElse(-1);
     List<Argument> arguments = new ArrayList<>();
-    for (int i = 0; i < types.size(); i++) {
-      Optional<Handle> handle = HandleTypes.of(types.get(i)).flatMap(this::firstOf);
-      if (handle.isPresent()) {
+    for (int i = 0; i < parameterTypes.size(); i++) {
+      Optional<Handle> handle = types.of(parameterTypes.get(i)).flatMap(this::firstOf);
+      Optional<Handle> written =
+          i == own && builds.isPresent()
+              ? builds
+              : types.replacedThrough(function, i).flatMap(this::firstOf);
+      if (written.isPresent()) {
+        arguments.add(written.get().inPlace() ? written.get() : new Output(written.get()));
+      } else if (handle.isPresent()) {
         arguments.add(handle.get());
-      } else if (!pending.isEmpty() && HandleTypes.output(types.get(i)).isPresent()) {
-        arguments.add(pending.remove());
       } else {
         String name = CallSequence.nameOf(function.parameters().get(i), i);
         arguments.add(input(function, i, numbered(function.name() + Preparation.SEPARATOR + name)));

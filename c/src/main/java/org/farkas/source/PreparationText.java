@@ -27,7 +27,9 @@ final class PreparationText {
   }
 
   private String write() {
-    preparation.handles().forEach(each -> body.append("void *%s = 0; ".formatted(text(each))));
+    preparation.handles().stream()
+        .filter(each -> each.storage().isEmpty())
+        .forEach(each -> body.append("void *%s = 0; ".formatted(text(each))));
     body.append("unsigned __farkas_round; ");
     preparation.steps().forEach(this::step);
     CType result = preparation.last().function().type().result();
@@ -43,7 +45,7 @@ final class PreparationText {
         preparation.parameters().stream()
             .map(each -> AbiTypes.spell(each.type()).orElseThrow() + " " + text(each))
             .collect(Collectors.joining(", "));
-    return "%s %s(%s) { %s}\n"
+    return "__attribute__((nodebug, no_sanitize(\"undefined\"))) %s %s(%s) { %s}\n"
         .formatted(
             type, preparation.entry().name(), parameters.isEmpty() ? "void" : parameters, body);
   }
@@ -57,13 +59,27 @@ final class PreparationText {
           .map(PreparationText::text)
           .map("for (__farkas_round = 0; __farkas_round < %s; __farkas_round++) "::formatted)
           .ifPresent(body::append);
-      String before =
-          step.builds().filter(_ -> !call.hasOutput()).map(each -> text(each) + " = ").orElse("");
-      body.append("{ ").append(statement(before, call)).append("} ");
+      body.append("{ ")
+          .append(step.builds().map(each -> construction(each, call)).orElse(statement("", call)))
+          .append("} ");
       body.append(step.choice().isPresent() ? "break; " : "");
     }
     body.append(step.choice().isPresent() ? "} " : "");
     step.builds().ifPresent(this::store);
+  }
+
+  /** An initialiser has failed if it returns false or a negative number. */
+  private String construction(Handle handle, Call call) {
+    if (call.returns(handle)) {
+      String cast = handle.inPlace() ? "*(%s *)".formatted(handle.type().spelling()) : "";
+      return statement(cast + text(handle) + " = ", call);
+    }
+    if (handle.inPlace() && call.function().type().result() instanceof CType.Int result) {
+      String failed = result.kind() == CType.IntKind.BOOL ? "== 0" : "< 0";
+      return statement("long long __farkas_status = ", call)
+          + "if (__farkas_status %s) %s ".formatted(failed, REJECT);
+    }
+    return statement("", call);
   }
 
   private void store(Handle handle) {
@@ -94,7 +110,11 @@ final class PreparationText {
   private static String text(Argument argument) {
     return switch (argument) {
       case Input input -> CallSequence.argument(1, input.index());
-      case Handle handle -> "__farkas_handle" + handle.number();
+      case Handle handle ->
+          handle
+              .storage()
+              .map(each -> handle.inPlace() ? text(each) : "(*(void **)%s)".formatted(text(each)))
+              .orElse("__farkas_handle" + handle.number());
       case Output output -> "(void *)&" + text(output.handle());
     };
   }

@@ -22,8 +22,9 @@ public record Preparations(
    * What the user says about the tests of one function. A name is empty if it is not given.
    *
    * @param setup the function that every test calls first
+   * @param automatic whether {@linkplain PreparedEntry#automatic automatic} entries are wanted
    */
-  public record Options(String setup, String precondition) {}
+  public record Options(String setup, String precondition, boolean automatic) {}
 
   public Preparations {
     own = Map.copyOf(own);

@@ -20,6 +20,8 @@ import org.jspecify.annotations.NullMarked;
  * @param constructors the functions that may build handles
  * @param operations the functions among which each step chooses
  * @param steps how many operations are called before the unit
+ * @param automatic whether the entry only builds states that a test could also assign. Its setup
+ *     function is then a guess, and variables start with their initialisers.
  * @see Preparation
  */
 @NullMarked
@@ -30,8 +32,9 @@ public record PreparedEntry(
     List<String> variables,
     List<String> constructors,
     List<String> operations,
-    int steps) {
-  public static final int MAX_STEPS = 4;
+    int steps,
+    boolean automatic) {
+  public static final int MAX_STEPS = 8;
 
   private static final String PREFIX = "__farkas_prepared_";
   private static final Pattern IDENTIFIER = Pattern.compile("[A-Za-z_]\\w*");
@@ -85,7 +88,8 @@ public record PreparedEntry(
             words.getOrDefault("v", List.of()),
             words.getOrDefault("c", List.of()),
             words.getOrDefault("o", List.of()),
-            steps));
+            steps,
+            words.containsKey("a")));
   }
 
   /** Its name in the program. */
@@ -97,7 +101,8 @@ public record PreparedEntry(
         + words('p', List.of(precondition))
         + words('v', variables)
         + words('c', constructors)
-        + words('o', operations);
+        + words('o', operations)
+        + (automatic ? "a1_1" : "");
   }
 
   private static String words(char role, List<String> words) {
@@ -109,6 +114,6 @@ public record PreparedEntry(
 
   /** The same entry with steps that choose among these functions. */
   public PreparedEntry withSteps(int count, List<String> choices) {
-    return new PreparedEntry(unit, setup, precondition, variables, constructors, choices, count);
+    return new PreparedEntry(unit, setup, precondition, variables, constructors, choices, count, automatic);
   }
 }

@@ -1,5 +1,6 @@
 package org.farkas.testcase;
 
+import org.farkas.source.Preparation;
 import java.util.List;
 import java.util.Optional;
 import org.farkas.source.CType;
@@ -95,6 +96,15 @@ public record InputObject(
    */
   public boolean isStream() {
     return elementType.equals(CType.Int.INPUT) && origin instanceof Pointee;
+  }
+
+  /** Whether it is zeroed memory for a {@linkplain Preparation#STORAGE handle}, without cells. */
+  public boolean isBlank() {
+    return isBlank(name);
+  }
+
+  static boolean isBlank(String name) {
+    return name.startsWith(Preparation.STORAGE, 1) && name.charAt(0) == '*';
   }
 
   /** The IR name of the variable with static storage that it is. */

@@ -124,7 +124,9 @@ final class ObjectDrafts {
     ObjectDraft draft = new ObjectDraft(all.size(), origin, name, element, count, sizing, depth);
     draft.sparse = sparse;
     all.add(draft);
-    (draft.large() ? large : unfinished).add(draft);
+    if (!InputObject.isBlank(name)) {
+      (draft.large() ? large : unfinished).add(draft);
+    }
     return draft;
   }
 }

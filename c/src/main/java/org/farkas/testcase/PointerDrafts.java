@@ -188,6 +188,13 @@ final class PointerDrafts {
       slot.choices.add(new PointerTarget.Beyond()); // the initialiser is the other choice
       return slot;
     }
+    if (InputObject.isBlank("*" + path)) {
+      InputObject.Origin origin = new InputObject.Pointee(owner.id, offset);
+      ObjectDraft blank =
+          drafts.add(origin, "*" + path, pointer.pointee(), 1, ObjectDraft.Sizing.FIXED, 1, false);
+      slot.choices.add(new PointerTarget.Into(blank.id, 0));
+      return slot;
+    }
     if (!declaredArray && !fixedNotNull && !isArgumentVector(owner)) {
       slot.choices.add(new PointerTarget.Null());
     }

@@ -40,13 +40,24 @@ public final class PreparedInputs {
         .orElse(Set.of());
   }
 
+  /** The {@linkplain #unused unused} inputs, and those that choose the calls: no call gets them. */
+  public static Set<Integer> withoutValue(InputVector inputs) {
+    Set<Integer> ids = new HashSet<>(unused(inputs));
+    inputs.layout().objects().stream()
+        .filter(each -> each.name().startsWith(Preparation.CHOICE + "$") || each.name().startsWith(Preparation.TIMES + "$"))
+        .forEach(each -> ids.add(each.id()));
+    return ids;
+  }
+
   /** An input's path without the marks that keep it apart from the user's names. */
   public static String label(InputVector inputs, String path) {
     Optional<PreparedEntry> entry = PreparedEntry.named(inputs.layout().function());
     if (entry.isEmpty()) {
       return path;
     }
-    String label = path.replaceFirst(": __(function|times)$", ": $1");
+    String label =
+        path.replaceFirst(": __(function|times)$", ": $1")
+            .replaceFirst(Preparation.STORAGE + "\\d+_", "");
     for (String function : functions(entry.get())) {
       label = label.replaceFirst("\\b" + function + Preparation.SEPARATOR, function + "().");
     }

@@ -81,7 +81,7 @@ public record ScalarCell(long bitOffset, int bitWidth, int valueBits, CType type
 
   /** The free cells of an object in order of offset; pointers are in {@link InputObject#slots}. */
   public static List<ScalarCell> of(InputObject object) {
-    if (object.sparse() && SparseInputs.isLarge(SparseInputs.typeOf(object))) {
+    if (object.isBlank() || object.sparse() && SparseInputs.isLarge(SparseInputs.typeOf(object))) {
       return List.of();
     }
     List<ScalarCell> cells = new ArrayList<>();

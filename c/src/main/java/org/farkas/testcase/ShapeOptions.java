@@ -231,8 +231,17 @@ public record ShapeOptions(
     return best(notNull, path).isPresent();
   }
 
+  /** A quick test that saves parsing: a path contains the first name of a key that names it. */
+  private static boolean mayName(String key, String path) {
+    int end = 0;
+    while (end < key.length() && Character.isJavaIdentifierPart(key.charAt(end))) {
+      end++;
+    }
+    return path.contains(key.substring(0, end));
+  }
+
   private static Optional<String> best(Collection<String> keys, String path) {
-    if (keys.isEmpty()) {
+    if (keys.stream().noneMatch(key -> mayName(key, path))) {
       return Optional.empty();
     }
     Optional<InputPath> place = InputPath.parse(path);

@@ -1,5 +1,6 @@
 package org.farkas.cli;
 
+import org.farkas.app.search.Strategies;
 import static org.farkas.job.options.Values.bad;
 
 import java.util.List;
@@ -35,7 +36,10 @@ final class CallArguments {
     return oneCall
         ? Preparations.NONE
         : Preparations.chosenFor(
-            new Preparations.Options(setup, settings.get(Options.PRECONDITION)));
+            new Preparations.Options(
+                setup,
+                settings.get(Options.PRECONDITION),
+                settings.get(Options.STRATEGY).equals(Strategies.DEFAULT)));
   }
 
   /** The types of arguments behind those of the parameters. */

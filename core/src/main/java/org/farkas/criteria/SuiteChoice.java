@@ -30,8 +30,6 @@ final class SuiteChoice {
 
   private boolean minimal;
 
-  /** The duty to cover a target with a test that shows a result. */
-  private record Checked(Target target) {}
 
   SuiteChoice(Ledger ledger, SuitePlan.Sets sets, IntToLongFunction cost, Optional<Budget> exact) {
     this.exact = exact;
@@ -91,9 +89,6 @@ final class SuiteChoice {
   private List<Integer> clean(
       IntPredicate some, Set<DecisionRow> rows, Set<Target> done, List<Decision> anyPairs) {
     SequencedMap<Integer, Set<Object>> duties = new LinkedHashMap<>();
-    Set<Target> silent = new HashSet<>();
-    sets.silent().stream().filter(some::test).forEach(it -> silent.addAll(ledger.servedBy(it)));
-    silent.removeAll(done);
     ledger
         .tests()
         .forEach(
@@ -105,18 +100,26 @@ final class SuiteChoice {
                 if (regular(test)) {
                   own.addAll(ledger.expectedKills().of(test));
                 }
-                if (!silent.isEmpty() && !sets.silent().contains(test)) {
-                  ledger.servedBy(test).stream()
-                      .filter(silent::contains)
-                      .forEach(target -> own.add(new Checked(target)));
-                }
                 if (sets.kept().contains(test)) {
                   own.add(test); // what no other test does
                 }
                 duties.put(test, own);
               }
             });
+    leaveToBetterTests(duties);
     return minimise(duties, anyPairs);
+  }
+
+  /** A test does not count for a target that a test with fewer drawbacks covers. */
+  private void leaveToBetterTests(Map<Integer, Set<Object>> duties) {
+    Map<Object, Integer> best = new HashMap<>();
+    duties.forEach((test, own) -> own.forEach(duty -> best.merge(duty, drawback(test), Math::min)));
+    duties.forEach(
+        (test, own) -> own.removeIf(duty -> duty instanceof Target && best.get(duty) < drawback(test)));
+  }
+
+  private int drawback(int test) {
+    return sets.drawbacks().getOrDefault(test, 0);
   }
 
   /** Of the others, those needed for targets that are not done. */

@@ -84,7 +84,7 @@ public record SuitePlan(List<PlannedTest> tests, List<String> findings, boolean 
       List<String> findingKinds) {
     return of(
         ledger,
-        new Sets(unclean, Set.of(), Set.of(), Set.of()),
+        new Sets(unclean, Set.of(), Set.of(), Map.of()),
         decisions,
         cost,
         findingKinds,
@@ -97,10 +97,11 @@ public record SuitePlan(List<PlannedTest> tests, List<String> findings, boolean 
    * @param unclean their runs go wrong
    * @param instrumented only the instrumented text can run them
    * @param kept they stay, whatever they do; all of them clean
-   * @param silent they show no result, so a target gets another test if it has one
+   * @param drawbacks a grade above 0 for tests that a reviewer likes less; a target gets a test
+   *     of the lowest grade that it has
    */
   public record Sets(
-      Set<Integer> unclean, Set<Integer> instrumented, Set<Integer> kept, Set<Integer> silent) {}
+      Set<Integer> unclean, Set<Integer> instrumented, Set<Integer> kept, Map<Integer, Integer> drawbacks) {}
 
   /**
    * Plans a suite of tests of different kinds.

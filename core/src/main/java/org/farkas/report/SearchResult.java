@@ -83,18 +83,18 @@ public record SearchResult(
    * Chooses a small suite that covers what all tests cover, and keeps the pairs of decisions.
    *
    * @param leftOut tests that delivery left out; they are chosen only for what no other test covers
-   * @param silent tests that show no result; a target gets another test if it has one
+   * @param drawbacks see {@link SuitePlan.Sets}
    * @param exact the budget for a minimum cover; empty for a greedy one
    */
   public SuitePlan plan(
       Ledger ledger,
       List<Decision> decisions,
       Set<Integer> leftOut,
-      Set<Integer> silent,
+      Map<Integer, Integer> drawbacks,
       Optional<Budget> exact) {
     Set<Integer> lastResort = new HashSet<>(leftOut);
     lastResort.addAll(unwritable(ledger.source()));
-    SuitePlan plan = choose(ledger, decisions, lastResort, silent, exact);
+    SuitePlan plan = choose(ledger, decisions, lastResort, drawbacks, exact);
     return plan.withTests(
         plan.tests().stream()
             .map(each -> lastResort.contains(each.test()) ? leftOut(each) : each)
@@ -115,7 +115,7 @@ public record SearchResult(
       Ledger ledger,
       List<Decision> decisions,
       Set<Integer> lastResort,
-      Set<Integer> silent,
+      Map<Integer, Integer> drawbacks,
       Optional<Budget> exact) {
     Map<Integer, Long> costs = tests.stream().collect(Collectors.toMap(Test::number, Test::cost));
     return SuitePlan.of(
@@ -124,7 +124,7 @@ public record SearchResult(
             numbers(test -> test.fault().isPresent() || lastResort.contains(test.number())),
             numbers(test -> test.run().instrumented()),
             numbers(test -> test.stored() && !lastResort.contains(test.number())),
-            silent),
+            drawbacks),
         decisions,
         number -> Objects.requireNonNull(costs.get(number)),
         findingKinds(),

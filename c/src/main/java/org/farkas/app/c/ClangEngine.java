@@ -412,9 +412,10 @@ public final class ClangEngine implements UnitEngine {
     return units.of(function, 1, false, shapes, Optional.empty());
   }
 
-  /** The same of the function's prepared entries. */
+  /** The same of the prepared entries that the function cannot do without. */
   public List<UnitCode> preparedUnits(String function, ShapeOptions shapes) {
     return PreparedUnits.of(function, source()).stream()
+        .filter(each -> !each.entry().automatic())
         .map(each -> units.of(each, false, shapes))
         .toList();
   }

@@ -1,5 +1,6 @@
 package org.farkas.app.generate;
 
+import org.farkas.source.PreparedEntry;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -28,6 +29,12 @@ import org.jspecify.annotations.NullMarked;
 /** Translates what the C strategies found into the form that planning and reports take. */
 @NullMarked
 public final class SearchResults {
+  /** The test returns nothing, changes nothing and calls no stub. */
+  private static final int SILENT = 4;
+
+  /** The test calls no constructor. */
+  private static final int ASSIGNED_STATE = 1;
+
   private SearchResults() {}
 
   /**
@@ -65,14 +72,21 @@ public final class SearchResults {
   }
 
   /**
-   * The tests that return nothing, change nothing and call no stub. There are none if the user asks
+   * By number, how much a reviewer would object to each test. None has a drawback if the user asks
    * for the smallest suite.
    */
-  public static Set<Integer> silent(StrategyResult found, Work work) {
+  public static Map<Integer, Integer> drawbacks(StrategyResult found, Work work) {
     return found.candidates().stream()
-        .filter(test -> work.strengthen() && isSilent(test.inputs(), test.run()))
-        .map(Candidate::number)
-        .collect(Collectors.toSet());
+        .filter(_ -> work.strengthen())
+        .collect(Collectors.toMap(Candidate::number, SearchResults::drawback));
+  }
+
+  private static int drawback(Candidate test) {
+    boolean built =
+        PreparedEntry.named(test.inputs().layout().function())
+            .filter(each -> !each.constructors().isEmpty())
+            .isPresent();
+    return (isSilent(test.inputs(), test.run()) ? SILENT : 0) + (built ? 0 : ASSIGNED_STATE);
   }
 
   private static boolean isSilent(InputVector inputs, NativeRun run) {

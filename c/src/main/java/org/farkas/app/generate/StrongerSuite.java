@@ -54,7 +54,7 @@ record StrongerSuite(UnitEngine.Outcome outcome, Optional<SuitePlan> plan) {
                 unit.ledger(),
                 unit.decisions(),
                 raw,
-                SearchResults.silent(result, work),
+                SearchResults.drawbacks(result, work),
                 work.coverBudget(unit.whole()));
     // A suite with tests for mutants is not the smallest one for its targets.
     boolean minimal = plan.get().minimal() && stronger.tests().size() <= suite.size();

@@ -109,7 +109,7 @@ final class TargetsUnit implements UnitOutcome {
                           unit.ledger(),
                           unit.decisions(),
                           Set.of(),
-                          SearchResults.silent(result, options.work()),
+                          SearchResults.drawbacks(result, options.work()),
                           options.work().coverBudget(unit.whole())));
               return testsToSimplify(planned.getFirst(), stored);
             },
@@ -197,7 +197,7 @@ final class TargetsUnit implements UnitOutcome {
                     unit.ledger(),
                     unit.decisions(),
                     leftOut,
-                    SearchResults.silent(result, options.work()),
+                    SearchResults.drawbacks(result, options.work()),
                     options.work().coverBudget(unit.whole())));
     return TestedCalls.described(chosen, unit.ledger(), engine.source(), result.candidates());
   }

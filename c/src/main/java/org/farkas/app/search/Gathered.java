@@ -35,7 +35,7 @@ final class Gathered {
 
   private final Ledger ledger;
   private final List<Candidate> candidates = new ArrayList<>();
-  private final Map<String, Finding> findings = new LinkedHashMap<>();
+  private final List<Finding> findings = new ArrayList<>();
   private final Map<String, RequiredPrecondition> preconditions = new LinkedHashMap<>();
   private final List<ReplayMismatch> mismatches = new ArrayList<>();
   private final List<Certificate> certificates = new ArrayList<>();
@@ -51,7 +51,7 @@ final class Gathered {
   /** Adds what a search found, but its certificates. */
   void add(StrategyResult found) {
     found.candidates().forEach(this::add);
-    found.findings().forEach(each -> findings.putIfAbsent(each.kind() + "@" + each.where(), each));
+    findings.addAll(found.findings());
     found.requiredPreconditions().forEach(each -> preconditions.putIfAbsent(each.subject(), each));
     mismatches.addAll(found.mismatches());
     effort = effort.plus(found.effort());
@@ -114,8 +114,11 @@ final class Gathered {
 
   /** Adds tests that were confirmed without a search. */
   void add(Confirmer confirmer) {
-    add(
-        new StrategyResult(
+    add(resultOf(confirmer));
+  }
+
+  static StrategyResult resultOf(Confirmer confirmer) {
+    return new StrategyResult(
             confirmer.candidates(),
             confirmer.faults().findings(),
             confirmer.faults().requiredPreconditions(),
@@ -123,7 +126,7 @@ final class Gathered {
             List.of(),
             Optional.empty(),
             false,
-            new Effort(0, 0, confirmer.instructions(), 0, confirmer.nativeRuns())));
+            new Effort(0, 0, confirmer.instructions(), 0, confirmer.nativeRuns()));
   }
 
   /** Adds one confirmed test under a new number. */
@@ -140,6 +143,11 @@ final class Gathered {
 
   void add(Certificate certificate) {
     certificates.add(certificate);
+  }
+
+  /** The findings so far, one for each fault. */
+  List<Finding> findings() {
+    return Finding.distinct(findings);
   }
 
   /** The tests so far that do not fault. */
@@ -185,7 +193,7 @@ final class Gathered {
   StrategyResult result(boolean complete) {
     return new StrategyResult(
         candidates,
-        findings.values().stream()
+        findings().stream()
             .sorted(Comparator.comparing(Finding::where).thenComparing(Finding::kind))
             .toList(),
         List.copyOf(preconditions.values()),

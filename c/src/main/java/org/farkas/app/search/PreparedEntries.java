@@ -1,5 +1,11 @@
 package org.farkas.app.search;
 
+import org.farkas.testcase.UsedMembers;
+import org.farkas.source.Constructor;
+import org.farkas.cfg.MemoryWrites;
+import java.util.Locale;
+import java.util.stream.IntStream;
+import java.util.function.Predicate;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -43,35 +49,60 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class PreparedEntries {
-  /** Each number of steps has an entry, so that the short tests are found first. */
-  private static final List<Integer> STEPS = List.of(1, 2, PreparedEntry.MAX_STEPS);
+  /** Each number of steps has an entry, so that solvers find the short tests first. */
+  private static final List<Integer> STEPS = List.of(1, 2, 4);
 
   private static final int MAX_CONSTRUCTORS = 5;
   private static final int MAX_OPERATIONS = 16;
 
-  private static final Pattern DESTRUCTOR =
-      Pattern.compile("(?i)destroy|free(?!rtos)|delete|dispose|unref");
+  /** Every function of a file may get automatic entries, so these are kept smaller. */
+  private static final int MAX_AUTOMATIC_CONSTRUCTORS = 2;
+
+  private static final int MAX_AUTOMATIC_OPERATIONS = 6;
+  private static final long MAX_STRUCTURE_BYTES = 300L << 10;
+  private static final Set<String> DESTRUCTORS =
+      Set.of("destroy", "free", "delete", "dispose", "unref", "deinit", "uninit", "cleanup", "fini");
+  private static final Set<String> INSERTIONS =
+      Set.of("add", "insert", "push", "append", "prepend", "put", "enqueue", "feed", "write", "register");
 
   private final Program program;
   private final SourceModel source;
   private final CallGraph graph;
   private final WrittenVariables written;
+  private final MemoryWrites writes;
   private final Map<String, UnitReach> reaches = new HashMap<>();
 
   /** The functions that a test can call for real, in source order. */
   private final List<FunctionInfo> api;
+
+  private final List<Constructor> constructors;
 
   private PreparedEntries(Program program) {
     this.program = program;
     this.source = program.source();
     this.graph = CallGraph.of(program.module());
     this.written = WrittenVariables.of(program.module());
+    this.writes = new MemoryWrites(program.module());
     this.api =
         source.functions().stream()
             .filter(each -> hasBody(source, each) && !each.fileLocal() && !each.type().variadic())
             .filter(each -> Preparation.canCall(each) && !each.name().equals("main"))
             .filter(each -> returns(each.name()))
             .toList();
+    this.constructors =
+        api.stream()
+            .filter(each -> !isDestructor(each))
+            .flatMap(each -> Constructor.of(each).stream())
+            .filter(
+                each ->
+                    each.type().complete()
+                        ? !each.form().inPlace() || fitsInPlace(each.type())
+                        : !each.function().defined())
+            .toList();
+  }
+
+  private static boolean fitsInPlace(CType.Record type) {
+    return !type.flexible() && type.sizeBytes() > 0 && type.sizeBytes() <= MAX_STRUCTURE_BYTES;
   }
 
   /** The entries that a program should have for these options. */
@@ -86,7 +117,7 @@ public final class PreparedEntries {
         request
             .preparations()
             .optionsOf(each.name())
-            .filter(options -> !options.setup().isEmpty() || !program.companions().isEmpty())
+            .filter(options -> options.automatic() || !options.setup().isEmpty() || !program.companions().isEmpty())
             .ifPresent(options -> units.put(each, options));
       }
     }
@@ -108,42 +139,101 @@ public final class PreparedEntries {
   }
 
   private List<PreparedEntry> of(FunctionInfo unit, Preparations.Options options, boolean again) {
+    if (!fitsPrecondition(unit, options.precondition())) {
+      return List.of();
+    }
+    Optional<Preparation> preparation = needed(unit, options);
+    if (preparation.isEmpty() && options.automatic() && api.contains(unit)) {
+      preparation = automatic(unit, options);
+    }
+    if (preparation.isEmpty()) {
+      return List.of();
+    }
+    PreparedEntry first = preparation.get().entry();
+    List<String> operations = operations(preparation.get(), again);
+    if (operations.isEmpty()) {
+      return isEmpty(preparation.get()) ? List.of() : List.of(first);
+    }
+    if (first.automatic()) {
+      return List.of(first.withSteps(automaticSteps(first), operations));
+    }
+    return Stream.concat(
+            Stream.of(first), STEPS.stream().map(steps -> first.withSteps(steps, operations)))
+        .toList();
+  }
+
+  /** A function with more decisions tells more states apart. Variables need only a few calls. */
+  private int automaticSteps(PreparedEntry entry) {
+    Set<String> functions = reach(entry.unit()).functions();
+    long decisions =
+        source.decisions().stream().filter(each -> functions.contains(each.function())).count();
+    return Math.clamp(1 + decisions / 2, 1, entry.constructors().isEmpty() ? 2 : PreparedEntry.MAX_STEPS);
+  }
+
+  /** The calls without which no test can run: the user's setup, and those for opaque handles. */
+  private Optional<Preparation> needed(FunctionInfo unit, Preparations.Options options) {
     String setup =
         source
             .function(options.setup())
             .filter(each -> hasBody(source, each) && !each.name().equals("main"))
             .map(FunctionInfo::name)
             .orElse("");
-    List<VariableInfo> variables = setup.isEmpty() ? variablesWithHandles(unit) : List.of();
+    HandleTypes opaque = new HandleTypes(Set.of());
+    List<VariableInfo> variables = setup.isEmpty() ? variablesWithHandles(unit, opaque) : List.of();
     Set<CType.Record> types = new LinkedHashSet<>();
     // A handle is opaque to the tested file, so only a linked function can look into it.
     if (!Collections.disjoint(reach(unit.name()).functions(), source.otherFunctions())) {
-      Stream.concat(
-              unit.type().parameters().stream().map(HandleTypes::inArgument),
-              variables.stream().map(each -> HandleTypes.in(each.type())))
-          .forEach(members -> members.forEach(each -> types.add(each.type())));
+      types.addAll(argumentTypes(unit, opaque));
+      variables.forEach(each -> opaque.in(each.type()).forEach(it -> types.add(it.type())));
     }
-    PreparedEntry first =
+    PreparedEntry entry =
         new PreparedEntry(
             unit.name(),
             setup,
             options.precondition(),
             variables.stream().map(VariableInfo::irName).toList(),
-            constructors(types),
+            constructors(types, opaque, MAX_CONSTRUCTORS),
             List.of(),
-            0);
-    Optional<Preparation> preparation =
-        Preparation.of(first, source).filter(each -> !setup.isEmpty() || !each.handles().isEmpty());
-    if (preparation.isEmpty() || !fitsPrecondition(unit, options.precondition())) {
-      return List.of();
-    }
-    List<String> operations = operations(preparation.get(), again);
-    return Stream.concat(
-            Stream.of(first),
-            STEPS.stream()
-                .filter(_ -> !operations.isEmpty())
-                .map(steps -> first.withSteps(steps, operations)))
-        .toList();
+            0,
+            false);
+    return Preparation.of(entry, source).filter(each -> !isEmpty(each));
+  }
+
+  /** The calls with which a user would build the structures and variables that the unit reads. */
+  private Optional<Preparation> automatic(FunctionInfo unit, Preparations.Options options) {
+    HandleTypes all = HandleTypes.builtBy(constructors);
+    Set<String> state = reach(unit.name()).variables();
+    String setup =
+        api.stream()
+            .filter(each -> Constructor.initialises(each) && all.takenBy(each).isEmpty())
+            .filter(each -> Constructor.of(each).isEmpty() && writes.toAny(each.name(), state))
+            .min(Comparator.comparingInt(each -> each.parameters().size()))
+            .filter(_ -> !Constructor.initialises(unit))
+            .map(FunctionInfo::name)
+            .orElse("");
+    return Preparation.of(
+        new PreparedEntry(
+            unit.name(),
+            setup,
+            options.precondition(),
+            List.of(),
+            constructors(argumentTypes(unit, all), all, MAX_AUTOMATIC_CONSTRUCTORS),
+            List.of(),
+            0,
+            true),
+        source);
+  }
+
+  private static boolean isEmpty(Preparation preparation) {
+    return preparation.entry().setup().isEmpty() && preparation.handles().isEmpty();
+  }
+
+  private static Set<CType.Record> argumentTypes(FunctionInfo unit, HandleTypes handles) {
+    return IntStream.range(0, unit.type().parameters().size())
+        .mapToObj(i -> handles.inArgument(unit, i))
+        .flatMap(List::stream)
+        .map(HandleTypes.Member::type)
+        .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 
   /** A precondition that does not fit is reported later, and must not break the entry's text. */
@@ -158,98 +248,115 @@ public final class PreparedEntries {
     }
   }
 
-  private List<VariableInfo> variablesWithHandles(FunctionInfo unit) {
+  private List<VariableInfo> variablesWithHandles(FunctionInfo unit, HandleTypes handles) {
     return source.variables().stream()
         .filter(each -> reach(unit.name()).variables().contains(each.irName()))
         .filter(each -> each.writable() && !each.hidden() && each.enclosingFunction().isEmpty())
         .filter(each -> PreparedEntry.accepts(each.irName()))
-        .filter(each -> !HandleTypes.in(each.type()).isEmpty())
+        .filter(each -> !handles.in(each.type()).isEmpty())
         .toList();
   }
 
   /** The constructors of these types and of the handles that they take. */
-  private List<String> constructors(Set<CType.Record> types) {
+  private List<String> constructors(Set<CType.Record> types, HandleTypes handles, int most) {
     List<String> names = new ArrayList<>();
     Set<CType.Record> seen = new HashSet<>(types);
     Deque<CType.Record> pending = new ArrayDeque<>(types);
     while (!pending.isEmpty()) {
-      Optional<CType.Record> type = Optional.of(pending.remove());
-      List<FunctionInfo> found =
-          api.stream()
-              .filter(each -> !each.defined() && HandleTypes.builtBy(each).equals(type))
-              .filter(each -> !isDestructor(each))
-              .toList();
-      boolean direct = found.stream().anyMatch(each -> HandleTypes.takenBy(each).isEmpty());
+      CType.Record type = pending.remove();
+      List<Constructor> found =
+          constructors.stream().filter(each -> each.type().equals(type)).toList();
+      found = preferred(found, each -> handles.takenBy(each.function()).isEmpty());
+      found = preferred(found, each -> Constructor.initialises(each.function()) || !type.complete());
+      found = preferred(found, each -> !each.form().inPlace());
+      List<Constructor> all = found;
       for (FunctionInfo each :
           found.stream()
-              .filter(each -> !direct || HandleTypes.takenBy(each).isEmpty())
+              .map(Constructor::function)
               .sorted(
-                  Comparator.comparing((FunctionInfo each) -> callsAnother(each, found))
+                  // Of an opaque type the general constructor, otherwise the one with defaults.
+                  Comparator.comparing((FunctionInfo each) -> callsAnother(each, all) != type.complete())
                       .thenComparingInt(each -> each.parameters().size()))
-              .limit(MAX_CONSTRUCTORS)
+              .limit(most)
               .toList()) {
         names.add(each.name());
-        HandleTypes.takenBy(each).stream().filter(seen::add).forEach(pending::add);
+        handles.takenBy(each).stream().filter(seen::add).forEach(pending::add);
       }
     }
     return names;
   }
 
-  /** A constructor that calls another one is a special case of it. */
-  private boolean callsAnother(FunctionInfo constructor, List<FunctionInfo> all) {
-    return all.stream()
-        .anyMatch(each -> graph.directCallees(constructor.name()).contains(each.name()));
+  private static List<Constructor> preferred(List<Constructor> all, Predicate<Constructor> good) {
+    return all.stream().anyMatch(good) ? all.stream().filter(good).toList() : all;
   }
 
-  /** The functions that may change a handle or, after a setup, a variable that the unit uses. */
+  /** A constructor that calls another one is a special case of it. */
+  private boolean callsAnother(FunctionInfo constructor, List<Constructor> all) {
+    return all.stream()
+        .anyMatch(each -> graph.directCallees(constructor.name()).contains(each.function().name()));
+  }
+
+  /** The functions that may change a handle, or a variable that the unit uses and tests leave. */
   private List<String> operations(Preparation preparation, boolean again) {
     PreparedEntry entry = preparation.entry();
+    FunctionInfo unit = preparation.last().function();
     Set<CType.Record> built =
         preparation.handles().stream().map(Preparation.Handle::type).collect(Collectors.toSet());
-    Set<String> state = entry.setup().isEmpty() ? Set.of() : reach(entry.unit()).variables();
+    HandleTypes handles =
+        entry.automatic() ? HandleTypes.builtBy(constructors) : new HandleTypes(Set.of());
+    Set<String> state =
+        entry.setup().isEmpty() && !entry.automatic() ? Set.of() : reach(unit.name()).variables();
+    Predicate<FunctionInfo> changes =
+        each -> !isDestructor(each) && (changesHandle(each, handles, built) || writes.toAny(each.name(), state));
     List<String> operations = new ArrayList<>();
-    if (again || (!state.isEmpty() && stores(entry.unit()))) {
-      operations.add(entry.unit());
+    if (again || changes.test(unit)) {
+      operations.add(unit.name());
     }
     api.stream()
         .filter(
             each ->
                 !List.of(entry.unit(), entry.setup(), entry.precondition()).contains(each.name()))
-        .filter(each -> built.containsAll(HandleTypes.takenBy(each)) && stores(each.name()))
-        .filter(
-            each ->
-                changesHandle(each) || !Collections.disjoint(state, reach(each.name()).variables()))
-        .sorted(Comparator.comparingInt(each -> reach(each.name()).functions().size()))
-        .limit(MAX_OPERATIONS)
+        .filter(each -> built.containsAll(handles.takenBy(each)) && changes.test(each))
+        .filter(each -> !entry.automatic() || !initialisesAgain(each, built))
+        .sorted(
+            Comparator.comparing((FunctionInfo each) -> !Constructor.isNamed(each, INSERTIONS))
+                .thenComparingLong(each -> -sharedMembers(unit, each))
+                .thenComparingInt(each -> reach(each.name()).functions().size()))
+        .limit(entry.automatic() ? MAX_AUTOMATIC_OPERATIONS - operations.size() : MAX_OPERATIONS)
         .forEach(each -> operations.add(each.name()));
     return returns(entry.unit()) ? operations : List.of();
   }
 
+  private static boolean initialisesAgain(FunctionInfo function, Set<CType.Record> built) {
+    return Constructor.of(function)
+        .filter(each -> built.contains(each.type()) && each.position() >= 0 && each.startsAnew())
+        .isPresent();
+  }
+
+  /** How many names of members two functions both use. */
+  private long sharedMembers(FunctionInfo one, FunctionInfo other) {
+    Set<String> own = members(one);
+    return members(other).stream().filter(own::contains).count();
+  }
+
+  private Set<String> members(FunctionInfo function) {
+    return UsedMembers.of(source, reach(function.name()).functions()).names().orElse(Set.of());
+  }
+
   /** A guess that saves time. A test that uses a freed handle is discarded anyway. */
   private static boolean isDestructor(FunctionInfo function) {
-    return function.parameters().size() == 1
-        && HandleTypes.of(function.type().result()).isEmpty()
-        && DESTRUCTOR.matcher(function.name()).find();
+    boolean removesElement = function.parameters().size() > 1 && Constructor.isNamed(function, Set.of("delete"));
+    return !(function.type().result() instanceof CType.Pointer)
+        && !function.name().toLowerCase(Locale.ROOT).contains("freertos")
+        && !removesElement
+        && Constructor.isNamed(function, DESTRUCTORS);
   }
 
-  private static boolean changesHandle(FunctionInfo function) {
-    return !function.defined()
-        && !isDestructor(function)
-        && function.type().parameters().stream()
-            .anyMatch(each -> HandleTypes.mutable(each).isPresent());
-  }
-
-  /** Whether a call may write to memory; a getter does not. */
-  private boolean stores(String function) {
-    return reach(function).functions().stream()
-        .flatMap(this::blocks)
-        .flatMap(block -> block.instructions().stream())
-        .anyMatch(
-            each ->
-                each instanceof Instruction.Store
-                    || (each instanceof Instruction.Call call
-                        && call.callee() instanceof Value.FunctionAddress callee
-                        && callee.name().startsWith("llvm.mem")));
+  private boolean changesHandle(FunctionInfo function, HandleTypes handles, Set<CType.Record> built) {
+    List<CType> types = function.type().parameters();
+    return IntStream.range(0, types.size())
+        .filter(i -> handles.of(types.get(i)).or(() -> handles.replacedThrough(function, i)).filter(built::contains).isPresent())
+        .anyMatch(i -> !function.passedAsWritten() || writes.through(function.name(), i));
   }
 
   private boolean returns(String function) {

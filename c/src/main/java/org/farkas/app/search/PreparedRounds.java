@@ -1,5 +1,10 @@
 package org.farkas.app.search;
 
+import org.farkas.strategy.calls.FaultProbes;
+import org.farkas.search.confirm.Faults;
+import java.util.function.UnaryOperator;
+import org.farkas.schedule.OptionalStep;
+import org.farkas.strategy.calls.CallSearch;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -22,7 +27,6 @@ import org.farkas.search.StrategyResult;
 import org.farkas.search.UnitTask;
 import org.farkas.search.confirm.Confirmer;
 import org.farkas.search.portfolio.Strategy;
-import org.farkas.search.random.RandomCalls;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.Preparation;
 import org.farkas.source.PreparedEntry;
@@ -38,6 +42,12 @@ final class PreparedRounds {
 
   /** A search needs about so long to get anywhere, so a short budget leaves out the last ones. */
   private static final long MIN_MILLIS = 300;
+
+  /** The time for sequences that only replace tests with assigned states. */
+  private static final long REPLACING_MILLIS = 200;
+
+  /** The number of fruitless sequences after which their search ends. */
+  private static final int PATIENCE = 1_000;
 
   private final UnitEntries unit;
   private final UnitTask task;
@@ -66,23 +76,76 @@ final class PreparedRounds {
 
   /** Searches; the ledger then has the verdicts. */
   StrategyResult run(List<Preparation> entries) {
+    boolean complete = entries.getFirst().entry().automatic() ? automatic(entries.getFirst()) : preparedFirst(entries);
+    settleProofs();
+    return gathered.result(ledger.undecided().isEmpty() || complete);
+  }
+
+  /**
+   * Sequences of calls come first, because their tests are preferred. The direct search decides
+   * what is left. Sequences then repeat its faults, replace its tests, and look for the rest.
+   */
+  private boolean automatic(Preparation entry) {
+    // A variable that a test assigns is as plain as a call that does so.
+    boolean preferred = !entry.handles().isEmpty();
+    List<InputVector> seeds = seedsOf(entry);
+    if (!seeds.isEmpty()) {
+      gathered.add(withoutFaultsOfPreparation(next.search(through(entry).with(account(), budget, seeds))));
+    }
+    if (preferred) {
+      tryCalls(entry, account(), Route.share(budget, 2, 5), PATIENCE / 4);
+    }
+    int built = gathered.cleanTests().size();
+    boolean complete = direct(Route.share(budget, 2, 3), directSeeds(), "");
+    boolean open = !account().undecided().isEmpty();
+    if (open || !assignedFindings().isEmpty() || (preferred && gathered.cleanTests().size() > built)) {
+      tryCalls(
+          entry,
+          preferred ? accountOf(builtTests()) : account(),
+          open ? Route.share(budget, 1, 2) : budget.slice(REPLACING_MILLIS),
+          open ? PATIENCE : PATIENCE / 4);
+    }
+    if (preferred && !account().undecided().isEmpty() && budget.remainingMillis() > MIN_MILLIS) {
+      UnitTask rest = through(entry).with(account(), Route.share(budget, 1, 2), List.of());
+      gathered.add(withoutFaultsOfPreparation(next.search(rest)));
+    }
+    return complete || (!budget.exhausted() && direct(budget, List.of(), "-again"));
+  }
+
+  private List<Finding> assignedFindings() {
+    return gathered.findings().stream()
+        .filter(each -> !PreparedEntry.isEntry(each.inputs().layout().function()))
+        .filter(each -> !each.kind().equals(Faults.FAILING_ASSERTION))
+        .toList();
+  }
+
+  private List<InputVector> directSeeds() {
+    return task.seeds().stream()
+        .filter(each -> !setup && !PreparedEntry.isEntry(each.layout().function()))
+        .toList();
+  }
+
+  private List<InputVector> seedsOf(Preparation entry) {
+    return task.seeds().stream().filter(each -> runs(each, entry)).toList();
+  }
+
+  private List<Candidate> builtTests() {
+    return gathered.cleanTests().stream()
+        .filter(each -> PreparedEntry.isEntry(each.inputs().layout().function()))
+        .toList();
+  }
+
+  private boolean preparedFirst(List<Preparation> entries) {
     int longer = entries.size() - 1;
     boolean complete = prepared(entries.getFirst(), share(MAIN_WEIGHT, MAIN_WEIGHT + longer));
-    boolean directComplete =
-        direct(
-            share(MAIN_WEIGHT, longer),
-            task.seeds().stream()
-                .filter(each -> !setup && !PreparedEntry.isEntry(each.layout().function()))
-                .toList(),
-            "");
+    boolean directComplete = direct(share(MAIN_WEIGHT, longer), directSeeds(), "");
     for (int i = 1; i <= longer; i++) {
       complete &= prepared(entries.get(i), share(1, longer - i));
     }
     if (!directComplete && !budget.exhausted()) {
       directComplete = direct(budget, List.of(), "-again");
     }
-    settleProofs();
-    return gathered.result(ledger.undecided().isEmpty() || (complete && directComplete));
+    return complete && directComplete;
   }
 
   private Budget share(int weight, int laterWeight) {
@@ -93,9 +156,13 @@ final class PreparedRounds {
 
   /** An account of the targets without a proof, credited with the clean tests so far. */
   private Ledger account() {
+    return accountOf(gathered.cleanTests());
+  }
+
+  private Ledger accountOf(List<Candidate> tests) {
     return Gathered.credited(
         ledger.only(ledger.targets().stream().filter(each -> !proofs.containsKey(each)).toList()),
-        gathered.cleanTests());
+        tests);
   }
 
   private UnitTask through(Preparation entry) {
@@ -104,9 +171,9 @@ final class PreparedRounds {
 
   /** Returns whether nothing is left to try with this entry. */
   private boolean prepared(Preparation entry, Budget part) {
-    List<InputVector> seeds = task.seeds().stream().filter(each -> runs(each, entry)).toList();
-    if (seeds.isEmpty() && !budget.exhausted()) {
-      tryRandomCalls(entry, part.slice(part.remainingMillis() / 2));
+    List<InputVector> seeds = seedsOf(entry);
+    if (seeds.isEmpty()) {
+      tryCalls(entry, account(), part.slice(part.remainingMillis() / 2), PATIENCE);
     }
     Ledger own = account();
     if (seeds.isEmpty() && own.undecided().isEmpty()) {
@@ -128,20 +195,31 @@ final class PreparedRounds {
     return found.complete();
   }
 
-  /** The random calls start from the tests so far. */
-  private void tryRandomCalls(Preparation entry, Budget part) {
-    Ledger own = account();
+  /** The sequences start from the tests and findings so far. */
+  private void tryCalls(Preparation entry, Ledger own, Budget part, int patience) {
+    List<Finding> assigned = assignedFindings();
     if (unit.options().strategy().random() == Strategy.RandomUse.NEVER
-        || own.undecided().isEmpty()) {
+        || budget.exhausted()
+        || (own.undecided().isEmpty() && assigned.isEmpty())) {
       return;
     }
-    UnitTask random = through(entry).with(own, part, List.of());
-    Confirmer confirmer = Confirmer.of(random);
-    RandomCalls.run(
-        random.with(random.code().with(random.options().withSparseArrays())).withoutProgress(),
-        confirmer,
-        gathered.cleanTests().stream().map(Candidate::inputs).toList());
-    confirmer.candidates().forEach(gathered::add);
+    UnitTask dense = through(entry).with(own, part, List.of());
+    UnitTask sparse = dense.with(dense.code().with(dense.options().withSparseArrays())).withoutProgress();
+    Confirmer confirmer = Confirmer.of(dense.withoutProgress());
+    OptionalStep.run(
+        "the search for call sequences",
+        task.progress(),
+        () ->
+            new CallSearch(sparse, entry, confirmer, this::inUnit)
+                .run(
+                    Stream.concat(
+                            gathered.cleanTests().stream().map(Candidate::inputs),
+                            assigned.stream().map(Finding::inputs))
+                        .toList(),
+                    assigned.stream().map(Finding::where).collect(Collectors.toSet()),
+                    patience));
+    FaultProbes.run(dense.with(budget), confirmer);
+    gathered.add(withoutFaultsOfPreparation(Gathered.resultOf(confirmer)));
   }
 
   /** A fault outside the unit shows a misuse of the API, which is no finding and no valid test. */
@@ -190,6 +268,7 @@ final class PreparedRounds {
     StrategyResult found = next.search(task.with(own, part, seeds));
     gathered.add(setup ? found.with(List.of(), List.of(), List.of(), found.mismatches()) : found);
     found.certificates().forEach(each -> certificates.add(each.withId(each.id() + suffix)));
+    gathered.addReasons(own, UnaryOperator.identity());
     Gathered.proofs(own)
         .forEach(
             (target, proof) ->

@@ -1,5 +1,6 @@
 package org.farkas.app.search;
 
+import org.farkas.source.PreparedEntry;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -50,6 +51,10 @@ public final class RunUnits {
     program.source().functions().stream()
         .filter(each -> each.defined() && !each.addressTaken())
         .map(FunctionInfo::name)
+        .forEach(kept::remove);
+    program.source().sequences().stream()
+        .map(FunctionInfo::name)
+        .filter(PreparedEntry::isEntry)
         .forEach(kept::remove);
     return new ModuleSlicer(module, graph, kept);
   }

@@ -36,12 +36,16 @@ record UnitEntries(RunUnits units, String function, GenerateOptions options, Cal
 
   /** The prepared entries, the shortest first. */
   List<Preparation> preparations() {
-    return PreparedUnits.of(function, units.source());
+    // The user's options speak of members and variables that a test assigns.
+    boolean assigned = options.shapes().speaksOfInputs() || !options.shapes().aliases().isEmpty();
+    return PreparedUnits.of(function, units.source()).stream()
+        .filter(each -> !(assigned && each.entry().automatic()))
+        .toList();
   }
 
   /** Whether every test has to call a setup function. */
   boolean needsSetup() {
-    return preparations().stream().anyMatch(each -> !each.entry().setup().isEmpty());
+    return preparations().stream().map(Preparation::entry).anyMatch(each -> !each.setup().isEmpty() && !each.automatic());
   }
 
   private UnitCode sliced(UnitCode whole) {

@@ -1,5 +1,6 @@
 package org.farkas.app.search;
 
+import org.farkas.strategy.calls.FaultProbes;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -159,6 +160,9 @@ public final class UnitSearches {
                       "the compaction of the suite", () -> compact(unit, confirmer, statistics));
                   optional(
                       "the search for boundary tests", () -> observeBoundaries(unit, confirmer));
+                  if (options.strategy().name().equals(Strategies.DEFAULT)) {
+                    FaultProbes.run(unit.with(finishing), confirmer);
+                  }
                 });
     return unit.source()
         .proofObstacle(unit.functions())

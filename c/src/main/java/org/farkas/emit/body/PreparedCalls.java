@@ -1,5 +1,7 @@
 package org.farkas.emit.body;
 
+import org.farkas.testcase.PointerTarget;
+import java.util.Objects;
 import java.util.List;
 import java.util.Optional;
 import org.farkas.emit.syntax.CodeText;
@@ -38,7 +40,9 @@ final class PreparedCalls {
     this.addresses = addresses;
     this.names = names;
     this.handleNames =
-        preparation.handles().stream().map(each -> names.fresh(each.name())).toList();
+        preparation.handles().stream()
+            .map(each -> each.storage().map(this::pointee).orElseGet(() -> names.fresh(each.name())))
+            .toList();
   }
 
   List<String> unitArguments() {
@@ -75,16 +79,17 @@ final class PreparedCalls {
   }
 
   private void construct(Handle handle, Call call, CodeText out, boolean compare) {
-    String name = text(handle);
-    String declaration = handle.type().spelling() + " *" + name + " = ";
-    if (call.hasOutput()) {
-      out.line(declaration + "NULL;");
+    String name = handleNames.get(handle.number());
+    boolean declared = handle.storage().isPresent();
+    String assignment = (declared ? "" : handle.type().spelling() + " *") + name + " = ";
+    if (!declared && !call.returns(handle)) {
+      out.line(assignment + "NULL;");
     }
-    out.call((call.hasOutput() ? "" : declaration) + call.function().name(), arguments(call), ";");
-    if (compare) {
+    out.call((call.returns(handle) ? assignment : "") + call.function().name(), arguments(call), ";");
+    if (compare && !handle.inPlace()) {
       out.line(OwnNames.mark("expect_not_null(%s);").formatted(name));
     }
-    place(handle).ifPresent(place -> out.line(place + " = " + name + ";"));
+    place(handle).ifPresent(place -> out.line(place + " = " + text(handle) + ";"));
   }
 
   /** The lvalue in which a handle is stored; empty if it is only passed, or its holder is NULL. */
@@ -109,9 +114,16 @@ final class PreparedCalls {
       case Input input ->
           UnitCalls.argumentOf(
               input.owner(), input.position(), input.index(), inputs, objects, addresses);
-      case Handle handle -> handleNames.get(handle.number());
+      case Handle handle -> (handle.inPlace() ? "&" : "") + handleNames.get(handle.number());
       case Output output -> "&" + text(output.handle());
     };
+  }
+
+  /** The name of the object that a parameter points to. */
+  private String pointee(Input storage) {
+    PointerTarget target = inputs.values().get(storage.index()).pointers().get(0L);
+    int id = ((PointerTarget.Into) Objects.requireNonNull(target)).object();
+    return Objects.requireNonNull(objects.places().get(id)).name();
   }
 
   private int number(Input control) {

@@ -28,6 +28,9 @@ public final class PointeeChecks {
   /** A test follows no further pointer to a structure once it has checked so many members. */
   private static final int MAX_MEMBERS = 40;
 
+  /** Nor does it follow a longer chain of pointers, such as that of a list. */
+  private static final int MAX_DEPTH = 4;
+
   private static final int MAX_BYTES = 200;
   private static final int MAX_ELEMENTS = 16;
 
@@ -102,7 +105,8 @@ public final class PointeeChecks {
           .bytes(pointer, from, from + known);
       return true;
     }
-    if (size == 0 || size > room || members > MAX_MEMBERS || scalars(element) > 2 * MAX_MEMBERS) {
+    if (size == 0 || size > room || members > MAX_MEMBERS || scalars(element) > 2 * MAX_MEMBERS
+        || pointer.split("->", -1).length > MAX_DEPTH) {
       return false;
     }
     boolean flexible = element instanceof CType.Record record && record.flexible();

@@ -161,6 +161,9 @@ final class HarnessWriter {
       // makes an inline definition an external one (C11 6.7.4p7), so that the call links
       text.append("extern __typeof__(%s) %s;\n".formatted(name, name));
     }
+    if (entry) {
+      text.append("__attribute__((no_sanitize(\"undefined\"))) "); // checks would triple its size
+    }
     text.append("void %s%s(void **farkas_arguments) {".formatted(Harness.CALL_PREFIX, name));
     if (function.type().result() instanceof CType.Void) {
       text.append(" %s;".formatted(call));

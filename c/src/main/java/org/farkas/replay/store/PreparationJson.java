@@ -23,6 +23,9 @@ final class PreparationJson {
             .put("setup", entry.setup())
             .put("precondition", entry.precondition())
             .put("steps", entry.steps());
+    if (entry.automatic()) {
+      node.put("automatic", true);
+    }
     entry.variables().forEach(node.putArray("variables")::add);
     entry.constructors().forEach(node.putArray("constructors")::add);
     entry.operations().forEach(node.putArray("operations")::add);
@@ -41,7 +44,8 @@ final class PreparationJson {
         list(node, "variables", each -> name(each.asText())),
         list(node, "constructors", each -> name(each.asText())),
         list(node, "operations", each -> name(each.asText())),
-        steps);
+        steps,
+        node.path("automatic").asBoolean());
   }
 
   /** The names become part of a C identifier. */

@@ -136,6 +136,14 @@ public final class Confirmer {
                             .anyMatch(row -> row.decision() == pair.decision()));
   }
 
+  /** Runs inputs only for their fault. They become no test, whatever they cover. */
+  public synchronized void confirmFault(InputVector inputs) {
+    if (meant(inputs)) {
+      ConcreteRun concrete = machine.runConcretely(inputs, MAX_INSTRUCTIONS);
+      faults.record(concrete.end(), inputs, runNatively(inputs, FIRST_MILLIS));
+    }
+  }
+
   /** Runs a candidate; returns whether it covered a target that was open. */
   public synchronized boolean confirm(InputVector inputs) {
     return confirm(inputs, false);

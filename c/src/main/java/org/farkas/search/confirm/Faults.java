@@ -78,7 +78,7 @@ public final class Faults {
             && registerAccesses.computeIfAbsent(
                 undefined.where(), where -> RegisterAccess.isAt(task.module(), where))) {
           demand("base address", "must be the address of device registers", undefined.where());
-        } else if (undefined.guessedSubject().isEmpty()) {
+        } else if (undefined.guessedSubject().isEmpty() || NullChecks.contradict(task, undefined)) {
           find(undefined.kind().label(), undefined.where(), undefined.message(), inputs, run);
         } else if (!mayMisname(undefined.guessedSubject().get(), inputs)) {
           require(undefined.guessedSubject().get(), undefined.message(), undefined.where());

@@ -1,5 +1,7 @@
 package org.farkas.search.shrink;
 
+import org.farkas.testcase.PreparedInputs;
+import java.util.function.UnaryOperator;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -36,6 +38,9 @@ public final class VectorShrinker {
 
   /** Pointers for which nothing simpler did. */
   private final Set<Pointer> needed = new HashSet<>();
+
+  /** Ids of the arguments that must not become NULL. */
+  private final Set<Integer> arguments = new HashSet<>();
 
   private InputVector best;
   private int trials;
@@ -137,7 +142,7 @@ public final class VectorShrinker {
     for (int id = 0; id < best.objectCount(); id++) {
       for (PointerSlot slot : best.object(id).slots()) {
         int index = slot.choices().indexOf(slot.in(best.values().get(id)));
-        if (index > 0 && !needed.contains(new Pointer(id, slot.offsetBytes()))) {
+        if (index > first(id, slot) && !needed.contains(new Pointer(id, slot.offsetBytes()))) {
           // Units that come to few of many objects do without all the others.
           if (Integer.bitCount(++tried) == 1 && attemptFirstChoices(id, slot.offsetBytes())) {
             return;
@@ -148,10 +153,43 @@ public final class VectorShrinker {
     }
   }
 
+  /** The index of a pointer's simplest choice. */
+  private int first(int id, PointerSlot slot) {
+    return arguments.contains(id) && slot.offsetBytes() == 0 ? 1 : 0;
+  }
+
+  /**
+   * Lets the pointer arguments of a C function point to objects, as far as the predicate allows,
+   * and keeps them so.
+   *
+   * @param planned adds the outputs that stubs then have
+   */
+  public VectorShrinker withValidArguments(UnaryOperator<InputVector> planned) {
+    Set<Integer> unused = PreparedInputs.unused(best);
+    for (InputObject object : best.layout().objects()) {
+      if (object.origin() instanceof InputObject.Parameter
+          && object.elementType() instanceof CType.Pointer type
+          && !(type.pointee() instanceof CType.Void)
+          && !unused.contains(object.id())
+          && object.slots().size() == 1
+          && object.slots().getFirst().choices().size() > 1
+          && object.slots().getFirst().choices().getFirst() instanceof PointerTarget.Null
+          && object.slots().getFirst().choices().get(1) instanceof PointerTarget.Into own) {
+        PointerSlot slot = object.slots().getFirst();
+        ObjectValue value = best.values().get(object.id());
+        InputVector valid = best.withValue(object.id(), slot.set(value, own));
+        if (!(slot.in(value) instanceof PointerTarget.Null) || attempt(valid) || attempt(planned.apply(valid))) {
+          arguments.add(object.id());
+        }
+      }
+    }
+    return this;
+  }
+
   /** A pointer as one of its first few choices, if that does. */
   private void simplify(int id, PointerSlot slot, int choices) {
     PointerTarget now = slot.choices().get(choices);
-    for (PointerTarget simpler : slot.choices().subList(0, choices)) {
+    for (PointerTarget simpler : slot.choices().subList(first(id, slot), choices)) {
       ObjectValue redirected = slot.set(best.values().get(id), simpler);
       if (attempt(best.withValue(id, redirected)) || attemptCopy(id, redirected, now, simpler)) {
         return;
@@ -167,8 +205,8 @@ public final class VectorShrinker {
     for (int id = first; id < best.objectCount(); id++) {
       for (PointerSlot slot : best.object(id).slots()) {
         boolean before = id == first && slot.offsetBytes() < offsetBytes;
-        if (!before && slot.choices().indexOf(slot.in(values.get(id))) > 0) {
-          PointerTarget simplest = slot.choices().getFirst();
+        if (!before && slot.choices().indexOf(slot.in(values.get(id))) > first(id, slot)) {
+          PointerTarget simplest = slot.choices().get(first(id, slot));
           all &= simplest instanceof PointerTarget.Null;
           values.set(id, slot.set(values.get(id), simplest));
         }

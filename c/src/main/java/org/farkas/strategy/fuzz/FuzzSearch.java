@@ -1,5 +1,6 @@
 package org.farkas.strategy.fuzz;
 
+import org.farkas.search.concolic.BranchFlipper;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -1,5 +1,6 @@
 package org.farkas.strategy.simplify;
 
+import org.farkas.source.Language;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -213,7 +214,7 @@ public final class SuiteSimplifier {
     InputVector simpler =
         bytes > MAX_INPUT_BYTES || !holds.test(inputs)
             ? inputs
-            : new VectorShrinker(inputs, plain, holds, trialsPerTest).shrink();
+            : shrinker(inputs, holds).shrink();
     boolean thin = isDense(simpler) || (bytes > MAX_INPUT_BYTES && !budget.exhausted());
     return thin ? thinned(simpler, essence) : simpler;
   }
@@ -229,7 +230,15 @@ public final class SuiteSimplifier {
           return task.runner().run(inputs, task.testTimeoutMillis()).undefinedOperations()
               <= test.run().undefinedOperations();
         };
-    return new VectorShrinker(test.inputs(), plain, holds, trialsPerTest).shrink();
+    return shrinker(test.inputs(), holds).shrink();
+  }
+
+  private VectorShrinker shrinker(InputVector inputs, Predicate<InputVector> holds) {
+    VectorShrinker shrinker = new VectorShrinker(inputs, plain, holds, trialsPerTest);
+    return task.source().language().has(Language.Trait.GENERATED_ENTRIES)
+        ? shrinker
+        : shrinker.withValidArguments(
+            each -> machine.runConcretely(each, MAX_INSTRUCTIONS).completed().orElse(each));
   }
 
   private InputVector withoutUnused(InputVector inputs, Essence essence) {

@@ -1,5 +1,7 @@
 package org.farkas.strategy.strengthen;
 
+import java.util.Set;
+import org.farkas.testcase.PreparedInputs;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -66,7 +68,8 @@ final class EntryChoices {
   /** The cells without those of unused parameters, the most important first. */
   List<InputCell> relevant(List<InputCell> cells) {
     if (entry.isEmpty()) {
-      return cells;
+      Set<Integer> idle = PreparedInputs.withoutValue(inputs);
+      return cells.stream().filter(cell -> !idle.contains(cell.object())).toList();
     }
     return cells.stream()
         .filter(cell -> used.contains(cell.object()) || !objects.containsValue(cell.object()))

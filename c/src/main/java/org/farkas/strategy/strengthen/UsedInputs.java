@@ -1,5 +1,7 @@
 package org.farkas.strategy.strengthen;
 
+import java.util.Set;
+import org.farkas.testcase.PreparedInputs;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -114,11 +116,12 @@ final class UsedInputs {
   List<Pointer> pointers(Baseline test) {
     InputVector inputs = test.original.planned();
     List<Pointer> used = new ArrayList<>();
+    Set<Integer> unused = PreparedInputs.unused(inputs);
     for (int id = 0; id < inputs.objectCount(); id++) {
       InputObject object = inputs.object(id);
       BitSet accessed = accessed(test, id);
       for (PointerSlot slot : varies(object) ? object.slots() : List.<PointerSlot>of()) {
-        if (slot.choices().size() > 1
+        if (slot.choices().size() > 1 && !unused.contains(id)
             && (isPassed(object) || accessed.get(Math.toIntExact(slot.offsetBytes())))) {
           used.add(new Pointer(id, slot));
         }

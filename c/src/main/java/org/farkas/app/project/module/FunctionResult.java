@@ -98,7 +98,4 @@ record FunctionResult(
         .toList();
   }
 
-  static String place(Finding finding) {
-    return finding.kind() + "@" + finding.where();
-  }
 }

@@ -1,5 +1,6 @@
 package org.farkas.app.project.module;
 
+import org.farkas.source.PreparedEntry;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -103,7 +104,8 @@ final class FunctionStore {
     Optional<StoredSuite> suite = suite(path.resolve(InputsFile.PATH));
     unchanged =
         state.filter(each -> each.fingerprint().code().equals(fingerprint.code())).isPresent();
-    if (!unchanged && suite.isPresent()) {
+    // The fingerprint does not cover the other functions that tests call to build a state.
+    if (suite.isPresent() && (!unchanged || callsOthers(suite.get()))) {
       Map<String, List<String>> calls = state.map(FunctionState::calls).orElse(Map.of());
       if (calls.getOrDefault(ENTRY_PLAN, entryPlan()).equals(entryPlan())) {
         changes =
@@ -136,6 +138,11 @@ final class FunctionStore {
             Map.of(),
             FunctionResult.NONE.progress());
     return unchanged ? withVerdicts(tests, state.orElseThrow(), path) : tests;
+  }
+
+  private static boolean callsOthers(StoredSuite suite) {
+    return suite.tests().stream()
+        .anyMatch(test -> PreparedEntry.isEntry(test.inputs().layout().function()));
   }
 
   /** A hash of the calls that the inputs of a C++ function select; empty for C. */

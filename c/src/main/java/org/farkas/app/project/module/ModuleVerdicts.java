@@ -154,7 +154,7 @@ final class ModuleVerdicts {
         });
     return new StrategyResult(
         FunctionResult.numbered(all.stream().flatMap(each -> each.tests().stream()).toList()),
-        FunctionResult.union(findings, List.of(), FunctionResult::place),
+        FunctionResult.union(findings, List.of(), Finding::place),
         preconditions,
         all.stream().flatMap(each -> each.mismatches().stream()).toList(),
         certificates,

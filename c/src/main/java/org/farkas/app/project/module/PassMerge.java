@@ -1,5 +1,7 @@
 package org.farkas.app.project.module;
 
+import org.farkas.search.Finding;
+import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -93,7 +95,7 @@ final class PassMerge {
     }
     return new FunctionResult(
         FunctionResult.numbered(tests),
-        FunctionResult.union(before.findings(), found.findings(), FunctionResult::place),
+        Finding.distinct(Stream.concat(before.findings().stream(), found.findings().stream()).toList()),
         FunctionResult.union(
             before.preconditions(), found.requiredPreconditions(), RequiredPrecondition::subject),
         FunctionResult.union(before.mismatches(), found.mismatches(), ReplayMismatch::message),

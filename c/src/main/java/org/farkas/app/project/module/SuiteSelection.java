@@ -67,7 +67,7 @@ final class SuiteSelection {
             ledger,
             decisions(ledger),
             leftOut,
-            SearchResults.silent(result, work),
+            SearchResults.drawbacks(result, work),
             work.coverBudget(whole));
   }
 

@@ -1,4 +1,4 @@
-package org.farkas.strategy.fuzz;
+package org.farkas.search.concolic;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -14,21 +14,17 @@ import org.farkas.expr.Term;
 import org.farkas.ir.CodePoint;
 import org.farkas.search.OpenLabels;
 import org.farkas.search.UnitTask;
-import org.farkas.search.concolic.ConcolicMachine;
-import org.farkas.search.concolic.ConcolicPath;
-import org.farkas.search.concolic.Step;
 import org.farkas.search.confirm.Confirmer;
 import org.farkas.solve.chain.SolverStatistics;
 import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Solves for the branches that the fuzzer's tests pass by (I. Yun et al., "QSYM", USENIX Security
- * 2018). A test runs symbolically, and each step of an undecided decision is negated in turn. What
- * is confirmed returns to the fuzzer as a seed.
+ * Solves for the branches that tests pass by (I. Yun et al., "QSYM", USENIX Security
+ * 2018). A test runs symbolically, and each step of an undecided decision is negated in turn. 
  */
 @NullMarked
-final class BranchFlipper {
+public final class BranchFlipper {
   /** Queries for one branch, on all paths together. */
   private static final int MAX_ATTEMPTS = 4;
 
@@ -40,22 +36,22 @@ final class BranchFlipper {
   private final Deque<InputVector> tests = new ArrayDeque<>();
   private final Map<CodePoint, Integer> attempts = new HashMap<>();
 
-  BranchFlipper(UnitTask task, Confirmer confirmer, SolverStatistics statistics) {
+  public BranchFlipper(UnitTask task, Confirmer confirmer, SolverStatistics statistics) {
     this.task = task;
     this.confirmer = confirmer;
     this.statistics = statistics;
   }
 
-  void add(InputVector test) {
+  public void add(InputVector test) {
     tests.add(test);
   }
 
-  boolean hasTests() {
+  public boolean hasTests() {
     return !tests.isEmpty();
   }
 
   /** Works on the latest test; returns whether that covered a target. */
-  boolean flipNext() {
+  public boolean flipNext() {
     InputVector test = tests.removeLast();
     Budget budget = task.budget().slice(TEST_MILLIS);
     Set<Integer> open = new HashSet<>();

@@ -1,0 +1,71 @@
+package org.farkas.strategy.calls;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.farkas.source.CType;
+import org.farkas.source.FunctionInfo;
+import org.farkas.testcase.InputObject;
+import org.farkas.testcase.InputVector;
+import org.farkas.testcase.PointerTarget;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * A pointer to numbers, and the parameter after it whose name says that it is their number.
+ *
+ * @param pointer the id of the input object that holds the pointer
+ * @param length the same for the number
+ */
+@NullMarked
+record BufferArguments(int pointer, int length) {
+  private static final Pattern LENGTH = Pattern.compile("(?i).*(len|length|size|sz|bytes)|n");
+
+  /**
+   * The pairs of one call.
+   *
+   * @param ids by position, the input object of each argument; negative if it has none
+   */
+  static List<BufferArguments> of(FunctionInfo function, List<Integer> ids) {
+    List<BufferArguments> pairs = new ArrayList<>();
+    List<FunctionInfo.Parameter> parameters = function.parameters();
+    for (int i = 0; i + 1 < parameters.size(); i++) {
+      if (parameters.get(i).declaredType() instanceof CType.Pointer pointer
+          && (pointer.pointee() instanceof CType.Int || pointer.pointee() instanceof CType.Void)
+          && isLength(parameters.get(i + 1))
+          && Math.min(ids.get(i), ids.get(i + 1)) >= 0) {
+        pairs.add(new BufferArguments(ids.get(i), ids.get(i + 1)));
+      }
+    }
+    return pairs;
+  }
+
+  static boolean isLength(FunctionInfo.Parameter parameter) {
+    return parameter.declaredType() instanceof CType.Int type
+        && type.widthBits() <= Long.SIZE
+        && LENGTH.matcher(parameter.name()).matches();
+  }
+
+  /** The array of numbers to whose start the pointer points. */
+  Optional<InputObject> buffer(InputVector inputs) {
+    return inputs.values().get(pointer).pointers().get(0L) instanceof PointerTarget.Into into
+            && into.offsetBytes() == 0
+        ? Optional.of(inputs.object(into.object()))
+            .filter(each -> each.elementType() instanceof CType.Int && !each.sparse())
+        : Optional.empty();
+  }
+
+  /** The length as an unsigned number. */
+  long lengthIn(InputVector inputs) {
+    return inputs.values().get(length).bits(0, widthBits(inputs));
+  }
+
+  InputVector withLength(InputVector inputs, long value) {
+    return inputs.withValue(
+        length, inputs.values().get(length).withBits(0, widthBits(inputs), value));
+  }
+
+  private int widthBits(InputVector inputs) {
+    return (int) inputs.object(length).sizeBytes() * Byte.SIZE;
+  }
+}

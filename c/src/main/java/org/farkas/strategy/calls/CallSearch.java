@@ -1,0 +1,247 @@
+package org.farkas.strategy.calls;
+
+import org.farkas.expr.simplify.Simplifications;
+import org.farkas.solve.chain.SolverStatistics;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.Predicate;
+import org.farkas.base.DebugLog;
+import org.farkas.base.SourceSpan;
+import org.farkas.criteria.Ledger;
+import org.farkas.exec.machine.Machine;
+import org.farkas.exec.machine.PathEnd;
+import org.farkas.search.Effort;
+import org.farkas.search.UnitTask;
+import org.farkas.search.concolic.BranchFlipper;
+import org.farkas.search.confirm.Confirmer;
+import org.farkas.source.Preparation;
+import org.farkas.testcase.ContractWalk;
+import org.farkas.testcase.InputVector;
+import org.farkas.trace.Trace;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Searches the call sequences of a prepared entry. A sequence whose run does something new, in any
+ * of its calls, is changed further. When that stalls, a solver continues from the states that the
+ * sequences reach. Runs are tried in the machine first, because it sees undefined behaviour, and
+ * because a failed assertion often spins. Not thread-safe.
+ */
+@NullMarked
+public final class CallSearch {
+  private static final long MAX_INSTRUCTIONS = 200_000;
+
+  /** The cost of laying out one input object for a run. */
+  private static final long OBJECT_NANOS = 2_000;
+
+  private static final int RUNS_BETWEEN_FLIPS = 100;
+  private static final int MAX_PLANS = 3;
+  private static final int MAX_FAILING_ALLOCATIONS = 4;
+
+  private final UnitTask task;
+  private final Preparation preparation;
+  private final Confirmer confirmer;
+  private final Predicate<SourceSpan> inUnit;
+  private final Ledger ledger;
+  private final Machine machine;
+  private final CallMutations mutations;
+  private final BranchFlipper flipper;
+  private final SplittableRandom random;
+  private final List<InputVector> corpus = new ArrayList<>();
+  private final Set<Long> features = new HashSet<>();
+  private final Set<SourceSpan> faults = new HashSet<>();
+  private int runs;
+  private int lastGain;
+  private int lastFeature;
+
+  /**
+   * Prepares a search.
+   *
+   * @param inUnit the places at which a fault is one of the unit, and no misuse of another function
+   */
+  public CallSearch(
+      UnitTask task, Preparation preparation, Confirmer confirmer, Predicate<SourceSpan> inUnit) {
+    this.task = task;
+    this.preparation = preparation;
+    this.confirmer = confirmer;
+    this.inUnit = inUnit;
+    this.ledger = task.ledger();
+    this.machine = task.machine(Simplifications.newContext());
+    this.mutations = new CallMutations(task, preparation);
+    this.flipper = new BranchFlipper(task, confirmer, new SolverStatistics());
+    this.random = new SplittableRandom(task.seed() + 1);
+  }
+
+  /**
+   * Searches until the budget ends or it stalls.
+   *
+   * @param known tests and findings of the direct call or of shorter entries
+   * @param suspects places of faults that it looks for even if all targets are covered
+   * @param patience after so many runs without progress it has stalled
+   */
+  public void run(List<InputVector> known, Set<SourceSpan> suspects, int patience) {
+    for (int i = 0;
+        !task.budget().exhausted()
+            && !(ledger.undecided().isEmpty() && faults.containsAll(suspects))
+            && (runs - lastGain < patience || (runs - lastFeature < patience / 4 && runs - lastGain < 4 * patience));
+        i++) {
+      tryOut(i < known.size() ? mutations.adopted(parent(), known.get(i)) : next(known));
+      if (i % RUNS_BETWEEN_FLIPS == RUNS_BETWEEN_FLIPS - 1
+          && runs - lastGain >= RUNS_BETWEEN_FLIPS / 2
+          && flipper.hasTests()
+          && flipper.flipNext()) {
+        lastGain = runs;
+        keep(confirmer.candidates().getLast().inputs());
+      }
+    }
+    DebugLog.log(
+        "%d sequences with up to %d steps ran: %d did something new; %d targets are left",
+        runs, preparation.entry().steps(), corpus.size(), ledger.undecided().size());
+  }
+
+  private InputVector next(List<InputVector> known) {
+    InputVector inputs = parent();
+    if (!known.isEmpty() && random.nextInt(8) == 0) {
+      inputs = mutations.adopted(inputs, known.get(random.nextInt(known.size())));
+    }
+    do {
+      inputs = mutations.mutated(inputs);
+    } while (random.nextBoolean());
+    return inputs;
+  }
+
+  /** Later sequences have come further, and are taken more often. */
+  private InputVector parent() {
+    if (corpus.isEmpty() || random.nextInt(20) == 0) {
+      return mutations.fresh();
+    }
+    return corpus.get(Math.max(random.nextInt(corpus.size()), random.nextInt(corpus.size())));
+  }
+
+  private void tryOut(InputVector given) {
+    runs++;
+    InputVector inputs = given;
+    Machine.Course run = course(inputs);
+    for (int i = 0; i < MAX_PLANS && !returns(run); i++) {
+      InputVector planned = machine.withCalls(inputs, MAX_INSTRUCTIONS);
+      if (planned.objectCount() == inputs.objectCount()) {
+        break;
+      }
+      inputs = mutations.withObjectsFromStubs(planned, inputs.objectCount());
+      run = course(inputs);
+    }
+    if (System.getenv("DBG") != null) { System.err.println("END " + ContractWalk.keeps(inputs, task.options()) + " " + run.stubsWriteOutputs() + " "+ run.end()); } //DBG
+    if (!returns(run)) {
+      report(inputs, run);
+    } else if ((addFeatures(run.trace()) || ledger.preview(run.trace()).addsSomething()) && ContractWalk.keeps(inputs, task.options())) {
+      lastFeature = runs;
+      keep(machine.withCalls(inputs, MAX_INSTRUCTIONS));
+      if (confirm(inputs, run)) {
+        failAllocations(inputs);
+      }
+    }
+  }
+
+  private void keep(InputVector inputs) {
+    if (inputs.failingAllocations().isEmpty()) {
+      corpus.add(inputs);
+      flipper.add(inputs);
+    }
+  }
+
+  private boolean confirm(InputVector inputs, Machine.Course run) {
+    Ledger.Credit credit = ledger.preview(run.trace());
+    boolean gained =
+        credit.addsSomething()
+            && confirmer.confirm(
+                shortened(inputs, other -> returns(other) && adds(ledger.preview(other.trace()), credit)));
+    lastGain = gained ? runs : lastGain;
+    return gained;
+  }
+
+  private static boolean adds(Ledger.Credit credit, Ledger.Credit wanted) {
+    return credit.newlyCovered().containsAll(wanted.newlyCovered())
+        && (!wanted.newlyCovered().isEmpty() || credit.addsSomething());
+  }
+
+  /** The last allocations of a run are those of the unit. */
+  private void failAllocations(InputVector inputs) {
+    int count =
+        machine.observe(inputs, MAX_INSTRUCTIONS).end().map(end -> end.allocations()).orElse(0);
+    for (int i = Math.max(0, count - MAX_FAILING_ALLOCATIONS); i < count; i++) {
+      InputVector failing =
+          new InputVector(
+              inputs.layout(), inputs.dynamicObjects(), inputs.values(), inputs.stubCalls(), List.of(i));
+      Machine.Course run = course(failing);
+      if (returns(run)) {
+        confirm(failing, run);
+      } else {
+        report(failing, run);
+      }
+    }
+  }
+
+  private void report(InputVector inputs, Machine.Course run) {
+    if (run.end() instanceof PathEnd.Undefined fault
+        && run.stubsWriteOutputs()
+        && fault.guessedSubject().isEmpty()
+        && inUnit.test(fault.where())
+        && !faults.contains(fault.where())
+        && ContractWalk.keeps(inputs, task.options())
+        && faults.add(fault.where())) {
+      confirmer.confirmFault(
+          shortened(
+              inputs,
+              other ->
+                  other.end() instanceof PathEnd.Undefined again
+                      && again.kind() == fault.kind()
+                      && again.where().equals(fault.where())));
+    }
+  }
+
+  /** The inputs without the operations and repetitions that a run can do without. */
+  private InputVector shortened(InputVector given, Predicate<Machine.Course> good) {
+    InputVector inputs = given;
+    for (Preparation.Step step : preparation.steps().reversed()) {
+      long times = step.times().isPresent() ? CallMutations.times(inputs, step) : 0;
+      for (long fewer = 0; fewer < times; fewer = Math.max(fewer + 1, 2 * fewer)) {
+        InputVector shorter = CallMutations.withTimes(inputs, step, fewer);
+        if (good.test(course(shorter))) {
+          inputs = shorter;
+          break;
+        }
+      }
+    }
+    InputVector plain = mutations.withoutUnused(inputs);
+    return ContractWalk.keeps(plain, task.options()) ? plain : inputs;
+  }
+
+  /** A feature is a word of the trace with the magnitude of its number of occurrences. */
+  private boolean addFeatures(Trace trace) {
+    Map<Integer, Integer> counts = new HashMap<>();
+    for (int i = 0; i < trace.size(); i++) {
+      counts.merge(trace.word(i), 1, Integer::sum);
+    }
+    int before = features.size();
+    counts.forEach(
+        (word, count) -> features.add(((long) word << Byte.SIZE) + Integer.numberOfLeadingZeros(count)));
+    return features.size() > before || corpus.isEmpty();
+  }
+
+  private static boolean returns(Machine.Course run) {
+    return run.end() instanceof PathEnd.Returned && run.stubsWriteOutputs();
+  }
+
+  private Machine.Course course(InputVector inputs) {
+    Machine.Course run = machine.course(inputs, MAX_INSTRUCTIONS);
+    task.budget()
+        .spend(
+            inputs.objectCount() * OBJECT_NANOS
+                + run.instructions() * Effort.CONCRETE_INSTRUCTION_NANOS);
+    return run;
+  }
+}

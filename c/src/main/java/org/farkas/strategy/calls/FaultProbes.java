@@ -1,0 +1,186 @@
+package org.farkas.strategy.calls;
+
+import org.farkas.testcase.ObjectValue;
+import org.farkas.source.Preparation;
+import org.farkas.expr.simplify.Simplifications;
+import org.farkas.testcase.ScalarCell;
+import org.farkas.search.confirm.NullChecks;
+import org.farkas.schedule.OptionalStep;
+import org.farkas.source.CType;
+import org.farkas.exec.machine.PathEnd;
+import org.farkas.source.CallSequence;
+import java.util.Arrays;
+import org.farkas.search.Effort;
+import java.util.stream.IntStream;
+import java.util.Optional;
+import org.farkas.testcase.PointerSlot;
+import org.farkas.testcase.PointerTarget;
+import org.farkas.testcase.InputObject;
+import org.farkas.search.confirm.Confirmer;
+import org.farkas.exec.semantics.UndefinedKind;
+import org.farkas.exec.machine.Machine;
+import java.util.List;
+import org.farkas.base.Budget;
+import org.farkas.source.FunctionInfo;
+import org.farkas.testcase.InputVector;
+import org.jspecify.annotations.NullMarked;
+import org.farkas.search.UnitTask;
+import org.farkas.search.confirm.Faults;
+import org.farkas.source.Language;
+import org.farkas.search.Candidate;
+
+/**
+ * Looks for faults near the tests of a public function. Coverage does not lead to them: it needs no
+ * buffer that ends where its length says, no long string and no huge size.
+ */
+@NullMarked
+public final class FaultProbes {
+  private static final long MILLIS = 120;
+  private static final long MAX_INSTRUCTIONS = 100_000;
+  private static final int MAX_SHORT_LENGTH = 32;
+
+  /** Longer than most buffers for names and paths. */
+  private static final int LONG_STRING = 300;
+
+  private final UnitTask task;
+  private final Confirmer confirmer;
+  private final Machine machine;
+  private final Budget budget;
+  private final FunctionInfo unit;
+
+  /** By position, the input object of each argument of the unit; negative for a handle. */
+  private final List<Integer> ids;
+
+  private FaultProbes(UnitTask task, Confirmer confirmer, FunctionInfo unit, List<Integer> ids) {
+    this.task = task;
+    this.confirmer = confirmer;
+    this.machine = task.machine(Simplifications.newContext());
+    this.budget = task.budget().slice(MILLIS);
+    this.unit = unit;
+    this.ids = ids;
+  }
+
+  /** Varies the confirmer's tests, unless the user has described the inputs. */
+  public static void run(UnitTask task, Confirmer confirmer) {
+    Optional<Preparation.Call> last =
+        Preparation.named(task.function().name(), task.source()).map(Preparation::last);
+    FunctionInfo unit = last.map(Preparation.Call::function).orElse(task.function());
+    boolean described = last.isEmpty() ? task.options().speaksOfInputs() : !task.options().lengths().isEmpty();
+    if (task.source().language() != Language.C
+        || unit.fileLocal()
+        || unit.name().equals("main")
+        || CallSequence.isEntry(unit.name())
+        || described
+        || unit.parameters().isEmpty()) {
+      return;
+    }
+    List<Integer> ids =
+        last.map(Preparation.Call::inputIndices)
+            .orElse(IntStream.range(0, unit.parameters().size()).boxed().toList());
+    OptionalStep.run(
+        "the search for faults near the tests",
+        task.progress(),
+        () -> {
+          FaultProbes probes = new FaultProbes(task, confirmer, unit, ids);
+          confirmer.candidates().reversed().stream()
+              .filter(test -> test.clean() && test.inputs().stop().none())
+              .map(Candidate::inputs)
+              .forEach(probes::vary);
+        });
+  }
+
+  private void vary(InputVector test) {
+    List<BufferArguments> pairs = BufferArguments.of(unit, ids);
+    pairs.forEach(pair -> cutBuffer(test, pair));
+    for (int i = 0; i < ids.size(); i++) {
+      int id = ids.get(i);
+      if (id < 0) {
+        continue;
+      }
+      boolean paired = pairs.stream().anyMatch(each -> each.pointer() == id || each.length() == id);
+      InputObject argument = test.object(id);
+      if (!paired && BufferArguments.isLength(unit.parameters().get(i))) {
+        ScalarCell cell = ScalarCell.of(argument).getFirst();
+        ObjectValue greatest =
+            test.values().get(id).withBits(0, cell.bitWidth(), cell.greatest().longValue());
+        attempt(test.withValue(id, greatest), UndefinedKind.SIGNED_OVERFLOW);
+      }
+      if (!paired && argument.elementType() instanceof CType.Pointer type && type.pointeeConst()) {
+        lengthenString(test, id);
+      }
+      if (NullChecks.exist(task.module(), unit, i)) {
+        for (PointerSlot slot : argument.slots()) {
+          if (slot.choices().contains(new PointerTarget.Null())) {
+            ObjectValue none = slot.set(test.values().get(id), new PointerTarget.Null());
+            attempt(test.withValue(id, none), UndefinedKind.NULL_DEREFERENCE);
+          }
+        }
+      }
+    }
+  }
+
+  /** Each length up to the test's own, with a buffer that ends there. */
+  private void cutBuffer(InputVector test, BufferArguments pair) {
+    InputObject buffer = pair.buffer(test).filter(InputObject::guessedCount).orElse(null);
+    if (buffer == null || sharesBuffer(test, buffer)) {
+      return;
+    }
+    ObjectValue contents = test.values().get(buffer.id());
+    for (long length = Math.min(buffer.count(), MAX_SHORT_LENGTH); length > 0; length--) {
+      InputObject exact =
+          new InputObject(
+              buffer.id(), buffer.origin(), buffer.name(), buffer.elementType(), length, false, false, false, List.of());
+      ObjectValue cut =
+          new ObjectValue(Arrays.copyOf(contents.bytes(), (int) exact.sizeBytes()), contents.pointers());
+      // A string with a length may still be meant to have its terminator.
+      InputVector inputs =
+          pair.withLength(test.with(exact, cut), buffer.terminated() ? length - 1 : length);
+      if (!buffer.terminated() || (length > 1 && cut.byteAt(cut.sizeBytes() - 1) == 0)) {
+        attempt(inputs, UndefinedKind.OUT_OF_BOUNDS);
+      }
+    }
+  }
+
+  private static boolean sharesBuffer(InputVector test, InputObject buffer) {
+    return test.values().stream()
+            .flatMap(value -> value.pointers().values().stream())
+            .filter(each -> each instanceof PointerTarget.Into into && into.object() == buffer.id())
+            .count()
+        > 1;
+  }
+
+  private void lengthenString(InputVector test, int pointer) {
+    if (test.values().get(pointer).pointers().get(0L) instanceof PointerTarget.Into into
+        && test.object(into.object()).terminated()
+        && test.object(into.object()).guessedCount()
+        && test.object(into.object()).elementType().sizeBytes() == 1) {
+      ObjectValue text = test.values().get(into.object());
+      byte[] bytes = Arrays.copyOf(text.bytes(), LONG_STRING + 1);
+      int end = 0;
+      while (end < LONG_STRING && bytes[end] != 0) {
+        end++;
+      }
+      Arrays.fill(bytes, end, LONG_STRING, (byte) 'a');
+      bytes[LONG_STRING] = 0;
+      attempt(
+          test.with(
+              test.object(into.object()).withCount(bytes.length, List.of()),
+              new ObjectValue(bytes, text.pointers())),
+          UndefinedKind.OUT_OF_BOUNDS);
+    }
+  }
+
+  private void attempt(InputVector inputs, UndefinedKind wanted) {
+    if (budget.exhausted()) {
+      return;
+    }
+    Machine.Course run = machine.course(inputs, MAX_INSTRUCTIONS);
+    budget.spend((run.instructions() + 100) * Effort.CONCRETE_INSTRUCTION_NANOS);
+    if (run.end() instanceof PathEnd.Undefined fault
+        && fault.kind() == wanted
+        && run.stubsWriteOutputs()
+        && !confirmer.faults().knowsFinding(wanted.label(), fault.where())) {
+      confirmer.confirmFault(inputs);
+    }
+  }
+}
