@@ -25,7 +25,7 @@ import picocli.CommandLine.Model.CommandSpec;
 final class ReportCommand implements Callable<ExitStatus> {
   private final Session session;
 
-  @Mixin CommandSpec options = OptionSpecs.of(List.of(Options.FORMAT));
+  @Mixin CommandSpec options = OptionSpecs.of(List.of(Options.FORMAT, Options.ALL_FINDINGS));
   @Mixin ResultArguments results = new ResultArguments();
 
   ReportCommand(Session session) {
@@ -40,7 +40,7 @@ final class ReportCommand implements Callable<ExitStatus> {
     }
     session
         .console()
-        .print(FormatArguments.lines(results.job(session).write(FormatArguments.formats(given))));
+        .print(FormatArguments.lines(results.job(session).write(FormatArguments.formats(given), given.get(Options.ALL_FINDINGS))));
     return session.budget().cancelled() ? ExitStatus.INTERRUPTED : ExitStatus.DECIDED;
   }
 }

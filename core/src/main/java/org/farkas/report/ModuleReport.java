@@ -77,9 +77,11 @@ public record ModuleReport(
     FAULT(1, "ordinary arguments"),
     STATE(2, "a state that may never occur"),
     HELPER(2, "a direct call of a static function"),
+    ORDER(2, "calls in an order that the API may forbid"),
     INTERNAL(2, "a direct call of code that is not public"),
     INPUT(3, "an input that may be invalid"),
     STUB(3, "a stub that misbehaves"),
+    ASSERTION(3, "inputs that an assertion rules out"),
     EXTREME(4, "extreme values"),
     NULL(4, "a null argument");
 

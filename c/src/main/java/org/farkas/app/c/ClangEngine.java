@@ -455,9 +455,17 @@ public final class ClangEngine implements UnitEngine {
 
   /** What functions without source are given in a run, which the machine follows once more. */
   public List<ObservedCall> calls(InputVector inputs) {
+    return machine().calls(inputs, MAX_OBSERVED_INSTRUCTIONS);
+  }
+
+  /** A new machine for the whole program. */
+  public Machine machine() {
     MachineOptions options = MachineOptions.DEFAULT.withWrap(request.wrap());
-    return new Machine(program.module(), source(), Simplifications.newContext(), options)
-        .calls(inputs, MAX_OBSERVED_INSTRUCTIONS);
+    return new Machine(program.module(), source(), Simplifications.newContext(), options);
+  }
+
+  public CallGraph calls() {
+    return calls;
   }
 
   @Override

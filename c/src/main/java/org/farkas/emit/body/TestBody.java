@@ -112,6 +112,7 @@ public final class TestBody {
           test.skipped().observed().map(end -> end.freed().contains(id)).orElse(true);
       if (request.replacesAllocations()
           && mayBeFreed
+          && !object.isBlank()
           && object.origin() instanceof InputObject.Pointee) {
         Place place = objects.places().get(id);
         statements.add(

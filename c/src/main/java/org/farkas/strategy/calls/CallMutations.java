@@ -36,7 +36,7 @@ import org.jspecify.annotations.NullMarked;
 final class CallMutations {
   private static final long[] SMALL = {0, 0, 1, 1, 1, 2, 2, 3, 3, 4, 5, 6, 7, 8, 16};
   private static final long[] RESULTS = {-1, -1, 0, 1, 1, 2};
-  private static final long[] TIMES = {1, 1, 1, 1, 1, 1, 2, 2, 3, 4, 5, 8, 9, 16, 17, 20};
+  private static final long[] TIMES = {1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 2, 2, 2, 3, 4, 5, 9, 17};
 
   /** A random vector has values for all calls, so it serves several changes. */
   private static final int USES_OF_DONOR = 8;

@@ -1,5 +1,7 @@
 package org.farkas.strategy.calls;
 
+import org.farkas.model.RunEnd;
+import org.farkas.testcase.NativeRun;
 import org.farkas.expr.simplify.Simplifications;
 import org.farkas.solve.chain.SolverStatistics;
 import java.util.ArrayList;
@@ -28,17 +30,19 @@ import org.jspecify.annotations.NullMarked;
 /**
  * Searches the call sequences of a prepared entry. A sequence whose run does something new, in any
  * of its calls, is changed further. When that stalls, a solver continues from the states that the
- * sequences reach. Runs are tried in the machine first, because it sees undefined behaviour, and
- * because a failed assertion often spins. Not thread-safe.
+ * sequences reach. Sequences run natively first. The promising ones also run in the machine, which
+ * sees undefined behaviour. Not thread-safe.
  */
 @NullMarked
 public final class CallSearch {
-  private static final long MAX_INSTRUCTIONS = 200_000;
+  private static final long MAX_INSTRUCTIONS = 100_000;
 
   /** The cost of laying out one input object for a run. */
   private static final long OBJECT_NANOS = 2_000;
 
   private static final int RUNS_BETWEEN_FLIPS = 100;
+  private static final long NATIVE_MILLIS = 50;
+  private static final int MAX_ALIKE_FAILURES = 4;
   private static final int MAX_PLANS = 3;
   private static final int MAX_FAILING_ALLOCATIONS = 4;
 
@@ -54,6 +58,16 @@ public final class CallSearch {
   private final List<InputVector> corpus = new ArrayList<>();
   private final Set<Long> features = new HashSet<>();
   private final Set<SourceSpan> faults = new HashSet<>();
+  private final Set<Long> nativeFeatures = new HashSet<>();
+
+  /** By the last word of their traces, how many native runs have failed. */
+  private final Map<Integer, Integer> failures = new HashMap<>();
+
+  private boolean callsStubs;
+
+  /** Whether a run has not ended. A failed assertion often spins, so the machine then goes first. */
+  private boolean spins;
+
   private int runs;
   private int lastGain;
   private int lastFeature;
@@ -124,9 +138,13 @@ public final class CallSearch {
 
   private void tryOut(InputVector given) {
     runs++;
+    if (!corpus.isEmpty() && !spins && !isPromising(given)) {
+      return;
+    }
     InputVector inputs = given;
     Machine.Course run = course(inputs);
-    for (int i = 0; i < MAX_PLANS && !returns(run); i++) {
+    callsStubs |= corpus.isEmpty() && !machine.calls(inputs, MAX_INSTRUCTIONS).isEmpty();
+    for (int i = 0; i < MAX_PLANS && !returns(run) && callsStubs; i++) {
       InputVector planned = machine.withCalls(inputs, MAX_INSTRUCTIONS);
       if (planned.objectCount() == inputs.objectCount()) {
         break;
@@ -134,16 +152,30 @@ public final class CallSearch {
       inputs = mutations.withObjectsFromStubs(planned, inputs.objectCount());
       run = course(inputs);
     }
-    if (System.getenv("DBG") != null) { System.err.println("END " + ContractWalk.keeps(inputs, task.options()) + " " + run.stubsWriteOutputs() + " "+ run.end()); } //DBG
+    spins |= run.end() instanceof PathEnd.Cut cut && cut.limit() == PathEnd.Limit.REPEATED_STATE;
     if (!returns(run)) {
       report(inputs, run);
-    } else if ((addFeatures(run.trace()) || ledger.preview(run.trace()).addsSomething()) && ContractWalk.keeps(inputs, task.options())) {
+    } else if ((addFeatures(run.trace(), features) || corpus.isEmpty() || ledger.preview(run.trace()).addsSomething())
+        && ContractWalk.keeps(inputs, task.options())) {
       lastFeature = runs;
-      keep(machine.withCalls(inputs, MAX_INSTRUCTIONS));
+      keep(callsStubs ? machine.withCalls(inputs, MAX_INSTRUCTIONS) : inputs);
       if (confirm(inputs, run)) {
         failAllocations(inputs);
       }
     }
+  }
+
+  /** Whether a native run does something new, or fails in a new way. */
+  private boolean isPromising(InputVector inputs) {
+    task.budget().spend(Effort.NATIVE_RUN_NANOS);
+    NativeRun run = task.runner().run(inputs, NATIVE_MILLIS);
+    spins = run.end().kind() == RunEnd.Kind.TIMEOUT;
+    callsStubs |= run.stubCalls().values().stream().anyMatch(count -> count > 0);
+    Trace trace = run.trace();
+    if (run.end().kind() != RunEnd.Kind.RETURNED) {
+      return trace.size() > 0 && failures.merge(trace.word(trace.size() - 1), 1, Integer::sum) <= MAX_ALIKE_FAILURES;
+    }
+    return addFeatures(trace, nativeFeatures) || !ledger.preview(trace).newlyCovered().isEmpty();
   }
 
   private void keep(InputVector inputs) {
@@ -221,7 +253,7 @@ public final class CallSearch {
   }
 
   /** A feature is a word of the trace with the magnitude of its number of occurrences. */
-  private boolean addFeatures(Trace trace) {
+  private static boolean addFeatures(Trace trace, Set<Long> features) {
     Map<Integer, Integer> counts = new HashMap<>();
     for (int i = 0; i < trace.size(); i++) {
       counts.merge(trace.word(i), 1, Integer::sum);
@@ -229,7 +261,7 @@ public final class CallSearch {
     int before = features.size();
     counts.forEach(
         (word, count) -> features.add(((long) word << Byte.SIZE) + Integer.numberOfLeadingZeros(count)));
-    return features.size() > before || corpus.isEmpty();
+    return features.size() > before;
   }
 
   private static boolean returns(Machine.Course run) {

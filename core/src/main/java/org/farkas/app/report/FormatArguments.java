@@ -72,7 +72,7 @@ public final class FormatArguments {
     try {
       ReportJob job =
           new ReportJob(settings.get(Options.OUT), Optional.empty(), languages, console);
-      out.accept(lines(job.update(formats)));
+      out.accept(lines(job.update(formats, settings.get(Options.ALL_FINDINGS))));
       return status;
     } catch (DiagnosticException e) {
       if (formats.isEmpty()) {

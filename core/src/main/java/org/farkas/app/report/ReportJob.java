@@ -46,29 +46,31 @@ public final class ReportJob {
   /**
    * Writes the HTML report, the formats that are asked for, and those that the folder has already.
    *
+   * @param allFindings whether the formats for CI also list the less likely faults
    * @return the main file of each format
    */
-  public List<Path> write(Set<ReportFormat> asked) {
-    return write(asked, true);
+  public List<Path> write(Set<ReportFormat> asked, boolean allFindings) {
+    return write(asked, allFindings, true);
   }
 
-  private List<Path> write(Set<ReportFormat> asked, boolean checked) {
+  private List<Path> write(Set<ReportFormat> asked, boolean allFindings, boolean checked) {
     String fingerprint = results.fingerprint();
     Coverage coverage = read(_ -> checked);
     coverage.warnings().forEach(each -> user.note(Printable.line(each)));
+    Coverage forCi = allFindings ? coverage : coverage.withLikelyFindings();
     OutputFolder folder = new OutputFolder(results.path().resolve(FOLDER), "", true);
     List<ReportFormat> formats = formats(asked);
     Set<String> written = new HashSet<>();
     for (ReportFormat format : formats) {
       format.render(
-          coverage,
+          format == ReportFormat.HTML ? coverage : forCi,
           (path, text) -> {
             folder.store(OutputFile.text(path, text, false));
             written.add(path.substring(path.lastIndexOf('/') + 1));
           });
     }
     if (formats.contains(ReportFormat.SARIF)) {
-      SarifReport.omission(coverage).ifPresent(user::note);
+      SarifReport.omission(forCi).ifPresent(user::note);
     }
     folder.retain(HtmlReport.SOURCES, written);
     folder.store(OutputFile.text(STAMP, fingerprint, false));
@@ -79,7 +81,7 @@ public final class ReportJob {
    * What {@code generate} does: writes reports for a project, on request, or where older ones would
    * be outdated. It checks no certificates, and keeps reports whose results are unchanged.
    */
-  public List<Path> update(Set<ReportFormat> asked) {
+  public List<Path> update(Set<ReportFormat> asked, boolean allFindings) {
     boolean wanted =
         !asked.isEmpty() || results.isProject() || Files.exists(file(ReportFormat.HTML));
     if (!wanted || results.isEmpty()) {
@@ -91,7 +93,7 @@ public final class ReportJob {
             && Files.exists(file(ReportFormat.HTML))
             && ResultFolder.text(results.path().resolve(FOLDER).resolve(STAMP))
                 .equals(results.fingerprint());
-    return current ? List.of(file(ReportFormat.HTML)) : write(asked, false);
+    return current ? List.of(file(ReportFormat.HTML)) : write(asked, allFindings, false);
   }
 
   /** What the results say of one line. Only the certificates that it may need are checked. */

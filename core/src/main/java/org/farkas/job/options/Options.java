@@ -134,6 +134,9 @@ public final class Options {
           .help(
               "Reports to write into OUT/report: html, lcov, lcov-mcdc, cobertura, sarif, junit."
                   + " Each includes html. Project runs write html unless this is none.");
+  public static final Option<Boolean> ALL_FINDINGS =
+      toggle("all-findings", RUN, PROJECT, SAME_RESULTS)
+          .help("Also list the less likely faults in the summary, in SARIF and in JUnit XML.");
   public static final Option<String> SPARK =
       text("spark", "MASTER", RUN, PROJECT, SAME_RESULTS)
           .help("Run the modules as tasks of Apache Spark: local[N] or spark://HOST:PORT.");

@@ -33,27 +33,29 @@ public final class ProjectSummary {
 
   private final ProjectReport report;
   private final boolean java;
+  private final boolean allFindings;
   private final Style style;
   private final StringBuilder out = new StringBuilder();
 
-  private ProjectSummary(ProjectReport report, boolean java, Style style) {
+  private ProjectSummary(ProjectReport report, boolean java, boolean allFindings, Style style) {
+    this.allFindings = allFindings;
     this.report = report;
     this.java = java;
     this.style = style;
   }
 
-  public static String of(ProjectReport report, long millis, Style style) {
-    return new ProjectSummary(report, false, style).write(millis);
+  public static String of(ProjectReport report, long millis, boolean allFindings, Style style) {
+    return new ProjectSummary(report, false, allFindings, style).write(millis);
   }
 
   /** The summary of a Java project, which has methods. */
-  public static String ofJava(ProjectReport report, long millis, Style style) {
-    return new ProjectSummary(report, true, style).write(millis);
+  public static String ofJava(ProjectReport report, long millis, boolean allFindings, Style style) {
+    return new ProjectSummary(report, true, allFindings, style).write(millis);
   }
 
   /** Only the lines that say whether the requirements are met. */
   public static String ofRequirements(ProjectReport report, Style style) {
-    ProjectSummary summary = new ProjectSummary(report, false, style);
+    ProjectSummary summary = new ProjectSummary(report, false, false, style);
     summary.requirements();
     return summary.out.toString();
   }
@@ -239,11 +241,11 @@ public final class ProjectSummary {
                     Collectors.mapping(ProjectSummary::finding, Collectors.toList())));
     list(style.bad("Faults found"), findings.getOrDefault(true, List.of()));
     List<String> unlikely = findings.getOrDefault(false, List.of());
-    if (!java) {
+    if (allFindings) {
       list("Less likely faults", unlikely);
     } else if (!unlikely.isEmpty()) {
       line("");
-      line(Summary.unlikelyFaults(unlikely.size(), "project.json"));
+      line(Summary.unlikelyFaults(unlikely.size(), "project.json") + ", or pass --all-findings");
     }
     list(
         style.attention("Changed behaviour") + " (--accept rewrites the expectations)",

@@ -307,7 +307,7 @@ public final class Summary {
     }
   }
 
-  /** Most Java findings of the lower ranks are preconditions, so they are only counted. */
+  /** Most findings of the lower ranks are preconditions, so they are only counted. */
   static String unlikelyFaults(int count, String file) {
     return "Less likely faults: %d; see \"findings\" in %s".formatted(count, file);
   }

@@ -43,6 +43,12 @@ public record Coverage(
     return files.stream().flatMap(FileCoverage::targets);
   }
 
+  /** The same without the less likely faults. */
+  public Coverage withLikelyFindings() {
+    List<FileCoverage> kept = files.stream().map(FileCoverage::withLikelyFindings).toList();
+    return new Coverage(toolVersion, root, kept, runs, warnings, preconditions, checks, untested);
+  }
+
   public Counts counts() {
     return Counts.of(targets());
   }

@@ -20,6 +20,11 @@ public record Fault(
     String needs,
     TestList tests) {
 
+  /** Whether it has the first rank, or none. */
+  public boolean likely() {
+    return rank <= 1;
+  }
+
   /** The kind and the message; some messages start with the kind. */
   public String summary() {
     return message.startsWith(kind) ? message : kind + ": " + message;

@@ -22,6 +22,10 @@ public record FileCoverage(
     return sites.stream().flatMap(site -> site.targets().stream());
   }
 
+  FileCoverage withLikelyFindings() {
+    return new FileCoverage(name, source, functions, sites, findings.stream().filter(Fault::likely).toList());
+  }
+
   public Counts counts() {
     return Counts.of(targets());
   }

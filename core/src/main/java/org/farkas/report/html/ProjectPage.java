@@ -17,7 +17,8 @@ import org.jspecify.annotations.NullMarked;
  * The data of {@code index.mustache}.
  *
  * @param criteria the totals of each criterion, if there are several
- * @param findings the most likely faults first
+ * @param findings those of rank 1, or without a rank
+ * @param unlikely the other findings, the most likely first
  * @param gaps the most urgent first
  */
 @NullMarked
@@ -30,6 +31,7 @@ record ProjectPage(
     List<Row> files,
     List<Row> functions,
     List<InFile<Fault>> findings,
+    List<InFile<Fault>> unlikely,
     List<InFile<TargetResult>> gaps) {
 
   /**
@@ -77,7 +79,8 @@ record ProjectPage(
         names.size() < 2 ? List.of() : names.stream().map(name -> row(coverage, name)).toList(),
         files,
         functions,
-        findings,
+        findings.stream().filter(each -> each.item().likely()).toList(),
+        findings.stream().filter(each -> !each.item().likely()).toList(),
         gaps);
   }
 

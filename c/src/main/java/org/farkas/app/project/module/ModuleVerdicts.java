@@ -1,5 +1,6 @@
 package org.farkas.app.project.module;
 
+import org.farkas.app.project.findings.FindingRanks;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -28,9 +29,12 @@ final class ModuleVerdicts {
   private final OpenModule module;
   private final SequencedMap<String, FunctionSearch> searches;
 
+  private final FindingRanks ranks;
+
   ModuleVerdicts(OpenModule module, SequencedMap<String, FunctionSearch> searches) {
     this.module = module;
     this.searches = searches;
+    this.ranks = new FindingRanks(module.engine, each -> !FindingRanks.needsStubResults(each));
   }
 
   /**
@@ -164,7 +168,6 @@ final class ModuleVerdicts {
   }
 
   ModuleReport.Rank rank(Finding finding) {
-    return FindingRanks.of(
-        finding, module.helpers.isHelper(SuiteSelection.functionOf(finding.inputs())));
+    return ranks.of(finding);
   }
 }

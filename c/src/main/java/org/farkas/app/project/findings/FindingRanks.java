@@ -1,0 +1,168 @@
+package org.farkas.app.project.findings;
+
+import org.farkas.app.generate.InputListing;
+import org.farkas.source.Preparation;
+import java.util.Collections;
+import org.farkas.testcase.ScalarCell;
+import org.farkas.source.CallSequence;
+import org.farkas.search.shrink.PlainValues;
+import org.farkas.testcase.StubNames;
+import org.farkas.exec.library.LengthNames;
+import java.util.HashMap;
+import org.farkas.testcase.InputVector;
+import java.util.stream.IntStream;
+import org.farkas.exec.semantics.UndefinedKind;
+import java.util.function.Predicate;
+import org.farkas.report.InputValue;
+import org.farkas.exec.machine.Machine;
+import org.farkas.source.FunctionInfo;
+import java.util.Map;
+import org.farkas.app.c.ClangEngine;
+import java.util.Set;
+import org.farkas.testcase.InputObject;
+import org.jspecify.annotations.NullMarked;
+import java.util.stream.Stream;
+import org.farkas.report.ModuleReport.Rank;
+import org.farkas.search.Finding;
+import org.farkas.search.confirm.Faults;
+import org.farkas.source.CType;
+import org.farkas.source.Constructor;
+
+/**
+ * Ranks a finding by the least likely thing that it needs. Its inputs are simplified, so a value
+ * that is not zero matters. Not thread-safe.
+ */
+@NullMarked
+public final class FindingRanks {
+  /** Numbers from this magnitude on are extreme. */
+  private static final double EXTREME = 1 << 24;
+
+  private static final Set<String> INTERNAL = Set.of("internal", "private", "priv", "impl");
+  private static final Set<String> ALLOCATORS = Set.of("malloc", "calloc", "realloc");
+
+  private final ClangEngine engine;
+  private final Machine machine;
+  private final Predicate<Finding> withRealCallees;
+  private final Map<Finding, Rank> ranks = new HashMap<>();
+
+  /**
+   * Prepares the ranks of one program.
+   *
+   * @param withRealCallees whether a fault also occurs with the functions that its stubs replace
+   */
+  public FindingRanks(ClangEngine engine, Predicate<Finding> withRealCallees) {
+    this.engine = engine;
+    this.machine = engine.machine();
+    this.withRealCallees = withRealCallees;
+  }
+
+  public Rank of(Finding finding) {
+    return ranks.computeIfAbsent(finding, this::rank);
+  }
+
+  private Rank rank(Finding finding) {
+    InputVector inputs = finding.inputs();
+    FunctionInfo unit =
+        engine.source().function(CallSequence.unitOf(inputs.layout().function())).orElseThrow();
+    if (finding.kind().equals(Faults.FAILING_ASSERTION)) {
+      return Rank.ASSERTION;
+    }
+    if (InputListing.of(inputs).values().stream().anyMatch(FindingRanks::isExtreme)
+        && !overflowsSize(finding, unit)) {
+      return Rank.EXTREME;
+    }
+    if (hasInvalidArgument(finding)) {
+      return Rank.INPUT;
+    }
+    Rank rank = ofCalls(finding, unit);
+    if (!callsStubs(finding)) {
+      return rank;
+    }
+    return (rank == Rank.FAULT ? withRealCallees.test(finding) : !needsStubResults(finding)) ? rank : Rank.STUB;
+  }
+
+  private Rank ofCalls(Finding finding, FunctionInfo unit) {
+    if (unit.helper() || (unit.fileLocal() && !unit.inline())) {
+      return Rank.HELPER;
+    }
+    if (unit.qualifiedName().startsWith("_") || Constructor.isNamed(unit, INTERNAL)) {
+      return Rank.INTERNAL;
+    }
+    if (AssumedState.isNeededBy(finding, machine)) {
+      return Rank.STATE;
+    }
+    return usesDependentHandle(finding) ? Rank.ORDER : Rank.FAULT;
+  }
+
+  /** An iterator or a node is valid only after some calls, and until others. */
+  private boolean usesDependentHandle(Finding finding) {
+    return Preparation.named(finding.inputs().layout().function(), engine.source()).stream()
+        .flatMap(each -> each.steps().stream())
+        .filter(step -> step.builds().isPresent())
+        .anyMatch(
+            step ->
+                step.calls().getFirst().arguments().stream()
+                    .anyMatch(each -> each instanceof Preparation.Handle && !each.equals(step.builds().get())));
+  }
+
+  private static boolean callsStubs(Finding finding) {
+    return finding.run().stubCalls().values().stream().anyMatch(count -> count > 0)
+        || !finding.inputs().stubCalls().isEmpty();
+  }
+
+  /** Whether a stub has to return or write a number other than zero, or a divisor of zero. */
+  public static boolean needsStubResults(Finding finding) {
+    InputVector inputs = finding.inputs();
+    return finding.kind().equals(UndefinedKind.DIVISION_BY_ZERO.label())
+        || inputs.dynamicObjects().stream()
+            .filter(each -> !isCallback(each))
+            .map(each -> inputs.values().get(each.id()))
+            .anyMatch(value -> IntStream.range(0, value.sizeBytes()).anyMatch(i -> value.byteAt(i) != 0));
+  }
+
+  /** A function that the caller passes, such as one that compares keys, may return 1 or -1. */
+  private static boolean isCallback(InputObject object) {
+    return object.origin() instanceof InputObject.StubResult result && StubNames.isPointerStub(result.function());
+  }
+
+  /** A size that wraps before an allocation gives a block that is too small. */
+  private boolean overflowsSize(Finding finding, FunctionInfo unit) {
+    return finding.kind().equals(UndefinedKind.SIGNED_OVERFLOW.label())
+        && !Collections.disjoint(engine.calls().directCallees(unit.name()), ALLOCATORS)
+        && arguments(finding, unit).anyMatch(each -> LengthNames.isLength(each.name()) && number(finding, each) >= EXTREME);
+  }
+
+  /** A negative number, or a value that its enumeration lacks. */
+  private static boolean hasInvalidArgument(Finding finding) {
+    return AssumedState.reachable(finding.inputs()).stream()
+        .filter(each -> each.origin() instanceof InputObject.Parameter)
+        .anyMatch(
+            each ->
+                each.elementType() instanceof CType.Enumeration type
+                    ? type.constants().stream().noneMatch(it -> it.value() == number(finding, each))
+                    : number(finding, each) < 0);
+  }
+
+  private static Stream<InputObject> arguments(Finding finding, FunctionInfo unit) {
+    return finding.inputs().layout().objects().stream()
+        .filter(each -> each.origin() instanceof InputObject.Parameter(int index) && index < unit.parameters().size());
+  }
+
+  /** The value of an integer; 0 for any other object. */
+  private static double number(Finding finding, InputObject object) {
+    if (!(object.elementType() instanceof CType.Int || object.elementType() instanceof CType.Enumeration)
+        || object.sizeBytes() > Long.BYTES) {
+      return 0;
+    }
+    ScalarCell cell = ScalarCell.of(object).getFirst();
+    return PlainValues.integer(cell, cell.get(finding.inputs().values().get(object.id()))).doubleValue();
+  }
+
+  private static boolean isExtreme(InputValue value) {
+    return switch (value) {
+      case InputValue.Whole whole -> Math.abs(whole.value().doubleValue()) >= EXTREME;
+      case InputValue.Real real -> !(Math.abs(real.value()) < EXTREME);
+      case InputValue.Text _, InputValue.Word _ -> false;
+    };
+  }
+}
