@@ -1,6 +1,5 @@
 package org.farkas.cfg;
 
-import org.farkas.ir.Type;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -10,6 +9,7 @@ import org.farkas.ir.Block;
 import org.farkas.ir.Function;
 import org.farkas.ir.Instruction;
 import org.farkas.ir.Module;
+import org.farkas.ir.Type;
 import org.farkas.ir.Value;
 import org.jspecify.annotations.NullMarked;
 
@@ -35,7 +35,8 @@ public final class MemoryWrites {
 
   /** Whether a function writes to one of these variables. */
   public boolean toAny(String function, Set<String> variables) {
-    return of(function).stream().anyMatch(each -> each instanceof String name && variables.contains(name));
+    return of(function).stream()
+        .anyMatch(each -> each instanceof String name && variables.contains(name));
   }
 
   private Set<Object> of(String name) {
@@ -62,12 +63,14 @@ public final class MemoryWrites {
     return result;
   }
 
-  private void follow(Instruction instruction, Map<Integer, Set<Object>> roots, Set<Object> result) {
+  private void follow(
+      Instruction instruction, Map<Integer, Set<Object>> roots, Set<Object> result) {
     switch (instruction) {
       case Instruction.PointerAdd add -> derive(add.result(), add.base(), roots);
       case Instruction.Load load -> derive(load.result(), load.address(), roots);
       case Instruction.Store store -> result.addAll(rootsOf(store.address(), roots));
-      case Instruction.Call call when call.callee() instanceof Value.FunctionAddress(String callee) -> {
+      case Instruction.Call call
+          when call.callee() instanceof Value.FunctionAddress(String callee) -> {
         List<Value> arguments = call.arguments();
         for (Object root : callee.startsWith("llvm.mem") ? List.of(0) : List.copyOf(of(callee))) {
           if (!(root instanceof Integer index)) {

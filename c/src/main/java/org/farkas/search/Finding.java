@@ -1,10 +1,10 @@
 package org.farkas.search;
 
-import org.farkas.source.PreparedEntry;
 import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.List;
+import java.util.Map;
 import org.farkas.base.SourceSpan;
+import org.farkas.source.PreparedEntry;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
 
@@ -26,7 +26,8 @@ public record Finding(
   public static List<Finding> distinct(List<Finding> findings) {
     Map<String, Finding> best = new LinkedHashMap<>();
     for (Finding each : findings) {
-      best.merge(each.place(), each, (first, later) -> later.built() && !first.built() ? later : first);
+      best.merge(
+          each.place(), each, (first, later) -> later.built() && !first.built() ? later : first);
     }
     return List.copyOf(best.values());
   }

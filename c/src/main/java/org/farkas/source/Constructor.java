@@ -52,12 +52,16 @@ public record Constructor(FunctionInfo function, CType.Record type, Form form, i
                     .flatMap(
                         i ->
                             HandleTypes.output(types.get(i)).stream()
-                                .map(type -> new Constructor(function, type, Form.STORES_POINTER, i))))
+                                .map(
+                                    type ->
+                                        new Constructor(function, type, Form.STORES_POINTER, i))))
             .sorted(Comparator.comparing(each -> each.type.complete()))
             .limit(1)
             .filter(
                 each ->
-                    types.stream().flatMap(it -> HandleTypes.pointee(it).stream()).noneMatch(each.type::equals));
+                    types.stream()
+                        .flatMap(it -> HandleTypes.pointee(it).stream())
+                        .noneMatch(each.type::equals));
     return pointers.findFirst().or(() -> inPlace(function));
   }
 

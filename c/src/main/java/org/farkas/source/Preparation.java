@@ -79,7 +79,9 @@ public record Preparation(
   public record Call(FunctionInfo function, List<Argument> arguments) {
     /** By position, the index of each argument among the inputs; negative for a handle. */
     public List<Integer> inputIndices() {
-      return arguments.stream().map(each -> each instanceof Input input ? input.index() : -1).toList();
+      return arguments.stream()
+          .map(each -> each instanceof Input input ? input.index() : -1)
+          .toList();
     }
 
     /** Whether a constructor returns a handle, instead of getting it as an argument. */

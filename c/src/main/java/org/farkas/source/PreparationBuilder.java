@@ -1,8 +1,6 @@
 package org.farkas.source;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -83,9 +81,11 @@ final class PreparationBuilder {
     if (!entry.setup().equals(entry.unit())) {
       source
           .function(entry.setup())
-          .ifPresent(setup -> addStep(List.of(call(setup, Optional.empty())), false, Optional.empty()));
+          .ifPresent(
+              setup -> addStep(List.of(call(setup, Optional.empty())), false, Optional.empty()));
     }
-    List.copyOf(parameters.subList(0, unit.type().parameters().size())).forEach(this::buildArgument);
+    List.copyOf(parameters.subList(0, unit.type().parameters().size()))
+        .forEach(this::buildArgument);
     for (VariableInfo variable : source.variables()) {
       if (entry.variables().contains(variable.irName())) {
         for (HandleTypes.Member member : types.in(variable.type())) {
@@ -120,7 +120,8 @@ final class PreparationBuilder {
           buildHandle(member.type(), Optional.empty(), "", input.parameter().name(), Set.of());
       if (handle.isPresent()) {
         unitArguments.set(
-            input.index(), types.of(input.type()).isPresent() ? handle.get() : new Output(handle.get()));
+            input.index(),
+            types.of(input.type()).isPresent() ? handle.get() : new Output(handle.get()));
         parameters.set(
             input.index(), control(input.index(), Preparation.UNUSED + input.index(), COUNT));
       }
@@ -150,7 +151,8 @@ final class PreparationBuilder {
     List<Constructor> usable = new ArrayList<>();
     for (Constructor constructor : constructors) {
       if (constructor.type().equals(type)
-          && types.takenBy(constructor.function()).stream().allMatch(each -> provide(each, outer))) {
+          && types.takenBy(constructor.function()).stream()
+              .allMatch(each -> provide(each, outer))) {
         usable.add(constructor);
       }
     }
@@ -166,7 +168,13 @@ final class PreparationBuilder {
     boolean inPlace = usable.getFirst().form().inPlace();
     Handle handle =
         new Handle(
-            handles.size(), name, type, holder, place, storage(name, type, usable.getFirst()), inPlace);
+            handles.size(),
+            name,
+            type,
+            holder,
+            place,
+            storage(name, type, usable.getFirst()),
+            inPlace);
     addStep(
         usable.stream()
             .filter(each -> each.form().inPlace() == inPlace)
@@ -183,7 +191,8 @@ final class PreparationBuilder {
       return Optional.empty();
     }
     CType pointer = new CType.Pointer(type, false, pointerBytes);
-    CType kept = constructor.form().inPlace() ? pointer : new CType.Pointer(pointer, false, pointerBytes);
+    CType kept =
+        constructor.form().inPlace() ? pointer : new CType.Pointer(pointer, false, pointerBytes);
     String unique = Preparation.STORAGE + handles.size() + "_" + name;
     parameters.add(control(parameters.size(), unique, kept));
     return Optional.of(parameters.getLast());

@@ -114,6 +114,7 @@ public record PreparedEntry(
 
   /** The same entry with steps that choose among these functions. */
   public PreparedEntry withSteps(int count, List<String> choices) {
-    return new PreparedEntry(unit, setup, precondition, variables, constructors, choices, count, automatic);
+    return new PreparedEntry(
+        unit, setup, precondition, variables, constructors, choices, count, automatic);
   }
 }

@@ -1,9 +1,9 @@
 package org.farkas.testcase;
 
-import org.farkas.source.Preparation;
 import java.util.List;
 import java.util.Optional;
 import org.farkas.source.CType;
+import org.farkas.source.Preparation;
 
 /**
  * A contiguous piece of input memory: {@code count} elements of one type.

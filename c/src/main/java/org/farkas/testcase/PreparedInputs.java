@@ -44,7 +44,10 @@ public final class PreparedInputs {
   public static Set<Integer> withoutValue(InputVector inputs) {
     Set<Integer> ids = new HashSet<>(unused(inputs));
     inputs.layout().objects().stream()
-        .filter(each -> each.name().startsWith(Preparation.CHOICE + "$") || each.name().startsWith(Preparation.TIMES + "$"))
+        .filter(
+            each ->
+                each.name().startsWith(Preparation.CHOICE + "$")
+                    || each.name().startsWith(Preparation.TIMES + "$"))
         .forEach(each -> ids.add(each.id()));
     return ids;
   }

@@ -1,10 +1,10 @@
 package org.farkas.cli;
 
-import org.farkas.app.search.Strategies;
 import static org.farkas.job.options.Values.bad;
 
 import java.util.List;
 import java.util.Optional;
+import org.farkas.app.search.Strategies;
 import org.farkas.job.options.Options;
 import org.farkas.job.options.Settings;
 import org.farkas.job.options.Values;

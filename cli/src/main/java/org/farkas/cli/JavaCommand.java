@@ -56,7 +56,10 @@ final class JavaCommand {
     TerminalConsole console = session.console();
     console.print(
         ProjectSummary.ofJava(
-            outcome.report(), (System.nanoTime() - startNanos) / 1_000_000, configuration.settings().get(Options.ALL_FINDINGS), console.style()));
+            outcome.report(),
+            (System.nanoTime() - startNanos) / 1_000_000,
+            configuration.settings().get(Options.ALL_FINDINGS),
+            console.style()));
     console.print(
         "\nSuites: %s\nAll results: %s\n"
             .formatted(out.resolve("*/tests"), out.resolve(ProjectJson.FILE_NAME)));

@@ -120,7 +120,10 @@ final class ProjectCommand {
     }
     console.print(
         ProjectSummary.of(
-            outcome.report(), (System.nanoTime() - startNanos) / 1_000_000, configuration.settings().get(Options.ALL_FINDINGS), console.style()));
+            outcome.report(),
+            (System.nanoTime() - startNanos) / 1_000_000,
+            configuration.settings().get(Options.ALL_FINDINGS),
+            console.style()));
     advice.ifPresent(each -> console.print("\n" + each + "\n"));
     if (outcome.report().failures().stream()
         .anyMatch(each -> each.message().contains("file not found"))) {

@@ -40,7 +40,11 @@ final class ReportCommand implements Callable<ExitStatus> {
     }
     session
         .console()
-        .print(FormatArguments.lines(results.job(session).write(FormatArguments.formats(given), given.get(Options.ALL_FINDINGS))));
+        .print(
+            FormatArguments.lines(
+                results
+                    .job(session)
+                    .write(FormatArguments.formats(given), given.get(Options.ALL_FINDINGS))));
     return session.budget().cancelled() ? ExitStatus.INTERRUPTED : ExitStatus.DECIDED;
   }
 }

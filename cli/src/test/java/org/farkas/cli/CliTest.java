@@ -119,7 +119,8 @@ class CliTest {
                 List.of(),
                 List.of("-I", "include", "-DX=--all"),
                 new MarkRequest(Set.of(), Optional.empty(), true),
-                EntryRequest.DIRECT.with(Preparations.chosenFor(new Preparations.Options("", "", true))),
+                EntryRequest.DIRECT.with(
+                    Preparations.chosenFor(new Preparations.Options("", "", true))),
                 true,
                 true));
   }

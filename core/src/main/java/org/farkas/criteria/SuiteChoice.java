@@ -30,7 +30,6 @@ final class SuiteChoice {
 
   private boolean minimal;
 
-
   SuiteChoice(Ledger ledger, SuitePlan.Sets sets, IntToLongFunction cost, Optional<Budget> exact) {
     this.exact = exact;
     this.minimal = exact.isPresent();
@@ -115,7 +114,8 @@ final class SuiteChoice {
     Map<Object, Integer> best = new HashMap<>();
     duties.forEach((test, own) -> own.forEach(duty -> best.merge(duty, drawback(test), Math::min)));
     duties.forEach(
-        (test, own) -> own.removeIf(duty -> duty instanceof Target && best.get(duty) < drawback(test)));
+        (test, own) ->
+            own.removeIf(duty -> duty instanceof Target && best.get(duty) < drawback(test)));
   }
 
   private int drawback(int test) {

@@ -97,11 +97,14 @@ public record SuitePlan(List<PlannedTest> tests, List<String> findings, boolean 
    * @param unclean their runs go wrong
    * @param instrumented only the instrumented text can run them
    * @param kept they stay, whatever they do; all of them clean
-   * @param drawbacks a grade above 0 for tests that a reviewer likes less; a target gets a test
-   *     of the lowest grade that it has
+   * @param drawbacks a grade above 0 for tests that a reviewer likes less; a target gets a test of
+   *     the lowest grade that it has
    */
   public record Sets(
-      Set<Integer> unclean, Set<Integer> instrumented, Set<Integer> kept, Map<Integer, Integer> drawbacks) {}
+      Set<Integer> unclean,
+      Set<Integer> instrumented,
+      Set<Integer> kept,
+      Map<Integer, Integer> drawbacks) {}
 
   /**
    * Plans a suite of tests of different kinds.

@@ -1,6 +1,5 @@
 package org.farkas.app.generate;
 
-import org.farkas.source.PreparedEntry;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -18,6 +17,7 @@ import org.farkas.search.Candidate;
 import org.farkas.search.Effort;
 import org.farkas.search.Finding;
 import org.farkas.search.StrategyResult;
+import org.farkas.source.PreparedEntry;
 import org.farkas.testcase.CppObstacles;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;

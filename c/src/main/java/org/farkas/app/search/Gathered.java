@@ -119,14 +119,14 @@ final class Gathered {
 
   static StrategyResult resultOf(Confirmer confirmer) {
     return new StrategyResult(
-            confirmer.candidates(),
-            confirmer.faults().findings(),
-            confirmer.faults().requiredPreconditions(),
-            confirmer.mismatches(),
-            List.of(),
-            Optional.empty(),
-            false,
-            new Effort(0, 0, confirmer.instructions(), 0, confirmer.nativeRuns()));
+        confirmer.candidates(),
+        confirmer.faults().findings(),
+        confirmer.faults().requiredPreconditions(),
+        confirmer.mismatches(),
+        List.of(),
+        Optional.empty(),
+        false,
+        new Effort(0, 0, confirmer.instructions(), 0, confirmer.nativeRuns()));
   }
 
   /** Adds one confirmed test under a new number. */

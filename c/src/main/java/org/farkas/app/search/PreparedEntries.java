@@ -1,11 +1,5 @@
 package org.farkas.app.search;
 
-import org.farkas.testcase.UsedMembers;
-import org.farkas.source.Constructor;
-import org.farkas.cfg.MemoryWrites;
-import java.util.Locale;
-import java.util.stream.IntStream;
-import java.util.function.Predicate;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,22 +10,24 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.base.DiagnosticException;
 import org.farkas.cfg.CallGraph;
+import org.farkas.cfg.MemoryWrites;
 import org.farkas.cfg.WrittenVariables;
 import org.farkas.frontend.clang.Program;
 import org.farkas.ir.Block;
-import org.farkas.ir.Instruction;
 import org.farkas.ir.Terminator;
-import org.farkas.ir.Value;
 import org.farkas.search.Precondition;
 import org.farkas.source.CType;
+import org.farkas.source.Constructor;
 import org.farkas.source.EntryRequest;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.HandleTypes;
@@ -41,6 +37,7 @@ import org.farkas.source.Preparations;
 import org.farkas.source.PreparedEntry;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
+import org.farkas.testcase.UsedMembers;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -61,9 +58,20 @@ public final class PreparedEntries {
   private static final int MAX_AUTOMATIC_OPERATIONS = 6;
   private static final long MAX_STRUCTURE_BYTES = 300L << 10;
   private static final Set<String> DESTRUCTORS =
-      Set.of("destroy", "free", "delete", "dispose", "unref", "deinit", "uninit", "cleanup", "fini");
+      Set.of(
+          "destroy", "free", "delete", "dispose", "unref", "deinit", "uninit", "cleanup", "fini");
   private static final Set<String> INSERTIONS =
-      Set.of("add", "insert", "push", "append", "prepend", "put", "enqueue", "feed", "write", "register");
+      Set.of(
+          "add",
+          "insert",
+          "push",
+          "append",
+          "prepend",
+          "put",
+          "enqueue",
+          "feed",
+          "write",
+          "register");
 
   private final Program program;
   private final SourceModel source;
@@ -117,7 +125,11 @@ public final class PreparedEntries {
         request
             .preparations()
             .optionsOf(each.name())
-            .filter(options -> options.automatic() || !options.setup().isEmpty() || !program.companions().isEmpty())
+            .filter(
+                options ->
+                    options.automatic()
+                        || !options.setup().isEmpty()
+                        || !program.companions().isEmpty())
             .ifPresent(options -> units.put(each, options));
       }
     }
@@ -167,7 +179,8 @@ public final class PreparedEntries {
     Set<String> functions = reach(entry.unit()).functions();
     long decisions =
         source.decisions().stream().filter(each -> functions.contains(each.function())).count();
-    return Math.clamp(1 + decisions / 2, 1, entry.constructors().isEmpty() ? 2 : PreparedEntry.MAX_STEPS);
+    return Math.clamp(
+        1 + decisions / 2, 1, entry.constructors().isEmpty() ? 2 : PreparedEntry.MAX_STEPS);
   }
 
   /** The calls without which no test can run: the user's setup, and those for opaque handles. */
@@ -267,7 +280,8 @@ public final class PreparedEntries {
       List<Constructor> found =
           constructors.stream().filter(each -> each.type().equals(type)).toList();
       found = preferred(found, each -> handles.takenBy(each.function()).isEmpty());
-      found = preferred(found, each -> Constructor.initialises(each.function()) || !type.complete());
+      found =
+          preferred(found, each -> Constructor.initialises(each.function()) || !type.complete());
       found = preferred(found, each -> !each.form().inPlace());
       List<Constructor> all = found;
       for (FunctionInfo each :
@@ -275,7 +289,8 @@ public final class PreparedEntries {
               .map(Constructor::function)
               .sorted(
                   // Of an opaque type the general constructor, otherwise the one with defaults.
-                  Comparator.comparing((FunctionInfo each) -> callsAnother(each, all) != type.complete())
+                  Comparator.comparing(
+                          (FunctionInfo each) -> callsAnother(each, all) != type.complete())
                       .thenComparingInt(each -> each.parameters().size()))
               .limit(most)
               .toList()) {
@@ -307,7 +322,9 @@ public final class PreparedEntries {
     Set<String> state =
         entry.setup().isEmpty() && !entry.automatic() ? Set.of() : reach(unit.name()).variables();
     Predicate<FunctionInfo> changes =
-        each -> !isDestructor(each) && (changesHandle(each, handles, built) || writes.toAny(each.name(), state));
+        each ->
+            !isDestructor(each)
+                && (changesHandle(each, handles, built) || writes.toAny(each.name(), state));
     List<String> operations = new ArrayList<>();
     if (again || changes.test(unit)) {
       operations.add(unit.name());
@@ -345,17 +362,25 @@ public final class PreparedEntries {
 
   /** A guess that saves time. A test that uses a freed handle is discarded anyway. */
   private static boolean isDestructor(FunctionInfo function) {
-    boolean removesElement = function.parameters().size() > 1 && Constructor.isNamed(function, Set.of("delete"));
+    boolean removesElement =
+        function.parameters().size() > 1 && Constructor.isNamed(function, Set.of("delete"));
     return !(function.type().result() instanceof CType.Pointer)
         && !function.name().toLowerCase(Locale.ROOT).contains("freertos")
         && !removesElement
         && Constructor.isNamed(function, DESTRUCTORS);
   }
 
-  private boolean changesHandle(FunctionInfo function, HandleTypes handles, Set<CType.Record> built) {
+  private boolean changesHandle(
+      FunctionInfo function, HandleTypes handles, Set<CType.Record> built) {
     List<CType> types = function.type().parameters();
     return IntStream.range(0, types.size())
-        .filter(i -> handles.of(types.get(i)).or(() -> handles.replacedThrough(function, i)).filter(built::contains).isPresent())
+        .filter(
+            i ->
+                handles
+                    .of(types.get(i))
+                    .or(() -> handles.replacedThrough(function, i))
+                    .filter(built::contains)
+                    .isPresent())
         .anyMatch(i -> !function.passedAsWritten() || writes.through(function.name(), i));
   }
 

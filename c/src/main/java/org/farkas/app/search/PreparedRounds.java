@@ -1,16 +1,12 @@
 package org.farkas.app.search;
 
-import org.farkas.strategy.calls.FaultProbes;
-import org.farkas.search.confirm.Faults;
-import java.util.function.UnaryOperator;
-import org.farkas.schedule.OptionalStep;
-import org.farkas.strategy.calls.CallSearch;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.Budget;
@@ -20,17 +16,21 @@ import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
 import org.farkas.model.OpenReason;
+import org.farkas.schedule.OptionalStep;
 import org.farkas.search.Candidate;
 import org.farkas.search.Finding;
 import org.farkas.search.RequiredPrecondition;
 import org.farkas.search.StrategyResult;
 import org.farkas.search.UnitTask;
 import org.farkas.search.confirm.Confirmer;
+import org.farkas.search.confirm.Faults;
 import org.farkas.search.portfolio.Strategy;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.Preparation;
 import org.farkas.source.PreparedEntry;
 import org.farkas.source.VolatileReads;
+import org.farkas.strategy.calls.CallSearch;
+import org.farkas.strategy.calls.FaultProbes;
 import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
 
@@ -46,8 +46,10 @@ final class PreparedRounds {
   /** The time for sequences that only replace tests with assigned states. */
   private static final long REPLACING_MILLIS = 200;
 
-  /** The number of fruitless sequences after which their search ends. */
-  private static final int PATIENCE = 1_000;
+  /** Fruitless sequences for each target: if nothing else covers it, and otherwise. */
+  private static final int PATIENCE = 300;
+
+  private static final int SHORT_PATIENCE = 20;
 
   private final UnitEntries unit;
   private final UnitTask task;
@@ -76,7 +78,10 @@ final class PreparedRounds {
 
   /** Searches; the ledger then has the verdicts. */
   StrategyResult run(List<Preparation> entries) {
-    boolean complete = entries.getFirst().entry().automatic() ? automatic(entries.getFirst()) : preparedFirst(entries);
+    boolean complete =
+        entries.getFirst().entry().automatic()
+            ? automatic(entries.getFirst())
+            : preparedFirst(entries);
     settleProofs();
     return gathered.result(ledger.undecided().isEmpty() || complete);
   }
@@ -90,20 +95,23 @@ final class PreparedRounds {
     boolean preferred = !entry.handles().isEmpty();
     List<InputVector> seeds = seedsOf(entry);
     if (!seeds.isEmpty()) {
-      gathered.add(withoutFaultsOfPreparation(next.search(through(entry).with(account(), budget, seeds))));
+      gathered.add(
+          withoutFaultsOfPreparation(next.search(through(entry).with(account(), budget, seeds))));
     }
     if (preferred) {
-      tryCalls(entry, account(), Route.share(budget, 2, 5), PATIENCE / 4);
+      tryCalls(entry, account(), Route.share(budget, 2, 5), SHORT_PATIENCE);
     }
     int built = gathered.cleanTests().size();
     boolean complete = direct(Route.share(budget, 2, 3), directSeeds(), "");
     boolean open = !account().undecided().isEmpty();
-    if (open || !assignedFindings().isEmpty() || (preferred && gathered.cleanTests().size() > built)) {
+    if (open
+        || !assignedFindings().isEmpty()
+        || (preferred && gathered.cleanTests().size() > built)) {
       tryCalls(
           entry,
           preferred ? accountOf(builtTests()) : account(),
           open ? Route.share(budget, 1, 2) : budget.slice(REPLACING_MILLIS),
-          open ? PATIENCE : PATIENCE / 4);
+          open ? PATIENCE : SHORT_PATIENCE);
     }
     if (preferred && !account().undecided().isEmpty() && budget.remainingMillis() > MIN_MILLIS) {
       UnitTask rest = through(entry).with(account(), Route.share(budget, 1, 2), List.of());
@@ -204,7 +212,8 @@ final class PreparedRounds {
       return;
     }
     UnitTask dense = through(entry).with(own, part, List.of());
-    UnitTask sparse = dense.with(dense.code().with(dense.options().withSparseArrays())).withoutProgress();
+    UnitTask sparse =
+        dense.with(dense.code().with(dense.options().withSparseArrays())).withoutProgress();
     Confirmer confirmer = Confirmer.of(dense.withoutProgress());
     OptionalStep.run(
         "the search for call sequences",

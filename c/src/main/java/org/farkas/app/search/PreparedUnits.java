@@ -42,7 +42,10 @@ public final class PreparedUnits {
     ShapeOptions last = given.inEachCall(unit, 1);
     ShapeOptions earlier = given.inEachCall(unit, Math.max(2, preparation.steps().size()));
     Map<String, ShapeOptions.Range> ranges = union(last.ranges(), earlier.ranges());
-    int repeats = preparation.entry().steps() == 1 && !preparation.entry().automatic() ? MAX_REPEATS_ALONE : MAX_REPEATS;
+    int repeats =
+        preparation.entry().steps() == 1 && !preparation.entry().automatic()
+            ? MAX_REPEATS_ALONE
+            : MAX_REPEATS;
     for (Preparation.Step step : preparation.steps()) {
       step.choice()
           .ifPresent(input -> ranges.put(input.parameter().name(), upTo(step.calls().size() - 1)));
@@ -54,7 +57,9 @@ public final class PreparedUnits {
             union(last.strings(), earlier.strings()),
             union(last.buffers(), earlier.buffers()),
             union(last.notNull(), earlier.notNull()),
-            given.globalsAreInputs() && preparation.entry().setup().isEmpty() && !preparation.entry().automatic())
+            given.globalsAreInputs()
+                && preparation.entry().setup().isEmpty()
+                && !preparation.entry().automatic())
         .with(last.aliases());
   }
 

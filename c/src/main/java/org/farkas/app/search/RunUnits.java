@@ -1,6 +1,5 @@
 package org.farkas.app.search;
 
-import org.farkas.source.PreparedEntry;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -23,6 +22,7 @@ import org.farkas.search.assume.VerdictAssumptions;
 import org.farkas.source.CallSequence;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.Preparation;
+import org.farkas.source.PreparedEntry;
 import org.farkas.source.RepeatedCalls;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VolatileReads;

@@ -45,7 +45,9 @@ record UnitEntries(RunUnits units, String function, GenerateOptions options, Cal
 
   /** Whether every test has to call a setup function. */
   boolean needsSetup() {
-    return preparations().stream().map(Preparation::entry).anyMatch(each -> !each.setup().isEmpty() && !each.automatic());
+    return preparations().stream()
+        .map(Preparation::entry)
+        .anyMatch(each -> !each.setup().isEmpty() && !each.automatic());
   }
 
   private UnitCode sliced(UnitCode whole) {

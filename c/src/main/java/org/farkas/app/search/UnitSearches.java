@@ -1,6 +1,5 @@
 package org.farkas.app.search;
 
-import org.farkas.strategy.calls.FaultProbes;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +25,7 @@ import org.farkas.search.confirm.Confirmer;
 import org.farkas.solve.chain.SolverStatistics;
 import org.farkas.strategy.allpaths.AllPathsSearch;
 import org.farkas.strategy.boundary.ObservableBoundaries;
+import org.farkas.strategy.calls.FaultProbes;
 import org.farkas.strategy.compaction.SuiteCompaction;
 import org.farkas.strategy.rows.CouplingAnalysis;
 import org.farkas.strategy.simplify.SuiteSimplifier;

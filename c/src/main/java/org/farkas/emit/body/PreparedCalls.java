@@ -1,8 +1,7 @@
 package org.farkas.emit.body;
 
-import org.farkas.testcase.PointerTarget;
-import java.util.Objects;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.farkas.emit.syntax.CodeText;
 import org.farkas.emit.syntax.Names;
@@ -16,6 +15,7 @@ import org.farkas.source.Preparation.Input;
 import org.farkas.source.Preparation.Output;
 import org.farkas.source.Preparation.Step;
 import org.farkas.testcase.InputVector;
+import org.farkas.testcase.PointerTarget;
 import org.jspecify.annotations.NullMarked;
 
 /** Writes the calls that a test makes before it calls the unit; see {@link Preparation}. */
@@ -41,7 +41,8 @@ final class PreparedCalls {
     this.names = names;
     this.handleNames =
         preparation.handles().stream()
-            .map(each -> each.storage().map(this::pointee).orElseGet(() -> names.fresh(each.name())))
+            .map(
+                each -> each.storage().map(this::pointee).orElseGet(() -> names.fresh(each.name())))
             .toList();
   }
 
@@ -85,7 +86,8 @@ final class PreparedCalls {
     if (!declared && !call.returns(handle)) {
       out.line(assignment + "NULL;");
     }
-    out.call((call.returns(handle) ? assignment : "") + call.function().name(), arguments(call), ";");
+    out.call(
+        (call.returns(handle) ? assignment : "") + call.function().name(), arguments(call), ";");
     if (compare && !handle.inPlace()) {
       out.line(OwnNames.mark("expect_not_null(%s);").formatted(name));
     }

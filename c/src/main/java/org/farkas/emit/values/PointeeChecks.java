@@ -105,7 +105,10 @@ public final class PointeeChecks {
           .bytes(pointer, from, from + known);
       return true;
     }
-    if (size == 0 || size > room || members > MAX_MEMBERS || scalars(element) > 2 * MAX_MEMBERS
+    if (size == 0
+        || size > room
+        || members > MAX_MEMBERS
+        || scalars(element) > 2 * MAX_MEMBERS
         || pointer.split("->", -1).length > MAX_DEPTH) {
       return false;
     }

@@ -278,7 +278,11 @@ public final class Machine {
   public Course course(InputVector inputs, long maxInstructions) {
     Ended run = end(inputs, maxInstructions, Optional.empty());
     return new Course(
-        run.end(), run.state().trace(), run.vouchedWords(), completed(run.state()).isEmpty(), run.state().instructions());
+        run.end(),
+        run.state().trace(),
+        run.vouchedWords(),
+        completed(run.state()).isEmpty(),
+        run.state().instructions());
   }
 
   /** The inputs with a plan for the first calls of each stub in their run, all of it zeros. */
@@ -326,7 +330,8 @@ public final class Machine {
    * @param vouchedWords how many words of the trace rest on no value that is only approximate; at
    *     least the trace's length if none does
    */
-  public record Course(PathEnd end, Trace trace, int vouchedWords, boolean stubsWriteOutputs, long instructions) {}
+  public record Course(
+      PathEnd end, Trace trace, int vouchedWords, boolean stubsWriteOutputs, long instructions) {}
 
   private record Ended(State state, PathEnd end, int vouchedWords) {}
 

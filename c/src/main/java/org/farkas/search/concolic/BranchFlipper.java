@@ -20,8 +20,8 @@ import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Solves for the branches that tests pass by (I. Yun et al., "QSYM", USENIX Security
- * 2018). A test runs symbolically, and each step of an undecided decision is negated in turn. 
+ * Solves for the branches that tests pass by (I. Yun et al., "QSYM", USENIX Security 2018). A test
+ * runs symbolically, and each step of an undecided decision is negated in turn.
  */
 @NullMarked
 public final class BranchFlipper {

@@ -1,18 +1,18 @@
 package org.farkas.search.confirm;
 
-import org.farkas.exec.semantics.UndefinedKind;
-import org.farkas.source.FunctionInfo;
 import java.util.HashSet;
-import org.farkas.exec.machine.PathEnd;
-import org.jspecify.annotations.NullMarked;
-import org.farkas.search.UnitTask;
-import org.farkas.source.CallSequence;
-import org.farkas.ir.Instruction;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.List;
+import org.farkas.exec.machine.PathEnd;
+import org.farkas.exec.semantics.UndefinedKind;
+import org.farkas.ir.Instruction;
 import org.farkas.ir.Module;
 import org.farkas.ir.Value;
+import org.farkas.search.UnitTask;
+import org.farkas.source.CallSequence;
+import org.farkas.source.FunctionInfo;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Finds the parameters that a function compares with NULL. Its author expects NULL there, so a
@@ -39,16 +39,19 @@ public final class NullChecks {
         .anyMatch(
             each ->
                 each instanceof Instruction.Compare compare
-                    && Set.of(parameter, new Value.Null()).equals(new HashSet<>(List.of(compare.left(), compare.right()))));
+                    && Set.of(parameter, new Value.Null())
+                        .equals(new HashSet<>(List.of(compare.left(), compare.right()))));
   }
 
   /** Whether a fault is the dereference of such a parameter, in the function that checks it. */
   static boolean contradict(UnitTask task, PathEnd.Undefined fault) {
-    Optional<FunctionInfo> unit = task.source().function(CallSequence.unitOf(task.function().name()));
+    Optional<FunctionInfo> unit =
+        task.source().function(CallSequence.unitOf(task.function().name()));
     if (unit.isEmpty() || fault.kind() != UndefinedKind.NULL_DEREFERENCE) {
       return false;
     }
-    List<String> names = unit.get().parameters().stream().map(FunctionInfo.Parameter::name).toList();
+    List<String> names =
+        unit.get().parameters().stream().map(FunctionInfo.Parameter::name).toList();
     int position = fault.guessedSubject().map(names::indexOf).orElse(-1);
     return position >= 0 && exist(task.module(), unit.get(), position);
   }

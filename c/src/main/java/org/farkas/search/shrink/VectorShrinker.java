@@ -1,7 +1,5 @@
 package org.farkas.search.shrink;
 
-import org.farkas.testcase.PreparedInputs;
-import java.util.function.UnaryOperator;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -11,6 +9,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.farkas.source.CType;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
@@ -18,6 +17,7 @@ import org.farkas.testcase.MainArguments;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.PointerSlot;
 import org.farkas.testcase.PointerTarget;
+import org.farkas.testcase.PreparedInputs;
 import org.farkas.testcase.ScalarCell;
 
 /**
@@ -178,7 +178,9 @@ public final class VectorShrinker {
         PointerSlot slot = object.slots().getFirst();
         ObjectValue value = best.values().get(object.id());
         InputVector valid = best.withValue(object.id(), slot.set(value, own));
-        if (!(slot.in(value) instanceof PointerTarget.Null) || attempt(valid) || attempt(planned.apply(valid))) {
+        if (!(slot.in(value) instanceof PointerTarget.Null)
+            || attempt(valid)
+            || attempt(planned.apply(valid))) {
           arguments.add(object.id());
         }
       }

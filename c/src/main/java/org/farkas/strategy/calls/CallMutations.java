@@ -73,7 +73,8 @@ final class CallMutations {
 
   /** Constructors and the unit with new arguments, and no operations. */
   InputVector fresh() {
-    InputVector inputs = new InputVector(layout, List.of(), valuesOf(donor()), List.of(), List.of());
+    InputVector inputs =
+        new InputVector(layout, List.of(), valuesOf(donor()), List.of(), List.of());
     for (Step step : preparation.steps()) {
       inputs = step.times().isPresent() ? withTimes(inputs, step, 0) : chosen(inputs, step);
     }
@@ -100,7 +101,9 @@ final class CallMutations {
       return chosen(inputs, step);
     }
     Input argument = arguments.get(random.nextInt(arguments.size()));
-    return choice < 7 ? withOtherCell(inputs, argument) : withLengths(rolled(inputs, argument), call);
+    return choice < 7
+        ? withOtherCell(inputs, argument)
+        : withLengths(rolled(inputs, argument), call);
   }
 
   /** The values of a test of another entry, wherever the inputs have the same names. */
@@ -170,7 +173,9 @@ final class CallMutations {
 
   /** A step with a new call. The first functions insert, and are chosen more often. */
   private InputVector chosen(InputVector inputs, Step step) {
-    int choice = random.nextInt(random.nextInt(3) == 0 ? Math.min(2, step.calls().size()) : step.calls().size());
+    int choice =
+        random.nextInt(
+            random.nextInt(3) == 0 ? Math.min(2, step.calls().size()) : step.calls().size());
     InputVector result = step.choice().map(each -> withNumber(inputs, each, choice)).orElse(inputs);
     return withArguments(withTimes(result, step, any(TIMES)), step.calls().get(choice));
   }
@@ -191,7 +196,9 @@ final class CallMutations {
       if (buffer != null && random.nextBoolean()) {
         ObjectValue contents = inputs.values().get(buffer.id());
         int length = buffer.terminated() ? 0 : (int) buffer.count();
-        while (buffer.terminated() && length < contents.sizeBytes() && contents.byteAt(length) != 0) {
+        while (buffer.terminated()
+            && length < contents.sizeBytes()
+            && contents.byteAt(length) != 0) {
           length++;
         }
         result = pair.withLength(result, length);
@@ -201,7 +208,10 @@ final class CallMutations {
   }
 
   private static List<Input> inputsOf(Call call) {
-    return call.arguments().stream().filter(Input.class::isInstance).map(Input.class::cast).toList();
+    return call.arguments().stream()
+        .filter(Input.class::isInstance)
+        .map(Input.class::cast)
+        .toList();
   }
 
   private InputVector rolled(InputVector inputs, Input argument) {
@@ -226,7 +236,8 @@ final class CallMutations {
       return rolled(inputs, argument);
     }
     ScalarCell cell = cells.get(random.nextInt(1 + random.nextInt(count)));
-    if (cell.bitWidth() > Long.SIZE || !object.slots().stream().noneMatch(PointerSlot::mayBeNumber)) {
+    if (cell.bitWidth() > Long.SIZE
+        || !object.slots().stream().noneMatch(PointerSlot::mayBeNumber)) {
       return rolled(inputs, argument);
     }
     ObjectValue value = inputs.values().get(object.id());
@@ -292,7 +303,8 @@ final class CallMutations {
     ObjectValue value =
         new ObjectValue(Arrays.copyOf(earlier.bytes(), own.sizeBytes()), own.pointers());
     for (PointerSlot slot : object.slots()) {
-      PointerTarget before = slot.offsetBytes() < earlier.sizeBytes() ? slot.in(earlier) : slot.in(own);
+      PointerTarget before =
+          slot.offsetBytes() < earlier.sizeBytes() ? slot.in(earlier) : slot.in(own);
       boolean same = !(before instanceof PointerTarget.Into) && slot.choices().contains(before);
       value = slot.set(value, same ? before : ownTarget(slot).orElse(slot.in(own)));
     }
@@ -301,7 +313,8 @@ final class CallMutations {
 
   private static Optional<PointerTarget> ownTarget(PointerSlot slot) {
     return slot.choices().stream()
-        .filter(each -> each instanceof PointerTarget.Into || each instanceof PointerTarget.Function)
+        .filter(
+            each -> each instanceof PointerTarget.Into || each instanceof PointerTarget.Function)
         .findFirst();
   }
 

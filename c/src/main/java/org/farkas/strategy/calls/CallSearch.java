@@ -1,9 +1,5 @@
 package org.farkas.strategy.calls;
 
-import org.farkas.model.RunEnd;
-import org.farkas.testcase.NativeRun;
-import org.farkas.expr.simplify.Simplifications;
-import org.farkas.solve.chain.SolverStatistics;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,13 +13,17 @@ import org.farkas.base.SourceSpan;
 import org.farkas.criteria.Ledger;
 import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.PathEnd;
+import org.farkas.expr.simplify.Simplifications;
+import org.farkas.model.RunEnd;
 import org.farkas.search.Effort;
 import org.farkas.search.UnitTask;
 import org.farkas.search.concolic.BranchFlipper;
 import org.farkas.search.confirm.Confirmer;
+import org.farkas.solve.chain.SolverStatistics;
 import org.farkas.source.Preparation;
 import org.farkas.testcase.ContractWalk;
 import org.farkas.testcase.InputVector;
+import org.farkas.testcase.NativeRun;
 import org.farkas.trace.Trace;
 import org.jspecify.annotations.NullMarked;
 
@@ -40,9 +40,11 @@ public final class CallSearch {
   /** The cost of laying out one input object for a run. */
   private static final long OBJECT_NANOS = 2_000;
 
-  private static final int RUNS_BETWEEN_FLIPS = 100;
+  private static final int RUNS_BETWEEN_FLIPS = 60;
   private static final long NATIVE_MILLIS = 50;
   private static final int MAX_ALIKE_FAILURES = 4;
+  private static final int MAX_GOALS = 10;
+  private static final int SUSPECT_WEIGHT = 3;
   private static final int MAX_PLANS = 3;
   private static final int MAX_FAILING_ALLOCATIONS = 4;
 
@@ -65,7 +67,9 @@ public final class CallSearch {
 
   private boolean callsStubs;
 
-  /** Whether a run has not ended. A failed assertion often spins, so the machine then goes first. */
+  /**
+   * Whether a run has not ended. A failed assertion often spins, so the machine then goes first.
+   */
   private boolean spins;
 
   private int runs;
@@ -95,13 +99,12 @@ public final class CallSearch {
    *
    * @param known tests and findings of the direct call or of shorter entries
    * @param suspects places of faults that it looks for even if all targets are covered
-   * @param patience after so many runs without progress it has stalled
+   * @param patience for each open target, the number of runs without progress after which it has
+   *     stalled
    */
   public void run(List<InputVector> known, Set<SourceSpan> suspects, int patience) {
     for (int i = 0;
-        !task.budget().exhausted()
-            && !(ledger.undecided().isEmpty() && faults.containsAll(suspects))
-            && (runs - lastGain < patience || (runs - lastFeature < patience / 4 && runs - lastGain < 4 * patience));
+        !task.budget().exhausted() && (i < known.size() || !hasStalled(suspects, patience));
         i++) {
       tryOut(i < known.size() ? mutations.adopted(parent(), known.get(i)) : next(known));
       if (i % RUNS_BETWEEN_FLIPS == RUNS_BETWEEN_FLIPS - 1
@@ -115,6 +118,15 @@ public final class CallSearch {
     DebugLog.log(
         "%d sequences with up to %d steps ran: %d did something new; %d targets are left",
         runs, preparation.entry().steps(), corpus.size(), ledger.undecided().size());
+  }
+
+  /** More goals earn more runs, and so does a corpus that still grows. */
+  private boolean hasStalled(Set<SourceSpan> suspects, int patience) {
+    long goals =
+        ledger.undecided().size()
+            + SUSPECT_WEIGHT * suspects.stream().filter(each -> !faults.contains(each)).count();
+    long limit = patience * Math.min(goals, MAX_GOALS);
+    return runs - lastGain >= (runs - lastFeature < limit / 4 ? 3 * limit : limit);
   }
 
   private InputVector next(List<InputVector> known) {
@@ -155,8 +167,10 @@ public final class CallSearch {
     spins |= run.end() instanceof PathEnd.Cut cut && cut.limit() == PathEnd.Limit.REPEATED_STATE;
     if (!returns(run)) {
       report(inputs, run);
-    } else if ((addFeatures(run.trace(), features) || corpus.isEmpty() || ledger.preview(run.trace()).addsSomething())
-        && ContractWalk.keeps(inputs, task.options())) {
+    } else if ((addFeatures(run.trace(), features)
+            || corpus.isEmpty()
+            || ledger.preview(run.trace()).addsSomething())
+        && isAllowed(inputs)) {
       lastFeature = runs;
       keep(callsStubs ? machine.withCalls(inputs, MAX_INSTRUCTIONS) : inputs);
       if (confirm(inputs, run)) {
@@ -173,7 +187,8 @@ public final class CallSearch {
     callsStubs |= run.stubCalls().values().stream().anyMatch(count -> count > 0);
     Trace trace = run.trace();
     if (run.end().kind() != RunEnd.Kind.RETURNED) {
-      return trace.size() > 0 && failures.merge(trace.word(trace.size() - 1), 1, Integer::sum) <= MAX_ALIKE_FAILURES;
+      return trace.size() > 0
+          && failures.merge(trace.word(trace.size() - 1), 1, Integer::sum) <= MAX_ALIKE_FAILURES;
     }
     return addFeatures(trace, nativeFeatures) || !ledger.preview(trace).newlyCovered().isEmpty();
   }
@@ -190,7 +205,9 @@ public final class CallSearch {
     boolean gained =
         credit.addsSomething()
             && confirmer.confirm(
-                shortened(inputs, other -> returns(other) && adds(ledger.preview(other.trace()), credit)));
+                shortened(
+                    inputs,
+                    other -> returns(other) && adds(ledger.preview(other.trace()), credit)));
     lastGain = gained ? runs : lastGain;
     return gained;
   }
@@ -207,7 +224,11 @@ public final class CallSearch {
     for (int i = Math.max(0, count - MAX_FAILING_ALLOCATIONS); i < count; i++) {
       InputVector failing =
           new InputVector(
-              inputs.layout(), inputs.dynamicObjects(), inputs.values(), inputs.stubCalls(), List.of(i));
+              inputs.layout(),
+              inputs.dynamicObjects(),
+              inputs.values(),
+              inputs.stubCalls(),
+              List.of(i));
       Machine.Course run = course(failing);
       if (returns(run)) {
         confirm(failing, run);
@@ -223,7 +244,7 @@ public final class CallSearch {
         && fault.guessedSubject().isEmpty()
         && inUnit.test(fault.where())
         && !faults.contains(fault.where())
-        && ContractWalk.keeps(inputs, task.options())
+        && isAllowed(inputs)
         && faults.add(fault.where())) {
       confirmer.confirmFault(
           shortened(
@@ -249,7 +270,7 @@ public final class CallSearch {
       }
     }
     InputVector plain = mutations.withoutUnused(inputs);
-    return ContractWalk.keeps(plain, task.options()) ? plain : inputs;
+    return isAllowed(plain) ? plain : inputs;
   }
 
   /** A feature is a word of the trace with the magnitude of its number of occurrences. */
@@ -260,8 +281,14 @@ public final class CallSearch {
     }
     int before = features.size();
     counts.forEach(
-        (word, count) -> features.add(((long) word << Byte.SIZE) + Integer.numberOfLeadingZeros(count)));
+        (word, count) ->
+            features.add(((long) word << Byte.SIZE) + Integer.numberOfLeadingZeros(count)));
     return features.size() > before;
+  }
+
+  /** An automatic entry has no options of the user's to obey. */
+  private boolean isAllowed(InputVector inputs) {
+    return preparation.entry().automatic() || ContractWalk.keeps(inputs, task.options());
   }
 
   private static boolean returns(Machine.Course run) {

@@ -1,33 +1,32 @@
 package org.farkas.strategy.calls;
 
-import org.farkas.testcase.ObjectValue;
-import org.farkas.source.Preparation;
-import org.farkas.expr.simplify.Simplifications;
-import org.farkas.testcase.ScalarCell;
-import org.farkas.search.confirm.NullChecks;
-import org.farkas.schedule.OptionalStep;
-import org.farkas.source.CType;
-import org.farkas.exec.machine.PathEnd;
-import org.farkas.source.CallSequence;
 import java.util.Arrays;
-import org.farkas.search.Effort;
-import java.util.stream.IntStream;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import org.farkas.base.Budget;
+import org.farkas.exec.machine.Machine;
+import org.farkas.exec.machine.PathEnd;
+import org.farkas.exec.semantics.UndefinedKind;
+import org.farkas.expr.simplify.Simplifications;
+import org.farkas.schedule.OptionalStep;
+import org.farkas.search.Candidate;
+import org.farkas.search.Effort;
+import org.farkas.search.UnitTask;
+import org.farkas.search.confirm.Confirmer;
+import org.farkas.search.confirm.NullChecks;
+import org.farkas.source.CType;
+import org.farkas.source.CallSequence;
+import org.farkas.source.FunctionInfo;
+import org.farkas.source.Language;
+import org.farkas.source.Preparation;
+import org.farkas.testcase.InputObject;
+import org.farkas.testcase.InputVector;
+import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.PointerSlot;
 import org.farkas.testcase.PointerTarget;
-import org.farkas.testcase.InputObject;
-import org.farkas.search.confirm.Confirmer;
-import org.farkas.exec.semantics.UndefinedKind;
-import org.farkas.exec.machine.Machine;
-import java.util.List;
-import org.farkas.base.Budget;
-import org.farkas.source.FunctionInfo;
-import org.farkas.testcase.InputVector;
+import org.farkas.testcase.ScalarCell;
 import org.jspecify.annotations.NullMarked;
-import org.farkas.search.UnitTask;
-import org.farkas.search.confirm.Faults;
-import org.farkas.source.Language;
-import org.farkas.search.Candidate;
 
 /**
  * Looks for faults near the tests of a public function. Coverage does not lead to them: it needs no
@@ -65,7 +64,8 @@ public final class FaultProbes {
     Optional<Preparation.Call> last =
         Preparation.named(task.function().name(), task.source()).map(Preparation::last);
     FunctionInfo unit = last.map(Preparation.Call::function).orElse(task.function());
-    boolean described = last.isEmpty() ? task.options().speaksOfInputs() : !task.options().lengths().isEmpty();
+    boolean described =
+        last.isEmpty() ? task.options().speaksOfInputs() : !task.options().lengths().isEmpty();
     if (task.source().language() != Language.C
         || unit.fileLocal()
         || unit.name().equals("main")
@@ -129,9 +129,18 @@ public final class FaultProbes {
     for (long length = Math.min(buffer.count(), MAX_SHORT_LENGTH); length > 0; length--) {
       InputObject exact =
           new InputObject(
-              buffer.id(), buffer.origin(), buffer.name(), buffer.elementType(), length, false, false, false, List.of());
+              buffer.id(),
+              buffer.origin(),
+              buffer.name(),
+              buffer.elementType(),
+              length,
+              false,
+              false,
+              false,
+              List.of());
       ObjectValue cut =
-          new ObjectValue(Arrays.copyOf(contents.bytes(), (int) exact.sizeBytes()), contents.pointers());
+          new ObjectValue(
+              Arrays.copyOf(contents.bytes(), (int) exact.sizeBytes()), contents.pointers());
       // A string with a length may still be meant to have its terminator.
       InputVector inputs =
           pair.withLength(test.with(exact, cut), buffer.terminated() ? length - 1 : length);

@@ -1,6 +1,5 @@
 package org.farkas.strategy.fuzz;
 
-import org.farkas.search.concolic.BranchFlipper;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -20,6 +19,7 @@ import org.farkas.search.Candidate;
 import org.farkas.search.OpenLabels;
 import org.farkas.search.Precondition;
 import org.farkas.search.UnitTask;
+import org.farkas.search.concolic.BranchFlipper;
 import org.farkas.search.confirm.Confirmer;
 import org.farkas.search.random.SeedVectors;
 import org.farkas.search.spi.Search;

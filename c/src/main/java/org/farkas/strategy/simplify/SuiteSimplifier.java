@@ -1,6 +1,5 @@
 package org.farkas.strategy.simplify;
 
-import org.farkas.source.Language;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -29,6 +28,7 @@ import org.farkas.search.confirm.RunComparison;
 import org.farkas.search.shrink.PlainValues;
 import org.farkas.search.shrink.UnusedInputs;
 import org.farkas.search.shrink.VectorShrinker;
+import org.farkas.source.Language;
 import org.farkas.source.Postcondition;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
@@ -212,9 +212,7 @@ public final class SuiteSimplifier {
     long bytes = inputs.values().stream().mapToLong(value -> value.sizeBytes()).sum();
     Predicate<InputVector> holds = candidate -> !budget.exhausted() && holds(candidate, essence);
     InputVector simpler =
-        bytes > MAX_INPUT_BYTES || !holds.test(inputs)
-            ? inputs
-            : shrinker(inputs, holds).shrink();
+        bytes > MAX_INPUT_BYTES || !holds.test(inputs) ? inputs : shrinker(inputs, holds).shrink();
     boolean thin = isDense(simpler) || (bytes > MAX_INPUT_BYTES && !budget.exhausted());
     return thin ? thinned(simpler, essence) : simpler;
   }

@@ -1,13 +1,12 @@
 package org.farkas.strategy.strengthen;
 
-import java.util.Set;
-import org.farkas.testcase.PreparedInputs;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.LongStream;
 import org.farkas.source.CppArgument;
 import org.farkas.source.CppArgument.Instance;
@@ -20,6 +19,7 @@ import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
+import org.farkas.testcase.PreparedInputs;
 import org.farkas.testcase.ScalarCell;
 import org.jspecify.annotations.NullMarked;
 

@@ -1,12 +1,11 @@
 package org.farkas.strategy.strengthen;
 
-import java.util.Set;
-import org.farkas.testcase.PreparedInputs;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Set;
 import org.farkas.source.CType;
 import org.farkas.source.SourceModel;
 import org.farkas.strategy.strengthen.Judge.Baseline;
@@ -15,6 +14,7 @@ import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.PointerSlot;
 import org.farkas.testcase.PointerTarget;
+import org.farkas.testcase.PreparedInputs;
 import org.farkas.testcase.ScalarCell;
 import org.jspecify.annotations.NullMarked;
 
@@ -121,7 +121,8 @@ final class UsedInputs {
       InputObject object = inputs.object(id);
       BitSet accessed = accessed(test, id);
       for (PointerSlot slot : varies(object) ? object.slots() : List.<PointerSlot>of()) {
-        if (slot.choices().size() > 1 && !unused.contains(id)
+        if (slot.choices().size() > 1
+            && !unused.contains(id)
             && (isPassed(object) || accessed.get(Math.toIntExact(slot.offsetBytes())))) {
           used.add(new Pointer(id, slot));
         }

@@ -23,7 +23,8 @@ public record FileCoverage(
   }
 
   FileCoverage withLikelyFindings() {
-    return new FileCoverage(name, source, functions, sites, findings.stream().filter(Fault::likely).toList());
+    return new FileCoverage(
+        name, source, functions, sites, findings.stream().filter(Fault::likely).toList());
   }
 
   public Counts counts() {

@@ -1,22 +1,22 @@
 package org.farkas.app.project.findings;
 
-import java.util.HashSet;
-import org.farkas.exec.machine.PathEnd;
-import java.util.Set;
-import org.farkas.testcase.PointerSlot;
-import org.farkas.testcase.PreparedInputs;
-import java.util.stream.IntStream;
 import java.util.ArrayList;
-import org.farkas.testcase.ScalarCell;
-import org.farkas.testcase.PointerTarget;
+import java.util.HashSet;
 import java.util.List;
-import org.farkas.testcase.InputObject;
-import org.farkas.testcase.ObjectValue;
-import org.jspecify.annotations.NullMarked;
-import org.farkas.testcase.InputVector;
-import org.farkas.search.Finding;
+import java.util.Set;
+import java.util.stream.IntStream;
 import org.farkas.exec.machine.Machine;
+import org.farkas.exec.machine.PathEnd;
+import org.farkas.search.Finding;
 import org.farkas.source.CType;
+import org.farkas.testcase.InputObject;
+import org.farkas.testcase.InputVector;
+import org.farkas.testcase.ObjectValue;
+import org.farkas.testcase.PointerSlot;
+import org.farkas.testcase.PointerTarget;
+import org.farkas.testcase.PreparedInputs;
+import org.farkas.testcase.ScalarCell;
+import org.jspecify.annotations.NullMarked;
 
 /** Tells whether a fault depends on variables or structures that its test assigns. */
 @NullMarked
@@ -42,7 +42,13 @@ final class AssumedState {
         ScalarCell.of(object).forEach(cell -> cell.put(bytes, 1));
         value = new ObjectValue(bytes, value.pointers());
         for (PointerSlot slot : object.slots()) {
-          value = slot.set(value, slot.choices().stream().filter(AssumedState::isValid).findFirst().orElse(new PointerTarget.Null()));
+          value =
+              slot.set(
+                  value,
+                  slot.choices().stream()
+                      .filter(AssumedState::isValid)
+                      .findFirst()
+                      .orElse(new PointerTarget.Null()));
         }
         ones = ones.withValue(object.id(), value);
       }
@@ -78,7 +84,8 @@ final class AssumedState {
     Set<Integer> ids = new HashSet<>();
     List<InputObject> found = new ArrayList<>();
     inputs.layout().objects().stream()
-        .filter(each -> !(each.origin() instanceof InputObject.Pointee) && !unused.contains(each.id()))
+        .filter(
+            each -> !(each.origin() instanceof InputObject.Pointee) && !unused.contains(each.id()))
         .filter(each -> !(each.origin() instanceof InputObject.InitialVariable))
         .forEach(found::add);
     found.forEach(each -> ids.add(each.id()));

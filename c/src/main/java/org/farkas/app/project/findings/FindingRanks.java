@@ -1,32 +1,32 @@
 package org.farkas.app.project.findings;
 
-import org.farkas.app.generate.InputListing;
-import org.farkas.source.Preparation;
 import java.util.Collections;
-import org.farkas.testcase.ScalarCell;
-import org.farkas.source.CallSequence;
-import org.farkas.search.shrink.PlainValues;
-import org.farkas.testcase.StubNames;
-import org.farkas.exec.library.LengthNames;
 import java.util.HashMap;
-import org.farkas.testcase.InputVector;
-import java.util.stream.IntStream;
-import org.farkas.exec.semantics.UndefinedKind;
-import java.util.function.Predicate;
-import org.farkas.report.InputValue;
-import org.farkas.exec.machine.Machine;
-import org.farkas.source.FunctionInfo;
 import java.util.Map;
-import org.farkas.app.c.ClangEngine;
 import java.util.Set;
-import org.farkas.testcase.InputObject;
-import org.jspecify.annotations.NullMarked;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.farkas.app.c.ClangEngine;
+import org.farkas.app.generate.InputListing;
+import org.farkas.exec.library.LengthNames;
+import org.farkas.exec.machine.Machine;
+import org.farkas.exec.semantics.UndefinedKind;
+import org.farkas.report.InputValue;
 import org.farkas.report.ModuleReport.Rank;
 import org.farkas.search.Finding;
 import org.farkas.search.confirm.Faults;
+import org.farkas.search.shrink.PlainValues;
 import org.farkas.source.CType;
+import org.farkas.source.CallSequence;
 import org.farkas.source.Constructor;
+import org.farkas.source.FunctionInfo;
+import org.farkas.source.Preparation;
+import org.farkas.testcase.InputObject;
+import org.farkas.testcase.InputVector;
+import org.farkas.testcase.ScalarCell;
+import org.farkas.testcase.StubNames;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Ranks a finding by the least likely thing that it needs. Its inputs are simplified, so a value
@@ -78,7 +78,9 @@ public final class FindingRanks {
     if (!callsStubs(finding)) {
       return rank;
     }
-    return (rank == Rank.FAULT ? withRealCallees.test(finding) : !needsStubResults(finding)) ? rank : Rank.STUB;
+    return (rank == Rank.FAULT ? withRealCallees.test(finding) : !needsStubResults(finding))
+        ? rank
+        : Rank.STUB;
   }
 
   private Rank ofCalls(Finding finding, FunctionInfo unit) {
@@ -102,7 +104,10 @@ public final class FindingRanks {
         .anyMatch(
             step ->
                 step.calls().getFirst().arguments().stream()
-                    .anyMatch(each -> each instanceof Preparation.Handle && !each.equals(step.builds().get())));
+                    .anyMatch(
+                        each ->
+                            each instanceof Preparation.Handle
+                                && !each.equals(step.builds().get())));
   }
 
   private static boolean callsStubs(Finding finding) {
@@ -117,19 +122,23 @@ public final class FindingRanks {
         || inputs.dynamicObjects().stream()
             .filter(each -> !isCallback(each))
             .map(each -> inputs.values().get(each.id()))
-            .anyMatch(value -> IntStream.range(0, value.sizeBytes()).anyMatch(i -> value.byteAt(i) != 0));
+            .anyMatch(
+                value -> IntStream.range(0, value.sizeBytes()).anyMatch(i -> value.byteAt(i) != 0));
   }
 
   /** A function that the caller passes, such as one that compares keys, may return 1 or -1. */
   private static boolean isCallback(InputObject object) {
-    return object.origin() instanceof InputObject.StubResult result && StubNames.isPointerStub(result.function());
+    return object.origin() instanceof InputObject.StubResult result
+        && StubNames.isPointerStub(result.function());
   }
 
   /** A size that wraps before an allocation gives a block that is too small. */
   private boolean overflowsSize(Finding finding, FunctionInfo unit) {
     return finding.kind().equals(UndefinedKind.SIGNED_OVERFLOW.label())
         && !Collections.disjoint(engine.calls().directCallees(unit.name()), ALLOCATORS)
-        && arguments(finding, unit).anyMatch(each -> LengthNames.isLength(each.name()) && number(finding, each) >= EXTREME);
+        && arguments(finding, unit)
+            .anyMatch(
+                each -> LengthNames.isLength(each.name()) && number(finding, each) >= EXTREME);
   }
 
   /** A negative number, or a value that its enumeration lacks. */
@@ -145,17 +154,22 @@ public final class FindingRanks {
 
   private static Stream<InputObject> arguments(Finding finding, FunctionInfo unit) {
     return finding.inputs().layout().objects().stream()
-        .filter(each -> each.origin() instanceof InputObject.Parameter(int index) && index < unit.parameters().size());
+        .filter(
+            each ->
+                each.origin() instanceof InputObject.Parameter(int index)
+                    && index < unit.parameters().size());
   }
 
   /** The value of an integer; 0 for any other object. */
   private static double number(Finding finding, InputObject object) {
-    if (!(object.elementType() instanceof CType.Int || object.elementType() instanceof CType.Enumeration)
+    if (!(object.elementType() instanceof CType.Int
+            || object.elementType() instanceof CType.Enumeration)
         || object.sizeBytes() > Long.BYTES) {
       return 0;
     }
     ScalarCell cell = ScalarCell.of(object).getFirst();
-    return PlainValues.integer(cell, cell.get(finding.inputs().values().get(object.id()))).doubleValue();
+    return PlainValues.integer(cell, cell.get(finding.inputs().values().get(object.id())))
+        .doubleValue();
   }
 
   private static boolean isExtreme(InputValue value) {

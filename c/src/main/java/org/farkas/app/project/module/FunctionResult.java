@@ -97,5 +97,4 @@ record FunctionResult(
         .filter(each -> seen.add(key.apply(each)))
         .toList();
   }
-
 }

@@ -1,6 +1,5 @@
 package org.farkas.app.project.module;
 
-import org.farkas.source.PreparedEntry;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,6 +45,7 @@ import org.farkas.search.UnitCode;
 import org.farkas.search.portfolio.Strategy;
 import org.farkas.source.CppFunction;
 import org.farkas.source.Language;
+import org.farkas.source.PreparedEntry;
 import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
 

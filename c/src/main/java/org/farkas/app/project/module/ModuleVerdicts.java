@@ -1,6 +1,5 @@
 package org.farkas.app.project.module;
 
-import org.farkas.app.project.findings.FindingRanks;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -9,6 +8,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.farkas.app.project.findings.FindingRanks;
 import org.farkas.base.SourceSpan;
 import org.farkas.certificate.Certificate;
 import org.farkas.criteria.Ledger;

@@ -1,7 +1,5 @@
 package org.farkas.app.project.module;
 
-import org.farkas.search.Finding;
-import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -9,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.farkas.base.SourceSpan;
 import org.farkas.certificate.Certificate;
 import org.farkas.criteria.Ledger;
@@ -16,6 +15,7 @@ import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
 import org.farkas.model.OpenReason;
 import org.farkas.search.Candidate;
+import org.farkas.search.Finding;
 import org.farkas.search.ReplayMismatch;
 import org.farkas.search.RequiredPrecondition;
 import org.farkas.search.StrategyResult;
@@ -95,7 +95,8 @@ final class PassMerge {
     }
     return new FunctionResult(
         FunctionResult.numbered(tests),
-        Finding.distinct(Stream.concat(before.findings().stream(), found.findings().stream()).toList()),
+        Finding.distinct(
+            Stream.concat(before.findings().stream(), found.findings().stream()).toList()),
         FunctionResult.union(
             before.preconditions(), found.requiredPreconditions(), RequiredPrecondition::subject),
         FunctionResult.union(before.mismatches(), found.mismatches(), ReplayMismatch::message),
