@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.farkas.trace.TraceSketch.trace;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.farkas.criteria.SuitePlan.PlannedTest;
@@ -49,7 +50,7 @@ class SuitePlanTest {
     ledger.credit(2, trace("c0+"));
     ledger.credit(3, trace("c1+"));
     ledger.credit(4, trace("c0-"));
-    SuitePlan.Sets sets = new SuitePlan.Sets(Set.of(), Set.of(), Set.of(), Set.of(1, 4));
+    SuitePlan.Sets sets = new SuitePlan.Sets(Set.of(), Set.of(), Set.of(), Map.of(1, 1, 4, 1));
     SuitePlan plan =
         SuitePlan.of(
             ledger, sets, ledger.source().decisions(), _ -> 1, List.of(), Optional.empty());
@@ -76,7 +77,7 @@ class SuitePlanTest {
     ledger.credit(2, trace("c0-"));
     ledger.credit(3, trace("c0- c0+ c1- b2 c2+ c3+ e2+")); // would do alone for much
     ledger.credit(4, trace("c0- c0+ c1+"));
-    SuitePlan.Sets sets = new SuitePlan.Sets(Set.of(), Set.of(3, 4), Set.of(), Set.of());
+    SuitePlan.Sets sets = new SuitePlan.Sets(Set.of(), Set.of(3, 4), Set.of(), Map.of());
     SuitePlan plan =
         SuitePlan.of(
             ledger, sets, ledger.source().decisions(), _ -> 1, List.of(), Optional.empty());

@@ -97,7 +97,7 @@ class SubjectTest {
   private record ToyOutcome(Subject.Unit unit, SearchResult found) implements UnitOutcome {
     @Override
     public SuitePlan plan() {
-      return found.plan(unit.ledger(), unit.decisions(), Set.of(), Set.of(), Optional.empty());
+      return found.plan(unit.ledger(), unit.decisions(), Set.of(), Map.of(), Optional.empty());
     }
 
     @Override

@@ -145,7 +145,8 @@ public final class CallSearch {
     if (corpus.isEmpty() || random.nextInt(20) == 0) {
       return mutations.fresh();
     }
-    return corpus.get(Math.max(random.nextInt(corpus.size()), random.nextInt(corpus.size())));
+    int one = random.nextInt(corpus.size());
+    return corpus.get(Math.max(one, random.nextInt(corpus.size())));
   }
 
   private void tryOut(InputVector given) {
