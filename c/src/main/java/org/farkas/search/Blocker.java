@@ -10,6 +10,7 @@ import org.farkas.ir.CodePoint;
 import org.farkas.model.Assumption;
 import org.farkas.model.OpenReason;
 import org.farkas.model.Remedy;
+import org.farkas.testcase.StubNames;
 import org.farkas.trace.ConditionOutcome;
 
 /**
@@ -59,6 +60,9 @@ public record Blocker(
 
   private static OpenReason approximation(Assumption assumption) {
     OpenReason reason = new OpenReason.Approximation(assumption.detail());
+    if (assumption.kind() == Assumption.Kind.STUB_OUTPUT) {
+      return reason.withRemedy(Remedy.ofStub(StubNames.nameForUser(assumption.subject())));
+    }
     return assumption.kind() == Assumption.Kind.ADDRESS
         ? reason.withRemedy(Remedy.Kind.NONE)
         : reason;

@@ -26,6 +26,8 @@ public record InputLayout(
     Map<String, Long> stubCapacities) {
   private static final Pattern CALL = Pattern.compile("\\(\\)#\\d+");
 
+  private static final Pattern STUB = Pattern.compile("(\\w+)\\(\\)|argument \\d+ of (\\w+)");
+
   /** What assumptions about {@code openedCapacity} call the streams. */
   public static final String OPENED = "opened files";
 
@@ -53,6 +55,14 @@ public record InputLayout(
   public static Optional<String> stubPath(String path) {
     String ofAllCalls = CALL.matcher(path).replaceFirst("()");
     return ofAllCalls.contains("()") ? Optional.of(ofAllCalls) : Optional.empty();
+  }
+
+  /** The stub whose result or output an input is, or is reached from. */
+  public static Optional<String> stubOf(String path) {
+    return STUB.matcher(path)
+        .results()
+        .findFirst()
+        .map(match -> match.group(match.group(1) == null ? 2 : 1));
   }
 
   /** Elements behind a pointer that a stub returns, if there are more than at first. */

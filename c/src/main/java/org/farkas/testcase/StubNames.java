@@ -15,6 +15,16 @@ public final class StubNames {
     return PREFIX + Integer.toHexString(key.toString().hashCode());
   }
 
+  /** A stub's name in results; empty for that of a function pointer, which the source lacks. */
+  public static String nameForUser(String function) {
+    return isPointerStub(function) ? "" : function;
+  }
+
+  /** A stub as the subject of a sentence. */
+  public static String describe(String function) {
+    return "the stub of " + (isPointerStub(function) ? "a function pointer" : function + "()");
+  }
+
   public static boolean isPointerStub(String function) {
     return function.startsWith(PREFIX);
   }

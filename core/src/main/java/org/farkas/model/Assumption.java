@@ -158,6 +158,8 @@ public record Assumption(
     NO_UNDEFINED_BEHAVIOUR,
     /** Anything that Farkas could not represent exactly; named in the detail. */
     APPROXIMATION,
+    /** A value that the stub named by the subject may write, but that no test can plan. */
+    STUB_OUTPUT,
     /** Where in memory an object lies: another in every program that is built, or run. */
     ADDRESS;
 
@@ -174,7 +176,7 @@ public record Assumption(
 
   /** Whether it is about a value that Farkas does not know exactly. */
   public boolean isApproximation() {
-    return kind == Kind.APPROXIMATION || kind == Kind.ADDRESS;
+    return kind == Kind.APPROXIMATION || kind == Kind.STUB_OUTPUT || kind == Kind.ADDRESS;
   }
 
   /**

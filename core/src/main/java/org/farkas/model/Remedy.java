@@ -7,7 +7,7 @@ import org.jspecify.annotations.NullMarked;
 /**
  * What may cover an open target. Reports choose their advice by it.
  *
- * @param input the pointer whose size is to be given; else empty
+ * @param input the pointer whose size is to be given, the stub, or the invalid input; else empty
  * @param function whose section of {@code farkas.yaml} takes the option; empty for the command line
  */
 @NullMarked
@@ -22,11 +22,18 @@ public record Remedy(Kind kind, String input, String function) {
     CALLS,
     TARGET,
     ACCEPT,
+    CALLEE,
+    STATE,
     NONE
   }
 
   public static Remedy of(Kind kind) {
     return new Remedy(kind, "", "");
+  }
+
+  /** The real function instead of its stub. */
+  public static Remedy ofStub(String function) {
+    return new Remedy(Kind.CALLEE, function, "");
   }
 
   /** The name of the option for a length, a string or an alias. */

@@ -75,6 +75,14 @@ public final class CResult implements ResultLanguage {
   @Override
   public String advice(OpenReason.Kind kind, Remedy remedy) {
     String narrow = ofFunction("--range X=LOW..HIGH", "'range'") + " to narrow the inputs";
+    if (remedy.kind() == Remedy.Kind.CALLEE) {
+      return remedy.input().isEmpty()
+          ? setUp("sets the function pointer")
+          : link("to run the real " + remedy.input() + "()");
+    }
+    if (remedy.kind() == Remedy.Kind.STATE) {
+      return setUp("builds a valid '" + remedy.input() + "'");
+    }
     return switch (kind) {
       case BUDGET -> "a longer --budget, such as --budget 2m; or " + narrow;
       case BOUND -> forBound(remedy);
@@ -122,7 +130,7 @@ public final class CResult implements ResultLanguage {
                   + ", so that a test can call the function several times"
               : JUSTIFY;
       case LARGER_INPUT -> "a longer --budget; else " + JUSTIFY;
-      case GENERAL, TARGET, ACCEPT, NONE ->
+      case GENERAL, TARGET, ACCEPT, CALLEE, STATE, NONE ->
           ofFunction("--range X=LOW..HIGH or --length P=N", "'range' or 'length'")
               + " to limit loops and inputs, or a longer --budget";
     };
@@ -131,6 +139,13 @@ public final class CResult implements ResultLanguage {
   private boolean hasUnknownCompiler() {
     List<String> flags = inputs.path("flags").valueStream().map(JsonNode::asText).toList();
     return NotModelled.unknownCompiler(flags).isPresent();
+  }
+
+  private String setUp(String purpose) {
+    String option = ofFunction("--setup FUNCTION", "'setup'");
+    return plainC
+        ? "%s, with a function that %s; else %s".formatted(option, purpose, JUSTIFY)
+        : JUSTIFY;
   }
 
   private String link(String when) {

@@ -3,6 +3,7 @@ package org.farkas.exec.machine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.farkas.exec.library.LibraryNames;
 import org.farkas.exec.machine.Alternative.Kind;
 import org.farkas.exec.machine.Alternative.Side;
 import org.farkas.exec.semantics.Requirement;
@@ -10,6 +11,7 @@ import org.farkas.exec.semantics.UndefinedKind;
 import org.farkas.expr.Term;
 import org.farkas.ir.CodePoint;
 import org.farkas.model.Assumption;
+import org.farkas.testcase.StubNames;
 
 /**
  * Questions that the inputs decide. What the path already answers is simply returned. Anything else
@@ -219,11 +221,26 @@ final class Decisions {
     }
     taint.suggestValues(x.state);
     x.placements.requireIndependent(condition);
+    Optional<String> stub =
+        taint
+            .writer()
+            .filter(name -> !taint.addresses() && isStub(name))
+            .map(LibraryNames::spelled);
+    if (stub.isPresent()) {
+      String detail =
+          StubNames.describe(stub.get()) + " cannot write a value that a decision depends on";
+      return Optional.of(new Assumption(Assumption.Kind.STUB_OUTPUT, stub.get(), detail, false));
+    }
     return Optional.of(
         new Assumption(
             taint.addresses() ? Assumption.Kind.ADDRESS : Assumption.Kind.APPROXIMATION,
             "",
             "a decision depends on " + taint.description(),
             false));
+  }
+
+  private boolean isStub(String function) {
+    return StubNames.isPointerStub(function)
+        || (x.program.function(function).isPresent() && !x.program.module().defines(function));
   }
 }

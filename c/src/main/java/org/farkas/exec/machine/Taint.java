@@ -4,6 +4,9 @@ import java.math.BigInteger;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.farkas.exec.library.LibraryNames;
 import org.farkas.exec.memory.Addresses;
 import org.farkas.expr.Term;
@@ -12,6 +15,9 @@ import org.farkas.expr.Term;
 record Taint(List<Term> variables) {
   /** How variables are named that stand for what lies in memory which nothing has written. */
   static final String UNSET = "unset:";
+
+  private static final Pattern WRITTEN =
+      Pattern.compile("(?:" + UNSET + ")?(\\w+)#\\d+\\.\\d+\\.\\d+");
 
   boolean indeterminate() {
     return variables.stream().anyMatch(v -> v.kind() == Term.VariableKind.INDETERMINATE);
@@ -49,6 +55,17 @@ record Taint(List<Term> variables) {
             .findFirst()
             .orElseThrow();
     return LibraryNames.spelled(name.substring(UNSET.length(), name.indexOf('#')));
+  }
+
+  /**
+   * The function that may have written a value in it, by how {@link UnknownContents} names them.
+   */
+  Optional<String> writer() {
+    return variables.stream()
+        .map(variable -> WRITTEN.matcher(variable.name()))
+        .filter(Matcher::matches)
+        .map(name -> name.group(1))
+        .findFirst();
   }
 
   /** Whether it depends on where an object lies. */

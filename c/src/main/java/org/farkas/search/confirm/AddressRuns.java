@@ -29,16 +29,6 @@ public final class AddressRuns {
     ledger.preview(trace).newlyCovered().forEach(each -> reached.putIfAbsent(each, end));
   }
 
-  /** Whether there has been such a run. */
-  public boolean any() {
-    return !reached.isEmpty();
-  }
-
-  /** Whether a trace covers a target that is open although such a run has reached it. */
-  public boolean coveredBy(Trace trace) {
-    return ledger.preview(trace).newlyCovered().stream().anyMatch(reached::containsKey);
-  }
-
   /** Makes the address the reason of those of the targets that are still open. */
   public void explainOpenTargets() {
     reached.forEach(

@@ -45,6 +45,8 @@ public final class Confirmer {
    */
   private static final long FIRST_MILLIS = 100;
 
+  private static final long INSTRUCTIONS_BEFORE_SPINNING = 100_000;
+
   /** So many runs that don't end the machine follows too, although they add nothing. */
   private static final int FOLLOWED_HANGS = 2;
 
@@ -179,6 +181,9 @@ public final class Confirmer {
         idles |= test.get().stop().timer();
         return rerun(test.get(), false);
       }
+      if (test.isEmpty() && spinsAfterKnownFault(inputs)) {
+        return false;
+      }
       first = probing ? runNatively(inputs, millis) : first;
     }
     boolean stopped =
@@ -201,6 +206,19 @@ public final class Confirmer {
       return false;
     }
     return credited(inputs, run, concrete, false);
+  }
+
+  /**
+   * Whether a run that spins has faulted before, and adds nothing to the reserve. Waiting for it
+   * again would take as long as hundreds of other runs.
+   */
+  private boolean spinsAfterKnownFault(InputVector inputs) {
+    ConcreteRun concrete = machine.runConcretely(inputs, INSTRUCTIONS_BEFORE_SPINNING);
+    instructions += concrete.instructions();
+    task.budget().spend(concrete.instructions() * Effort.CONCRETE_INSTRUCTION_NANOS);
+    boolean faults = concrete.end() instanceof PathEnd.Undefined;
+    spins |= faults;
+    return faults && reserve.holdsAll(concrete.trace());
   }
 
   /**
@@ -268,7 +286,11 @@ public final class Confirmer {
     UnknownBytes unknown = UnknownBytes.of(concrete);
     if (!clean) {
       Optional<RunFault> fault = Optional.of(RunComparison.fault(end, run.end()));
-      boolean stopped = run.end().kind() == RunEnd.Kind.TIMEOUT && !shownToHang(run, concrete);
+      boolean spinsAfterFault = spins && concrete.end() instanceof PathEnd.Undefined;
+      boolean stopped =
+          run.end().kind() == RunEnd.Kind.TIMEOUT
+              && !shownToHang(run, concrete)
+              && !spinsAfterFault;
       boolean first = !reserve.holdsAll(usable);
       reserve.hold(new Candidate(-1, inputs, run, unknown, usable, fault), concrete.end(), stopped);
       showProgress();

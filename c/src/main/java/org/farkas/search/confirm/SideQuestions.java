@@ -85,6 +85,7 @@ public final class SideQuestions {
           PRECONDITION,
           NO_UNDEFINED_BEHAVIOUR,
           APPROXIMATION,
+          STUB_OUTPUT,
           ADDRESS ->
           true;
     };

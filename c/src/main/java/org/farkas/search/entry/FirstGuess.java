@@ -45,6 +45,9 @@ public final class FirstGuess {
   /** By object, the number of its bytes up to the last place that is used. */
   private final Map<Integer, Long> used = new LinkedHashMap<>();
 
+  /** By object, how many bytes before its pointer are used, as by a string with a header. */
+  private final Map<Integer, Long> before = new LinkedHashMap<>();
+
   private final Set<Integer> indexed = new HashSet<>();
   private final Set<List<Object>> visited = new HashSet<>();
 
@@ -106,6 +109,12 @@ public final class FirstGuess {
     }
     follow(unit, parameters(unit), 0);
     ShapeGuess result = guess.withKin(kin.pairs(layout));
+    for (Map.Entry<Integer, Long> each : before.entrySet()) {
+      InputObject object = layout.objects().get(each.getKey());
+      if (object.guessedCount() && object.name().startsWith("*")) {
+        result = result.withLead(object.name().substring(1), each.getValue());
+      }
+    }
     for (Map.Entry<Integer, Long> each : used.entrySet()) {
       InputObject object = layout.objects().get(each.getKey());
       long size = object.elementType().sizeBytes();
@@ -281,6 +290,9 @@ public final class FirstGuess {
   }
 
   private void uses(Place place, long bytes) {
+    if (place.offset() < 0 && place.offset() >= -GuessGrowth.MAX_LEAD_BYTES && isNumber(place)) {
+      before.merge(place.object(), -place.offset(), Math::max);
+    }
     if (place.known() && place.offset() >= 0 && bytes > 0 && bytes <= Integer.MAX_VALUE) {
       used.merge(place.object(), place.offset() + bytes, Math::max);
     }

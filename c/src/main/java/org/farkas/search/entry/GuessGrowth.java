@@ -24,7 +24,7 @@ public final class GuessGrowth {
   /** Bytes before what a pointer leads to where it is not known how far before it is accessed. */
   private static final long FIRST_LEAD_BYTES = 8;
 
-  private static final long MAX_LEAD_BYTES = 64;
+  static final long MAX_LEAD_BYTES = 64;
 
   private static final long SMALL_STEP = 4;
 
@@ -87,6 +87,7 @@ public final class GuessGrowth {
             PRECONDITION,
             NO_UNDEFINED_BEHAVIOUR,
             APPROXIMATION,
+            STUB_OUTPUT,
             ADDRESS -> {}
       }
     }

@@ -6,7 +6,9 @@ import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
 import org.farkas.model.Assumption;
 import org.farkas.model.OpenReason;
+import org.farkas.model.Remedy;
 import org.farkas.testcase.InputLayout;
+import org.farkas.testcase.StubNames;
 
 /**
  * Says of targets that a bound keeps open what that means, and what the user can do. Searches name
@@ -34,6 +36,15 @@ final class OpenTexts {
 
   /** The reason for a reader; as it is if it is no bound's that is known here. */
   static OpenReason clarified(OpenReason reason, boolean cut) {
+    Optional<String> stub =
+        reason instanceof OpenReason.InputBound(Assumption guess) && sentence(reason).isPresent()
+            ? InputLayout.stubOf(guess.subject())
+            : Optional.empty();
+    if (stub.isPresent()) {
+      String sentence = "may need a larger or deeper object than %s provides";
+      return OpenReason.Reworded.of(reason, sentence.formatted(StubNames.describe(stub.get())))
+          .withRemedy(Remedy.ofStub(StubNames.nameForUser(stub.get())));
+    }
     boolean needsTime = cut && !(reason instanceof OpenReason.EndlessRun);
     return sentence(reason)
         .<OpenReason>map(sentence -> OpenReason.Reworded.of(reason, sentence))

@@ -87,7 +87,8 @@ final class Exploration {
 
   private final SideQuestions sideQuestions;
   private final FailingAssertions assertions;
-  private final AddressDetours detours;
+  private final Detours detours;
+  private final PathStops stops = new PathStops();
 
   /** Sides that nobody follows, each with what it means if it is possible at all. */
   private final SequencedMap<Pending, Blocker> unsettled = new LinkedHashMap<>();
@@ -125,7 +126,7 @@ final class Exploration {
     this.exhaustive = task.countPaths();
     this.sideQuestions = new SideQuestions(solver, confirmer);
     this.assertions = new FailingAssertions(task.module());
-    this.detours = new AddressDetours(confirmer.faults().addressRuns());
+    this.detours = new Detours(task.ledger());
     this.searcher = searcher(task);
   }
 
@@ -145,6 +146,7 @@ final class Exploration {
   void forgetPending() {
     searcher = searcher(task);
     hard.clear();
+    detours.clear();
     postponed.clear();
     unsettled.clear();
   }
@@ -162,6 +164,11 @@ final class Exploration {
     while (!closed && !slice.exhausted() && (exhaustive || !guide.open().isEmpty())) {
       if (!opening && !postponed.isEmpty()) {
         solve(postponed.remove(), FIRST_TIMEOUT_MILLIS, false);
+        continue;
+      }
+      Optional<Pending> detour = detours.next();
+      if (detour.isPresent()) {
+        pursue(detour.get());
         continue;
       }
       Optional<Pending> next = searcher.next();
@@ -275,10 +282,15 @@ final class Exploration {
   }
 
   private void take(Pending pending) {
-    pending.take();
-    if (!exhaustive && !guide.useful(pending.stack()) && !detours.take(pending)) {
-      return;
+    if (exhaustive || guide.useful(pending.stack())) {
+      pursue(pending);
+    } else {
+      pending.take();
     }
+  }
+
+  private void pursue(Pending pending) {
+    pending.take();
     guide.attempted(pending.stack());
     if (pending.suspended().isPresent()) {
       follow(pending.suspended().get(), pending.node());
@@ -366,11 +378,6 @@ final class Exploration {
 
   /** Runs a state along its model until it ends, and queues what it leaves aside. */
   private void follow(State state, int startNode) {
-    run(state, startNode);
-    detours.afterPath().forEach(this::queue);
-  }
-
-  private void run(State state, int startNode) {
     states++;
     int node = startNode;
     int forks = 0;
@@ -395,13 +402,13 @@ final class Exploration {
         case StepResult.Paused _ -> {}
       }
       if (state.instructions() > MAX_PATH_INSTRUCTIONS) {
-        confirm(state);
+        confirm(state, Optional.empty());
         String text = "a path of more than " + MAX_PATH_INSTRUCTIONS + " instructions was cut";
         block(node, state.stack(), new OpenReason.OtherBound(text), state.where());
         return;
       }
       if (forks >= FORKS_BEFORE_SUSPENSION || task.budget().exhausted()) {
-        confirm(state);
+        confirm(state, Optional.empty());
         enqueue(Pending.of(state, node));
         return;
       }
@@ -411,6 +418,7 @@ final class Exploration {
   private int fork(State state, int node, List<Alternative> alternatives) {
     SourceSpan where = state.where();
     record.forked(node, where);
+    stops.forked(state.stack());
     for (Alternative alternative : alternatives) {
       int child = record.child(node, alternative.constraint());
       switch (alternative.kind()) {
@@ -418,7 +426,11 @@ final class Exploration {
           if (assertions.liesAt(alternative.target())) {
             sideQuestions.ask(alternative);
           }
-          enqueue(Pending.of(alternative, child));
+          Pending side = Pending.of(alternative, child);
+          if (!exhaustive) {
+            detours.add(side);
+          }
+          enqueue(side);
         }
         case UNDEFINED -> {
           sideQuestions.ask(alternative);
@@ -449,19 +461,14 @@ final class Exploration {
   private void enqueue(Pending pending) {
     record.place(pending.node(), pending.stack());
     if (!exhaustive && !guide.useful(pending.stack())) {
-      detours.skipped(pending);
       return; // stays unexplored in the tree; the certificate says why that is all right
     }
-    queue(pending);
-  }
-
-  private void queue(Pending pending) {
     pending.score(guide.score(pending.stack()));
     searcher.add(pending);
   }
 
   private void end(State state, int node, PathEnd end) {
-    confirm(state);
+    confirm(state, Optional.of(end));
     if (isNewFault(end)) {
       confirmer.confirm(state.inputs(state.model()), true);
     }
@@ -470,9 +477,11 @@ final class Exploration {
       case PathEnd.Exited _ -> ended(node, RunEnd.Kind.EXITED, state.where());
       case PathEnd.Aborted _ -> ended(node, RunEnd.Kind.ABORTED, state.where());
       case PathEnd.Undefined undefined when undefined.kind() == UndefinedKind.INDETERMINATE_VALUE ->
-          record.blocked(node, indeterminate(state.stack(), undefined.where()));
-      case PathEnd.Undefined undefined ->
-          record.undefined(node, undefined.message(), undefined.where());
+          block(node, indeterminate(state.stack(), undefined.where()));
+      case PathEnd.Undefined undefined -> {
+        record.undefined(node, undefined.message(), undefined.where());
+        stops.faulted(state.stack(), undefined);
+      }
       case PathEnd.Unsupported unsupported ->
           block(
               node,
@@ -480,7 +489,7 @@ final class Exploration {
               new OpenReason.Unsupported(unsupported.reason()),
               unsupported.where());
       case PathEnd.Bound bound ->
-          record.blocked(node, guessBlocker(state.stack(), bound.assumption(), state.where()));
+          block(node, guessBlocker(state.stack(), bound.assumption(), state.where()));
       case PathEnd.Approximate approximate ->
           block(node, state.stack(), approximate.openReason(), approximate.where());
       case PathEnd.Cut cut -> block(node, state.stack(), cut.openReason(), cut.where());
@@ -506,23 +515,41 @@ final class Exploration {
     };
   }
 
+  private boolean isKnownPrecondition(PathEnd end) {
+    return end instanceof PathEnd.Undefined undefined
+        && undefined.guessedSubject().filter(confirmer.faults()::knowsPrecondition).isPresent();
+  }
+
   private void ended(int node, RunEnd.Kind kind, SourceSpan where) {
     completePaths++;
     record.ended(node, kind, where);
   }
 
-  private void confirm(State state) {
+  /**
+   * Runs a path natively if it reaches anything new.
+   *
+   * @param end empty if the path goes on
+   */
+  private void confirm(State state, Optional<PathEnd> end) {
     Ledger ledger = task.ledger();
     Trace predicted = state.trace();
     Ledger.Credit expected = ledger.preview(predicted);
-    if (expected.addsSomething()) {
+    boolean known =
+        end.filter(this::isKnownPrecondition).isPresent()
+            && expected.newlyCovered().stream().allMatch(confirmer::holdsInReserve);
+    if (expected.addsSomething() && !known) {
       confirmer.confirm(state.inputs(state.model()));
-      for (Target target : expected.newlyCovered()) {
-        if (!ledger.covered(target)) {
-          unconfirmed.putIfAbsent(target, Blocker.notConfirmed(state.pathCondition()));
-        }
-      }
     }
+    List<Target> missed =
+        expected.newlyCovered().stream().filter(each -> !ledger.covered(each)).toList();
+    for (Target target : missed) {
+      if (end.orElse(null) instanceof PathEnd.Bound bound) {
+        // A larger guess may give the path a clean end.
+        unconfirmed.put(target, guessBlocker(List.of(), bound.assumption(), state.where()));
+      }
+      unconfirmed.computeIfAbsent(target, _ -> Blocker.notConfirmed(state.pathCondition()));
+    }
+    detours.endPath(missed);
   }
 
   private void blockedByGuess(int node, List<CodePoint> stack, Assumption assumption) {
@@ -548,7 +575,16 @@ final class Exploration {
   }
 
   private void block(int node, List<CodePoint> stack, OpenReason reason, SourceSpan where) {
-    record.blocked(node, new Blocker(stack, reason, where, Optional.empty()));
+    block(node, new Blocker(stack, reason, where, Optional.empty()));
+  }
+
+  private void block(int node, Blocker blocker) {
+    record.blocked(node, blocker);
+    stops.stopped(blocker);
+  }
+
+  PathStops stops() {
+    return stops;
   }
 
   private static List<Term> terms(List<PathConstraint> path) {

@@ -3,6 +3,7 @@ package org.farkas.strategy.explore;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -321,17 +322,47 @@ public final class ExploreSearch implements Search {
         ledger.markOpen(
             target, new OpenReason.NativeMismatch(mismatched.get(target)), SourceSpan.UNKNOWN);
       } else if (closed.isEmpty()) {
-        String blocked =
-            namesBlockers ? blockedText(obstacles.apply(rounds.getFirst()), target) : "";
-        ledger.markOpen(
-            target,
-            new OpenReason.OutOfBudget(
-                "time ran out before all paths to it were explored" + blocked),
-            SourceSpan.UNKNOWN);
+        Blocker blocker =
+            namesBlockers
+                ? obstacle(target)
+                    .orElseGet(
+                        () -> outOfBudget(blockedText(obstacles.apply(rounds.getFirst()), target)))
+                : outOfBudget("");
+        ledger.markOpen(target, blocker.reason(), blocker.where());
       } else {
         obstacles.apply(closed.getLast()).markOpen(target);
       }
     }
+  }
+
+  private static Blocker outOfBudget(String remark) {
+    return Blocker.everywhere(
+        new OpenReason.OutOfBudget("time ran out before all paths to it were explored" + remark));
+  }
+
+  /** What has kept unfinished rounds from a target, if it is more than a lack of time. */
+  private Optional<Blocker> obstacle(Target target) {
+    List<Round> about =
+        rounds.stream()
+            .filter(round -> round.about(target) && round.exploration().states() > 0)
+            .toList();
+    Optional<Blocker> approximation =
+        about.stream()
+            .flatMap(round -> round.exploration().unconfirmed(target).stream())
+            .filter(blocker -> blocker.reason().kind() == OpenReason.Kind.APPROXIMATION)
+            .findFirst();
+    if (approximation.isPresent() || about.isEmpty()) {
+      return approximation;
+    }
+    Function<Round, Optional<Blocker>> stop =
+        round -> round.exploration().stops().before(target, round.reach());
+    Round longest =
+        Collections.max(about, Comparator.comparingLong(round -> round.exploration().states()));
+    Optional<Blocker> found = stop.apply(longest);
+    // A later round may have a larger guess, and may have got past that place.
+    return found.isEmpty() || longest == about.getLast()
+        ? found
+        : stop.apply(about.getLast()).or(() -> found.filter(each -> each.assumption().isEmpty()));
   }
 
   private static String blockedText(ProofObstacles obstacles, Target target) {
