@@ -3,8 +3,10 @@ package org.farkas.emit;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.farkas.emit.request.EmissionRequest;
 import org.farkas.emit.stubs.ReplacedFunctions;
+import org.farkas.emit.stubs.SummaryText;
 import org.farkas.emit.syntax.CodeText;
 import org.farkas.emit.syntax.Helper;
 import org.farkas.emit.syntax.OwnNames;
@@ -18,7 +20,11 @@ final class AllocationWrappers {
 
   static String of(EmissionRequest request) {
     ReplacedFunctions replaced = ReplacedFunctions.of(request);
-    String text = of(replaced.allocators());
+    String text =
+        of(
+            Stream.concat(replaced.allocators().stream(), SummaryText.wrappers(request).stream())
+                .distinct()
+                .toList());
     for (String name : replaced.allocators()) {
       if (request.source().function(name).filter(each -> !each.fromSystemHeader()).isPresent()) {
         text = labelled(text, name);

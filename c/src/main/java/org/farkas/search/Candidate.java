@@ -20,6 +20,7 @@ import org.farkas.trace.Trace;
  *     assertion; empty if the machine ran it to its end without. Only tests without are emitted in
  *     the suite
  * @param kills the mutants for which a suite keeps it
+ * @param faithful whether its stubs behave like the functions that they replace
  */
 public record Candidate(
     int number,
@@ -28,7 +29,8 @@ public record Candidate(
     UnknownBytes unknown,
     Trace usable,
     Optional<RunFault> fault,
-    List<Mutant> kills) {
+    List<Mutant> kills,
+    boolean faithful) {
   /** A test that is not known to kill any mutant. */
   public Candidate(
       int number,
@@ -37,7 +39,7 @@ public record Candidate(
       UnknownBytes unknown,
       Trace usable,
       Optional<RunFault> fault) {
-    this(number, inputs, run, unknown, usable, fault, List.of());
+    this(number, inputs, run, unknown, usable, fault, List.of(), true);
   }
 
   /** Tells a ledger what it covers and what it kills. */
@@ -47,11 +49,16 @@ public record Candidate(
   }
 
   public Candidate withNumber(int other) {
-    return new Candidate(other, inputs, run, unknown, usable, fault, kills);
+    return new Candidate(other, inputs, run, unknown, usable, fault, kills, faithful);
   }
 
   public Candidate withKills(List<Mutant> mutants) {
-    return new Candidate(number, inputs, run, unknown, usable, fault, List.copyOf(mutants));
+    return new Candidate(
+        number, inputs, run, unknown, usable, fault, List.copyOf(mutants), faithful);
+  }
+
+  public Candidate withFaithfulStubs(boolean are) {
+    return new Candidate(number, inputs, run, unknown, usable, fault, kills, are);
   }
 
   /** Whether nothing goes wrong in the run. */

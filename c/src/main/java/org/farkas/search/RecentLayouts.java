@@ -42,7 +42,9 @@ final class RecentLayouts {
     InputLayout layout = kept == null ? null : kept.get();
     if (layout == null) {
       boolean large = build(code, ShapeGuess.FIRST).objects().size() > FEW_OBJECTS;
-      layout = build(code, large ? guess.withSingleRecords() : guess);
+      layout =
+          build(code, large ? guess.withSingleRecords() : guess)
+              .with(code.stubs(), guess.faithfulStubs());
     }
     synchronized (LAYOUTS) {
       LAYOUTS.putLast(key, new SoftReference<>(layout));

@@ -1,11 +1,15 @@
 package org.farkas.search;
 
+import java.util.HashSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.farkas.ir.Instruction;
 import org.farkas.ir.Module;
+import org.farkas.ir.Value;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
+import org.farkas.source.stubs.StubSummaries;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.LayoutBuilder;
 import org.farkas.testcase.ShapeGuess;
@@ -56,6 +60,29 @@ public record UnitCode(
   /** The unit's input objects, with these guesses where nothing else gives a shape. */
   public InputLayout layout(ShapeGuess guess) {
     return RecentLayouts.of(this, guess);
+  }
+
+  /** The summaries of the stubs that the unit may call, by name or through a pointer. */
+  public StubSummaries stubs() {
+    Set<String> called = new HashSet<>(functions);
+    functions.stream()
+        .map(module.functions()::get)
+        .filter(Objects::nonNull)
+        .flatMap(each -> each.blocks().stream())
+        .flatMap(block -> block.instructions().stream())
+        .forEach(
+            each -> {
+              if (each instanceof Instruction.Call call
+                  && call.callee() instanceof Value.FunctionAddress callee) {
+                called.add(callee.name());
+              }
+            });
+    return source
+        .stubs()
+        .only(
+            name ->
+                called.contains(name)
+                    || source.function(name).map(FunctionInfo::addressTaken).orElse(true));
   }
 
   /** The same with objects for all members. Checkpoints and fingerprints are stored with it. */

@@ -18,6 +18,7 @@ import org.farkas.model.Mutant;
 import org.farkas.model.SwitchInfo;
 import org.farkas.source.Language.Trait;
 import org.farkas.source.constants.NamedConstants;
+import org.farkas.source.stubs.StubSummaries;
 
 /**
  * Everything that the strategies, reports and emitters know of one source file.
@@ -43,6 +44,7 @@ import org.farkas.source.constants.NamedConstants;
  *     entries} with values for volatile objects, are as functions
  * @param imports which functions and types are known from the other files alone
  * @param constants the macros and enumerators by which the file names values
+ * @param stubs what is known of the functions that are stubs, by the names of the stubs
  */
 public record SourceModel(
     Path file,
@@ -63,7 +65,8 @@ public record SourceModel(
     Imports imports,
     EdgeModel edges,
     List<Mutant> mutants,
-    NamedConstants constants)
+    NamedConstants constants,
+    StubSummaries stubs)
     implements DecisionModel {
 
   public SourceModel {
@@ -106,7 +109,8 @@ public record SourceModel(
         Imports.NONE,
         EdgeModel.NONE,
         List.of(),
-        NamedConstants.NONE);
+        NamedConstants.NONE,
+        StubSummaries.NONE);
   }
 
   public Language language() {
@@ -197,7 +201,33 @@ public record SourceModel(
         imports,
         edges,
         mutants,
-        constants);
+        constants,
+        stubs);
+  }
+
+  /** The same with summaries of its stubs. */
+  public SourceModel withStubs(StubSummaries summaries) {
+    return new SourceModel(
+        file,
+        functions,
+        variables,
+        decisions,
+        conditions,
+        switches,
+        dataModel,
+        effectiveTypes,
+        compilerChoices,
+        weakDefinitions,
+        pointees,
+        fixedMemory,
+        otherFunctions,
+        hiddenVariables,
+        sequences,
+        imports,
+        edges,
+        mutants,
+        constants,
+        summaries);
   }
 
   /** The same with one variable more. */
@@ -234,7 +264,8 @@ public record SourceModel(
         theirs,
         edges,
         mutants,
-        constants);
+        constants,
+        stubs);
   }
 
   /** The same with definitions that other files might replace. */
@@ -273,7 +304,8 @@ public record SourceModel(
         imports,
         edges,
         mutants,
-        constants);
+        constants,
+        stubs);
   }
 
   /** The same with sequences of calls of its functions. */
@@ -306,7 +338,8 @@ public record SourceModel(
         imports,
         edges,
         mutants,
-        constants);
+        constants,
+        stubs);
   }
 
   /** The function, or sequence of calls, of this name. */

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.farkas.source.stubs.StubSummaries;
 
 /**
  * The shape of a unit's inputs: which objects exist and what their pointers may be. Parameters come
@@ -17,13 +18,19 @@ import java.util.stream.Stream;
  * @param openedCapacity characters in a stream that a stub gives
  * @param stubCapacities elements behind pointers that stubs return, by their {@link #stubPath},
  *     where there are more than at first
+ * @param stubs summaries of the stubs that the function may call. A call that a test does not plan
+ *     {@linkplain org.farkas.source.stubs.StubSummary#acts acts} as its summary says
+ * @param faithfulStubs whether symbolic runs follow the summaries. That is a guess, which blocks
+ *     proofs
  */
 public record InputLayout(
     String function,
     List<InputObject> objects,
     int maxStubDepth,
     long openedCapacity,
-    Map<String, Long> stubCapacities) {
+    Map<String, Long> stubCapacities,
+    StubSummaries stubs,
+    boolean faithfulStubs) {
   private static final Pattern CALL = Pattern.compile("\\(\\)#\\d+");
 
   private static final Pattern STUB = Pattern.compile("(\\w+)\\(\\)|argument \\d+ of (\\w+)");
@@ -34,6 +41,17 @@ public record InputLayout(
   public InputLayout {
     objects = List.copyOf(objects);
     stubCapacities = Map.copyOf(stubCapacities);
+  }
+
+  /** Without summaries. */
+  public InputLayout(
+      String function,
+      List<InputObject> objects,
+      int maxStubDepth,
+      long openedCapacity,
+      Map<String, Long> stubCapacities) {
+    this(
+        function, objects, maxStubDepth, openedCapacity, stubCapacities, StubSummaries.NONE, false);
   }
 
   /** With a first guess of what streams hold that stubs give. */
@@ -85,6 +103,19 @@ public record InputLayout(
 
   /** The same for another function, or with other objects. */
   public InputLayout with(String ofFunction, List<InputObject> otherObjects) {
-    return new InputLayout(ofFunction, otherObjects, maxStubDepth, openedCapacity, stubCapacities);
+    return new InputLayout(
+        ofFunction,
+        otherObjects,
+        maxStubDepth,
+        openedCapacity,
+        stubCapacities,
+        stubs,
+        faithfulStubs);
+  }
+
+  /** The same with other summaries. */
+  public InputLayout with(StubSummaries summaries, boolean faithful) {
+    return new InputLayout(
+        function, objects, maxStubDepth, openedCapacity, stubCapacities, summaries, faithful);
   }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.farkas.source.CType;
+import org.farkas.source.stubs.StubSummaries;
 
 /**
  * One complete choice of all inputs of one run.
@@ -48,6 +49,19 @@ public record InputVector(
   /** The same with another end. */
   public InputVector with(Stop other) {
     return new InputVector(layout, dynamicObjects, values, stubCalls, failingAllocations, other);
+  }
+
+  /** The same with other summaries of the stubs. */
+  public InputVector with(StubSummaries stubs) {
+    return stubs.equals(layout.stubs())
+        ? this
+        : new InputVector(
+            layout.with(stubs, layout.faithfulStubs()),
+            dynamicObjects,
+            values,
+            stubCalls,
+            failingAllocations,
+            stop);
   }
 
   /** The same with other contents of the same sizes. */

@@ -181,7 +181,7 @@ public final class SeedFit {
   }
 
   private CType output(InputObject object, String name, int parameter) throws Misfit {
-    if (StubNames.isPointerStub(name)) {
+    if (parameter < 0 || StubNames.isPointerStub(name)) {
       return untyped(object);
     }
     List<CType> parameters = stub(name).type().parameters();

@@ -17,6 +17,7 @@ import java.util.Map;
  * @param grown capacities that replace the above, by the pointer's path
  * @param leads bytes that lie before what a pointer leads to, by its path; none for all others
  * @param kin pointers that seem to be meant to lead into one object, whatever is said of sharing
+ * @param faithfulStubs see {@link InputLayout}
  */
 public record ShapeGuess(
     long scalarCapacity,
@@ -27,14 +28,15 @@ public record ShapeGuess(
     boolean sharing,
     Map<String, Long> grown,
     Map<String, Long> leads,
-    List<Aliases.Alias> kin) {
+    List<Aliases.Alias> kin,
+    boolean faithfulStubs) {
   /** Where every unit starts. */
   public static final ShapeGuess FIRST =
-      new ShapeGuess(8, 2, 2, 8, 3, false, Map.of(), Map.of(), List.of());
+      new ShapeGuess(8, 2, 2, 8, 3, false, Map.of(), Map.of(), List.of(), false);
 
   /** For cheap random inputs: what a first guess is too small for is often found with this one. */
   public static final ShapeGuess ROOMY =
-      new ShapeGuess(24, 4, 4, 40, 4, true, Map.of(), Map.of(), List.of());
+      new ShapeGuess(24, 4, 4, 40, 4, true, Map.of(), Map.of(), List.of(), false);
 
   /** Characters of standard input and of streams: room for a few strings, or a few lines. */
   public long inputCapacity() {
@@ -78,12 +80,28 @@ public record ShapeGuess(
         sharing,
         grown,
         leads,
-        kin);
+        kin,
+        faithfulStubs);
   }
 
   /** This guess with or without sharing. */
   public ShapeGuess withSharing(boolean share) {
     return with(pointerDepth, share, grown, leads, kin);
+  }
+
+  /** This guess with stubs that follow their summaries, or that may do anything. */
+  public ShapeGuess withFaithfulStubs(boolean faithful) {
+    return new ShapeGuess(
+        scalarCapacity,
+        recordCapacity,
+        pointerCapacity,
+        stringCapacity,
+        pointerDepth,
+        sharing,
+        grown,
+        leads,
+        kin,
+        faithful);
   }
 
   /** This guess with pointers that lead into one object. */
@@ -106,7 +124,8 @@ public record ShapeGuess(
         share,
         capacities,
         before,
-        pairs);
+        pairs,
+        faithfulStubs);
   }
 
   private static Map<String, Long> plus(Map<String, Long> map, String path, long value) {

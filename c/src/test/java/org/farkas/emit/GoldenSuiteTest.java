@@ -41,7 +41,7 @@ class GoldenSuiteTest {
 
   /** One element behind each pointer keeps the suites short. */
   private static final ShapeGuess SMALL =
-      new ShapeGuess(1, 1, 1, 7, 3, false, Map.of(), Map.of(), List.of());
+      new ShapeGuess(1, 1, 1, 7, 3, false, Map.of(), Map.of(), List.of(), false);
 
   private static final CType.Int INT = new CType.Int("int", 32, true, CType.IntKind.OTHER, 4);
 

@@ -39,6 +39,11 @@ public record Assumption(
   public static final Assumption NO_SHARING =
       new Assumption(Kind.NO_SHARING, "", "input pointers do not alias", false);
 
+  /** The guess that stubs follow their summaries. */
+  public static final Assumption FAITHFUL_STUBS =
+      new Assumption(
+          Kind.STUB_SUMMARY, "", "stubs behave like the functions that they replace", false);
+
   public Assumption(Kind kind, String subject, String detail, boolean fixedByUser) {
     this(
         kind,
@@ -133,6 +138,8 @@ public record Assumption(
     WEAK_DEFINITIONS,
     /** That a function without source only returns a value and writes its non-const pointees. */
     STUB_EFFECTS,
+    /** That a stub does only what the summary of its function allows. Always a guess. */
+    STUB_SUMMARY,
     /** That an array parameter leads to as many elements as it is declared with. */
     DECLARED_ARRAY,
     /** That the inputs' pointers are NULL or lead to objects or functions. */

@@ -30,6 +30,7 @@ import org.farkas.job.output.OutputFile;
 import org.farkas.replay.trial.TrialSource;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceWords;
+import org.farkas.source.stubs.StubSummary;
 import org.farkas.testcase.InputVector;
 
 /** Turns a planned suite into test programs. */
@@ -99,6 +100,9 @@ public final class TestDelivery {
     // Other files are compiled alike for tests and findings, so both replace what either needs.
     boolean allocations =
         releasesMemory
+            || suite.stream()
+                .flatMap(test -> test.inputs().layout().stubs().byName().values().stream())
+                .anyMatch(StubSummary::allocatesOrReleases)
             || suite.stream()
                 .flatMap(test -> test.skipped().observed().stream())
                 .anyMatch(end -> end.allocations() > 0)

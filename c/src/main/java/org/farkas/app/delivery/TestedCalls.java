@@ -253,6 +253,7 @@ public final class TestedCalls {
   /** What a stub writes is known by its parameter, as in the conditions that test it. */
   private String label(InputObject object, ScalarCell cell) {
     if (object.origin() instanceof InputObject.StubOutput output
+        && output.parameter() >= 0
         && cell.path().equals(object.name())) {
       return source.function(output.function()).stream()
           .flatMap(stub -> stub.parameters().stream().skip(output.parameter()).limit(1))

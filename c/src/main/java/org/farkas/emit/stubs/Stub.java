@@ -3,8 +3,11 @@ package org.farkas.emit.stubs;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import org.farkas.emit.syntax.Names;
 import org.farkas.source.CType;
+import org.farkas.source.stubs.StubSummary;
+import org.farkas.testcase.StubCall;
 import org.farkas.testcase.VerifierFunctions;
 
 /**
@@ -26,6 +29,8 @@ import org.farkas.testcase.VerifierFunctions;
  * @param readsInput whether it does what the C library does if its stream is an input
  * @param writesResult whether it writes what it returns through its first parameter, too
  * @param readsEnvironment whether it first looks for what a test says of environment variables
+ * @param numbers the negative keys of the outputs that some test plans, see {@link StubCall}
+ * @param hasRows whether some test plans a call
  */
 public record Stub(
     String irName,
@@ -41,7 +46,10 @@ public record Stub(
     boolean fileLocal,
     boolean readsInput,
     boolean writesResult,
-    boolean readsEnvironment) {
+    boolean readsEnvironment,
+    StubSummary summary,
+    SortedSet<Integer> numbers,
+    boolean hasRows) {
   /**
    * What calls write through a parameter.
    *
@@ -84,7 +92,8 @@ public record Stub(
 
   /** Whether calls differ by what a test plans for them. */
   boolean planned() {
-    return !ending && (returnsValue() || !outputs.isEmpty());
+    return !ending
+        && (summary.acts() ? hasRows : returnsValue() || !outputs.isEmpty() || !numbers.isEmpty());
   }
 
   /** Whether a call ends the process if its first argument is zero. */

@@ -164,10 +164,19 @@ public final class StubDefinitions {
 
   private static void counted(Stub stub, List<String> count, CodeText out) {
     String does =
-        stub.ending()
-            ? "it never returns, so it ends the test"
-            : stub.endsIfZero() ? "it ends the test if its argument is zero" : "it does nothing";
-    out.line("/* Stub for " + stub.calledAs() + "(): " + does + ". */");
+        stub.summary().acts()
+            ? SummaryText.described(stub.summary())
+            : stub.ending()
+                ? "it never returns, so it ends the test"
+                : stub.endsIfZero()
+                    ? "it ends the test if its argument is zero"
+                    : "it does nothing";
+    out.line(
+        "/* Stub for "
+            + (stub.fileLocal() ? "function pointers" : stub.calledAs() + "()")
+            + ": "
+            + does
+            + ". */");
     StubRecord arguments = new StubRecord(stub);
     out.line("static int " + stub.calls() + ";");
     arguments.declare(out);
@@ -188,7 +197,9 @@ public final class StubDefinitions {
       out.line(OwnNames.mark("farkas_end();"));
       out.close("}");
     }
-    if (stub.ending()) {
+    if (stub.summary().acts()) {
+      out.line(SummaryText.action(stub));
+    } else if (stub.ending()) {
       out.line(OwnNames.mark("farkas_end();"));
     }
     out.close("}");
@@ -199,6 +210,9 @@ public final class StubDefinitions {
         stub.fileLocal()
             ? "/* Stub for function pointers that do not point to a function of the source. */"
             : "/* Stub for " + stub.calledAs() + "(). */");
+    if (stub.summary().acts()) {
+      out.line("/* Without a row, " + SummaryText.described(stub.summary()) + ". */");
+    }
     out.open(stub.rowType() + " {");
     if (stub.returnsValue()) {
       out.line(declare(stub, stub.type().result(), "returns") + ";");
@@ -209,6 +223,10 @@ public final class StubDefinitions {
               out.line("int " + stub.writesMember(parameter) + ";");
               out.line(declare(stub, output.type(), stub.outputMember(parameter)) + ";");
             });
+    stub.numbers().reversed().forEach(key -> out.lines(SummaryText.members(stub, key)));
+    if (!stub.returnsValue() && stub.outputs().isEmpty() && stub.numbers().isEmpty()) {
+      out.line("int unused; /* a call that has a row only returns */");
+    }
     out.close("};");
     out.line("static const " + stub.rowType() + " *" + stub.plan() + ";");
     out.line("static int %s, %s;".formatted(stub.plannedCalls(), stub.calls()));
@@ -253,6 +271,9 @@ public final class StubDefinitions {
     arguments.record(out);
     out.line(stub.calls() + "++;");
     out.lines(count);
+    if (stub.summary().acts()) {
+      out.open("if (" + call + " == &nothing) {").line(SummaryText.action(stub)).close("}");
+    }
     for (int parameter : stub.outputs().keySet()) {
       String member = call + "->" + stub.outputMember(parameter);
       out.open("if (" + call + "->" + stub.writesMember(parameter) + ") {");
@@ -271,9 +292,7 @@ public final class StubDefinitions {
       String value = call + "->returns";
       out.call(OwnNames.mark("farkas_write"), List.of(to, "&" + value, "sizeof " + value), ";");
     }
-    if (stub.returnsValue()) {
-      out.line("return " + call + "->returns;");
-    }
+    SummaryText.use(stub, call, out);
     out.close("}");
   }
 

@@ -121,7 +121,7 @@ public final class StubRows {
                       spellings.of(call.result().get())))));
       statements.addAll(writer.late());
     }
-    for (Map.Entry<Integer, Integer> output : call.outputs().entrySet()) {
+    for (Map.Entry<Integer, Integer> output : call.outputs().tailMap(0).entrySet()) {
       String member = stub.outputMember(output.getKey());
       InputObject object = inputs.object(output.getValue());
       boolean array = stub.outputs().get(output.getKey()).array();
@@ -144,6 +144,14 @@ public final class StubRows {
                       spellings.of(output.getValue())))));
       statements.addAll(writer.late());
     }
+    call.outputs()
+        .headMap(0)
+        .reversed()
+        .forEach(
+            (key, id) ->
+                items.addAll(
+                    SummaryText.items(
+                        stub, key, (int) inputs.values().get(id).bits(0, Integer.SIZE))));
     return items.isEmpty() ? Initialiser.ZERO : new Initialiser.Braces(items);
   }
 }

@@ -7,7 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.farkas.base.SourceSpan;
 import org.farkas.emit.request.EmissionRequest;
@@ -20,6 +22,7 @@ import org.farkas.exec.library.StreamFunctions;
 import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
+import org.farkas.source.stubs.StubSummary;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObjectValue;
@@ -124,6 +127,11 @@ public final class Stubs {
       boolean array = listed && function.parameters().get(i).declaredType() instanceof CType.Array;
       declaredTypes.add(array ? function.parameters().get(i).declaredType() : adjusted);
     }
+    List<StubCall> rows =
+        request.tests().stream()
+            .flatMap(test -> test.inputs().stubCalls().stream())
+            .filter(call -> call.function().equals(irName))
+            .toList();
     byIrName.put(
         irName,
         new Stub(
@@ -142,7 +150,16 @@ public final class Stubs {
             fileLocal,
             StreamFunctions.contains(irName) && readsInput(request),
             LibraryResults.writtenToo(irName) && function.fromSystemHeader(),
-            LibraryResults.fromEnvironment(irName) && hasEnvironment(request)));
+            LibraryResults.fromEnvironment(irName) && hasEnvironment(request),
+            request.tests().stream()
+                .map(test -> test.inputs().layout().stubs().of(irName))
+                .filter(each -> !each.facts().isEmpty())
+                .findFirst()
+                .orElse(StubSummary.NONE),
+            rows.stream()
+                .flatMap(call -> call.outputs().headMap(0).keySet().stream())
+                .collect(Collectors.toCollection(TreeSet::new)),
+            !rows.isEmpty()));
   }
 
   private static boolean hasEnvironment(EmissionRequest request) {
@@ -166,6 +183,7 @@ public final class Stubs {
       for (StubCall call : test.inputs().stubCalls()) {
         if (call.function().equals(irName)) {
           call.outputs()
+              .tailMap(0)
               .forEach(
                   (parameter, id) -> {
                     InputObject object = test.inputs().object(id);

@@ -50,7 +50,9 @@ public record InputSpellings(SourceModel source, NamedConstants constants, Input
               .orElse(ValueSlot.NONE);
       case InputObject.StubResult result -> ValueSlot.result(spelled(result.function()));
       case InputObject.StubOutput output ->
-          ValueSlot.argument(spelled(output.function()), output.parameter());
+          output.parameter() < 0
+              ? ValueSlot.NONE
+              : ValueSlot.argument(spelled(output.function()), output.parameter());
       case InputObject.Fixed _, InputObject.StandardInput _, InputObject.EnvironmentVariable _ ->
           ValueSlot.NONE;
     };

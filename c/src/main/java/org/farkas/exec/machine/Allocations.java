@@ -37,12 +37,17 @@ final class Allocations {
       case "malloc" -> allocate(op, x.term(arguments[0], width), false);
       case "aligned_alloc" -> allocate(op, x.term(arguments[1], width), false);
       case "calloc" -> calloc(op, x.term(arguments[0], width), x.term(arguments[1], width));
-      case "realloc" -> reallocate(op, x.term(arguments[1], width));
+      case "realloc" -> reallocate(op, arguments[0], x.term(arguments[1], width));
       default -> free(arguments[0]);
     }
   }
 
   private void calloc(Op.Call op, Term count, Term size) {
+    product(count, size).ifPresentOrElse(bytes -> allocate(op, bytes, true), () -> fail(op));
+  }
+
+  /** Empty if it overflows. */
+  Optional<Term> product(Term count, Term size) {
     int width = count.widthBits();
     Term product = x.terms.make(Operator.MUL, count, size);
     Term wide =
@@ -51,14 +56,10 @@ final class Allocations {
             x.terms.convert(Operator.ZERO_EXTEND, count, 2 * width),
             x.terms.convert(Operator.ZERO_EXTEND, size, 2 * width));
     Term fits = x.terms.eq(wide, x.terms.convert(Operator.ZERO_EXTEND, product, 2 * width));
-    if (!x.decisions.ask(fits)) {
-      fail(op);
-      return;
-    }
-    allocate(op, product, true);
+    return x.decisions.ask(fits) ? Optional.of(product) : Optional.empty();
   }
 
-  private void allocate(Op.Call op, Term size, boolean zero) {
+  void allocate(Op.Call op, Term size, boolean zero) {
     Optional<MemoryObject> object = tryAllocate(size, zero);
     if (object.isPresent()) {
       x.set(op.result(), 0, object.get());
@@ -67,7 +68,7 @@ final class Allocations {
     }
   }
 
-  private void fail(Op.Call op) {
+  void fail(Op.Call op) {
     x.set(op.result(), 0, MemoryObject.ABSOLUTE);
     x.state.inputState().takeAllocation();
   }
@@ -114,8 +115,8 @@ final class Allocations {
     return x.decisions.ask(variable);
   }
 
-  private void reallocate(Op.Call op, Term size) {
-    int operand = pointers.resolve(op.arguments()[0], false);
+  void reallocate(Op.Call op, int argument, Term size) {
+    int operand = pointers.resolve(argument, false);
     if (isNull(operand)) {
       allocate(op, size, false);
       return;
@@ -149,7 +150,7 @@ final class Allocations {
     return false;
   }
 
-  private void free(int argument) {
+  void free(int argument) {
     int operand = pointers.resolve(argument, false);
     if (!isNull(operand)) {
       x.memory().free(allocated(operand));

@@ -49,7 +49,7 @@ final class Calls {
     this.functions = new FunctionsOfInputs(x);
     this.streams = new StreamStates(x, pointers);
     this.unmodelled = new UnmodelledCalls(x, pointers, checks);
-    this.stubs = new Stubs(x, pointers, checks, inputMemory);
+    this.stubs = new Stubs(x, pointers, checks, inputMemory, new Allocations(x, pointers, blocks));
   }
 
   void call(Op.Call op) {

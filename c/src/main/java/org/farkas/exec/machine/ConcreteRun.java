@@ -15,6 +15,7 @@ import org.farkas.trace.Trace;
  * @param stubCalls number of calls per stub
  * @param vouchedWords how many words of the trace rest on no value that is only approximate
  * @param completed if stubs left outputs uninitialised, the same inputs with stubs that write them
+ * @param unfaithful the first stub call that contradicts its summary
  */
 public record ConcreteRun(
     PathEnd end,
@@ -25,4 +26,5 @@ public record ConcreteRun(
     SortedMap<String, Integer> stubCalls,
     int vouchedWords,
     long instructions,
-    Optional<InputVector> completed) {}
+    Optional<InputVector> completed,
+    Optional<UnfaithfulStub> unfaithful) {}

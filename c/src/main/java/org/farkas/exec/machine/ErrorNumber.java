@@ -1,17 +1,30 @@
 package org.farkas.exec.machine;
 
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.farkas.exec.library.LibraryModels;
 import org.farkas.exec.library.LibraryNames;
+import org.farkas.exec.memory.MemoryAccess;
 import org.farkas.exec.memory.MemoryObject;
+import org.farkas.exec.memory.ValueSlot;
+import org.farkas.expr.Term;
+import org.farkas.ir.Block;
+import org.farkas.ir.Function;
+import org.farkas.ir.Instruction;
+import org.farkas.ir.Value;
 
 /**
  * What is not known of {@code errno}: what it holds when the unit is called, and whether library
- * functions set it that the machine or a model carries out (C11 7.5p3, 7.12.1). Tests can't give it
- * values, so what it decides there is approximate.
+ * functions set it that the machine or a model carries out (C11 7.5p3, 7.12.1). Only stubs give it
+ * values that tests choose; what it decides elsewhere is approximate.
  */
 final class ErrorNumber {
   private final Execution x;
+  private final Map<String, Boolean> readers = new HashMap<>();
 
   ErrorNumber(Execution x) {
     this.x = x;
@@ -28,6 +41,56 @@ final class ErrorNumber {
         .errorNumber()
         .filter(_ -> LibraryModels.mayChangeErrno(function))
         .ifPresent(object -> change("errno after " + spoken(function), object));
+  }
+
+  /** A stub may have set it. */
+  void changedBy(String stub) {
+    x.program.errorNumber().ifPresent(object -> change("errno after " + stub, object));
+  }
+
+  /** Whether the user's code that the unit may run reads it. */
+  boolean isRead() {
+    return x.program.errorNumber().isPresent()
+        && readers.computeIfAbsent(
+            x.state.inputState().layout().function(),
+            unit ->
+                x.program.reachableFrom(unit).stream()
+                    .filter(x.program::isUserCode)
+                    .map(x.program.module().functions()::get)
+                    .anyMatch(function -> function != null && reads(function)));
+  }
+
+  private static boolean reads(Function function) {
+    Set<Value> locations = new HashSet<>();
+    Set<Value> loaded = new HashSet<>();
+    for (Block block : function.blocks()) {
+      for (Instruction instruction : block.instructions()) {
+        if (instruction instanceof Instruction.Load load) {
+          loaded.add(load.address());
+        } else if (instruction instanceof Instruction.Call call
+            && call.callee() instanceof Value.FunctionAddress callee
+            && callee.name().equals("__errno_location")) {
+          call.result().ifPresent(locations::add);
+        }
+      }
+    }
+    return !Collections.disjoint(locations, loaded);
+  }
+
+  /** Gives it a value of 32 bits, unless that is zero. */
+  void set(Term value) {
+    x.program
+        .errorNumber()
+        .ifPresent(
+            object -> {
+              ValueSlot slot = new ValueSlot();
+              x.access.load(x.memory(), object, 0, Integer.SIZE, false, slot);
+              Term old = x.addresses.number(x.memory(), slot.bits, slot.reference, Integer.SIZE);
+              MemoryAccess.setTerm(
+                  x.terms.ite(x.terms.eq(value, x.terms.constant(Integer.SIZE, 0)), old, value),
+                  slot);
+              x.access.store(x.memory(), object, 0, Integer.SIZE, slot.bits, slot.reference);
+            });
   }
 
   /** How the user's code calls what it has called, which may have called the function in turn. */

@@ -282,6 +282,7 @@ public final class Machine {
         run.state().trace(),
         run.vouchedWords(),
         completed(run.state()).isEmpty(),
+        run.state().inputState().unplanned().unfaithful().isEmpty(),
         run.state().instructions());
   }
 
@@ -331,7 +332,12 @@ public final class Machine {
    *     least the trace's length if none does
    */
   public record Course(
-      PathEnd end, Trace trace, int vouchedWords, boolean stubsWriteOutputs, long instructions) {}
+      PathEnd end,
+      Trace trace,
+      int vouchedWords,
+      boolean stubsWriteOutputs,
+      boolean faithful,
+      long instructions) {}
 
   private record Ended(State state, PathEnd end, int vouchedWords) {}
 
@@ -439,7 +445,8 @@ public final class Machine {
         new TreeMap<>(state.inputState().callCounts()),
         Math.min(vouched, trace.size()),
         state.instructions(),
-        completed(state));
+        completed(state),
+        state.inputState().unplanned().unfaithful());
   }
 
   /**

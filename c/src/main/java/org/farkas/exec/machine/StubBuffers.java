@@ -10,6 +10,7 @@ import org.farkas.exec.memory.Contents;
 import org.farkas.exec.memory.MemoryObject;
 import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
+import org.farkas.testcase.StubCall;
 
 /**
  * How much a function without source writes through a pointer. C does not say whether a pointer
@@ -36,6 +37,9 @@ final class StubBuffers {
    * @param more whether anything behind them may be written, too; else only memory without a value
    */
   record Extent(int operand, CType element, int count, boolean guessed, boolean more) {
+    /** Of an output that is not written through a parameter. */
+    static final Extent NUMBER = new Extent(-1, StubCall.NUMBER, 1, false, false);
+
     long bytes() {
       return count * element.sizeBytes();
     }

@@ -7,10 +7,12 @@ import org.farkas.exec.library.StreamFunctions;
 import org.farkas.ir.Function;
 import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.stubs.StubSummary;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.PointerSlot;
 import org.farkas.testcase.PointerTarget;
+import org.farkas.testcase.StubCall;
 import org.farkas.testcase.StubNames;
 import org.farkas.testcase.UsedMembers;
 
@@ -109,7 +111,34 @@ public final class StubObjects {
   static List<InputObject> result(
       String function, int call, CType type, Room room, boolean forReading) {
     String name = nameOfResult(function, call);
-    return build(new InputObject.StubResult(function, call), name, type, 1, room, forReading);
+    List<InputObject> made =
+        build(new InputObject.StubResult(function, call), name, type, 1, room, forReading);
+    failure(room.layout().stubs().of(function), type)
+        .filter(_ -> room.layout().faithfulStubs())
+        .ifPresent(failed -> made.set(0, failingWith(failed, made.getFirst())));
+    return made;
+  }
+
+  /** The pointer that a function returns in place of NULL, such as {@code MAP_FAILED}. */
+  static Optional<PointerTarget> failure(StubSummary summary, CType result) {
+    return summary
+        .first(StubSummary.ReturnsOneOf.class)
+        .filter(_ -> result instanceof CType.Pointer)
+        .map(fact -> new PointerTarget.Raw(fact.values().getFirst()));
+  }
+
+  private static InputObject failingWith(PointerTarget failed, InputObject object) {
+    return with(
+        object,
+        s ->
+            new PointerSlot(
+                s.offsetBytes(),
+                s.path(),
+                s.type(),
+                s.choices().stream()
+                    .map(c -> c instanceof PointerTarget.Null ? failed : c)
+                    .toList(),
+                false));
   }
 
   /** What users read of a call's result, a pointer in it included that is the whole of it. */
@@ -136,8 +165,13 @@ public final class StubObjects {
 
   static List<InputObject> output(
       String function, int call, int parameter, StubBuffers.Extent extent, Room room) {
-    String name =
-        "*argument " + (parameter + 1) + " of " + function + (call == 0 ? "" : "#" + (call + 1));
+    String what =
+        parameter >= 0
+            ? "*argument " + (parameter + 1)
+            : parameter == StubCall.ERRNO
+                ? "errno"
+                : "pointer offset " + (StubCall.ERRNO - parameter);
+    String name = what + " of " + function + (call == 0 ? "" : "#" + (call + 1));
     InputObject.Origin origin = new InputObject.StubOutput(function, call, parameter);
     List<InputObject> made = build(origin, name, extent.element(), extent.count(), room, true);
     if (extent.guessed()) {

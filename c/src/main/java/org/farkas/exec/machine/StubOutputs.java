@@ -14,26 +14,24 @@ final class StubOutputs {
   private final Execution x;
   private final Pointers pointers;
   private final StubObjects objects;
-  private final UnknownEffects effects;
   private final StubBuffers buffers;
 
-  StubOutputs(Execution x, Pointers pointers, StubObjects objects, UnknownEffects effects) {
+  StubOutputs(Execution x, Pointers pointers, StubObjects objects) {
     this.x = x;
     this.pointers = pointers;
     this.objects = objects;
-    this.effects = effects;
     this.buffers = new StubBuffers(x);
   }
 
   /**
    * Decides what each pointer argument points to.
    *
+   * @param library whether it is a function of the library that may write more than tests choose
    * @return for each C parameter what is written through it
    */
   List<Optional<StubBuffers.Extent>> resolve(
-      String name, CType.Function type, Op.Call op, int first) {
+      String name, CType.Function type, Op.Call op, int first, boolean library) {
     List<Optional<StubBuffers.Extent>> targets = new ArrayList<>();
-    boolean library = effects.ofLibrary(name);
     boolean simple = op.arguments().length - first >= type.parameters().size();
     for (int i = 0; i < type.parameters().size(); i++) {
       Optional<StubBuffers.Extent> target = Optional.empty();
@@ -64,6 +62,50 @@ final class StubOutputs {
       targets.add(target);
     }
     return targets;
+  }
+
+  void deliver(MemoryObject result, StubSite site) {
+    Op.Call op = site.op();
+    if (site.hidden()) {
+      int target = op.arguments()[0];
+      x.access.copy(
+          x.memory(),
+          result,
+          0,
+          (MemoryObject) x.reference(target),
+          (int) x.bits(target),
+          (int) site.type().result().sizeBytes());
+    } else if (op.result() >= 0) {
+      new UnitEntry(x).load(x.state, result, 0, op.resultType(), x.slot);
+      x.set(op.result(), x.slot);
+    }
+  }
+
+  void write(MemoryObject output, int target) {
+    if (output.sizeBytes() > ((MemoryObject) x.reference(target)).sizeBytes() - x.bits(target)) {
+      throw noRoom();
+    }
+    x.sharing.accessed((MemoryObject) x.reference(target), true);
+    x.access.copy(
+        x.memory(),
+        output,
+        0,
+        (MemoryObject) x.reference(target),
+        (int) x.bits(target),
+        (int) output.sizeBytes());
+  }
+
+  /** What a test plans to be written is written, unless there is no place for it: NULL. */
+  void requireNone(int operand) {
+    Object reference = x.reference(operand);
+    boolean none = reference instanceof MemoryObject object && !object.hasContents();
+    if (!none) {
+      throw noRoom();
+    }
+  }
+
+  private Interruption noRoom() {
+    return x.unsupported("a stub that writes beyond the end of a buffer");
   }
 
   private static CType.Function with(CType.Function type, int parameter, CType given) {

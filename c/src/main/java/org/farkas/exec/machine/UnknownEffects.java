@@ -55,14 +55,15 @@ final class UnknownEffects {
    *
    * @param first number of the operand that is the first C parameter
    * @param outputs what the stub writes through each parameter
+   * @param library whether it is a function of the library that may write more than tests choose
    */
   List<Place> of(
       String function,
       CType.Function type,
       Op.Call op,
       int first,
-      List<Optional<StubBuffers.Extent>> outputs) {
-    boolean library = ofLibrary(function);
+      List<Optional<StubBuffers.Extent>> outputs,
+      boolean library) {
     List<Place> places = new ArrayList<>();
     for (int i = 0; first + i < op.arguments().length; i++) {
       if (!(op.argumentTypes()[first + i] instanceof Type.Pointer)) {

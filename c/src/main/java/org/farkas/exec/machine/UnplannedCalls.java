@@ -4,11 +4,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.farkas.source.CType;
+import org.farkas.source.stubs.StubSummary;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObjectValue;
@@ -21,7 +23,7 @@ import org.jspecify.annotations.NullMarked;
 /**
  * The stub calls of a concrete run for which its inputs plan nothing. Such a call returns zero and
  * writes nothing, so an uninitialised output stays uninitialised. This class completes the inputs
- * with calls that write zeros there.
+ * with calls that write zeros there, or the plainest values that a summary allows.
  */
 @NullMarked
 final class UnplannedCalls {
@@ -35,35 +37,41 @@ final class UnplannedCalls {
    *
    * @param unset by parameter, the outputs that held no value
    * @param cleared by parameter, the outputs that held zeros
+   * @param needed whether a real function would have written something, or returned another value
    */
-  private record Call(
-      String function,
-      int number,
-      CType result,
-      Map<Integer, StubBuffers.Extent> unset,
-      Map<Integer, StubBuffers.Extent> cleared) {}
-
-  private final List<Call> calls = new ArrayList<>();
-  private UsedMembers members = UsedMembers.ALL;
-
-  void add(
+  record Call(
       String function,
       int number,
       CType result,
       Map<Integer, StubBuffers.Extent> unset,
       Map<Integer, StubBuffers.Extent> cleared,
-      UsedMembers used) {
+      boolean needed) {}
+
+  private final List<Call> calls = new ArrayList<>();
+  private UsedMembers members = UsedMembers.ALL;
+  private Optional<UnfaithfulStub> unfaithful = Optional.empty();
+
+  void add(Call call, UsedMembers used) {
     members = used;
-    if (number < MAX_CALLS_PER_FUNCTION) {
-      calls.add(new Call(function, number, result, unset, cleared));
+    if (call.number() < MAX_CALLS_PER_FUNCTION) {
+      calls.add(call);
     }
+  }
+
+  void violated(UnfaithfulStub violation) {
+    unfaithful = unfaithful.or(() -> Optional.of(violation));
+  }
+
+  /** The first call of the run, planned or not, that contradicts its summary. */
+  Optional<UnfaithfulStub> unfaithful() {
+    return unfaithful;
   }
 
   /** The inputs with the missing writes planned; empty if no call left an output uninitialised. */
   Optional<InputVector> complete(InputVector inputs) {
     Map<String, Integer> lastNeeded = new HashMap<>();
     calls.stream()
-        .filter(call -> !call.unset().isEmpty())
+        .filter(Call::needed)
         .forEach(call -> lastNeeded.put(call.function(), call.number()));
     return lastNeeded.isEmpty() ? Optional.empty() : Optional.of(planned(inputs, lastNeeded));
   }
@@ -121,6 +129,7 @@ final class UnplannedCalls {
     }
 
     void plan(Call call) {
+      StubSummary summary = original.layout().stubs().of(call.function());
       Optional<Integer> result = Optional.empty();
       if (!(call.result() instanceof CType.Void)) {
         result =
@@ -128,6 +137,20 @@ final class UnplannedCalls {
                 add(
                     StubObjects.result(
                         call.function(), call.number(), call.result(), room(), false)));
+        int id = result.get();
+        if (call.result() instanceof CType.Pointer) {
+          if (summary.has(new StubSummary.NeverNull())
+              || StubObjects.failure(summary, call.result()).isPresent()) {
+            pointToObject(id);
+          }
+        } else if (StubRules.plainResult(summary) != 0) {
+          values.set(
+              id,
+              values
+                  .get(id)
+                  .withBits(
+                      0, Byte.SIZE * values.get(id).sizeBytes(), StubRules.plainResult(summary)));
+        }
       }
       SortedMap<Integer, Integer> outputs = new TreeMap<>();
       SortedMap<Integer, StubBuffers.Extent> written = new TreeMap<>(call.unset());
@@ -139,7 +162,20 @@ final class UnplannedCalls {
                   add(
                       StubObjects.output(
                           call.function(), call.number(), parameter, extent, room()))));
+      written.forEach(
+          (parameter, extent) -> {
+            if (summary.has(new StubSummary.WritesOutput(parameter))
+                && extent.element() instanceof CType.Pointer) {
+              pointToObject(Objects.requireNonNull(outputs.get(parameter)));
+            }
+          });
       planned.add(new StubCall(call.function(), call.number(), result, outputs));
+    }
+
+    private void pointToObject(int id) {
+      PointerSlot slot = objects.get(id - original.layout().objects().size()).slots().getFirst();
+      StubRules.firstObject(slot)
+          .ifPresent(target -> values.set(id, slot.set(values.get(id), target)));
     }
 
     private StubObjects.Room room() {

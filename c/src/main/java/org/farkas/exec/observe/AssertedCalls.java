@@ -69,12 +69,15 @@ public record AssertedCalls(boolean all, Set<String> commands, boolean indirectC
         || (indirectCommands && StubNames.isPointerStub(stub))
         || inputs.stubCalls().stream()
             .filter(call -> call.function().equals(stub))
-            .anyMatch(call -> call.result().isEmpty() || writesOutput(call, inputs));
+            .anyMatch(
+                call ->
+                    (call.result().isEmpty() && call.outputs().isEmpty())
+                        || writesOutput(call, inputs));
   }
 
   /** A structure that is the first argument is taken for a handle, which getters have too. */
   private static boolean writesOutput(StubCall call, InputVector inputs) {
-    return call.outputs().entrySet().stream()
+    return call.outputs().tailMap(0).entrySet().stream()
         .anyMatch(
             output ->
                 output.getKey() > 0

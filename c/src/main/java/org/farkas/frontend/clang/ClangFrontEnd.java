@@ -19,6 +19,7 @@ import org.farkas.base.Diagnostic;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.FullDisk;
 import org.farkas.base.SourceSpan;
+import org.farkas.exec.stubs.StubAnalysis;
 import org.farkas.frontend.clang.SourceReader.ReadSource;
 import org.farkas.frontend.clang.bitcode.BitcodeFile;
 import org.farkas.frontend.clang.bitcode.BitcodeReader;
@@ -229,9 +230,11 @@ public final class ClangFrontEnd {
             ? named
             : OutsideImport.into(
                 Companions.linked(named, module), source.instrumented(), models, module);
-    return new Program(
+    SourceModel settled =
         SettableVariables.settled(
-            DroppedCode.settled(all, module).withWeakDefinitions(linked.replaceable()), module),
+            DroppedCode.settled(all, module).withWeakDefinitions(linked.replaceable()), module);
+    return new Program(
+        settled.withStubs(StubAnalysis.of(settled, entries.stubs(), source.instrumented())),
         file,
         instrumented,
         companions,

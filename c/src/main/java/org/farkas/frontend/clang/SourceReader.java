@@ -63,6 +63,7 @@ import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
 import org.farkas.source.VolatileReads;
 import org.farkas.source.WeakDefinitions;
+import org.farkas.source.stubs.StubSummaries;
 
 /**
  * Reads a C file with libclang: its source model and its instrumented copy. One file at a time in a
@@ -379,7 +380,8 @@ final class SourceReader {
             Imports.NONE,
             flow.graphs(finder),
             mutants.mutants(),
-            constants.found());
+            constants.found(),
+            StubSummaries.NONE);
     Probes.Text probed = probes.finish(finder, model, whole);
     SourceModel marked = model.withMarks(finder.decisions(), finder.conditions());
     List<Site> sites =

@@ -206,7 +206,12 @@ final class HarnessWriter {
     boolean named = type.isPresent() && type.get().prototyped();
     text.append(" void *farkas_pointers[] = {");
     for (int i = 0; named && i < parameters.size(); i++) {
-      text.append(parameters.get(i) instanceof CType.Pointer ? "a" + i + ", " : "0, ");
+      text.append(
+          switch (parameters.get(i)) {
+            case CType.Pointer _ -> "a" + i + ", ";
+            case CType.Int _ -> "(void *)(long)a" + i + ", "; // an allocator's size
+            default -> "0, ";
+          });
     }
     text.append("0};");
     if (endingStubs.contains(name)) {

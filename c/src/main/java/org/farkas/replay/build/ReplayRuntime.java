@@ -50,6 +50,7 @@ public final class ReplayRuntime {
           "container.h",
           "child.h",
           "library.h",
+          "stubs.h",
           "streams.h",
           "server.h");
 

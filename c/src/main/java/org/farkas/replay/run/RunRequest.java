@@ -16,7 +16,6 @@ import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.PointerTarget;
-import org.farkas.testcase.StubCall;
 
 /** Turns an input vector into the message that runs it; the layout is in {@code shared.h}. */
 final class RunRequest {
@@ -48,7 +47,7 @@ final class RunRequest {
     writeStandardInput(message);
     writeObjects(message);
     writeReads(message);
-    writeStubCalls(message);
+    new StubTables(program, inputs, addresses).write(message);
     message.number(inputs.stop().stubCall()).number(inputs.stop().timer() ? 1 : 0);
     message.number(inputs.failingAllocations().size());
     inputs.failingAllocations().forEach(message::number);
@@ -166,33 +165,6 @@ final class RunRequest {
     message.number(addresses.objects().size());
     for (InputObject object : addresses.objects()) {
       message.number(addresses.address(object)).number(object.sizeBytes());
-    }
-  }
-
-  private void writeStubCalls(MessageWriter message) {
-    List<long[]> outputs = new ArrayList<>();
-    message.number(inputs.stubCalls().size());
-    for (StubCall call : inputs.stubCalls()) {
-      int stub = program.stubs().indexOf(call.function());
-      if (stub < 0) {
-        throw DiagnosticException.internal(
-            "stub-missing", "the native program has no stub for " + call.function());
-      }
-      message.number(stub).number(call.call());
-      long result = call.result().map(id -> addresses.address(inputs.object(id))).orElse(0L);
-      message.number(result);
-      message.number(call.result().map(id -> inputs.object(id).sizeBytes()).orElse(0L));
-      message.number(outputs.size()).number(call.outputs().size());
-      call.outputs()
-          .forEach(
-              (parameter, id) -> {
-                InputObject object = inputs.object(id);
-                outputs.add(new long[] {parameter, addresses.address(object), object.sizeBytes()});
-              });
-    }
-    message.number(outputs.size());
-    for (long[] output : outputs) {
-      message.number(output[0]).number(output[1]).number(output[2]);
     }
   }
 }

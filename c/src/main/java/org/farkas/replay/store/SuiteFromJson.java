@@ -239,7 +239,9 @@ final class SuiteFromJson {
         list(node, "objects", this::object),
         index(node, "maxStubDepth"),
         node.path("openedCapacity").asLong(ShapeGuess.FIRST.inputCapacity()),
-        stubCapacities(node.path("stubCapacities")));
+        stubCapacities(node.path("stubCapacities")),
+        SummaryJson.read(node.path("stubs")),
+        node.path("faithfulStubs").asBoolean(false));
   }
 
   private static Map<String, Long> stubCapacities(JsonNode node) {

@@ -169,6 +169,12 @@ final class SuiteToJson {
       ObjectNode capacities = node.putObject("stubCapacities");
       new TreeMap<>(layout.stubCapacities()).forEach(capacities::put);
     }
+    if (!layout.stubs().byName().isEmpty()) {
+      node.set("stubs", SummaryJson.write(layout.stubs()));
+    }
+    if (layout.faithfulStubs()) {
+      node.put("faithfulStubs", true);
+    }
     if (CallSequence.named(layout.function()).isPresent()) {
       node.put("calls", CallSequence.callsOf(layout.function()));
     }

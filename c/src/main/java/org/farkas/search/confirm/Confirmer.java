@@ -22,6 +22,7 @@ import org.farkas.search.Precondition;
 import org.farkas.search.ReplayMismatch;
 import org.farkas.search.UnitTask;
 import org.farkas.search.UnknownBytes;
+import org.farkas.source.stubs.StubSummaries;
 import org.farkas.testcase.ContractWalk;
 import org.farkas.testcase.CppObstacles;
 import org.farkas.testcase.InputVector;
@@ -55,6 +56,7 @@ public final class Confirmer {
 
   private final UnitTask task;
   private final Machine machine;
+  private final StubSummaries stubs;
   private final boolean crediting;
   private final boolean neverReturns;
   private final List<Candidate> candidates = new ArrayList<>();
@@ -83,6 +85,7 @@ public final class Confirmer {
   private Confirmer(UnitTask task, Machine machine, boolean crediting) {
     this.task = task;
     this.machine = machine;
+    this.stubs = task.code().stubs();
     this.crediting = crediting;
     this.faults = new Faults(task);
     this.mismatches = new Mismatches(task.ledger());
@@ -142,7 +145,8 @@ public final class Confirmer {
   public synchronized void confirmFault(InputVector inputs) {
     if (meant(inputs)) {
       ConcreteRun concrete = machine.runConcretely(inputs, MAX_INSTRUCTIONS);
-      faults.record(concrete.end(), inputs, runNatively(inputs, FIRST_MILLIS));
+      faults.record(
+          concrete.end(), inputs, runNatively(inputs, FIRST_MILLIS), concrete.unfaithful());
     }
   }
 
@@ -246,7 +250,8 @@ public final class Confirmer {
    * Runs a test that the user has already. It is kept even if it covers nothing new, but for one
    * whose run goes wrong, or that is not meant.
    */
-  public synchronized void keep(InputVector inputs) {
+  public synchronized void keep(InputVector stored) {
+    InputVector inputs = stored.with(stubs);
     if (ContractWalk.keeps(inputs, task.options()) && meant(inputs)) {
       ConcreteRun concrete = machine.runConcretely(inputs, MAX_INSTRUCTIONS);
       instructions += concrete.instructions();
@@ -263,7 +268,10 @@ public final class Confirmer {
         RunComparison.isClean(concrete.end()) && RunComparison.agree(concrete.end(), run.end())
             || neverReturns && hangs(concrete.end(), run.end());
     PathEnd end = PostconditionFaults.end(task.source(), concrete);
-    faults.record(end, inputs, run);
+    boolean faithful = concrete.unfaithful().isEmpty();
+    if (faithful || concrete.completed().isEmpty()) {
+      faults.record(end, inputs, run, concrete.unfaithful());
+    }
     Ledger.Credit credit = ledger.preview(usable);
     if (!crediting || !credit.addsSomething() && !(keep && clean)) {
       return false;
@@ -292,7 +300,7 @@ public final class Confirmer {
               && !shownToHang(run, concrete)
               && !spinsAfterFault;
       boolean first = !reserve.holdsAll(usable);
-      reserve.hold(new Candidate(-1, inputs, run, unknown, usable, fault), concrete.end(), stopped);
+      reserve.hold(new Candidate(-1, inputs, run, unknown, usable, fault), concrete, stopped);
       showProgress();
       return first
           && concrete.end() instanceof PathEnd.Cut cut
@@ -311,13 +319,15 @@ public final class Confirmer {
         concrete.end() instanceof PathEnd.Cut cut && cut.limit() == PathEnd.Limit.STOPPED;
     boolean unwritable =
         !task.source().testsAbnormalRuns() && CppObstacles.of(inputs, run).isPresent();
-    if (!keep && (stopped || unwritable || undefined)) {
+    if (!keep && (stopped || unwritable || undefined || !faithful)) {
       reserve.hold(
-          new Candidate(-1, inputs, run, unknown, usable, Optional.empty()), concrete.end(), false);
+          new Candidate(-1, inputs, run, unknown, usable, Optional.empty()), concrete, false);
       showProgress();
       return false;
     }
-    credit(new Candidate(candidates.size(), inputs, run, unknown, usable, Optional.empty()));
+    credit(
+        new Candidate(candidates.size(), inputs, run, unknown, usable, Optional.empty())
+            .withFaithfulStubs(faithful));
     return !credit.newlyCovered().isEmpty();
   }
 
@@ -421,16 +431,13 @@ public final class Confirmer {
 
   /** Credits the runs in reserve for targets that nothing else reached. */
   public synchronized void creditReserve() {
-    reserve.release(
-        each ->
-            credit(
-                new Candidate(
-                    candidates.size(),
-                    each.inputs(),
-                    each.run(),
-                    each.unknown(),
-                    each.usable(),
-                    each.fault())));
+    reserve.release(each -> credit(each.withNumber(candidates.size())));
+  }
+
+  /** Gives their reasons to the targets that only runs reached which cannot be tests. */
+  public synchronized void explainOpenTargets() {
+    faults.addressRuns().explainOpenTargets();
+    reserve.explainOpenTargets();
   }
 
   private void credit(Candidate candidate) {

@@ -10,8 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import org.farkas.base.SourceSpan;
 import org.farkas.exec.machine.PathEnd;
+import org.farkas.exec.machine.UnfaithfulStub;
 import org.farkas.exec.semantics.UndefinedKind;
 import org.farkas.model.Assumption;
 import org.farkas.model.PreconditionKind;
@@ -52,7 +54,9 @@ public final class Faults {
   private final SequencedMap<String, Finding> findings = new LinkedHashMap<>();
   private final SequencedMap<String, RequiredPrecondition> preconditions = new LinkedHashMap<>();
 
-  /** Those that only inputs with shared memory break, by what goes wrong then. */
+  /**
+   * Those that only inputs with shared memory or unfaithful stubs break, by what goes wrong then.
+   */
   private final SequencedMap<String, RequiredPrecondition> apart = new LinkedHashMap<>();
 
   Faults(UnitTask task) {
@@ -66,8 +70,29 @@ public final class Faults {
     return addressRuns;
   }
 
-  synchronized void record(PathEnd end, InputVector inputs, NativeRun run) {
-    OptionalStep.run("the analysis of a fault", task.progress(), () -> classify(end, inputs, run));
+  synchronized void record(
+      PathEnd end, InputVector inputs, NativeRun run, Optional<UnfaithfulStub> unfaithful) {
+    OptionalStep.run(
+        "the analysis of a fault",
+        task.progress(),
+        () ->
+            unfaithful.ifPresentOrElse(
+                stub -> requireFaithful(end, stub), () -> classify(end, inputs, run)));
+  }
+
+  /** What only an impossible stub result leads to is no fault of the unit. */
+  private void requireFaithful(PathEnd end, UnfaithfulStub stub) {
+    BiConsumer<String, SourceSpan> note =
+        (kind, where) ->
+            apart.putIfAbsent(
+                kind + "@" + where,
+                new RequiredPrecondition(
+                    stub.subject(), stub.requirement(), where, PreconditionKind.REQUIREMENT));
+    if (end instanceof PathEnd.Undefined undefined && undefined.guessedSubject().isEmpty()) {
+      note.accept(undefined.kind().label(), undefined.where());
+    } else if (end instanceof PathEnd.Aborted aborted && aborted.failedAssertion()) {
+      note.accept(FAILING_ASSERTION, aborted.where());
+    }
   }
 
   private void classify(PathEnd end, InputVector inputs, NativeRun run) {

@@ -7,9 +7,16 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.farkas.base.SourceSpan;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
+import org.farkas.criteria.Verdict;
+import org.farkas.exec.machine.ConcreteRun;
 import org.farkas.exec.machine.PathEnd;
+import org.farkas.exec.machine.UnfaithfulStub;
+import org.farkas.exec.semantics.UndefinedKind;
+import org.farkas.model.OpenReason;
+import org.farkas.model.Remedy;
 import org.farkas.search.Candidate;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
@@ -18,7 +25,8 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Runs that are credited only at the end, for targets that no better run reaches: those that fault,
- * and those that a test stops although the function could still return.
+ * those whose stubs contradict their summaries, and those that a test stops although the function
+ * could still return.
  */
 @NullMarked
 final class Reserve {
@@ -31,7 +39,31 @@ final class Reserve {
    * @param predicted how it ends in the machine
    * @param cutShort whether it might end if it had the whole time of a test
    */
-  private record Held(Candidate candidate, PathEnd predicted, boolean cutShort) {}
+  private record Held(
+      Candidate candidate,
+      PathEnd predicted,
+      Optional<UnfaithfulStub> unfaithful,
+      boolean cutShort) {
+    /**
+     * The source says that the place is unreachable, and the summary agrees: no test goes there.
+     */
+    boolean impossible() {
+      return unfaithful.isPresent()
+          && predicted instanceof PathEnd.Undefined end
+          && end.kind() == UndefinedKind.UNREACHABLE;
+    }
+
+    /** Higher is better. An unfaithful stub must not hide a fault of the unit. */
+    int quality() {
+      if (!candidate.faithful()) {
+        return impossible() ? 0 : candidate.clean() ? 3 : 1;
+      }
+      boolean finding =
+          predicted instanceof PathEnd.Aborted
+              || (predicted instanceof PathEnd.Undefined end && end.guessedSubject().isEmpty());
+      return candidate.clean() ? 5 : finding ? 4 : 2;
+    }
+  }
 
   private final Ledger ledger;
   private final Function<InputVector, NativeRun> runner;
@@ -42,12 +74,19 @@ final class Reserve {
     this.runner = runner;
   }
 
-  /** Keeps a run for the open targets that it covers. A clean run replaces one that faults. */
-  void hold(Candidate candidate, PathEnd predicted, boolean cutShort) {
+  /**
+   * Keeps a run for the open targets that it covers. A clean run replaces one that faults, and a
+   * faithful run one that is not.
+   */
+  void hold(Candidate candidate, ConcreteRun predicted, boolean cutShort) {
+    Held run =
+        new Held(
+            candidate.withFaithfulStubs(predicted.unfaithful().isEmpty()),
+            predicted.end(),
+            predicted.unfaithful(),
+            cutShort);
     for (Target target : open(candidate.usable())) {
-      if (!holds(target) || (candidate.clean() && !holdsCleanRun(target))) {
-        held.put(target, new Held(candidate, predicted, cutShort));
-      }
+      held.merge(target, run, (old, other) -> other.quality() > old.quality() ? other : old);
     }
   }
 
@@ -74,12 +113,29 @@ final class Reserve {
   void release(Consumer<Candidate> credit) {
     int resumed = 0;
     for (Map.Entry<Target, Held> entry : held.entrySet()) {
-      if (!ledger.covered(entry.getKey())) {
+      if (!ledger.covered(entry.getKey()) && !entry.getValue().impossible()) {
         boolean resume = entry.getValue().cutShort() && resumed < RESUMED_RUNS;
         resumed += resume ? 1 : 0;
         credit.accept(resume ? withAllItsTime(entry.getValue()) : entry.getValue().candidate());
       }
     }
+  }
+
+  /** Says why the targets stay open whose runs it has not handed over. */
+  void explainOpenTargets() {
+    held.forEach(
+        (target, run) -> {
+          if (run.impossible() && ledger.verdict(target) instanceof Verdict.Open) {
+            UnfaithfulStub stub = run.unfaithful().orElseThrow();
+            String text =
+                "reached only with a stub that differs from the real function: %s %s"
+                    .formatted(stub.subject(), stub.requirement());
+            ledger.markOpen(
+                target,
+                new OpenReason.OtherBound(text).withRemedy(Remedy.Kind.NONE),
+                SourceSpan.UNKNOWN);
+          }
+        });
   }
 
   private Candidate withAllItsTime(Held one) {
@@ -88,12 +144,13 @@ final class Reserve {
     return before.usable().commonPrefix(run.trace()) < before.usable().size()
         ? before
         : new Candidate(
-            before.number(),
-            before.inputs(),
-            run,
-            before.unknown(),
-            before.usable(),
-            Optional.of(RunComparison.fault(one.predicted(), run.end())));
+                before.number(),
+                before.inputs(),
+                run,
+                before.unknown(),
+                before.usable(),
+                Optional.of(RunComparison.fault(one.predicted(), run.end())))
+            .withFaithfulStubs(before.faithful());
   }
 
   private boolean holdsCleanRun(Target target) {

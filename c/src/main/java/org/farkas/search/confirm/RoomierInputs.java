@@ -63,7 +63,7 @@ final class RoomierInputs {
         break;
       }
       larger = next.get();
-      faults.record(bound, larger, first);
+      faults.record(bound, larger, first, Optional.empty());
       ConcreteRun run = machine.runConcretely(larger, Confirmer.MAX_INSTRUCTIONS);
       instructions += run.instructions();
       task.budget().spend(run.instructions() * Effort.CONCRETE_INSTRUCTION_NANOS);

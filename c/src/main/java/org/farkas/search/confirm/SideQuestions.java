@@ -75,6 +75,7 @@ public final class SideQuestions {
           PADDING,
           WEAK_DEFINITIONS,
           STUB_EFFECTS,
+          STUB_SUMMARY,
           POINTER_VALUES,
           VOLATILE,
           ENVIRONMENT,

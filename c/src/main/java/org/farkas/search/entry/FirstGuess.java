@@ -97,9 +97,10 @@ public final class FirstGuess {
     return enlarged(task, ShapeGuess.FIRST);
   }
 
-  /** A guess, larger where the code says so. */
+  /** A guess, larger where the code says so, with faithful stubs unless paths are counted. */
   public static ShapeGuess enlarged(UnitTask task, ShapeGuess guess) {
-    return new FirstGuess(task, guess).enlarged(guess);
+    ShapeGuess faithful = guess.withFaithfulStubs(!task.countPaths());
+    return new FirstGuess(task, faithful).enlarged(faithful);
   }
 
   private ShapeGuess enlarged(ShapeGuess guess) {

@@ -77,6 +77,7 @@ public final class GuessGrowth {
             PADDING,
             WEAK_DEFINITIONS,
             STUB_EFFECTS,
+            STUB_SUMMARY,
             DECLARED_ARRAY,
             POINTER_VALUES,
             VOLATILE,
@@ -90,6 +91,9 @@ public final class GuessGrowth {
             STUB_OUTPUT,
             ADDRESS -> {}
       }
+    }
+    if (next.equals(guess) && distinct.contains(Assumption.FAITHFUL_STUBS)) {
+      next = next.withFaithfulStubs(false); // last, because faithful tests are better
     }
     return next.equals(guess) ? Optional.empty() : Optional.of(next);
   }

@@ -104,7 +104,7 @@ public final class Portfolio {
       afterwards.accept(confirmer, statistics);
       confirmer.creditReserve();
       explainOpenTargets();
-      confirmer.faults().addressRuns().explainOpenTargets();
+      confirmer.explainOpenTargets();
       scheduler.explainLosses();
       OpenTexts.clarify(task.ledger(), !complete);
       scheduler.searches().forEach(search -> save(search, false));

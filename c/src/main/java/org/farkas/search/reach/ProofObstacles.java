@@ -286,7 +286,10 @@ public final class ProofObstacles {
     boolean mayThrow = task.source().language().has(Trait.EXCEPTIONS);
     return blocking(target).stream()
         .min(
-            Comparator.comparingInt((Blocker each) -> rank(each.reason()))
+            Comparator.comparing(
+                    (Blocker each) ->
+                        each.assumption().equals(Optional.of(Assumption.FAITHFUL_STUBS)))
+                .thenComparingInt(each -> rank(each.reason()))
                 .thenComparingInt(each -> lasting(each, target))
                 .thenComparingInt(each -> mayThrow ? linesBefore(each, target) : 0));
   }

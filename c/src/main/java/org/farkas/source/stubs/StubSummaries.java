@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -24,6 +25,13 @@ public record StubSummaries(SortedMap<String, StubSummary> byName) {
 
   public StubSummary of(String name) {
     return byName.getOrDefault(name, StubSummary.NONE);
+  }
+
+  /** The summaries of some names. */
+  public StubSummaries only(Predicate<String> kept) {
+    SortedMap<String, StubSummary> some = new TreeMap<>(byName);
+    some.keySet().removeIf(kept.negate());
+    return new StubSummaries(some);
   }
 
   /** These summaries, completed by weaker ones; see {@link StubSummary#orElse}. */

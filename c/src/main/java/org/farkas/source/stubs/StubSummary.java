@@ -36,6 +36,19 @@ public record StubSummary(List<Fact> facts) {
     return all(kind).findFirst();
   }
 
+  public boolean has(Fact fact) {
+    return facts.contains(fact);
+  }
+
+  /** Whether a call for which a test plans nothing allocates, frees or aborts. */
+  public boolean acts() {
+    return allocatesOrReleases() || has(new FailsAssertion());
+  }
+
+  public boolean allocatesOrReleases() {
+    return first(Allocates.class).isPresent() || first(Releases.class).isPresent();
+  }
+
   /** These facts, and those of a weaker summary whose kinds this one lacks. */
   public StubSummary orElse(StubSummary weaker) {
     Stream<Fact> added = weaker.facts.stream().filter(fact -> first(fact.getClass()).isEmpty());
@@ -61,7 +74,10 @@ public record StubSummary(List<Fact> facts) {
   /** Never returns NULL. */
   public record NeverNull() implements Fact {}
 
-  /** Returns one of these numbers. Negative numbers are sign-extended. */
+  /**
+   * Returns one of these numbers. Negative numbers are sign-extended. A function that returns a
+   * pointer returns an object, or the first number in place of NULL, as {@code mmap} does.
+   */
   public record ReturnsOneOf(List<Long> values) implements Fact {
     public ReturnsOneOf {
       values = List.copyOf(values);
@@ -96,6 +112,9 @@ public record StubSummary(List<Fact> facts) {
   /** Writes nothing through a parameter, although its type allows that. */
   public record OnlyReads(int parameter) implements Fact {}
 
+  /** A pointer that a call derives from another one. A test chooses the offset between them. */
+  public sealed interface DerivedPointer extends Fact {}
+
   /**
    * Gives a pointer into a buffer of the caller.
    *
@@ -103,14 +122,15 @@ public record StubSummary(List<Fact> facts) {
    * @param buffer the parameter that points into the buffer; if it equals {@code pointer}, the
    *     function advances a cursor such as {@code const uint8_t **p}
    */
-  public record PointsInto(int pointer, int buffer) implements Fact {}
+  public record PointsInto(int pointer, int buffer) implements DerivedPointer {}
 
   /**
    * Makes a pointer member of a structure point into an array member of the same structure.
    *
    * @param structure {@link #RESULT}, or the parameter that points to the structure
    */
-  public record PointsIntoItself(int structure, String pointer, String array) implements Fact {}
+  public record PointsIntoItself(int structure, String pointer, String array)
+      implements DerivedPointer {}
 
   /** Reports a failed assertion or a fatal error, and does not return. */
   public record FailsAssertion() implements Fact {}

@@ -202,8 +202,12 @@ final class BoundedRound implements AutoCloseable {
   List<Assumption> sizesLeft() {
     return execution.ends().stream()
         .flatMap(end -> end.assumption().stream())
-        .filter(each -> each.kind() != Assumption.Kind.NO_SHARING)
+        .filter(BoundedRound::isSize)
         .toList();
+  }
+
+  static boolean isSize(Assumption guess) {
+    return guess.kind() != Assumption.Kind.NO_SHARING && !guess.equals(Assumption.FAITHFUL_STUBS);
   }
 
   /** Whether nothing was asked, since with larger inputs there is more to be found. */

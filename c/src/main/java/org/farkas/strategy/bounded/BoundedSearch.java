@@ -168,18 +168,23 @@ public final class BoundedSearch implements Search {
     }
     if (deferred.isPresent()) {
       return new RoundPlan(
-          firstGuess,
+          provingGuess(),
           BRIEF_ITERATIONS,
           BRIEF_QUERY_MILLIS,
           true,
           new HashSet<>(deferred.get().failed()));
     }
     return new RoundPlan(
-        proving ? firstGuess : guess,
+        proving ? provingGuess() : guess,
         proving ? PROVING_ITERATIONS : iterations,
         queryMillis,
         proving || abstraction,
         rejected);
+  }
+
+  /** No proof may depend on a summary. */
+  private ShapeGuess provingGuess() {
+    return firstGuess.withFaithfulStubs(false);
   }
 
   private void close(BoundedRound round) {
@@ -194,7 +199,7 @@ public final class BoundedSearch implements Search {
     deferred = Optional.empty();
     List<Target> open =
         next.targets().stream().filter(task.ledger().undecided()::contains).toList();
-    induction.begin(open, firstGuess, next.failed(), task.budget());
+    induction.begin(open, provingGuess(), next.failed(), task.budget());
   }
 
   /** The limits of other rounds stay as they are. */
@@ -273,10 +278,10 @@ public final class BoundedSearch implements Search {
       grown = true;
     }
     List<Assumption> sizes = new ArrayList<>(round.blockingGuesses());
-    boolean sharing = sizes.removeIf(each -> each.kind() == Assumption.Kind.NO_SHARING);
+    boolean others = sizes.removeIf(each -> !BoundedRound.isSize(each));
     grown |= enlarge(round, sizes);
-    // Inputs that share memory make everything harder: last.
-    return grown || sharing && enlarge(round, round.blockingGuesses());
+    // Inputs that share memory and arbitrary stubs make everything harder: last.
+    return grown || others && enlarge(round, round.blockingGuesses());
   }
 
   /**

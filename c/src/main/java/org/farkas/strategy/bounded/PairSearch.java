@@ -121,7 +121,7 @@ public final class PairSearch implements Search {
               new HashSet<>(),
               new RangeMemo(),
               questions::holding);
-      InputLayout layout = task.layout(FirstGuess.of(task));
+      InputLayout layout = task.layout(FirstGuess.of(task).withFaithfulStubs(false));
       execution.start(
           UnitEntrance.of(task, machine, layout, false, terms, solver).at(Assignment.EMPTY));
     }

@@ -125,7 +125,7 @@ final class Exploration {
     entrances.put(entrance.layout(), entrance);
     this.exhaustive = task.countPaths();
     this.sideQuestions = new SideQuestions(solver, confirmer);
-    this.assertions = new FailingAssertions(task.module());
+    this.assertions = new FailingAssertions(task.module(), task.source().stubs());
     this.detours = new Detours(task.ledger());
     this.searcher = searcher(task);
   }

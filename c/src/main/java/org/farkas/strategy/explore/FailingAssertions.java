@@ -6,12 +6,16 @@ import org.farkas.ir.Function;
 import org.farkas.ir.Instruction;
 import org.farkas.ir.Module;
 import org.farkas.ir.Value;
+import org.farkas.source.stubs.StubSummaries;
+import org.farkas.source.stubs.StubSummary;
 
 /** Where an {@code assert} fails: no target lies there, but whoever wrote it wants to know. */
 final class FailingAssertions {
   private final Module module;
+  private final StubSummaries stubs;
 
-  FailingAssertions(Module module) {
+  FailingAssertions(Module module, StubSummaries stubs) {
+    this.stubs = stubs;
     this.module = module;
   }
 
@@ -25,7 +29,8 @@ final class FailingAssertions {
     for (int i = point.instruction(); i < instructions.size(); i++) {
       if (instructions.get(i) instanceof Instruction.Call call
           && call.callee() instanceof Value.FunctionAddress callee
-          && callee.name().equals("__assert_fail")) {
+          && (callee.name().equals("__assert_fail")
+              || stubs.of(callee.name()).has(new StubSummary.FailsAssertion()))) {
         return true;
       }
     }

@@ -1,6 +1,7 @@
 package org.farkas.strategy.fuzz;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -13,11 +14,13 @@ import org.farkas.exec.library.AtomicLibrary;
 import org.farkas.exec.library.LibraryModels;
 import org.farkas.exec.library.LibraryResults;
 import org.farkas.exec.machine.Machine;
+import org.farkas.exec.stubs.ErrorNames;
 import org.farkas.search.UnitTask;
 import org.farkas.search.entry.FirstGuess;
 import org.farkas.search.random.SeedVectors;
 import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.stubs.StubSummary;
 import org.farkas.testcase.BaseAddresses;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputObject;
@@ -86,7 +89,7 @@ final class FuzzedInputs {
         && made.entrySet().stream()
             .anyMatch(
                 each ->
-                    !numberStubs.contains(each.getKey())
+                    isPlanned(each.getKey())
                         && planned(each.getKey())
                             < Math.min(each.getValue(), Machine.MAX_ADDED_CALLS));
   }
@@ -100,9 +103,7 @@ final class FuzzedInputs {
   void addCallsOf(InputVector test) {
     int before = base.stubCalls().size();
     for (StubCall call : test.stubCalls()) {
-      if (canGrow()
-          && !numberStubs.contains(call.function())
-          && call.call() == planned(call.function())) {
+      if (canGrow() && isPlanned(call.function()) && call.call() == planned(call.function())) {
         int first = base.objectCount();
         base = PlannedCalls.appended(base, test, call, FuzzedInputs::enlarged);
         for (int id = first; id < base.objectCount(); id++) {
@@ -113,6 +114,11 @@ final class FuzzedInputs {
     if (base.stubCalls().size() > before) {
       format = builder.format(base, format.words());
     }
+  }
+
+  /** Allocators and assertion handlers need no plan. */
+  private boolean isPlanned(String stub) {
+    return !numberStubs.contains(stub) && !base.layout().stubs().of(stub).acts();
   }
 
   private boolean canGrow() {
@@ -179,7 +185,9 @@ final class FuzzedInputs {
 
   private boolean givesOnlyNumber(FunctionInfo function) {
     CType result = function.type().result();
+    StubSummary summary = base.layout().stubs().of(function.name());
     return !function.defined()
+        && !summary.acts()
         && Stream.ofNullable(task.module().functions().get(function.name()))
             .anyMatch(each -> each.declaration() && !each.noReturn())
         && LibraryModels.treatment(function.name()) == LibraryModels.Treatment.STUB
@@ -204,11 +212,44 @@ final class FuzzedInputs {
       InputObject object, ScalarCell cell, ShapeOptions options) {
     Optional<ShapeOptions.Range> range = options.rangeAt(cell.path());
     if (object.origin() instanceof InputObject.StubResult(String stub, int _)) {
-      range = LibraryResults.range(stub).map(each -> range(each.least(), each.greatest()));
+      range =
+          LibraryResults.range(stub)
+              .map(each -> range(each.least(), each.greatest()))
+              .or(() -> results(base.layout().stubs().of(stub), cell));
+    } else if (object.origin() instanceof InputObject.StubOutput output && output.parameter() < 0) {
+      range =
+          Optional.of(
+              output.parameter() == StubCall.ERRNO
+                  ? range(0, ErrorNames.LAST)
+                  : range(-1, STUB_BUFFER_BYTES));
     } else if (arguments.filter(each -> each.count().id() == object.id()).isPresent()) {
       range = Optional.of(range(0, arguments.orElseThrow().strings().count() - 1));
     }
     return addresses.contains(cell.path()) ? Optional.empty() : CellNumbers.of(cell, range);
+  }
+
+  /** The numbers between the least and the greatest result that a summary allows. */
+  private static Optional<ShapeOptions.Range> results(StubSummary summary, ScalarCell cell) {
+    boolean signed =
+        cell.type() instanceof CType.Enumeration type
+            ? type.underlying().signed()
+            : cell.type() instanceof CType.Int number && number.signed();
+    return summary
+        .first(StubSummary.ReturnsOneOf.class)
+        .map(fact -> range(Collections.min(fact.values()), Collections.max(fact.values())))
+        .or(
+            () ->
+                summary
+                    .first(StubSummary.ReturnsRange.class)
+                    .map(
+                        fact ->
+                            range(
+                                fact.least(),
+                                fact.atMost() == StubSummary.ABSENT
+                                    ? Integer.MAX_VALUE
+                                    : MAX_BUFFER_BYTES)))
+        .filter(
+            range -> cell.valueBits() >= Integer.SIZE && (signed || !range.low().startsWith("-")));
   }
 
   private static ShapeOptions.Range range(long low, long high) {

@@ -83,7 +83,7 @@ final class FrontierTests {
         new Machine(
             task.module(), task.source(), terms, MachineOptions.DEFAULT.withWrap(task.wrap()));
     this.runs = new Runs(machine, unit);
-    use(FirstGuess.of(task));
+    use(FirstGuess.of(task).withFaithfulStubs(false));
   }
 
   private void use(ShapeGuess next) {

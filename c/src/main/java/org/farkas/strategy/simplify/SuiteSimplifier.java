@@ -112,8 +112,10 @@ public final class SuiteSimplifier {
    *
    * @param shown empty where only the end matters
    * @param mutants the boundaries whose mutants it kills
+   * @param faithful whether its stubs follow their summaries
    */
-  private record Essence(PathEnd end, Optional<Observations> shown, List<Target> mutants) {
+  private record Essence(
+      PathEnd end, Optional<Observations> shown, List<Target> mutants, boolean faithful) {
     boolean isIn(PathEnd other, Observations seen) {
       return sameEnd(end, other)
           && shown
@@ -152,7 +154,8 @@ public final class SuiteSimplifier {
             Optional.of(reader.read(before.usable())),
             task.ledger().items().stream()
                 .filter(each -> task.ledger().prefers(each, before.number()))
-                .toList());
+                .toList(),
+            old.unfaithful().isEmpty());
     InputVector shrunk = shrink(before.inputs(), essence);
     if (shrunk == before.inputs()) {
       return before;
@@ -166,12 +169,13 @@ public final class SuiteSimplifier {
         .map(
             usable ->
                 new Candidate(
-                    before.number(),
-                    simpler,
-                    confirmed,
-                    UnknownBytes.of(run),
-                    usable,
-                    before.fault()))
+                        before.number(),
+                        simpler,
+                        confirmed,
+                        UnknownBytes.of(run),
+                        usable,
+                        before.fault())
+                    .withFaithfulStubs(run.unfaithful().isEmpty()))
         .orElse(before);
   }
 
@@ -180,7 +184,8 @@ public final class SuiteSimplifier {
       return before;
     }
     ConcreteRun old = machine.runConcretely(before.inputs(), MAX_INSTRUCTIONS);
-    Essence essence = new Essence(old.end(), Optional.empty(), List.of());
+    Essence essence =
+        new Essence(old.end(), Optional.empty(), List.of(), old.unfaithful().isEmpty());
     InputVector simpler = shrink(before.inputs(), essence);
     if (simpler == before.inputs()) {
       return before;
@@ -277,6 +282,7 @@ public final class SuiteSimplifier {
     tracedWords += run.trace().size();
     return run.vouchedWords() >= run.trace().size()
         && run.stubsWriteOutputs()
+        && (run.faithful() || !essence.faithful())
         && essence.isIn(run.end(), reader.read(run.trace()))
         && (essence.mutants().isEmpty() || kills(inputs, essence.mutants()));
   }

@@ -59,6 +59,7 @@ final class Entry {
     return run.end() instanceof PathEnd.Returned
             && run.vouchedWords() >= run.trace().size()
             && run.stubsWriteOutputs()
+            && run.faithful()
         ? Optional.of(course(run.trace()))
         : Optional.empty();
   }
@@ -74,7 +75,7 @@ final class Entry {
     confirmer.keep(inputs);
     return confirmer.candidates().stream()
         .skip(known)
-        .filter(test -> test.clean() && test.run().undefinedOperations() == 0)
+        .filter(test -> test.clean() && test.faithful() && test.run().undefinedOperations() == 0)
         .filter(
             test ->
                 task.source().testsAbnormalRuns()

@@ -16,7 +16,9 @@ static uint64_t farkas_read_count;
 static uint64_t *farkas_stub_calls; /* six numbers each */
 static uint64_t farkas_stub_call_count;
 static uint64_t farkas_stub_cursor;
-static uint64_t *farkas_outputs; /* three numbers each */
+static uint64_t *farkas_outputs; /* six numbers each */
+static uint64_t *farkas_actions; /* five numbers each */
+static uint64_t farkas_action_count;
 static uint64_t farkas_calls_left; /* of stubs, until the run is stopped; 0 for no limit */
 static uint64_t farkas_timed;
 static uint64_t *farkas_failing;
@@ -181,7 +183,10 @@ static void farkas_parse_rest(void) {
   farkas_cursor += 6 * farkas_stub_call_count;
   uint64_t outputs = farkas_next();
   farkas_outputs = farkas_cursor;
-  farkas_cursor += 3 * outputs;
+  farkas_cursor += 6 * outputs;
+  farkas_action_count = farkas_next();
+  farkas_actions = farkas_cursor;
+  farkas_cursor += 5 * farkas_action_count;
   farkas_calls_left = farkas_next();
   farkas_timed = farkas_next();
   farkas_failing_count = farkas_next();
@@ -269,37 +274,4 @@ int __wrap_main(void) {
   }
   farkas_wrapper(farkas_arguments);
   farkas_finish(farkas_end_returned, 0);
-}
-
-/* Called by the harness's stubs: fills the result and writes through the arguments. */
-void __farkas_stub(int stub, void *result, unsigned long size, void **arguments) {
-  uint64_t call = farkas_recorder.stub_counts[stub]++;
-  if (farkas_calls_left > 0 && --farkas_calls_left == 0) {
-    farkas_stop(0);
-  }
-  farkas_fill(result, 0, size);
-#ifdef FARKAS_SEARCH
-  if (farkas_give_result(stub, call, result, size)) {
-    return;
-  }
-  farkas_work += farkas_stub_call_count;
-#endif
-  for (uint64_t i = 0; i < farkas_stub_call_count; i++) {
-    uint64_t index = (farkas_stub_cursor + i) % farkas_stub_call_count;
-    const uint64_t *entry = farkas_stub_calls + 6 * index;
-    if (entry[0] != (uint64_t)stub || entry[1] != call) {
-      continue;
-    }
-    farkas_stub_cursor = index + 1;
-    farkas_read_input((void *)entry[2], entry[3]);
-    farkas_copy(result, (void *)entry[2], entry[3] < size ? entry[3] : size);
-    for (uint64_t k = 0; k < entry[5]; k++) {
-      const uint64_t *output = farkas_outputs + 3 * (entry[4] + k);
-      if (arguments[output[0]] != 0) {
-        farkas_read_input((void *)output[1], output[2]);
-        farkas_copy(arguments[output[0]], (void *)output[1], output[2]);
-      }
-    }
-    return;
-  }
 }

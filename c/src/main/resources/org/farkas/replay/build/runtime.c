@@ -24,6 +24,7 @@
 #include "child.h"
 
 #include "library.h"
+#include "stubs.h"
 
 #include "streams.h"
 

@@ -11,7 +11,8 @@
  *   pages at fixed addresses (count, then address, size), arguments (count, addresses), standard input
  *   (bytes, then they), writes (count, then address, size, bytes), reads (count, then
  *   address, size), stub calls (count, then stub, call, address and size of the result, index of
- *   the first output, number of outputs), outputs (count, then parameter, address, size), the stub
+ *   the first output, number of outputs), outputs and actions (count, then
+ *   each as stubs.h declares it), the stub
  *   call that ends the run (0 for none), whether a timer ends it, failing
  *   allocations (count, numbers), environment variables (count, then address of the pointer to the
  *   value, bytes of the name with its NUL, they).

@@ -66,6 +66,7 @@ import org.farkas.source.UnmarkedCode;
 import org.farkas.source.VariableInfo;
 import org.farkas.source.WeakDefinitions;
 import org.farkas.source.constants.NamedConstants;
+import org.farkas.source.stubs.StubSummaries;
 import org.jspecify.annotations.NullMarked;
 
 /** A C++ file that has been read: its model, and its instrumented text with the entries. */
@@ -338,7 +339,8 @@ public final class CppSource {
         Imports.NONE,
         graphs,
         mutants,
-        constants);
+        constants,
+        StubSummaries.NONE);
   }
 
   /** The instrumented text, the run-time functions and the entries, with one byte a char. */
