@@ -12,10 +12,14 @@ import org.jspecify.annotations.NullMarked;
  * @param general for functions without options of their own; empty if no entries are to be chosen
  * @param own by function
  * @param entries those that the front end adds
+ * @param stored those of stored tests, which are chosen again if they still fit
  */
 @NullMarked
 public record Preparations(
-    Optional<Options> general, Map<String, Optional<Options>> own, List<PreparedEntry> entries) {
+    Optional<Options> general,
+    Map<String, Optional<Options>> own,
+    List<PreparedEntry> entries,
+    List<PreparedEntry> stored) {
   public static final Preparations NONE = of(List.of());
 
   /**
@@ -29,23 +33,33 @@ public record Preparations(
   public Preparations {
     own = Map.copyOf(own);
     entries = List.copyOf(entries);
+    stored = List.copyOf(stored);
   }
 
   /** Exactly these entries, as stored tests need them. */
   public static Preparations of(List<PreparedEntry> entries) {
-    return new Preparations(Optional.empty(), Map.of(), entries);
+    return new Preparations(Optional.empty(), Map.of(), entries, List.of());
   }
 
   /** Entries that are chosen when the program is known. */
   public static Preparations chosenFor(Options options) {
-    return new Preparations(Optional.of(options), Map.of(), List.of());
+    return new Preparations(Optional.of(options), Map.of(), List.of(), List.of());
   }
 
   /** The same where some functions have the general options of other preparations. */
   public Preparations withOwn(Map<String, Preparations> byFunction) {
     Map<String, Optional<Options>> all = new HashMap<>();
     byFunction.forEach((function, each) -> all.put(function, each.general));
-    return new Preparations(general, all, entries);
+    return new Preparations(general, all, entries, stored);
+  }
+
+  /** The same with the names of the entries that stored tests run. */
+  public Preparations keeping(List<String> names) {
+    return new Preparations(
+        general,
+        own,
+        entries,
+        names.stream().flatMap(each -> PreparedEntry.named(each).stream()).toList());
   }
 
   /** Empty if the function gets no entries. */

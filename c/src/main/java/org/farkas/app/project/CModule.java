@@ -30,6 +30,7 @@ import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.sources.ProjectSources;
 import org.farkas.app.project.store.ModuleState;
 import org.farkas.app.project.store.ProjectLayout;
+import org.farkas.app.project.store.StoredEntries;
 import org.farkas.base.ContentHash;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.ProjectFiles;
@@ -183,7 +184,8 @@ final class CModule implements Project.Source {
         file(),
         withFlags(options).flags(),
         others,
-        LinkWrappers.NONE);
+        LinkWrappers.NONE,
+        StoredEntries.in(layout.resolve(ProjectLayout.module(source.name()))));
   }
 
   /** Whether it must be read again, whatever functions other modules claim. */

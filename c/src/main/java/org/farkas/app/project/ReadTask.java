@@ -24,6 +24,7 @@ import org.jspecify.annotations.NullMarked;
  * @param ownFlags of the file, with the user's
  * @param others the files that the user links it with
  * @param link what Farkas adds to these
+ * @param storedEntries the prepared entries that its stored tests run
  */
 @NullMarked
 public record ReadTask(
@@ -32,7 +33,8 @@ public record ReadTask(
     String file,
     List<String> ownFlags,
     List<String> others,
-    LinkWrappers link) {
+    LinkWrappers link,
+    List<String> storedEntries) {
 
   /**
    * What the driver needs to make a {@link ModuleTask}.
@@ -66,7 +68,7 @@ public record ReadTask(
   }
 
   ReadTask with(LinkWrappers other) {
-    return new ReadTask(root, name, file, ownFlags, others, other);
+    return new ReadTask(root, name, file, ownFlags, others, other, storedEntries);
   }
 
   List<String> flags() {
@@ -89,7 +91,7 @@ public record ReadTask(
         linked().stream().map(folder::resolve).toList(),
         new GeneratedFrom(folder, true).flags(flags(), Path.of(file)),
         asked.marks(),
-        asked.entries().ofModule(),
+        asked.entries().ofModule().with(asked.entries().preparations().keeping(storedEntries)),
         asked.wrap(),
         asked.allowUncontained());
   }

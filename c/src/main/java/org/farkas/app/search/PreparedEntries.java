@@ -1,33 +1,21 @@
 package org.farkas.app.search;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.Deque;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.base.DiagnosticException;
-import org.farkas.cfg.CallGraph;
-import org.farkas.cfg.MemoryWrites;
-import org.farkas.cfg.WrittenVariables;
 import org.farkas.frontend.clang.Program;
-import org.farkas.ir.Block;
-import org.farkas.ir.Terminator;
 import org.farkas.search.Precondition;
 import org.farkas.source.CType;
-import org.farkas.source.Constructor;
 import org.farkas.source.EntryRequest;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.HandleTypes;
@@ -37,7 +25,6 @@ import org.farkas.source.Preparations;
 import org.farkas.source.PreparedEntry;
 import org.farkas.source.SourceModel;
 import org.farkas.source.VariableInfo;
-import org.farkas.testcase.UsedMembers;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -50,67 +37,18 @@ public final class PreparedEntries {
   private static final List<Integer> STEPS = List.of(1, 2, 4);
 
   private static final int MAX_CONSTRUCTORS = 5;
-  private static final int MAX_OPERATIONS = 16;
 
   /** Every function of a file may get automatic entries, so these are kept smaller. */
   private static final int MAX_AUTOMATIC_CONSTRUCTORS = 2;
 
-  private static final int MAX_AUTOMATIC_OPERATIONS = 6;
-  private static final long MAX_STRUCTURE_BYTES = 300L << 10;
-  private static final Set<String> DESTRUCTORS =
-      Set.of(
-          "destroy", "free", "delete", "dispose", "unref", "deinit", "uninit", "cleanup", "fini");
-  private static final Set<String> INSERTIONS =
-      Set.of(
-          "add",
-          "insert",
-          "push",
-          "append",
-          "prepend",
-          "put",
-          "enqueue",
-          "feed",
-          "write",
-          "register");
-
-  private final Program program;
   private final SourceModel source;
-  private final CallGraph graph;
-  private final WrittenVariables written;
-  private final MemoryWrites writes;
-  private final Map<String, UnitReach> reaches = new HashMap<>();
+  private final PublicCalls calls;
+  private final List<PreparedEntry> stored;
 
-  /** The functions that a test can call for real, in source order. */
-  private final List<FunctionInfo> api;
-
-  private final List<Constructor> constructors;
-
-  private PreparedEntries(Program program) {
-    this.program = program;
+  private PreparedEntries(Program program, List<PreparedEntry> stored) {
     this.source = program.source();
-    this.graph = CallGraph.of(program.module());
-    this.written = WrittenVariables.of(program.module());
-    this.writes = new MemoryWrites(program.module());
-    this.api =
-        source.functions().stream()
-            .filter(each -> hasBody(source, each) && !each.fileLocal() && !each.type().variadic())
-            .filter(each -> Preparation.canCall(each) && !each.name().equals("main"))
-            .filter(each -> returns(each.name()))
-            .toList();
-    this.constructors =
-        api.stream()
-            .filter(each -> !isDestructor(each))
-            .flatMap(each -> Constructor.of(each).stream())
-            .filter(
-                each ->
-                    each.type().complete()
-                        ? !each.form().inPlace() || fitsInPlace(each.type())
-                        : !each.function().defined())
-            .toList();
-  }
-
-  private static boolean fitsInPlace(CType.Record type) {
-    return !type.flexible() && type.sizeBytes() > 0 && type.sizeBytes() <= MAX_STRUCTURE_BYTES;
+    this.calls = new PublicCalls(program);
+    this.stored = stored;
   }
 
   /** The entries that a program should have for these options. */
@@ -136,7 +74,7 @@ public final class PreparedEntries {
     if (units.isEmpty() || !source.language().has(Trait.PREPARED_CALLS)) {
       return List.of();
     }
-    PreparedEntries chooser = new PreparedEntries(program);
+    PreparedEntries chooser = new PreparedEntries(program, request.preparations().stored());
     List<PreparedEntry> entries = new ArrayList<>();
     units.forEach(
         (unit, options) ->
@@ -155,28 +93,60 @@ public final class PreparedEntries {
       return List.of();
     }
     Optional<Preparation> preparation = needed(unit, options);
-    if (preparation.isEmpty() && options.automatic() && api.contains(unit)) {
+    if (preparation.isEmpty() && options.automatic() && calls.contains(unit)) {
       preparation = automatic(unit, options);
     }
     if (preparation.isEmpty()) {
       return List.of();
     }
-    PreparedEntry first = preparation.get().entry();
-    List<String> operations = operations(preparation.get(), again);
+    Optional<PreparedEntry> kept = storedInsteadOf(preparation.get().entry());
+    if (kept.isPresent()) {
+      preparation = Preparation.of(kept.get().withSteps(0, List.of()), source);
+    }
+    PreparedEntry first = preparation.orElseThrow().entry();
+    kept = kept.filter(each -> each.steps() > 0);
+    List<String> operations =
+        kept.isPresent()
+            ? kept.get().operations()
+            : calls.operations(preparation.orElseThrow(), again);
     if (operations.isEmpty()) {
-      return isEmpty(preparation.get()) ? List.of() : List.of(first);
+      return isEmpty(preparation.orElseThrow()) ? List.of() : List.of(first);
     }
     if (first.automatic()) {
-      return List.of(first.withSteps(automaticSteps(first), operations));
+      return List.of(kept.orElse(first.withSteps(automaticSteps(first), operations)));
     }
     return Stream.concat(
             Stream.of(first), STEPS.stream().map(steps -> first.withSteps(steps, operations)))
         .toList();
   }
 
+  /**
+   * An edit can change which calls seem best. Stored tests fit only their own entry, and must still
+   * run to show what the edit has changed.
+   */
+  private Optional<PreparedEntry> storedInsteadOf(PreparedEntry fresh) {
+    return stored.stream()
+        .filter(each -> each.unit().equals(fresh.unit()) && each.automatic() == fresh.automatic())
+        .filter(each -> each.precondition().equals(fresh.precondition()))
+        .filter(each -> each.automatic() || each.setup().equals(fresh.setup()))
+        .filter(each -> each.constructors().isEmpty() == fresh.constructors().isEmpty())
+        .filter(
+            each ->
+                Stream.of(List.of(each.setup()), each.constructors(), each.operations())
+                    .flatMap(List::stream)
+                    .filter(name -> !name.isEmpty())
+                    .allMatch(
+                        name ->
+                            source.function(name).filter(calls::contains).isPresent()
+                                || name.equals(fresh.unit())
+                                || name.equals(fresh.setup())))
+        .filter(each -> Preparation.of(each, source).isPresent())
+        .max(Comparator.comparingInt(PreparedEntry::steps));
+  }
+
   /** A function with more decisions tells more states apart. Variables need only a few calls. */
   private int automaticSteps(PreparedEntry entry) {
-    Set<String> functions = reach(entry.unit()).functions();
+    Set<String> functions = calls.reach(entry.unit()).functions();
     long decisions =
         source.decisions().stream().filter(each -> functions.contains(each.function())).count();
     return Math.clamp(
@@ -195,7 +165,7 @@ public final class PreparedEntries {
     List<VariableInfo> variables = setup.isEmpty() ? variablesWithHandles(unit, opaque) : List.of();
     Set<CType.Record> types = new LinkedHashSet<>();
     // A handle is opaque to the tested file, so only a linked function can look into it.
-    if (!Collections.disjoint(reach(unit.name()).functions(), source.otherFunctions())) {
+    if (!Collections.disjoint(calls.reach(unit.name()).functions(), source.otherFunctions())) {
       types.addAll(argumentTypes(unit, opaque));
       variables.forEach(each -> opaque.in(each.type()).forEach(it -> types.add(it.type())));
     }
@@ -205,7 +175,7 @@ public final class PreparedEntries {
             setup,
             options.precondition(),
             variables.stream().map(VariableInfo::irName).toList(),
-            constructors(types, opaque, MAX_CONSTRUCTORS),
+            calls.constructors(types, opaque, MAX_CONSTRUCTORS),
             List.of(),
             0,
             false);
@@ -214,23 +184,14 @@ public final class PreparedEntries {
 
   /** The calls with which a user would build the structures and variables that the unit reads. */
   private Optional<Preparation> automatic(FunctionInfo unit, Preparations.Options options) {
-    HandleTypes all = HandleTypes.builtBy(constructors);
-    Set<String> state = reach(unit.name()).variables();
-    String setup =
-        api.stream()
-            .filter(each -> Constructor.initialises(each) && all.takenBy(each).isEmpty())
-            .filter(each -> Constructor.of(each).isEmpty() && writes.toAny(each.name(), state))
-            .min(Comparator.comparingInt(each -> each.parameters().size()))
-            .filter(_ -> !Constructor.initialises(unit))
-            .map(FunctionInfo::name)
-            .orElse("");
+    HandleTypes all = calls.handles();
     return Preparation.of(
         new PreparedEntry(
             unit.name(),
-            setup,
+            calls.initialiserFor(unit),
             options.precondition(),
             List.of(),
-            constructors(argumentTypes(unit, all), all, MAX_AUTOMATIC_CONSTRUCTORS),
+            calls.constructors(argumentTypes(unit, all), all, MAX_AUTOMATIC_CONSTRUCTORS),
             List.of(),
             0,
             true),
@@ -263,138 +224,10 @@ public final class PreparedEntries {
 
   private List<VariableInfo> variablesWithHandles(FunctionInfo unit, HandleTypes handles) {
     return source.variables().stream()
-        .filter(each -> reach(unit.name()).variables().contains(each.irName()))
+        .filter(each -> calls.reach(unit.name()).variables().contains(each.irName()))
         .filter(each -> each.writable() && !each.hidden() && each.enclosingFunction().isEmpty())
         .filter(each -> PreparedEntry.accepts(each.irName()))
         .filter(each -> !handles.in(each.type()).isEmpty())
         .toList();
-  }
-
-  /** The constructors of these types and of the handles that they take. */
-  private List<String> constructors(Set<CType.Record> types, HandleTypes handles, int most) {
-    List<String> names = new ArrayList<>();
-    Set<CType.Record> seen = new HashSet<>(types);
-    Deque<CType.Record> pending = new ArrayDeque<>(types);
-    while (!pending.isEmpty()) {
-      CType.Record type = pending.remove();
-      List<Constructor> found =
-          constructors.stream().filter(each -> each.type().equals(type)).toList();
-      found = preferred(found, each -> handles.takenBy(each.function()).isEmpty());
-      found =
-          preferred(found, each -> Constructor.initialises(each.function()) || !type.complete());
-      found = preferred(found, each -> !each.form().inPlace());
-      List<Constructor> all = found;
-      for (FunctionInfo each :
-          found.stream()
-              .map(Constructor::function)
-              .sorted(
-                  // Of an opaque type the general constructor, otherwise the one with defaults.
-                  Comparator.comparing(
-                          (FunctionInfo each) -> callsAnother(each, all) != type.complete())
-                      .thenComparingInt(each -> each.parameters().size()))
-              .limit(most)
-              .toList()) {
-        names.add(each.name());
-        handles.takenBy(each).stream().filter(seen::add).forEach(pending::add);
-      }
-    }
-    return names;
-  }
-
-  private static List<Constructor> preferred(List<Constructor> all, Predicate<Constructor> good) {
-    return all.stream().anyMatch(good) ? all.stream().filter(good).toList() : all;
-  }
-
-  /** A constructor that calls another one is a special case of it. */
-  private boolean callsAnother(FunctionInfo constructor, List<Constructor> all) {
-    return all.stream()
-        .anyMatch(each -> graph.directCallees(constructor.name()).contains(each.function().name()));
-  }
-
-  /** The functions that may change a handle, or a variable that the unit uses and tests leave. */
-  private List<String> operations(Preparation preparation, boolean again) {
-    PreparedEntry entry = preparation.entry();
-    FunctionInfo unit = preparation.last().function();
-    Set<CType.Record> built =
-        preparation.handles().stream().map(Preparation.Handle::type).collect(Collectors.toSet());
-    HandleTypes handles =
-        entry.automatic() ? HandleTypes.builtBy(constructors) : new HandleTypes(Set.of());
-    Set<String> state =
-        entry.setup().isEmpty() && !entry.automatic() ? Set.of() : reach(unit.name()).variables();
-    Predicate<FunctionInfo> changes =
-        each ->
-            !isDestructor(each)
-                && (changesHandle(each, handles, built) || writes.toAny(each.name(), state));
-    List<String> operations = new ArrayList<>();
-    if (again || changes.test(unit)) {
-      operations.add(unit.name());
-    }
-    api.stream()
-        .filter(
-            each ->
-                !List.of(entry.unit(), entry.setup(), entry.precondition()).contains(each.name()))
-        .filter(each -> built.containsAll(handles.takenBy(each)) && changes.test(each))
-        .filter(each -> !entry.automatic() || !initialisesAgain(each, built))
-        .sorted(
-            Comparator.comparing((FunctionInfo each) -> !Constructor.isNamed(each, INSERTIONS))
-                .thenComparingLong(each -> -sharedMembers(unit, each))
-                .thenComparingInt(each -> reach(each.name()).functions().size()))
-        .limit(entry.automatic() ? MAX_AUTOMATIC_OPERATIONS - operations.size() : MAX_OPERATIONS)
-        .forEach(each -> operations.add(each.name()));
-    return returns(entry.unit()) ? operations : List.of();
-  }
-
-  private static boolean initialisesAgain(FunctionInfo function, Set<CType.Record> built) {
-    return Constructor.of(function)
-        .filter(each -> built.contains(each.type()) && each.position() >= 0 && each.startsAnew())
-        .isPresent();
-  }
-
-  /** How many names of members two functions both use. */
-  private long sharedMembers(FunctionInfo one, FunctionInfo other) {
-    Set<String> own = members(one);
-    return members(other).stream().filter(own::contains).count();
-  }
-
-  private Set<String> members(FunctionInfo function) {
-    return UsedMembers.of(source, reach(function.name()).functions()).names().orElse(Set.of());
-  }
-
-  /** A guess that saves time. A test that uses a freed handle is discarded anyway. */
-  private static boolean isDestructor(FunctionInfo function) {
-    boolean removesElement =
-        function.parameters().size() > 1 && Constructor.isNamed(function, Set.of("delete"));
-    return !(function.type().result() instanceof CType.Pointer)
-        && !function.name().toLowerCase(Locale.ROOT).contains("freertos")
-        && !removesElement
-        && Constructor.isNamed(function, DESTRUCTORS);
-  }
-
-  private boolean changesHandle(
-      FunctionInfo function, HandleTypes handles, Set<CType.Record> built) {
-    List<CType> types = function.type().parameters();
-    return IntStream.range(0, types.size())
-        .filter(
-            i ->
-                handles
-                    .of(types.get(i))
-                    .or(() -> handles.replacedThrough(function, i))
-                    .filter(built::contains)
-                    .isPresent())
-        .anyMatch(i -> !function.passedAsWritten() || writes.through(function.name(), i));
-  }
-
-  private boolean returns(String function) {
-    return blocks(function).anyMatch(block -> block.terminator() instanceof Terminator.Return);
-  }
-
-  private Stream<Block> blocks(String function) {
-    return Optional.ofNullable(program.module().functions().get(function)).stream()
-        .flatMap(each -> each.blocks().stream());
-  }
-
-  private UnitReach reach(String function) {
-    return reaches.computeIfAbsent(
-        function, _ -> UnitReach.of(function, program.module(), graph, written, source));
   }
 }

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.app.c.ClangEngine;
@@ -25,6 +26,7 @@ import org.farkas.source.Preparation;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.ScalarCell;
+import org.farkas.testcase.StubCall;
 import org.farkas.testcase.StubNames;
 import org.jspecify.annotations.NullMarked;
 
@@ -75,7 +77,7 @@ public final class FindingRanks {
       return Rank.INPUT;
     }
     Rank rank = ofCalls(finding, unit);
-    if (!callsStubs(finding)) {
+    if (calledStubs(finding).isEmpty()) {
       return rank;
     }
     return (rank == Rank.FAULT ? withRealCallees.test(finding) : !needsStubResults(finding))
@@ -110,9 +112,14 @@ public final class FindingRanks {
                                 && !each.equals(step.builds().get())));
   }
 
-  private static boolean callsStubs(Finding finding) {
-    return finding.run().stubCalls().values().stream().anyMatch(count -> count > 0)
-        || !finding.inputs().stubCalls().isEmpty();
+  /** The functions whose stubs its run calls, or has planned results for. */
+  public static Set<String> calledStubs(Finding finding) {
+    return Stream.concat(
+            finding.run().stubCalls().entrySet().stream()
+                .filter(each -> each.getValue() > 0)
+                .map(Map.Entry::getKey),
+            finding.inputs().stubCalls().stream().map(StubCall::function))
+        .collect(Collectors.toSet());
   }
 
   /** Whether a stub has to return or write a number other than zero, or a divisor of zero. */

@@ -67,7 +67,7 @@ public final class ModuleRun {
     this.module = module;
     this.options = options;
     this.time = time;
-    this.verdicts = new ModuleVerdicts(module, searches);
+    this.verdicts = new ModuleVerdicts(module, searches, time.whole());
     for (String name : module.functions.stream().filter(module::isCallable).toList()) {
       searches.put(
           name,
@@ -109,6 +109,7 @@ public final class ModuleRun {
                 List.of(
                     byHelper.getOrDefault(false, List.of()),
                     byHelper.getOrDefault(true, List.of())));
+    unused -= rankFindings();
     if (limited) {
       time.giveBack(strengthen(reserved + Math.max(0, unused)) + Math.min(0, unused));
     } else {
@@ -128,6 +129,13 @@ public final class ModuleRun {
     boolean complete = all.stream().noneMatch(FunctionSearch::untried);
     time.forEach(all, each -> each.finish(complete));
     return time.whole().cancelled() ? Optional.empty() : Optional.of(result(suite, complete));
+  }
+
+  /** Returns the time that the checks with real callees took. */
+  private long rankFindings() {
+    long start = time.whole().nowMillis();
+    time.onCore(verdicts::found);
+    return options.deterministic() ? 0 : time.whole().nowMillis() - start;
   }
 
   /** Functions share the time by their numbers of tests. Returns what is left of it. */

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.project.findings.FindingRanks;
+import org.farkas.base.Budget;
 import org.farkas.base.SourceSpan;
 import org.farkas.certificate.Certificate;
 import org.farkas.criteria.Ledger;
@@ -31,10 +32,10 @@ final class ModuleVerdicts {
 
   private final FindingRanks ranks;
 
-  ModuleVerdicts(OpenModule module, SequencedMap<String, FunctionSearch> searches) {
+  ModuleVerdicts(OpenModule module, SequencedMap<String, FunctionSearch> searches, Budget whole) {
     this.module = module;
     this.searches = searches;
-    this.ranks = new FindingRanks(module.engine, each -> !FindingRanks.needsStubResults(each));
+    this.ranks = new FindingRanks(module.engine, new RealCalleeCheck(module, whole));
   }
 
   /**

@@ -1,0 +1,248 @@
+package org.farkas.app.search;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.farkas.cfg.CallGraph;
+import org.farkas.cfg.MemoryWrites;
+import org.farkas.cfg.WrittenVariables;
+import org.farkas.frontend.clang.Program;
+import org.farkas.ir.Block;
+import org.farkas.ir.Terminator;
+import org.farkas.source.CType;
+import org.farkas.source.Constructor;
+import org.farkas.source.FunctionInfo;
+import org.farkas.source.HandleTypes;
+import org.farkas.source.Preparation;
+import org.farkas.source.PreparedEntry;
+import org.farkas.source.SourceModel;
+import org.farkas.testcase.UsedMembers;
+import org.jspecify.annotations.NullMarked;
+
+/** Chooses the public functions with which a test builds a state. Not thread-safe. */
+@NullMarked
+final class PublicCalls {
+  private static final int MAX_OPERATIONS = 16;
+  private static final int MAX_AUTOMATIC_OPERATIONS = 6;
+  private static final long MAX_STRUCTURE_BYTES = 300L << 10;
+  private static final Set<String> DESTRUCTORS =
+      Set.of(
+          "destroy", "free", "delete", "dispose", "unref", "deinit", "uninit", "cleanup", "fini");
+  private static final Set<String> INSERTIONS =
+      Set.of(
+          "add",
+          "insert",
+          "push",
+          "append",
+          "prepend",
+          "put",
+          "enqueue",
+          "feed",
+          "write",
+          "register");
+
+  private final Program program;
+  private final SourceModel source;
+  private final CallGraph graph;
+  private final WrittenVariables written;
+  private final MemoryWrites writes;
+  private final Map<String, UnitReach> reaches = new HashMap<>();
+
+  /** The functions that a test can call for real, in source order. */
+  private final List<FunctionInfo> api;
+
+  private final List<Constructor> constructors;
+
+  PublicCalls(Program program) {
+    this.program = program;
+    this.source = program.source();
+    this.graph = CallGraph.of(program.module());
+    this.written = WrittenVariables.of(program.module());
+    this.writes = new MemoryWrites(program.module());
+    this.api =
+        source.functions().stream()
+            .filter(
+                each ->
+                    PreparedEntries.hasBody(source, each)
+                        && !each.fileLocal()
+                        && !each.type().variadic())
+            .filter(each -> Preparation.canCall(each) && !each.name().equals("main"))
+            .filter(each -> returns(each.name()))
+            .toList();
+    this.constructors =
+        api.stream()
+            .filter(each -> !isDestructor(each))
+            .flatMap(each -> Constructor.of(each).stream())
+            .filter(
+                each ->
+                    each.type().complete()
+                        ? !each.form().inPlace() || fitsInPlace(each.type())
+                        : !each.function().defined())
+            .toList();
+  }
+
+  private static boolean fitsInPlace(CType.Record type) {
+    return !type.flexible() && type.sizeBytes() > 0 && type.sizeBytes() <= MAX_STRUCTURE_BYTES;
+  }
+
+  boolean contains(FunctionInfo function) {
+    return api.contains(function);
+  }
+
+  /** The handles of all types that have a constructor. */
+  HandleTypes handles() {
+    return HandleTypes.builtBy(constructors);
+  }
+
+  /** The function that seems to initialise the variables that a unit reads; empty if none does. */
+  String initialiserFor(FunctionInfo unit) {
+    Set<String> state = reach(unit.name()).variables();
+    HandleTypes all = handles();
+    return api.stream()
+        .filter(each -> Constructor.initialises(each) && all.takenBy(each).isEmpty())
+        .filter(each -> Constructor.of(each).isEmpty() && writes.toAny(each.name(), state))
+        .min(Comparator.comparingInt(each -> each.parameters().size()))
+        .filter(_ -> !Constructor.initialises(unit))
+        .map(FunctionInfo::name)
+        .orElse("");
+  }
+
+  /** The constructors of these types and of the handles that they take. */
+  List<String> constructors(Set<CType.Record> types, HandleTypes handles, int most) {
+    List<String> names = new ArrayList<>();
+    Set<CType.Record> seen = new HashSet<>(types);
+    Deque<CType.Record> pending = new ArrayDeque<>(types);
+    while (!pending.isEmpty()) {
+      CType.Record type = pending.remove();
+      List<Constructor> found =
+          constructors.stream().filter(each -> each.type().equals(type)).toList();
+      found = preferred(found, each -> handles.takenBy(each.function()).isEmpty());
+      found =
+          preferred(found, each -> Constructor.initialises(each.function()) || !type.complete());
+      found = preferred(found, each -> !each.form().inPlace());
+      List<Constructor> all = found;
+      for (FunctionInfo each :
+          found.stream()
+              .map(Constructor::function)
+              .sorted(
+                  // Of an opaque type the general constructor, otherwise the one with defaults.
+                  Comparator.comparing(
+                          (FunctionInfo each) -> callsAnother(each, all) != type.complete())
+                      .thenComparingInt(each -> each.parameters().size()))
+              .limit(most)
+              .toList()) {
+        names.add(each.name());
+        handles.takenBy(each).stream().filter(seen::add).forEach(pending::add);
+      }
+    }
+    return names;
+  }
+
+  private static List<Constructor> preferred(List<Constructor> all, Predicate<Constructor> good) {
+    return all.stream().anyMatch(good) ? all.stream().filter(good).toList() : all;
+  }
+
+  /** A constructor that calls another one is a special case of it. */
+  private boolean callsAnother(FunctionInfo constructor, List<Constructor> all) {
+    return all.stream()
+        .anyMatch(each -> graph.directCallees(constructor.name()).contains(each.function().name()));
+  }
+
+  /** The functions that may change a handle, or a variable that the unit uses and tests leave. */
+  List<String> operations(Preparation preparation, boolean again) {
+    PreparedEntry entry = preparation.entry();
+    FunctionInfo unit = preparation.last().function();
+    Set<CType.Record> built =
+        preparation.handles().stream().map(Preparation.Handle::type).collect(Collectors.toSet());
+    HandleTypes handles = entry.automatic() ? handles() : new HandleTypes(Set.of());
+    Set<String> state =
+        entry.setup().isEmpty() && !entry.automatic() ? Set.of() : reach(unit.name()).variables();
+    Predicate<FunctionInfo> changes =
+        each ->
+            !isDestructor(each)
+                && (changesHandle(each, handles, built) || writes.toAny(each.name(), state));
+    List<String> operations = new ArrayList<>();
+    if (again || changes.test(unit)) {
+      operations.add(unit.name());
+    }
+    api.stream()
+        .filter(
+            each ->
+                !List.of(entry.unit(), entry.setup(), entry.precondition()).contains(each.name()))
+        .filter(each -> built.containsAll(handles.takenBy(each)) && changes.test(each))
+        .filter(each -> !entry.automatic() || !initialisesAgain(each, built))
+        .sorted(
+            Comparator.comparing((FunctionInfo each) -> !Constructor.isNamed(each, INSERTIONS))
+                .thenComparingLong(each -> -sharedMembers(unit, each))
+                .thenComparingInt(each -> reach(each.name()).functions().size()))
+        .limit(entry.automatic() ? MAX_AUTOMATIC_OPERATIONS - operations.size() : MAX_OPERATIONS)
+        .forEach(each -> operations.add(each.name()));
+    return returns(entry.unit()) ? operations : List.of();
+  }
+
+  private static boolean initialisesAgain(FunctionInfo function, Set<CType.Record> built) {
+    return Constructor.of(function)
+        .filter(each -> built.contains(each.type()) && each.position() >= 0 && each.startsAnew())
+        .isPresent();
+  }
+
+  /** How many names of members two functions both use. */
+  private long sharedMembers(FunctionInfo one, FunctionInfo other) {
+    Set<String> own = members(one);
+    return members(other).stream().filter(own::contains).count();
+  }
+
+  private Set<String> members(FunctionInfo function) {
+    return UsedMembers.of(source, reach(function.name()).functions()).names().orElse(Set.of());
+  }
+
+  /** A guess that saves time. A test that uses a freed handle is discarded anyway. */
+  private static boolean isDestructor(FunctionInfo function) {
+    boolean removesElement =
+        function.parameters().size() > 1 && Constructor.isNamed(function, Set.of("delete"));
+    return !(function.type().result() instanceof CType.Pointer)
+        && !function.name().toLowerCase(Locale.ROOT).contains("freertos")
+        && !removesElement
+        && Constructor.isNamed(function, DESTRUCTORS);
+  }
+
+  private boolean changesHandle(
+      FunctionInfo function, HandleTypes handles, Set<CType.Record> built) {
+    List<CType> types = function.type().parameters();
+    return IntStream.range(0, types.size())
+        .filter(
+            i ->
+                handles
+                    .of(types.get(i))
+                    .or(() -> handles.replacedThrough(function, i))
+                    .filter(built::contains)
+                    .isPresent())
+        .anyMatch(i -> !function.passedAsWritten() || writes.through(function.name(), i));
+  }
+
+  private boolean returns(String function) {
+    return blocks(function).anyMatch(block -> block.terminator() instanceof Terminator.Return);
+  }
+
+  private Stream<Block> blocks(String function) {
+    return Optional.ofNullable(program.module().functions().get(function)).stream()
+        .flatMap(each -> each.blocks().stream());
+  }
+
+  UnitReach reach(String function) {
+    return reaches.computeIfAbsent(
+        function, _ -> UnitReach.of(function, program.module(), graph, written, source));
+  }
+}
