@@ -21,9 +21,9 @@ size_t strnlen(const char *string, size_t limit) {
 /* Copies a string with its terminator; returns where that is in the copy. */
 static char *copy(char *to, const char *from) {
   for (size_t i = 0;; i++) {
-    UNDEFINED_IF_OVERLAP(to, from, i, "copying a string");
     char each = from[i];
     to[i] = each;
+    UNDEFINED_IF_OVERLAP(to, from, i, "copying a string");
     if (each == '\0') {
       return to + i;
     }
@@ -35,9 +35,9 @@ static char *copy(char *to, const char *from) {
 static char *copy_padded(char *to, const char *from, size_t size) {
   size_t i = 0;
   for (; i < size; i++) {
-    UNDEFINED_IF_OVERLAP(to, from, i, "copying a string");
     char each = from[i];
     to[i] = each;
+    UNDEFINED_IF_OVERLAP(to, from, i, "copying a string");
     if (each == '\0') {
       break;
     }
@@ -83,12 +83,12 @@ char *strncat(char *restrict to, const char *restrict from, size_t limit) {
   char *end = to + strlen(to);
   size_t i = 0;
   for (; i < limit; i++) {
-    UNDEFINED_IF_OVERLAP(end, from, i, "copying a string");
     char each = from[i];
     if (each == '\0') {
       break;
     }
     end[i] = each;
+    UNDEFINED_IF_OVERLAP(end, from, i, "copying a string");
   }
   UNDEFINED_IF(end + i == from, "copying a string: source and destination overlap");
   end[i] = '\0';
@@ -100,8 +100,8 @@ size_t strlcpy(char *restrict to, const char *restrict from, size_t size) {
   __farkas_not_null(from);
   size_t i = 0;
   for (; i + 1 < size && from[i] != '\0'; i++) {
-    UNDEFINED_IF_OVERLAP(to, from, i, "copying a string");
     to[i] = from[i];
+    UNDEFINED_IF_OVERLAP(to, from, i, "copying a string");
   }
   size_t length = i + strlen(from + i);
   if (size != 0) {
@@ -122,8 +122,8 @@ size_t strxfrm(char *restrict to, const char *restrict from, size_t size) {
   __farkas_not_null(from);
   size_t length = strlen(from);
   for (size_t i = 0; i < size && i <= length; i++) {
-    UNDEFINED_IF_OVERLAP(to, from, i, "strxfrm");
     to[i] = from[i];
+    UNDEFINED_IF_OVERLAP(to, from, i, "strxfrm");
   }
   return length;
 }

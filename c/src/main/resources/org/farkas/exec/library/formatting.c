@@ -158,12 +158,14 @@ static void put_string(
   __farkas_not_null(text);
   int length = 0;
   while (length != directive->precision && text[length] != '\0') {
-    if ((size_t)length < target->room) {
-      UNDEFINED_IF_OVERLAP(target->to, text, length, "formatting a string");
-    }
     length++;
   }
+  const char *to = target->to;
+  size_t room = target->room;
   put_padded(target, directive, text, length);
+  for (size_t i = 0; i < (size_t)length && i < room; i++) {
+    UNDEFINED_IF_OVERLAP(to, text, i, "formatting a string");
+  }
 }
 
 /* With what follows a sign, `zero_padded` says whether zeros may stand between the two. */

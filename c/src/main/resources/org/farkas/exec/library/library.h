@@ -65,7 +65,8 @@ typedef __PTRDIFF_TYPE__ ssize_t;
 
 /* Ends the path if copying to `target` from `source` has come to where the two overlap. Asked for
  * each offset on the way, it finds every overlap, compares only pointers into the objects that are
- * being copied, and depends on no symbolic size. */
+ * being copied, and depends on no symbolic size. It follows the access at that offset: whether the
+ * end of one object is the start of another depends on addresses, which would hide an overrun. */
 #define UNDEFINED_IF_OVERLAP(target, source, offset, name)                             \
   UNDEFINED_IF((target) + (offset) == (source) || (source) + (offset) == (target), \
                name ": source and destination overlap")

@@ -12,10 +12,10 @@ void *memcpy(void *restrict to, const void *restrict from, size_t size) {
   byte *target = to;
   const byte *source = from;
   for (size_t i = 0; i < size; i++) {
+    target[i] = source[i];
     if (i != 0) {
       UNDEFINED_IF_OVERLAP(target, source, i, "memcpy");
     }
-    target[i] = source[i];
   }
   return to;
 }
@@ -30,8 +30,8 @@ void *memccpy(void *restrict to, const void *restrict from, int last, size_t siz
   byte *target = to;
   const byte *source = from;
   for (size_t i = 0; i < size; i++) {
-    UNDEFINED_IF_OVERLAP(target, source, i, "memccpy");
     target[i] = source[i];
+    UNDEFINED_IF_OVERLAP(target, source, i, "memccpy");
     if (source[i] == (byte)last) {
       return target + i + 1;
     }
