@@ -41,6 +41,8 @@ final class CallMutations {
   /** A random vector has values for all calls, so it serves several changes. */
   private static final int USES_OF_DONOR = 8;
 
+  private static final int MAX_LEARNT = 24;
+
   private final UnitTask task;
   private final Preparation preparation;
   private final SplittableRandom random;
@@ -50,6 +52,9 @@ final class CallMutations {
 
   /** By the id of an object without an owner: it, and all that it points to. */
   private final Map<Integer, List<InputObject>> families = new HashMap<>();
+
+  /** Numbers that tests of the direct call need, such as a key that the unit looks for. */
+  private final List<Long> learnt = new ArrayList<>();
 
   private InputVector donor;
 
@@ -120,6 +125,20 @@ final class CallMutations {
       }
     }
     return inputs.withValues(values);
+  }
+
+  /** Later changes also use the numbers of this test. */
+  void learnFrom(InputVector test) {
+    for (InputObject object : test.layout().objects()) {
+      if (!(object.origin() instanceof InputObject.InitialVariable)) {
+        ScalarCell.of(object).stream()
+            .limit(MAX_LEARNT)
+            .filter(this::isFree)
+            .map(cell -> cell.get(test.values().get(object.id())))
+            .filter(number -> number != 0 && learnt.size() < MAX_LEARNT && !learnt.contains(number))
+            .forEach(learnt::add);
+      }
+    }
   }
 
   /** Stubs whose calls were planned just now return objects, and not NULL. */
@@ -269,7 +288,11 @@ final class CallMutations {
     if (object.slots().stream().noneMatch(PointerSlot::mayBeNumber)) {
       for (ScalarCell cell : ScalarCell.of(object)) {
         if (isFree(cell) && !cell.path().endsWith("]")) {
-          value = value.withBits(cell.bitOffset(), cell.bitWidth(), any(SMALL));
+          long number =
+              !learnt.isEmpty() && random.nextInt(4) == 0
+                  ? learnt.get(random.nextInt(learnt.size()))
+                  : any(SMALL);
+          value = value.withBits(cell.bitOffset(), cell.bitWidth(), number);
         }
       }
     }

@@ -21,6 +21,7 @@ import org.farkas.search.concolic.BranchFlipper;
 import org.farkas.search.confirm.Confirmer;
 import org.farkas.solve.chain.SolverStatistics;
 import org.farkas.source.Preparation;
+import org.farkas.source.PreparedEntry;
 import org.farkas.testcase.ContractWalk;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
@@ -103,12 +104,16 @@ public final class CallSearch {
    *     stalled
    */
   public void run(List<InputVector> known, Set<SourceSpan> suspects, int patience) {
+    known.stream()
+        .filter(each -> !PreparedEntry.isEntry(each.layout().function()))
+        .forEach(mutations::learnFrom);
+    int between = Math.min(RUNS_BETWEEN_FLIPS, patience);
     for (int i = 0;
         !task.budget().exhausted() && (i < known.size() || !hasStalled(suspects, patience));
         i++) {
       tryOut(i < known.size() ? mutations.adopted(parent(), known.get(i)) : next(known));
-      if (i % RUNS_BETWEEN_FLIPS == RUNS_BETWEEN_FLIPS - 1
-          && runs - lastGain >= RUNS_BETWEEN_FLIPS / 2
+      if (i % between == between - 1
+          && runs - lastGain >= between / 2
           && flipper.hasTests()
           && flipper.flipNext()) {
         lastGain = runs;

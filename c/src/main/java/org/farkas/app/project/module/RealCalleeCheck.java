@@ -64,7 +64,10 @@ final class RealCalleeCheck implements Predicate<Finding> {
       linked.prepare();
       Budget budget = options.work().deterministic() ? whole.ofWork(MILLIS) : whole.slice(MILLIS);
       Ledger ledger = Ledger.of(linked.source(), options.criterion(), module.scopeOf(function));
-      UnitEngine.Task task = new UnitEngine.Task(function, ledger, options, budget, Progress.NONE);
+      UnitEngine.Simplification ofFindings =
+          new UnitEngine.Simplification(_ -> Set.of(), whole.ofWork(MILLIS));
+      UnitEngine.Task task =
+          new UnitEngine.Task(function, ledger, options, budget, ofFindings, Progress.NONE);
       FindingRanks ranks = new FindingRanks(linked, each -> !FindingRanks.needsStubResults(each));
       return linked
           .search(task.with(withoutStubs(known.inputs(), linked)))

@@ -1,0 +1,54 @@
+package org.farkas.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.farkas.testing.InTier;
+import org.farkas.testing.Tier;
+import org.junit.jupiter.api.Test;
+
+/** Tests build a structure with its module's public calls. */
+class PublicStatesTest extends ProjectFixture {
+  private static final String LIST =
+      """
+      #include <stdlib.h>
+      struct node { struct node *next; int key; };
+      struct list { struct node *head; int size; };
+      void list_init(struct list *l) { l->head = NULL; l->size = 0; }
+      int list_add(struct list *l, int key) {
+        struct node *n = malloc(sizeof *n);
+        if (!n) return -1;
+        n->key = key; n->next = l->head; l->head = n;
+        return ++l->size;
+      }
+      int list_oldest(const struct list *l) {
+        if (l->size < 7) return -1;
+        const struct node *n = l->head;
+        for (int i = 1; i < l->size; i++) n = n->next;
+        return n->key == 31337 ? 1 : 0;
+      }
+      """;
+
+  @Test
+  void aLongListIsBuiltByCalls() throws Exception {
+    file("list.c", LIST);
+    assertThat(run("--strengthen=off", "--deterministic")).as(said()).isZero();
+    assertThat(text("farkas-out/tests/test_list.c"))
+        .contains("list_init(&l);", "list_add(&l, 31337)")
+        .doesNotContain(".size = ", ".head = ");
+    assertThat(said()).doesNotContain("Faults found");
+    assertThat(shell("make -C farkas-out/tests test")).isZero();
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void storedSequencesShowAnEditThatWouldChangeTheChoiceOfCalls() throws Exception {
+    file("list.c", LIST);
+    assertThat(run("--strengthen=off", "--deterministic")).as(said()).isZero();
+    assertThat(farkas("replay", output().toString())).as(said()).isZero();
+
+    edit("list.c", "31337 ? 1 : 0", "31337 ? 2 : 0");
+    file("list.c", text("list.c") + "void list_push(struct list *l) { list_add(l, 0); }\n");
+    assertThat(run("--strengthen=off", "--deterministic")).as(said()).isNotZero();
+    assertThat(project().findValues("changes").toString()).contains("list_oldest", "expected 1");
+  }
+}
