@@ -1,6 +1,7 @@
 package org.farkas.app.config;
 
 import java.util.List;
+import java.util.Optional;
 import org.farkas.app.FunctionSections;
 import org.farkas.app.GenerateOptions;
 import org.farkas.base.DiagnosticException;
@@ -9,7 +10,10 @@ import org.farkas.job.Suggestions;
 import org.farkas.job.UnitSelection;
 import org.farkas.job.options.Values;
 import org.farkas.search.Precondition;
+import org.farkas.source.FunctionInfo;
+import org.farkas.source.Language;
 import org.farkas.source.SourceModel;
+import org.farkas.source.stubs.StubSummary;
 import org.farkas.testcase.ShapeOptions;
 
 /** Checks what the user says of inputs against those that there are, before anything runs. */
@@ -43,12 +47,31 @@ public final class ContractCheck {
     }
     ShapeCheck.check(source, functions, ofCommandLine(), options.shapes());
     functions.forEach(this::precondition);
+    options.source().entries().stubs().byName().forEach(this::allocator);
     sections
         .variadic()
         .ifPresentOrElse(
             where -> at(where, () -> variadic(UnitSelection.ownFunctions(source))),
             () -> variadic(functions));
     sections.places().forEach((name, where) -> at(where, () -> ownVariadic(name)));
+  }
+
+  /** Facts that do not fit the type of a stub have been dropped from its summary. */
+  private void allocator(String name, StubSummary given) {
+    Optional<FunctionInfo> stub =
+        source
+            .function(name)
+            .filter(_ -> source.language().has(Language.Trait.LINKED_FILES))
+            .filter(each -> !each.defined() && !each.fromSystemHeader())
+            .filter(_ -> !source.otherFunctions().contains(name));
+    if (stub.isPresent() && given.facts().stream().noneMatch(source.stubs().of(name)::has)) {
+      throw Values.at(
+          stub.get().where(),
+          Values.bad(
+              "--allocators: the entry for '%s' does not fit this declaration".formatted(name),
+              "'size' and 'count' must be integers, 'old' and 'free' pointers; the function must"
+                  + " return a pointer, or void if it frees"));
+    }
   }
 
   /** A list for several functions is for those among them that are variadic. */

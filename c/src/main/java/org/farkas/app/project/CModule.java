@@ -1,8 +1,5 @@
 package org.farkas.app.project;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -107,12 +104,7 @@ final class CModule implements Project.Source {
 
   /** Whether the text of the file has a match; false if it cannot be read. */
   boolean mentions(Pattern pattern) {
-    try {
-      Path file = layout.root().resolve(source.file());
-      return pattern.matcher(Files.readString(file, StandardCharsets.ISO_8859_1)).find();
-    } catch (IOException _) {
-      return false;
-    }
+    return project.mentions(source.file(), pattern);
   }
 
   /** The program, with the paths and flags that a user would type in the working folder. */

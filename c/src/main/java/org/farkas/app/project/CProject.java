@@ -1,5 +1,7 @@
 package org.farkas.app.project;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -7,8 +9,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.farkas.app.delivery.SuiteBuild;
 import org.farkas.app.project.build.CMakeLists;
@@ -184,7 +188,36 @@ public final class CProject implements Project, AutoCloseable {
     ExitStatus header =
         write(List.of(text(SharedRuntimeStyle.HEADER, SharedRuntimeStyle.header())));
     ProjectJob.Outcome outcome = new ProjectJob(this, options, user, whole).run();
+    if (outcome.report().failures().isEmpty() && !whole.cancelled()) {
+      noteUnknownAllocators();
+    }
     return new ProjectJob.Outcome(outcome.report(), outcome.status().and(header));
+  }
+
+  /** One list serves all files, so a name is wrong only if none of them has it. */
+  private void noteUnknownAllocators() {
+    Set<String> unknown = new TreeSet<>();
+    modules.forEach(
+        each ->
+            unknown.addAll(each.options().general().source().entries().stubs().byName().keySet()));
+    Set<Path> texts = new HashSet<>(sources);
+    modules.forEach(each -> each.scope().read().forEach(file -> texts.add(Path.of(file))));
+    for (String name : unknown) {
+      Pattern word = Pattern.compile("\\b" + Pattern.quote(name) + "\\b");
+      if (texts.stream().noneMatch(file -> mentions(file, word))) {
+        user.note("--allocators: no file of the project has the name '%s'".formatted(name));
+      }
+    }
+  }
+
+  /** Whether a file, named from the root, has a match; false if it cannot be read. */
+  boolean mentions(Path file, Pattern pattern) {
+    try {
+      String text = Files.readString(layout.root().resolve(file), StandardCharsets.ISO_8859_1);
+      return pattern.matcher(text).find();
+    } catch (IOException _) {
+      return false;
+    }
   }
 
   /** What the executors of a campaign need to link modules. */

@@ -23,7 +23,8 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Identifies what a function's results depend on: its code, the code and data that it reaches,
- * their types, and the settings. Lines, comments and unrelated functions are no part of it.
+ * their types, the summaries of its stubs, and the settings. Lines, comments and unrelated
+ * functions are no part of it.
  *
  * @param numbering changes also when only the numbers of its conditions or literals do
  */
@@ -48,6 +49,7 @@ public record Fingerprint(String code, String numbering) {
     TypeDescription types = new TypeDescription(text);
     for (UnitCode unit : units) {
       symbols.addAll(unit.functions());
+      unit.stubs().byName().forEach((name, summary) -> text.append(name).append(summary));
       unit.wholeLayout(ShapeGuess.FIRST)
           .objects()
           .forEach(
