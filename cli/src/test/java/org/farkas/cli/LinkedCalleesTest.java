@@ -68,6 +68,45 @@ class LinkedCalleesTest extends ProjectFixture {
   }
 
   @Test
+  void autoGoesBackToAStubWhereOnlyAFailingCalleeReachesATarget() throws Exception {
+    file("lib.h", HEADER + "int box_add(box *b);\n");
+    file(
+        "lib.c",
+        LIBRARY
+                .replace("int weight; };", "int weight; unsigned count; };")
+                .replace("malloc(", "calloc(1, ")
+            + "int box_add(box *b) { if (b->count == 1000000) return -1; b->count++; return 0;"
+            + " }\n");
+    file(
+        "a.c",
+        """
+        #include "lib.h"
+        int add(box *b) { if (box_add(b) < 0) return 1; return 0; }
+        int limit(int x) { if (clamp(x) > 9) return 2; return 0; }
+        """);
+    String[] options = {"--callees=auto", "--include=a.c", "--strengthen=off", "--budget=1s"};
+
+    assertThat(run(options)).as(said()).isZero();
+
+    assertThat(said()).contains("these callees are stubs, because tests then cover more: box_add");
+    assertThat(project().at("/targets/infeasible").asInt()).isOne();
+    assertThat(searched()).containsExactly("add", "limit");
+    assertThat(text("farkas-out/tests/test_a.c"))
+        .contains("Stub for box_add()")
+        .doesNotContain("int clamp(");
+    assertThat(shell("make -C farkas-out/tests test")).isZero();
+    assertThat(farkas("certify", output().toString())).as(said()).isZero();
+    assertThat(farkas("replay", output().toString())).as(said()).isZero();
+
+    assertThat(run(options)).as(said()).isZero();
+    assertThat(searched()).isEmpty();
+
+    edit("a.c", "int limit(", "int zero(void) { return 0; }\nint limit(");
+    assertThat(run(options)).as(said()).isZero();
+    assertThat(searched()).doesNotContain("add");
+  }
+
+  @Test
   void aVariableThatOnlyUnlinkedFunctionsWriteIsNoConstant() throws Exception {
     file("lib.h", HEADER);
     file("lib.c", LIBRARY);

@@ -18,6 +18,7 @@ import org.farkas.app.SourceRequest;
 import org.farkas.app.UnitEngine;
 import org.farkas.app.c.ClangEngine;
 import org.farkas.app.delivery.SuiteBuild;
+import org.farkas.app.project.callees.Callees;
 import org.farkas.app.project.callees.LinkWrappers;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.module.ModuleRun;
@@ -170,6 +171,7 @@ final class CModule implements Project.Source {
             .distinct()
             .map(Path::toString)
             .toList();
+    Path folder = layout.resolve(ProjectLayout.module(source.name()));
     return new ReadTask(
         layout.root().toString(),
         source.name(),
@@ -177,7 +179,8 @@ final class CModule implements Project.Source {
         withFlags(options).flags(),
         others,
         LinkWrappers.NONE,
-        StoredEntries.in(layout.resolve(ProjectLayout.module(source.name()))));
+        StoredEntries.in(folder),
+        StubFallback.stored(folder));
   }
 
   /** Whether it must be read again, whatever functions other modules claim. */
@@ -270,12 +273,18 @@ final class CModule implements Project.Source {
       OpenModule module =
           ModuleTask.checked(linked, options, claim.seen().names, layout, project.user);
       return time -> {
+        Optional<ModuleRun.Result> first;
         try (linked) {
-          return new ModuleRun(module, project.options, time)
-              .run(weight())
-              .map(result -> write(result, claim))
-              .orElse(new Project.Done(Optional.empty(), ExitStatus.INTERRUPTED));
+          first = new ModuleRun(module, project.options, time).run(weight());
         }
+        if (first.isEmpty()) {
+          return new Project.Done(Optional.empty(), ExitStatus.INTERRUPTED);
+        }
+        return new StubFallback(project, options, claim.seen().names)
+            .after(linked, first.get(), time, weight())
+            .map(
+                better -> write(better.result(), claim.relinked(linked.program(), better.hashes())))
+            .orElseGet(() -> write(first.get(), claim));
       };
     } catch (RuntimeException e) {
       linked.close();
@@ -347,7 +356,15 @@ final class CModule implements Project.Source {
       ModuleFunctions seen,
       String settings,
       Map<String, String> inputs,
-      Map<String, String> helpedByAuto) {}
+      Map<String, String> helpedByAuto) {
+    /** The same after the wrappers of a program were replaced. */
+    Claim relinked(ReadTask before, Map<String, String> hashes) {
+      Map<String, String> all = new HashMap<>(inputs);
+      all.keySet().removeAll(before.link().texts().keySet());
+      hashes.forEach(all::putIfAbsent);
+      return new Claim(seen, settings, all, helpedByAuto);
+    }
+  }
 
   private Claim claim(ModuleSurvey survey, Map<String, String> earlierHashes, String settings) {
     List<String> linkable =
@@ -388,6 +405,9 @@ final class CModule implements Project.Source {
     kept.addAll(
         List.of(
             ModuleState.FILE_NAME, ModuleScope.FILE_NAME, ResultJson.FILE_NAME, Outline.FILE_NAME));
+    if (project.linked.callees() == Callees.AUTO) {
+      kept.add(StubFallback.FILE_NAME);
+    }
     layout.out().retain(folder, kept);
     layout.store(folder + "/" + ResultJson.FILE_NAME, result.result());
     layout.store(folder + "/" + Outline.FILE_NAME, result.outline());

@@ -29,6 +29,7 @@ import org.farkas.base.DiagnosticException;
 import org.farkas.exec.library.MathRanges;
 import org.farkas.job.Suggestions;
 import org.farkas.job.UserInterface;
+import org.farkas.job.output.OutputFolder;
 import org.farkas.source.Language;
 import org.farkas.source.Preparations;
 import org.jspecify.annotations.NullMarked;
@@ -176,7 +177,8 @@ final class LinkedFiles implements AutoCloseable {
     Set<Path> own = new HashSet<>(alone.linked());
     own.add(Path.of(alone.file()));
     LinkPlan plan =
-        LinkPlan.of(code, own, symbols, callees, setups(asked.entries().preparations()));
+        LinkPlan.of(
+            code, own, symbols, callees, setups(asked.entries().preparations()), alone.stubbed());
     if (callees == Callees.REAL && !plan.beyondLimits().isEmpty()) {
       notes.accept(
           "%s: its callees reach too much code, so these stay stubs: %s"
@@ -186,6 +188,17 @@ final class LinkedFiles implements AutoCloseable {
         LinkWrappers.of(plan.parts(), alone.source(), code.root(), folder.resolve(alone.name()));
     LinkWrappers.write(link.texts(), code.root());
     return alone.with(link);
+  }
+
+  /** Writes the wrappers of a module, and deletes those of an earlier choice. */
+  void writeOnly(ReadTask program) {
+    LinkWrappers.write(program.link().texts(), code.root());
+    new OutputFolder(code.root().resolve(policy.wrappers()).normalize(), "", true)
+        .retain(
+            program.name(),
+            program.link().texts().keySet().stream()
+                .map(path -> String.valueOf(Path.of(path).getFileName()))
+                .collect(Collectors.toSet()));
   }
 
   private static Set<String> setups(Preparations preparations) {

@@ -25,6 +25,7 @@ import org.jspecify.annotations.NullMarked;
  * @param others the files that the user links it with
  * @param link what Farkas adds to these
  * @param storedEntries the prepared entries that its stored tests run
+ * @param stubbed the functions that {@code --callees auto} must not link; see {@link StubFallback}
  */
 @NullMarked
 public record ReadTask(
@@ -34,7 +35,8 @@ public record ReadTask(
     List<String> ownFlags,
     List<String> others,
     LinkWrappers link,
-    List<String> storedEntries) {
+    List<String> storedEntries,
+    List<String> stubbed) {
 
   /**
    * What the driver needs to make a {@link ModuleTask}.
@@ -68,7 +70,12 @@ public record ReadTask(
   }
 
   ReadTask with(LinkWrappers other) {
-    return new ReadTask(root, name, file, ownFlags, others, other, storedEntries);
+    return new ReadTask(root, name, file, ownFlags, others, other, storedEntries, stubbed);
+  }
+
+  ReadTask stubbing(Set<String> more) {
+    List<String> all = Stream.concat(stubbed.stream(), more.stream()).distinct().sorted().toList();
+    return new ReadTask(root, name, file, ownFlags, others, link, storedEntries, all);
   }
 
   List<String> flags() {

@@ -128,6 +128,16 @@ public final class SearchTime {
     return share;
   }
 
+  /** Whether a total budget leaves so long for searches, and the run is not interrupted. */
+  public boolean hasLeft(long millis) {
+    return !whole.cancelled() && searching.remainingMillis() >= millis;
+  }
+
+  /** Lets a module {@link #take} a share once more. */
+  public synchronized void repeat(long weight) {
+    weightLeft += weight;
+  }
+
   /** Leaves time that a module did not need to the later ones. */
   public synchronized void giveBack(long millis) {
     millisLeft += millis;

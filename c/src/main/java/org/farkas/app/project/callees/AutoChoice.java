@@ -45,12 +45,16 @@ final class AutoChoice {
     this.module = module;
   }
 
-  /** The functions to link, with all that they use. The graph must have the needed symbols. */
-  static Set<String> of(CalleeGraph graph, ModuleSymbols module) {
-    return new AutoChoice(graph, module).choose();
+  /**
+   * The functions to link, with all that they use. The graph must have the needed symbols.
+   *
+   * @param stubbed those that stay stubs, like all that use them
+   */
+  static Set<String> of(CalleeGraph graph, ModuleSymbols module, List<String> stubbed) {
+    return new AutoChoice(graph, module).choose(stubbed);
   }
 
-  private Set<String> choose() {
+  private Set<String> choose(List<String> stubbed) {
     List<Signature> constructors = fitting(module.constructors());
     Set<String> chosen = new LinkedHashSet<>();
     Stream.concat(constructors.stream(), fitting(module.mutators(constructors)).stream())
@@ -65,7 +69,8 @@ final class AutoChoice {
     module.needed().stream().filter(name -> fits(name, Allowance.HELPER)).forEach(chosen::add);
     while (true) {
       Set<String> linked = closure(chosen);
-      Set<String> unusable = withoutHandles(linked);
+      Set<String> unusable = new HashSet<>(withoutHandles(linked));
+      unusable.addAll(stubbed);
       if (!chosen.removeIf(name -> !Collections.disjoint(closure(Set.of(name)), unusable))) {
         return linked;
       }

@@ -50,13 +50,15 @@ public final class LinkPlan {
    *
    * @param ownFiles the module's file, and those that the user links with it
    * @param setups functions that tests call first
+   * @param stubbed functions that {@link Callees#AUTO} must not link
    */
   public static LinkPlan of(
       ProjectCode code,
       Set<Path> ownFiles,
       ModuleSymbols module,
       Callees callees,
-      Set<String> setups) {
+      Set<String> setups,
+      List<String> stubbed) {
     CalleeGraph.Limits limits =
         callees == Callees.REAL ? CalleeGraph.Limits.FAR : CalleeGraph.Limits.NEAR;
     CalleeGraph graph = new CalleeGraph(code, ownFiles, module.defined(), limits);
@@ -76,7 +78,7 @@ public final class LinkPlan {
       graph.add(module.needed());
       linked.addAll(
           callees == Callees.AUTO
-              ? AutoChoice.of(graph, module)
+              ? AutoChoice.of(graph, module, stubbed)
               : all(graph, module, !setups.isEmpty()));
       linked.addAll(graph.closure(setups, _ -> true));
     }

@@ -63,7 +63,7 @@ public final class StubbedCallees {
     if (defined().isEmpty() || !program.companions().isEmpty()) {
       return helped;
     }
-    Set<String> linked = new HashSet<>(AutoChoice.of(graph, symbols.onlyNeeded()));
+    Set<String> linked = new HashSet<>(AutoChoice.of(graph, symbols.onlyNeeded(), List.of()));
     linked.removeIf(
         name -> program.source().function(name).filter(StubbedCallees::givesPointers).isEmpty());
     CallGraph calls = CallGraph.of(program.module());

@@ -70,6 +70,7 @@ final class FunctionStore {
   private Fingerprint fingerprint = new Fingerprint("", "");
   private List<ModuleReport.Change> changes = List.of();
   private boolean unchanged;
+  private boolean held;
 
   /** What the folder holds; it is not written twice. */
   private Optional<FunctionResult> written = Optional.empty();
@@ -91,9 +92,19 @@ final class FunctionStore {
     return changes;
   }
 
-  /** Whether the function has the fingerprint of its stored result. */
+  /** Whether the function has the fingerprint of the result that an earlier run has stored. */
   boolean unchanged() {
-    return unchanged;
+    return unchanged && !held;
+  }
+
+  /** Until {@link #release}, nothing is written, and stored tests may give other results. */
+  void hold() {
+    held = true;
+  }
+
+  void release(FunctionResult result) {
+    held = false;
+    write(result);
   }
 
   /** What is left of the stored result: all of it, only its tests, or nothing. */
@@ -105,7 +116,7 @@ final class FunctionStore {
     unchanged =
         state.filter(each -> each.fingerprint().code().equals(fingerprint.code())).isPresent();
     // The fingerprint does not cover the other functions that tests call to build a state.
-    if (suite.isPresent() && (!unchanged || callsOthers(suite.get()))) {
+    if (!held && suite.isPresent() && (!unchanged || callsOthers(suite.get()))) {
       Map<String, List<String>> calls = state.map(FunctionState::calls).orElse(Map.of());
       if (calls.getOrDefault(ENTRY_PLAN, entryPlan()).equals(entryPlan())) {
         changes =
@@ -258,7 +269,7 @@ final class FunctionStore {
    * comes last.
    */
   void write(FunctionResult result) {
-    if (!changes.isEmpty() && !accept) {
+    if (held || (!changes.isEmpty() && !accept)) {
       return;
     }
     if (written

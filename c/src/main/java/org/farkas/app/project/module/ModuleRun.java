@@ -81,6 +81,21 @@ public final class ModuleRun {
   }
 
   /**
+   * A run that may replace the one that has just ended. It starts from that run's tests, whose
+   * results may change, and stores nothing before {@link #store}.
+   */
+  public static ModuleRun tentative(OpenModule module, ProjectOptions options, SearchTime time) {
+    ModuleRun run = new ModuleRun(module, options, time);
+    run.searches.values().forEach(each -> each.store().hold());
+    return run;
+  }
+
+  /** Stores the results of the functions after a {@link #tentative} run. */
+  public void store() {
+    searches.values().forEach(each -> each.store().release(each.result()));
+  }
+
+  /**
    * Runs it; empty after an interrupt, when each function's result is on disk.
    *
    * @param weight its share of a total budget

@@ -1,0 +1,151 @@
+package org.farkas.app.project;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.farkas.app.project.callees.Callees;
+import org.farkas.app.project.callees.LinkWrappers;
+import org.farkas.app.project.module.ModuleOptions;
+import org.farkas.app.project.module.ModuleRun;
+import org.farkas.app.project.store.ProjectLayout;
+import org.farkas.base.DebugLog;
+import org.farkas.base.DiagnosticException;
+import org.farkas.base.json.RecordJson;
+import org.farkas.cfg.CallGraph;
+import org.farkas.frontend.clang.Program;
+import org.farkas.job.ExitStatus;
+import org.farkas.job.Suggestions;
+import org.farkas.job.project.SearchTime;
+import org.farkas.report.ModuleReport;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Keeps {@code --callees auto} from covering less than stubs do. A real callee may fail only in a
+ * state that no test can build, or fault on an invented one. So the functions with uncovered
+ * targets are searched again with stubs for their linked callees, and the better result is kept.
+ *
+ * @param functions the module's own
+ */
+@NullMarked
+record StubFallback(CProject project, ModuleOptions options, List<String> functions) {
+  /** In a module's folder: the callees that stay stubs, because stored tests need them as such. */
+  static final String FILE_NAME = "stubbed.json";
+
+  /** With less left of a total budget, opening the module again would overrun it. */
+  private static final long LEAST_MILLIS = 5_000;
+
+  record Stored(List<String> functions) {}
+
+  /**
+   * A result with more stubs. The results of its functions are stored.
+   *
+   * @param hashes see {@link ModuleSurvey#hashes}
+   */
+  record Better(ModuleRun.Result result, Map<String, String> hashes) {}
+
+  static List<String> stored(Path moduleFolder) {
+    return RecordJson.read(moduleFolder.resolve(FILE_NAME), Stored.class)
+        .map(Stored::functions)
+        .orElse(List.of());
+  }
+
+  /**
+   * Tries to improve on the result of a module, which may be closed already.
+   *
+   * @param weight the module's share of a total budget
+   */
+  Optional<Better> after(
+      LinkedFiles.Opened module, ModuleRun.Result first, SearchTime time, long weight) {
+    ReadTask program = module.program();
+    if (project.linked.callees() != Callees.AUTO
+        || program.link().files().isEmpty()
+        || first.files().isEmpty()) {
+      return Optional.empty();
+    }
+    Set<String> suspects = suspects(module.engine().program(), first.report());
+    if (suspects.isEmpty() || !time.hasLeft(LEAST_MILLIS)) {
+      return Optional.empty();
+    }
+    DebugLog.log("searching %s again with stubs for %s", program.file(), suspects);
+    Optional<Better> better = Optional.empty();
+    try {
+      ReadTask second =
+          time.onCore(
+              () ->
+                  project.linked.link(program.with(LinkWrappers.NONE).stubbing(suspects), options));
+      if (!second.link().equals(program.link())) {
+        time.repeat(weight);
+        better = search(second, first, time, weight);
+      }
+    } catch (DiagnosticException e) {
+      DebugLog.failure("searching with more stubs", e); // the first result stands
+    } finally {
+      if (better.isEmpty()) {
+        project.linked.writeOnly(program);
+      }
+    }
+    return better;
+  }
+
+  /** The linked functions that the module calls from the functions with uncovered targets. */
+  private static Set<String> suspects(Program program, ModuleReport report) {
+    Set<String> linked = program.source().otherFunctions();
+    CallGraph calls = CallGraph.of(program.module());
+    List<String> uncovered =
+        report.gaps().stream()
+            .filter(gap -> gap.kind().needsJustification())
+            .map(ModuleReport.Gap::function)
+            .toList();
+    return calls.reachableFrom(uncovered).stream()
+        .filter(name -> !linked.contains(name))
+        .flatMap(name -> calls.directCallees(name).stream())
+        .filter(linked::contains)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  private Optional<Better> search(
+      ReadTask program, ModuleRun.Result first, SearchTime time, long weight) {
+    ProjectLayout layout = project.layout;
+    try (LinkedFiles.Opened module =
+        time.onCore(() -> project.linked.openLinked(program, options))) {
+      ModuleRun run =
+          ModuleRun.tentative(
+              ModuleTask.checked(module, options, functions, layout, project.user),
+              project.options,
+              time);
+      Optional<ModuleRun.Result> second = run.run(weight).filter(each -> isBetter(each, first));
+      if (second.isEmpty()) {
+        return Optional.empty();
+      }
+      layout.store(
+          ProjectLayout.module(program.name()) + "/" + FILE_NAME,
+          RecordJson.write(new Stored(program.stubbed())));
+      run.store();
+      project.linked.writeOnly(program);
+      project.user.note(
+          "%s: these callees are stubs, because tests then cover more: %s"
+              .formatted(program.file(), Suggestions.listing(program.stubbed())));
+      ModuleSurvey survey = ModuleSurvey.of(module, options.general(), layout.root(), path -> path);
+      return Optional.of(new Better(second.get(), survey.hashes()));
+    }
+  }
+
+  /** Stubs must not hide a likely fault that the real callees show. */
+  private static boolean isBetter(ModuleRun.Result second, ModuleRun.Result first) {
+    return second.status() == ExitStatus.DECIDED
+        && uncovered(second.report()) < uncovered(first.report())
+        && likelyFaults(second.report()) >= likelyFaults(first.report());
+  }
+
+  private static long uncovered(ModuleReport report) {
+    return report.gaps().stream().filter(gap -> gap.kind().needsJustification()).count();
+  }
+
+  private static long likelyFaults(ModuleReport report) {
+    return report.findings().stream().filter(it -> it.rank() == ModuleReport.Rank.FAULT).count();
+  }
+}
