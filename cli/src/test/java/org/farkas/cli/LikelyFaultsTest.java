@@ -28,10 +28,12 @@ class LikelyFaultsTest extends ProjectFixture {
         int second(const unsigned char *data, size_t size) { return size < 1 ? -1 : data[1]; }
         int path(const char *name) { char p[64] = "/"; strcat(p, name); return p[1]; }
         int get(int x, int *out) { if (x) { if (out) *out = 1; return 1; } *out = 0; return 0; }
+        int days(unsigned month) { static const int d[] = {31, 28, 31}; return d[month - 1] > 30 ? 1 : 0; }
         """);
     run("--strengthen=off", "--deterministic", "--format=sarif");
     Map<Integer, Integer> ranks = ranksByLine();
     assertThat(ranks).as(said()).containsAllEntriesOf(Map.of(5, 1, 9, 3, 10, 1, 11, 1, 12, 1));
+    assertThat(ranks).containsEntry(13, 3);
     assertThat(ranks.getOrDefault(8, 2)).isGreaterThan(1);
     assertThat(said())
         .contains("Faults found", "a.c:5:", "--all-findings")

@@ -58,12 +58,16 @@ final class AssumedState {
 
   /** Whether other inputs have the same fault. */
   static boolean repeats(Finding finding, InputVector inputs, Machine machine) {
-    return machine.course(inputs, MAX_INSTRUCTIONS).end() instanceof PathEnd.Undefined fault
+    return course(inputs, machine).end() instanceof PathEnd.Undefined fault
         && fault.where().equals(finding.where())
         && fault.kind().label().equals(finding.kind());
   }
 
-  static boolean isZero(ObjectValue value) {
+  static Machine.Course course(InputVector inputs, Machine machine) {
+    return machine.course(inputs, MAX_INSTRUCTIONS);
+  }
+
+  private static boolean isZero(ObjectValue value) {
     return value.pointers().values().stream().allMatch(PointerTarget.Null.class::isInstance)
         && IntStream.range(0, value.sizeBytes()).allMatch(i -> value.byteAt(i) == 0);
   }

@@ -17,15 +17,12 @@ import org.farkas.report.InputValue;
 import org.farkas.report.ModuleReport.Rank;
 import org.farkas.search.Finding;
 import org.farkas.search.confirm.Faults;
-import org.farkas.search.shrink.PlainValues;
-import org.farkas.source.CType;
 import org.farkas.source.CallSequence;
 import org.farkas.source.Constructor;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.Preparation;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
-import org.farkas.testcase.ScalarCell;
 import org.farkas.testcase.StubCall;
 import org.farkas.testcase.StubNames;
 import org.jspecify.annotations.NullMarked;
@@ -73,7 +70,7 @@ public final class FindingRanks {
         && !overflowsSize(finding, unit)) {
       return Rank.EXTREME;
     }
-    if (hasInvalidArgument(finding)) {
+    if (InvalidArguments.areNeededBy(finding, machine)) {
       return Rank.INPUT;
     }
     Rank rank = ofCalls(finding, unit);
@@ -145,18 +142,9 @@ public final class FindingRanks {
         && !Collections.disjoint(engine.calls().directCallees(unit.name()), ALLOCATORS)
         && arguments(finding, unit)
             .anyMatch(
-                each -> LengthNames.isLength(each.name()) && number(finding, each) >= EXTREME);
-  }
-
-  /** A negative number, or a value that its enumeration lacks. */
-  private static boolean hasInvalidArgument(Finding finding) {
-    return AssumedState.reachable(finding.inputs()).stream()
-        .filter(each -> each.origin() instanceof InputObject.Parameter)
-        .anyMatch(
-            each ->
-                each.elementType() instanceof CType.Enumeration type
-                    ? type.constants().stream().noneMatch(it -> it.value() == number(finding, each))
-                    : number(finding, each) < 0);
+                each ->
+                    LengthNames.isLength(each.name())
+                        && InvalidArguments.number(finding, each) >= EXTREME);
   }
 
   private static Stream<InputObject> arguments(Finding finding, FunctionInfo unit) {
@@ -165,18 +153,6 @@ public final class FindingRanks {
             each ->
                 each.origin() instanceof InputObject.Parameter(int index)
                     && index < unit.parameters().size());
-  }
-
-  /** The value of an integer; 0 for any other object. */
-  private static double number(Finding finding, InputObject object) {
-    if (!(object.elementType() instanceof CType.Int
-            || object.elementType() instanceof CType.Enumeration)
-        || object.sizeBytes() > Long.BYTES) {
-      return 0;
-    }
-    ScalarCell cell = ScalarCell.of(object).getFirst();
-    return PlainValues.integer(cell, cell.get(finding.inputs().values().get(object.id())))
-        .doubleValue();
   }
 
   private static boolean isExtreme(InputValue value) {
