@@ -1,5 +1,6 @@
 package org.farkas.app.project.findings;
 
+import org.farkas.source.Postcondition;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
@@ -63,6 +64,9 @@ public final class FindingRanks {
     InputVector inputs = finding.inputs();
     FunctionInfo unit =
         engine.source().function(CallSequence.unitOf(inputs.layout().function())).orElseThrow();
+    if (finding.kind().equals(Postcondition.VIOLATED)) {
+      return Rank.FAULT; // the user has said what is right
+    }
     if (finding.kind().equals(Faults.FAILING_ASSERTION)) {
       return Rank.ASSERTION;
     }
