@@ -29,8 +29,11 @@ import org.jspecify.annotations.NullMarked;
 /** Translates what the C strategies found into the form that planning and reports take. */
 @NullMarked
 public final class SearchResults {
+  /** A stub does what the real function does not. */
+  private static final int UNFAITHFUL_STUB = 4;
+
   /** The test returns nothing, changes nothing and calls no stub. */
-  private static final int SILENT = 4;
+  private static final int SILENT = 2;
 
   /** The test calls no constructor. */
   private static final int ASSIGNED_STATE = 1;
@@ -86,7 +89,9 @@ public final class SearchResults {
         PreparedEntry.named(test.inputs().layout().function())
             .filter(each -> !each.constructors().isEmpty())
             .isPresent();
-    return (isSilent(test.inputs(), test.run()) ? SILENT : 0) + (built ? 0 : ASSIGNED_STATE);
+    return (test.faithful() ? 0 : UNFAITHFUL_STUB)
+        + (isSilent(test.inputs(), test.run()) ? SILENT : 0)
+        + (built ? 0 : ASSIGNED_STATE);
   }
 
   private static boolean isSilent(InputVector inputs, NativeRun run) {

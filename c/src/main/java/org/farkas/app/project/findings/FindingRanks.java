@@ -1,6 +1,5 @@
 package org.farkas.app.project.findings;
 
-import org.farkas.source.Postcondition;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
@@ -21,6 +20,7 @@ import org.farkas.search.confirm.Faults;
 import org.farkas.source.CallSequence;
 import org.farkas.source.Constructor;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.Postcondition;
 import org.farkas.source.Preparation;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
