@@ -20,6 +20,7 @@ class PublicStatesTest extends ProjectFixture {
         n->key = key; n->next = l->head; l->head = n;
         return ++l->size;
       }
+      void list_free(struct list *l) { if (l) free(l); }
       int list_oldest(const struct list *l) {
         if (l->size < 7) return -1;
         const struct node *n = l->head;

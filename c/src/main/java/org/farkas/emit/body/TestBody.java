@@ -112,7 +112,7 @@ public final class TestBody {
           test.skipped().observed().map(end -> end.freed().contains(id)).orElse(true);
       if (request.replacesAllocations()
           && mayBeFreed
-          && !object.isBlank()
+          && !(object.isBlank() && object.elementType() instanceof CType.Pointer)
           && object.origin() instanceof InputObject.Pointee) {
         Place place = objects.places().get(id);
         statements.add(
