@@ -17,7 +17,8 @@ import java.util.stream.Stream;
  * @param members by record and member
  * @param results of functions that the file does not define, by name
  * @param written through parameters {@code void *} of functions that the file does not define: the
- *     type of the objects whose addresses a caller passes, or void if it passes anything else
+ *     type of the objects whose addresses a caller passes, or void if it passes anything else;
+ *     through any pointer parameter, the array that it passes
  * @param containers by a structure, the larger ones that the file takes it for a part of
  */
 public record PointeeTypes(
@@ -92,15 +93,21 @@ public record PointeeTypes(
    * call it: empty unless all pass addresses of objects of one type.
    */
   public Optional<CType> written(Set<String> callers, String function, int parameter) {
-    List<CType> all =
-        callers.stream()
-            .map(caller -> written.get(new Argument(caller, function, parameter)))
-            .filter(Objects::nonNull)
-            .distinct()
-            .toList();
-    return all.size() == 1 && !(all.getFirst() instanceof CType.Void)
-        ? Optional.of(all.getFirst())
-        : Optional.empty();
+    return callers.stream()
+        .map(caller -> written.get(new Argument(caller, function, parameter)))
+        .filter(Objects::nonNull)
+        .reduce(PointeeTypes::common)
+        .filter(type -> !(type instanceof CType.Void));
+  }
+
+  /** What two calls both pass: of two arrays, the shorter one. Void if they differ otherwise. */
+  public static CType common(CType one, CType other) {
+    if (one instanceof CType.Array first
+        && other instanceof CType.Array second
+        && first.element().equals(second.element())) {
+      return first.count() <= second.count() ? first : second;
+    }
+    return one.equals(other) ? one : new CType.Void();
   }
 
   /** The types of objects that any of the file's functions passes to another for it to write. */
@@ -109,6 +116,7 @@ public record PointeeTypes(
         .filter(each -> each.getKey().function().equals(function))
         .filter(each -> each.getKey().index() == parameter)
         .map(Map.Entry::getValue)
+        .map(type -> type instanceof CType.Array array ? array.element() : type)
         .filter(type -> !(type instanceof CType.Void))
         .distinct()
         .toList();

@@ -58,9 +58,11 @@ public final class Addresses {
       case PointerTarget.Raw raw ->
           Optional.of(
               cast(wanted)
-                  + (source.pointerBytes() == 8
-                      ? "0x%xull".formatted(raw.address())
-                      : "0x%xu".formatted((int) raw.address())));
+                  + (raw.address() == -1
+                      ? "-1"
+                      : source.pointerBytes() == 8
+                          ? "0x%xull".formatted(raw.address())
+                          : "0x%xu".formatted((int) raw.address())));
       case PointerTarget.Elsewhere _, PointerTarget.Beyond _, PointerTarget.Number _ ->
           Optional.empty();
     };

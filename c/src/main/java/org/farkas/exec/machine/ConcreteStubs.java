@@ -103,7 +103,11 @@ final class ConcreteStubs {
               targets
                   .get(parameter)
                   .ifPresentOrElse(
-                      target -> written.write(inputs.objects().get(id), target.operand()),
+                      target -> {
+                        rules.length(
+                            site, parameter, target, inputs.objects().get(id), Optional.empty());
+                        written.write(inputs.objects().get(id), target.operand());
+                      },
                       () -> written.requireNone(site.argument(parameter)));
               if (site.summary().has(new OnlyReads(parameter))) {
                 rules.violated(site, "not write through argument " + (parameter + 1));
@@ -196,7 +200,7 @@ final class ConcreteStubs {
                 unset,
                 cleared,
                 needed),
-            objects.room(inputs).members());
+            objects.room(inputs));
   }
 
   /** Whether an output is a few numbers in a local variable that the caller has cleared. */

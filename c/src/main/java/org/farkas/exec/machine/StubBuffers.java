@@ -24,6 +24,7 @@ final class StubBuffers {
   private static final int MAX_FILLED_BYTES = 64;
 
   private static final int MAX_COUNTED_BYTES = 512;
+  private static final int MAX_POINTERS = 4;
 
   /** No object is larger. */
   private static final long MOST = Integer.MAX_VALUE;
@@ -69,11 +70,18 @@ final class StubBuffers {
    *
    * @param operand a pointer to a place in an object, with room for an element
    * @param first number of the operand that is the first C parameter
+   * @param arrayBytes the size of the array that the caller passes; 0 if it is not known to be one
    * @return empty if nothing is written, or behind a pointer without a type if nothing is known of
    *     it
    */
   Optional<Extent> extent(
-      String function, CType.Function type, Op.Call op, int first, int parameter, int operand) {
+      String function,
+      CType.Function type,
+      Op.Call op,
+      int first,
+      int parameter,
+      int operand,
+      long arrayBytes) {
     CType.Pointer pointer = (CType.Pointer) type.parameters().get(parameter);
     CType pointee = pointer.pointee();
     boolean untyped = pointee instanceof CType.Void;
@@ -93,14 +101,21 @@ final class StubBuffers {
     boolean perhaps = !counted && perhapsCounted(function, type, parameter);
     long declared = pointer.elements();
     boolean runTime = declared == CType.Pointer.RUN_TIME;
+    boolean array = arrayBytes > size;
     if (element.containsPointer()) {
-      boolean many = counted || perhaps || runTime || declared > 1;
-      return Optional.of(new Room(operand, element, fitting, further, 0).extent(1, false, many));
+      boolean many = counted || perhaps || runTime || declared > 1 || array;
+      long count = array && element instanceof CType.Pointer ? unset(object, at, (int) size) : 1;
+      return Optional.of(
+          new Room(operand, element, fitting, further, 0)
+              .extent(Math.clamp(count, 1, MAX_POINTERS), false, many));
     }
-    int unset = Math.min(fitting, unset(object, at, (int) size));
-    Room room = new Room(operand, element, fitting, further, unset);
+    long chosen = counted ? refilled(function, type, parameter, object) : arrayBytes;
+    long filled =
+        Math.max(unset(object, at, (int) size), Math.min(chosen, MAX_FILLED_BYTES) / size);
+    Room room = new Room(operand, element, fitting, further, (int) Math.min(fitting, filled));
     if (!counted) {
-      return Optional.of(declared > 0 ? room.declared(declared) : room.guess(perhaps || runTime));
+      return Optional.of(
+          declared > 0 ? room.declared(declared) : room.guess(perhaps || runTime || array));
     }
     Optional<Extent> told = told(function, type, op, first, parameter, room);
     if (runTime) {
@@ -116,11 +131,42 @@ final class StubBuffers {
   }
 
   /**
+   * How many initialised bytes a call may overwrite if its length argument is symbolic. {@link
+   * StubRules#length} keeps the bytes beyond that length. Input objects hold any values already.
+   */
+  private long refilled(String function, CType.Function type, int parameter, MemoryObject object) {
+    return x.state.inputState().layout().faithfulStubs()
+            && x.options.presume()
+            && hasByteCount(function, type, parameter)
+            && object.input().isEmpty()
+            && object.sizeTerm().isEmpty()
+            && x.memory().find(object).pointers().isEmpty()
+        ? MAX_FILLED_BYTES
+        : 0;
+  }
+
+  /** Whether the next parameter, and no other, says how many bytes are written. */
+  boolean hasByteCount(String function, CType.Function type, int parameter) {
+    return isOfBytes(type.parameters().get(parameter))
+        && ((CType.Pointer) type.parameters().get(parameter)).elements() == 0
+        && counted(function, type, parameter)
+        && type.parameters().get(parameter + 1).sizeBytes() <= Long.BYTES
+        && certain(function, type, parameter)
+        && !isProduct(function, type, parameter);
+  }
+
+  private boolean isProduct(String function, CType.Function type, int parameter) {
+    return parameter + 2 < type.parameters().size()
+        && type.parameters().get(parameter + 2) instanceof CType.Int
+        && name(function, parameter + 2).filter(this::isLength).isPresent();
+  }
+
+  /**
    * Memory behind a pointer.
    *
    * @param fitting so many elements lie in the object
    * @param further so many may be reached
-   * @param unset so many hold no value, as far as they may be inputs
+   * @param unset so many hold no value or belong to a passed array, as far as they may be inputs
    */
   private record Room(int operand, CType element, int fitting, int further, int unset) {
     Extent extent(long count, boolean guessed, boolean more) {
@@ -185,11 +231,7 @@ final class StubBuffers {
   private OptionalLong said(
       String function, CType.Function type, Op.Call op, int first, int parameter) {
     OptionalLong number = number(type, op, first, parameter + 1);
-    boolean product =
-        parameter + 2 < type.parameters().size()
-            && type.parameters().get(parameter + 2) instanceof CType.Int
-            && name(function, parameter + 2).filter(this::isLength).isPresent();
-    if (!product || number.isEmpty() || number.getAsLong() <= 0) {
+    if (!isProduct(function, type, parameter) || number.isEmpty() || number.getAsLong() <= 0) {
       return number;
     }
     OptionalLong factor = number(type, op, first, parameter + 2);

@@ -7,6 +7,7 @@ import org.farkas.exec.library.StreamFunctions;
 import org.farkas.ir.Function;
 import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
+import org.farkas.source.PointeeGuesses;
 import org.farkas.source.stubs.StubSummary;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputObject;
@@ -40,17 +41,28 @@ public final class StubObjects {
    * pass for it. Who calls through a pointer may pass anything.
    */
   Optional<CType.Pointer> written(String name, CType.Function type, int parameter, String unit) {
-    boolean byName = program.function(name).filter(each -> !each.addressTaken()).isPresent();
-    return byName
-            && type.parameters().get(parameter) instanceof CType.Pointer pointer
+    return type.parameters().get(parameter) instanceof CType.Pointer pointer
             && pointer.pointee() instanceof CType.Void
             && !pointer.pointeeConst()
-        ? program
-            .source()
-            .pointees()
-            .written(program.reachableFrom(unit), name, parameter)
+        ? passed(name, parameter, unit)
+            .map(to -> to instanceof CType.Array array ? array.element() : to)
             .map(to -> new CType.Pointer(to, false, pointer.sizeBytes()))
         : Optional.empty();
+  }
+
+  /** The array that all functions that a unit may run pass to a stub for a parameter. */
+  Optional<CType.Array> passedArray(String name, int parameter, String unit) {
+    return passed(name, parameter, unit)
+        .filter(CType.Array.class::isInstance)
+        .map(CType.Array.class::cast);
+  }
+
+  private Optional<CType> passed(String name, int parameter, String unit) {
+    return program
+        .function(name)
+        .filter(each -> !each.addressTaken())
+        .flatMap(
+            _ -> program.source().pointees().written(program.reachableFrom(unit), name, parameter));
   }
 
   /**
@@ -73,12 +85,19 @@ public final class StubObjects {
    *
    * @param firstId of the first of them
    */
-  record Room(InputLayout layout, int firstId, UsedMembers members) {}
+  record Room(InputLayout layout, int firstId, UsedMembers members, PointeeGuesses guesses) {
+    Room from(int id) {
+      return new Room(layout, id, members, guesses);
+    }
+  }
 
   Room room(InputState inputs) {
     InputLayout layout = inputs.layout();
     return new Room(
-        layout, inputs.nextId(), program.usedMembers(layout.function()).at(layout.maxStubDepth()));
+        layout,
+        inputs.nextId(),
+        program.usedMembers(layout.function()).at(layout.maxStubDepth()),
+        program.source().pointees().guesses());
   }
 
   /**
@@ -155,7 +174,12 @@ public final class StubObjects {
    */
   public static List<InputObject> stream(
       String function, int call, CType type, InputLayout layout, int firstId, boolean forReading) {
-    return result(function, call, type, new Room(layout, firstId, UsedMembers.ALL), forReading);
+    return result(
+        function,
+        call,
+        type,
+        new Room(layout, firstId, UsedMembers.ALL, PointeeGuesses.NONE),
+        forReading);
   }
 
   List<InputObject> output(

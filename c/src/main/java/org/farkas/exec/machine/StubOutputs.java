@@ -29,8 +29,11 @@ final class StubOutputs {
    * @param library whether it is a function of the library that may write more than tests choose
    * @return for each C parameter what is written through it
    */
-  List<Optional<StubBuffers.Extent>> resolve(
-      String name, CType.Function type, Op.Call op, int first, boolean library) {
+  List<Optional<StubBuffers.Extent>> resolve(StubSite site, boolean library) {
+    String name = site.name();
+    CType.Function type = site.type();
+    Op.Call op = site.op();
+    int first = site.hidden() ? 1 : 0;
     List<Optional<StubBuffers.Extent>> targets = new ArrayList<>();
     boolean simple = op.arguments().length - first >= type.parameters().size();
     for (int i = 0; i < type.parameters().size(); i++) {
@@ -140,7 +143,13 @@ final class StubOutputs {
     if (library) {
       return Optional.of(one);
     }
-    Optional<StubBuffers.Extent> extent = buffers.extent(name, type, op, first, parameter, operand);
+    long arrayBytes =
+        objects
+            .passedArray(name, parameter, x.state.inputState().layout().function())
+            .map(CType::sizeBytes)
+            .orElse(0L);
+    Optional<StubBuffers.Extent> extent =
+        buffers.extent(name, type, op, first, parameter, operand, arrayBytes);
     // A test's stub writes what is planned for it, whatever the number says in its run.
     return x.state.inputState().concrete().isPresent() ? extent.or(() -> Optional.of(one)) : extent;
   }

@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import org.farkas.source.CType;
+import org.farkas.source.PointeeGuesses;
+import org.farkas.source.PointeeTypes.Container;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.PointerSlot;
@@ -30,7 +32,14 @@ final class StubPointees {
   /** Of one call's result or output; pointers for which nothing is left are not followed. */
   private static final int MAX_OBJECTS = 160;
 
-  /** An object whose slots are still to be made. */
+  /** More typed objects for one untyped pointer would multiply the objects. */
+  private static final int MAX_CASTS = 4;
+
+  /**
+   * An object whose slots are still to be made.
+   *
+   * @param casts the types that the program casts its untyped elements to
+   */
   private record Draft(
       int id,
       InputObject.Origin origin,
@@ -38,27 +47,36 @@ final class StubPointees {
       CType type,
       long count,
       boolean guessed,
-      int depth) {}
+      int depth,
+      List<Container> casts) {}
 
   private final InputLayout layout;
   private final int firstId;
   private final UsedMembers members;
+  private final PointeeGuesses guesses;
   private final Queue<Draft> drafts = new ArrayDeque<>();
   private int drafted;
 
   /** Whether the pointers that are added lie in a member that the unit never names. */
   private boolean unused;
 
+  /** The types that the program casts the pointer to that is being added. */
+  private List<Container> casts = List.of();
+
   private StubPointees(StubObjects.Room room) {
     this.layout = room.layout();
     this.firstId = room.firstId();
     this.members = room.members();
+    this.guesses = room.guesses();
   }
 
   /** The object itself first. */
   static List<InputObject> objects(
       InputObject.Origin origin, String name, CType type, long count, StubObjects.Room room) {
     StubPointees pointees = new StubPointees(room);
+    if (origin instanceof InputObject.StubResult result && type instanceof CType.Pointer) {
+      pointees.casts = room.guesses().of(PointeeGuesses.result(result.function()));
+    }
     pointees.draft(origin, name, type, count, false, 0);
     List<InputObject> made = new ArrayList<>();
     while (!pointees.drafts.isEmpty()) {
@@ -70,7 +88,7 @@ final class StubPointees {
   private int draft(
       InputObject.Origin origin, String name, CType type, long count, boolean guessed, int depth) {
     int id = firstId + drafted++;
-    drafts.add(new Draft(id, origin, name, type, count, guessed, depth));
+    drafts.add(new Draft(id, origin, name, type, count, guessed, depth, casts));
     return id;
   }
 
@@ -79,9 +97,10 @@ final class StubPointees {
     boolean string = draft.guessed() && isPlainChar(type);
     List<PointerSlot> slots = new ArrayList<>();
     InputObject.Contents contents = InputObject.Contents.of(draft.origin(), type, draft.count());
-    long withPointers = draft.guessed() && type.containsPointer() ? contents.count() : 1;
+    long withPointers = type.containsPointer() ? contents.count() : 1;
     for (long i = 0; i < withPointers; i++) {
       String path = withPointers == 1 ? draft.name() : ScalarCell.elementName(draft.name(), i);
+      casts = draft.casts();
       addSlots(draft, path, contents.element(), i * contents.element().sizeBytes(), slots);
     }
     return new InputObject(
@@ -110,6 +129,10 @@ final class StubPointees {
           addUnionSlots(owner, path, record, offset, slots);
       case CType.Record record -> {
         for (CType.Field field : record.fields()) {
+          casts =
+              field.type().containsPointer()
+                  ? guesses.of(PointeeGuesses.member(record.declared(), field.name()))
+                  : List.of();
           addMemberSlots(owner, path, field, offset, slots);
         }
       }
@@ -135,6 +158,7 @@ final class StubPointees {
 
   private void addUnionSlots(
       Draft owner, String path, CType.Record record, long offset, List<PointerSlot> slots) {
+    casts = List.of();
     UnionSlots.of(record, path)
         .choices(leaf -> choices(owner, leaf.path(), leaf.type(), offset + leaf.offset()))
         .forEach(
@@ -166,8 +190,23 @@ final class StubPointees {
       InputObject.Origin origin = new InputObject.Pointee(owner.id(), offset);
       int id = draft(origin, "*" + path, element, count, true, owner.depth() + 1);
       choices.add(new PointerTarget.Into(id, 0));
+      if (PointeeGuesses.isUntyped(pointee)) {
+        casts.stream()
+            .filter(each -> members.casts(each.type()) && each.type().sizeBytes() <= MAX_BYTES)
+            .limit(MAX_CASTS)
+            .forEach(each -> choices.add(typed(origin, path, each, owner.depth() + 1)));
+      }
     }
     return choices;
+  }
+
+  /** An object of a type that the program casts an untyped pointer to. */
+  private PointerTarget typed(InputObject.Origin origin, String path, Container cast, int depth) {
+    String typed = "(" + PointeeGuesses.cast(cast.type()).orElse("") + path + ")";
+    long count =
+        Math.max(capacity(typed, cast.type(), false), cast.offset() / cast.type().sizeBytes() + 1);
+    return new PointerTarget.Into(
+        draft(origin, "*" + typed, cast.type(), count, true, depth), cast.offset());
   }
 
   private long capacity(String path, CType element, boolean untyped) {

@@ -3,6 +3,7 @@ package org.farkas.exec.machine;
 import static org.farkas.source.stubs.StubSummary.ABSENT;
 
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.farkas.exec.library.LibraryNames;
 import org.farkas.exec.memory.ChoicePointer;
+import org.farkas.exec.memory.Contents;
 import org.farkas.exec.memory.MemoryObject;
 import org.farkas.exec.memory.ValueSlot;
 import org.farkas.exec.stubs.ErrorNames;
@@ -43,9 +45,11 @@ final class StubRules {
   private static final int MAX_LISTED_VALUES = 4;
 
   private final Execution x;
+  private final StubBuffers buffers;
 
   StubRules(Execution x) {
     this.x = x;
+    this.buffers = new StubBuffers(x);
   }
 
   /**
@@ -176,6 +180,55 @@ final class StubRules {
         x.terms.or(
             x.terms.make(atMost, result, x.terms.constant(Long.SIZE, Math.max(0, least))),
             x.terms.make(Operator.ULE, result, site.number(x, fact.atMost(), Long.SIZE))));
+  }
+
+  /**
+   * Checks, before an output is written, that it changes no byte beyond the call's length argument.
+   *
+   * @param made the output's object, in a symbolic run
+   */
+  void length(
+      StubSite site,
+      int parameter,
+      StubBuffers.Extent target,
+      MemoryObject output,
+      Optional<InputObject> made) {
+    MemoryObject buffer = (MemoryObject) x.reference(target.operand());
+    Contents contents = x.memory().find(buffer);
+    if (output.sizeBytes() < 2 || (target.element() instanceof CType.Int number && number.kind() == CType.IntKind.BOOL)
+        || !buffers.hasByteCount(site.name(), site.type(), parameter)
+        || !contents.pointers().isEmpty()) {
+      return;
+    }
+    Term length = site.number(x, parameter + 1, Long.SIZE);
+    int start = (int) x.bits(target.operand());
+    List<Term> kept = new ArrayList<>();
+    Map<Term, BigInteger> repair = new HashMap<>();
+    for (int i = 0; i < output.sizeBytes() && start + i < buffer.sizeBytes(); i++) {
+      Term written = x.terms.make(Operator.ULT, x.terms.constant(Long.SIZE, i), length);
+      if (written.isTrue() || length.tainted() || contents.isIndeterminate(start + i)) {
+        continue;
+      }
+      Term before = byteAt(buffer, start + i);
+      Term after = byteAt(output, i);
+      if (!before.tainted()) {
+        kept.add(x.terms.or(written, x.terms.eq(before, after)));
+        if (made.isPresent() && !x.manyPaths()) {
+          repair.put(after, x.state.evaluator().value(before));
+        }
+      }
+    }
+    require(
+        site,
+        x.terms.all(kept),
+        repair,
+        "write at most as many bytes as argument %d says".formatted(parameter + 2));
+  }
+
+  private Term byteAt(MemoryObject object, int offset) {
+    ValueSlot slot = new ValueSlot();
+    x.access.load(x.memory(), object, offset, Byte.SIZE, false, slot);
+    return x.addresses.number(x.memory(), slot.bits, slot.reference, Byte.SIZE);
   }
 
   /** Checks that a pointer which the call must write on success points to an object. */

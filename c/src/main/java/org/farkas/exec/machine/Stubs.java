@@ -1,5 +1,6 @@
 package org.farkas.exec.machine;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,8 +14,10 @@ import org.farkas.exec.library.LibraryVariables;
 import org.farkas.exec.memory.MemoryObject;
 import org.farkas.expr.Footprints;
 import org.farkas.expr.eval.Assignment;
+import org.farkas.ir.Type;
 import org.farkas.model.Assumption;
 import org.farkas.source.CType;
+import org.farkas.source.Language;
 import org.farkas.source.stubs.StubSummary;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.ScalarCell;
@@ -136,25 +139,25 @@ final class Stubs {
     StubSummary summary = site.summary();
     int first = site.hidden() ? 1 : 0;
     boolean ofLibrary = effects.ofLibrary(name);
-    boolean described =
-        faithful && ofLibrary && summary.first(StubSummary.WritesOutput.class).isPresent();
+    boolean described = faithful && ofLibrary && isDescribed(site);
     boolean opaque = ofLibrary && !described;
-    List<Optional<StubBuffers.Extent>> targets =
-        written.resolve(name, site.type(), site.op(), first, opaque);
+    List<Optional<StubBuffers.Extent>> targets = written.resolve(site, opaque);
     SortedMap<Integer, StubSummary.DerivedPointer> offsets = derived.of(site, targets);
     boolean exactErrno = faithful && errorNumber.isRead();
     boolean keepsHandle =
         faithful && x.state.inputState().concrete().isEmpty() && getsHandle(site, targets);
-    if (described
-        || exactErrno
-        || keepsHandle
-        || !offsets.isEmpty()
-        || summary.first(StubSummary.OnlyReads.class).isPresent()
-        || StubObjects.failure(summary, site.type().result()).isPresent()) {
+    boolean guessed =
+        described
+            || exactErrno
+            || keepsHandle
+            || !offsets.isEmpty()
+            || summary.first(StubSummary.OnlyReads.class).isPresent()
+            || StubObjects.failure(summary, site.type().result()).isPresent();
+    if (guessed) {
       followSummary();
     }
     List<UnknownEffects.Place> unknown =
-        effects.of(name, site.type(), site.op(), first, targets, opaque);
+        effects.of(name, site.type(), site.op(), first, targets, opaque, guessed);
     unknown.removeIf(
         place -> exactErrno && x.program.errorNumber().equals(Optional.of(place.object())));
     if (site.hidden()) {
@@ -168,7 +171,7 @@ final class Stubs {
       if (keepsHandle) {
         targets.set(0, Optional.empty());
       }
-      symbolic(site, targets, offsets, exactErrno && maySetErrno(site));
+      symbolic(site, targets, offsets, faithful, exactErrno && maySetErrno(site));
     }
     effects.happen(unknown);
     repeated.ifPresent(question -> equalResults.answered(question, site.op()));
@@ -191,18 +194,23 @@ final class Stubs {
                             == MemoryObject.Kind.INPUT);
   }
 
-  /** The user's own functions may set it if their results can show a failure. */
-  private boolean maySetErrno(StubSite site) {
+  /** Whether a library function that gets pointers is taken to write what its declaration says. */
+  private boolean isDescribed(StubSite site) {
+    return x.program.source().language() == Language.C
+        && Arrays.stream(site.op().argumentTypes()).anyMatch(Type.Pointer.class::isInstance);
+  }
+
+  /** A function may set it if its result can show a failure. */
+  private static boolean maySetErrno(StubSite site) {
     CType result = site.type().result();
-    return site.summary().has(new StubSummary.SetsErrno())
-        || (!effects.ofLibrary(site.name())
-            && (result instanceof CType.Pointer || result instanceof CType.Int));
+    return result instanceof CType.Pointer || result instanceof CType.Int;
   }
 
   private void symbolic(
       StubSite site,
       List<Optional<StubBuffers.Extent>> targets,
       SortedMap<Integer, StubSummary.DerivedPointer> offsets,
+      boolean faithful,
       boolean setsErrno) {
     String name = site.name();
     InputState inputs = x.state.inputState();
@@ -236,6 +244,9 @@ final class Stubs {
         continue;
       }
       int id = output(name, i, extent, outputs);
+      if (faithful) {
+        rules.length(site, i, extent, inputs.objects().get(id), Optional.of(inputs.input(id)));
+      }
       written.write(inputs.objects().get(id), extent.operand());
       if (!derivedOnly.contains(StubSummary.RESULT)) {
         rules.output(site, i, extent, Optional.of(inputs.input(id)));

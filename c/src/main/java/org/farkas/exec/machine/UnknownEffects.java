@@ -56,6 +56,8 @@ final class UnknownEffects {
    * @param first number of the operand that is the first C parameter
    * @param outputs what the stub writes through each parameter
    * @param library whether it is a function of the library that may write more than tests choose
+   * @param guessed whether the path gives no proofs anyway, so that it can write only what is
+   *     planned
    */
   List<Place> of(
       String function,
@@ -63,7 +65,8 @@ final class UnknownEffects {
       Op.Call op,
       int first,
       List<Optional<StubBuffers.Extent>> outputs,
-      boolean library) {
+      boolean library,
+      boolean guessed) {
     List<Place> places = new ArrayList<>();
     for (int i = 0; first + i < op.arguments().length; i++) {
       if (!(op.argumentTypes()[first + i] instanceof Type.Pointer)) {
@@ -82,7 +85,7 @@ final class UnknownEffects {
         add(places, function, pointers.resolve(operand, false), 0, false);
       }
     }
-    if (!library && places.stream().anyMatch(this::matters) && quiet()) {
+    if (!library && places.stream().anyMatch(this::matters) && (guessed || quiet())) {
       places.replaceAll(each -> new Place(function, each.object(), each.from(), true));
     }
     if (library) {

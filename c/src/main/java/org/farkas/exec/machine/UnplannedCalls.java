@@ -17,7 +17,6 @@ import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.PointerSlot;
 import org.farkas.testcase.PointerTarget;
 import org.farkas.testcase.StubCall;
-import org.farkas.testcase.UsedMembers;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -48,11 +47,11 @@ final class UnplannedCalls {
       boolean needed) {}
 
   private final List<Call> calls = new ArrayList<>();
-  private UsedMembers members = UsedMembers.ALL;
+  private Optional<StubObjects.Room> room = Optional.empty();
   private Optional<UnfaithfulStub> unfaithful = Optional.empty();
 
-  void add(Call call, UsedMembers used) {
-    members = used;
+  void add(Call call, StubObjects.Room forObjects) {
+    room = Optional.of(forObjects);
     if (call.number() < MAX_CALLS_PER_FUNCTION) {
       calls.add(call);
     }
@@ -105,7 +104,7 @@ final class UnplannedCalls {
   }
 
   private InputVector planned(InputVector inputs, Map<String, Integer> lastNeeded) {
-    Completion completion = new Completion(inputs, members);
+    Completion completion = new Completion(inputs, room.orElseThrow());
     // The planned calls of a function are numbered without gaps.
     calls.stream()
         .filter(call -> call.number() <= lastNeeded.getOrDefault(call.function(), -1))
@@ -115,13 +114,13 @@ final class UnplannedCalls {
 
   private static final class Completion {
     private final InputVector original;
-    private final UsedMembers members;
+    private final StubObjects.Room room;
     private final List<InputObject> objects;
     private final List<ObjectValue> values;
     private final List<StubCall> planned;
 
-    Completion(InputVector original, UsedMembers members) {
-      this.members = members;
+    Completion(InputVector original, StubObjects.Room room) {
+      this.room = room;
       this.original = original;
       this.objects = new ArrayList<>(original.dynamicObjects());
       this.values = new ArrayList<>(original.values());
@@ -179,7 +178,7 @@ final class UnplannedCalls {
     }
 
     private StubObjects.Room room() {
-      return new StubObjects.Room(original.layout(), values.size(), members);
+      return room.from(values.size());
     }
 
     /** Adds objects that hold zeros and null pointers, and returns the id of the first. */

@@ -4,11 +4,18 @@ import static org.farkas.source.stubs.StubSummary.ABSENT;
 
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.farkas.source.FunctionInfo;
 import org.farkas.source.stubs.StubSummary;
 import org.farkas.source.stubs.StubSummary.Fact;
+import org.farkas.source.stubs.StubSummary.OnlyReads;
 import org.farkas.source.stubs.StubSummary.ReturnsOneOf;
 import org.farkas.source.stubs.StubSummary.ReturnsRange;
 import org.farkas.source.stubs.StubSummary.SetsErrno;
+import org.farkas.source.stubs.StubSummary.Succeeds;
+import org.farkas.source.stubs.StubSummary.Success;
 import org.farkas.source.stubs.StubSummary.WritesOutput;
 import org.jspecify.annotations.NullMarked;
 
@@ -39,14 +46,33 @@ final class PosixSummaries {
   private static final Set<String> NULL_ON_FAILURE =
       names("fdopen fopen opendir popen realpath getcwd");
 
+  /** Programs do not read what these write, if they write anything. */
+  private static final Pattern WITHOUT_OUTPUTS =
+      Pattern.compile(
+          "(pthread_(mutex|cond|rwlock|spin|barrier|)(attr)?|sem)_(?!get)\\w+|free(addrinfo|ifaddrs)");
+
   private PosixSummaries() {}
 
   private static Set<String> names(String list) {
     return Set.of(list.split("\\s+", -1));
   }
 
-  static StubSummary of(String spelling) {
-    String name = spelling.replaceFirst("64$", "");
+  static StubSummary of(FunctionInfo function) {
+    String name = function.spelling().replaceFirst("64$", "");
+    Stream<Fact> unchanged =
+        IntStream.range(0, function.type().parameters().size())
+            .filter(_ -> WITHOUT_OUTPUTS.matcher(name).matches())
+            .mapToObj(OnlyReads::new);
+    return results(name).orElse(new StubSummary(unchanged.toList()));
+  }
+
+  private static StubSummary results(String name) {
+    if (name.matches("pthread_(create|join|detach|(mutex|cond|rwlock|attr)\\w+)")) {
+      return StubSummary.of(new ReturnsRange(0, ABSENT), new Succeeds(Success.ZERO));
+    }
+    if (name.equals("getaddrinfo")) {
+      return StubSummary.of(new Succeeds(Success.ZERO));
+    }
     Fact errno = new SetsErrno();
     if (ZERO_ON_SUCCESS.contains(name)) {
       return StubSummary.of(new ReturnsOneOf(List.of(0L, -1L)), errno);

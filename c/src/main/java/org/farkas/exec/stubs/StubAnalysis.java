@@ -47,10 +47,11 @@ public final class StubAnalysis {
       if (!isStub(source, function)) {
         continue;
       }
-      StubSummary guessed =
-          function.fromSystemHeader()
-              ? PosixSummaries.of(function.spelling())
-              : DeclarationSummaries.of(function);
+      StubSummary guessed = DeclarationSummaries.of(function);
+      if (function.fromSystemHeader()) {
+        // The emitted allocation wrappers have the names of the library's allocators.
+        guessed = PosixSummaries.of(function).orElse(guessed.acts() ? StubSummary.NONE : guessed);
+      }
       all.put(
           function.name(),
           combined(

@@ -16,7 +16,8 @@ import org.farkas.source.PointeeTypes;
 /**
  * Collects what functions that the file does not define get through a {@code void *}: where all
  * calls that a function makes pass addresses of objects of one declared type, as in {@code
- * receive(queue, &message)}, that is what is written there.
+ * receive(queue, &message)}, that is what is written there. It also collects the arrays that such
+ * functions get through any pointer.
  */
 public final class WrittenArguments {
   private final CTypeReader types;
@@ -50,23 +51,39 @@ public final class WrittenArguments {
     for (int i = 0; i < parameters && i + 1 < call.children().size(); i++) {
       CXType parameter =
           clang_getCanonicalType(clang_getCursorType(clang_Cursor_getArgument(callee, i)));
-      if (parameter.kind() == CXType_Pointer
-          && clang_getCanonicalType(clang_getPointeeType(parameter)).kind() == CXType_Void) {
-        CType type = addressed(call.child(i + 1)).orElseGet(CType.Void::new);
-        all.merge(
-            new PointeeTypes.Argument(caller, name, i),
-            type,
-            (one, other) -> one.equals(other) ? one : new CType.Void());
+      if (parameter.kind() == CXType_Pointer) {
+        AstNode argument = withoutCasts(call.child(i + 1));
+        boolean untyped =
+            clang_getCanonicalType(clang_getPointeeType(parameter)).kind() == CXType_Void;
+        CType type =
+            array(argument, untyped)
+                .or(() -> untyped ? addressed(argument) : Optional.empty())
+                .orElseGet(CType.Void::new);
+        all.merge(new PointeeTypes.Argument(caller, name, i), type, PointeeTypes::common);
       }
     }
   }
 
-  /** The declared type of the object whose address an argument is. */
-  private Optional<CType> addressed(AstNode argument) {
+  private static AstNode withoutCasts(AstNode argument) {
     AstNode address = Expressions.withoutParentheses(argument);
     while (address.kind() == CXCursor_CStyleCastExpr) {
       address = Expressions.withoutParentheses(address.lastChild());
     }
+    return address;
+  }
+
+  /** The type of an argument that is an array. A {@code void *} gets only arrays of numbers. */
+  private Optional<CType> array(AstNode argument, boolean untyped) {
+    return clang_getCanonicalType(argument.type()).kind() == CXType_ConstantArray
+            && types.read(argument.type()) instanceof CType.Array array
+            && array.sizeBytes() > 0
+            && (!untyped || array.element() instanceof CType.Int)
+        ? Optional.of(array)
+        : Optional.empty();
+  }
+
+  /** The declared type of the object whose address an argument is. */
+  private Optional<CType> addressed(AstNode address) {
     if (!address.unary(CXUnaryOperator_AddrOf)) {
       return Optional.empty();
     }
