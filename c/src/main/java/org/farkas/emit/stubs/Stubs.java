@@ -122,6 +122,7 @@ public final class Stubs {
     for (int i = 0; i < function.type().parameters().size(); i++) {
       boolean listed = i < function.parameters().size();
       String given = listed ? function.parameters().get(i).name() : "";
+      given = given.replaceFirst("^__(?=[a-z])", ""); // as in the headers of the C library
       parameters.add(names.fresh(given.isEmpty() ? "argument" + (i + 1) : given));
       CType adjusted = function.type().parameters().get(i);
       boolean array = listed && function.parameters().get(i).declaredType() instanceof CType.Array;

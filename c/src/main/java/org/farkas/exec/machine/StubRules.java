@@ -195,7 +195,8 @@ final class StubRules {
       Optional<InputObject> made) {
     MemoryObject buffer = (MemoryObject) x.reference(target.operand());
     Contents contents = x.memory().find(buffer);
-    if (output.sizeBytes() < 2 || (target.element() instanceof CType.Int number && number.kind() == CType.IntKind.BOOL)
+    if (output.sizeBytes() < 2
+        || (target.element() instanceof CType.Int number && number.kind() == CType.IntKind.BOOL)
         || !buffers.hasByteCount(site.name(), site.type(), parameter)
         || !contents.pointers().isEmpty()) {
       return;

@@ -185,7 +185,9 @@ final class VariableArguments {
         || !object.hasContents()
         || x.bits(operand) < 0
         || x.bits(operand) > object.sizeBytes() - listBytes()
-        || x.memory().find(object) == null) {
+        || x.memory().find(object) == null
+        // A load would give these bytes a value, and the stub would no longer fill them.
+        || x.memory().find(object).isIndeterminate((int) x.bits(operand) + AREA_OFFSET)) {
       return false;
     }
     ValueSlot slot = new ValueSlot();
