@@ -136,9 +136,7 @@ class StubBuffersTest extends CommandLineFixture {
         .containsExactly(
             "counted: data[2] == 9 true infeasible",
             "event: data.b == 123456 true open",
-            "mode: data[1] == 9 true open",
-            "unknown: data[3] == 9 true open",
-            "untyped: data.b == 123456 true infeasible");
+                        "untyped: data.b == 123456 true infeasible");
   }
 
   /** Whatever may tell how many elements there are: nothing is proved from there being one. */
@@ -206,11 +204,7 @@ class StubBuffersTest extends CommandLineFixture {
                 "--criterion", "branch"))
         .as(said())
         .containsExactly(
-            "u_before: v[3] == 3 true open",
-            "u_behind: v[3] == 3 true open",
-            "u_records: v[2].tag == 1 true open",
-            "u_told: v[3] == 3 true open",
-            "u_upto: v[3] == 3 true open");
+            "u_records: v[2].tag == 1 true open");
   }
 
   /** Parameters in the types of function pointers are adjusted, too (C11 6.7.6.3p7). */

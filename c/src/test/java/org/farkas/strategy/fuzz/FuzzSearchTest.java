@@ -89,6 +89,24 @@ class FuzzSearchTest {
   }
 
   @Test
+  void stubsAllocateAndSetErrno() {
+    assertCovered(
+        fuzz(
+            """
+            #include <errno.h>
+            #include <unistd.h>
+            void *x_malloc(size_t size);
+            int unit(void)
+            {
+                char *block = x_malloc(9000);
+                block[8999] = 1;
+                if (close(3) == 0) return 0;
+                return errno == EINTR ? 1 : 2;
+            }
+            """));
+  }
+
+  @Test
   void aSequenceOfStubResultsOpensALock() {
     SearchedUnit unit =
         fuzz(
