@@ -136,7 +136,7 @@ class StubBuffersTest extends CommandLineFixture {
         .containsExactly(
             "counted: data[2] == 9 true infeasible",
             "event: data.b == 123456 true open",
-                        "untyped: data.b == 123456 true infeasible");
+            "untyped: data.b == 123456 true infeasible");
   }
 
   /** Whatever may tell how many elements there are: nothing is proved from there being one. */
@@ -203,8 +203,7 @@ class StubBuffersTest extends CommandLineFixture {
                 """,
                 "--criterion", "branch"))
         .as(said())
-        .containsExactly(
-            "u_records: v[2].tag == 1 true open");
+        .containsExactly("u_records: v[2].tag == 1 true open");
   }
 
   /** Parameters in the types of function pointers are adjusted, too (C11 6.7.6.3p7). */
