@@ -6,8 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.SourceRequest;
@@ -25,8 +23,10 @@ import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.app.project.summaries.SourceSummaries;
+import org.farkas.base.ContentHash;
 import org.farkas.base.DiagnosticException;
 import org.farkas.exec.library.MathRanges;
+import org.farkas.frontend.clang.Program;
 import org.farkas.job.Suggestions;
 import org.farkas.job.UserInterface;
 import org.farkas.job.output.OutputFolder;
@@ -129,18 +129,25 @@ final class LinkedFiles implements AutoCloseable {
     SourceRequest request = program.request(code.root(), options);
     ClangEngine engine = ClangEngine.open(request);
     StubbedCallees stubbed = new StubbedCallees(code, Path.of(program.file()), engine.program());
-    Supplier<ClangEngine> real =
-        () -> {
-          ReadTask alone = program.with(LinkWrappers.NONE);
-          ReadTask linked = link(alone, options, Callees.REAL, code.scratch(), _ -> {});
-          SourceRequest all = linked.request(code.root(), options);
-          return summarised(ClangEngine.open(all), all, Path.of(program.file()));
-        };
     return new Opened(
         program,
         summarised(engine, request, stubbed),
         stubbed,
-        new ModuleCallees(stubbed.defined(), real));
+        new ModuleCallees(
+            stubbed.defined(), wanted -> openWith(wanted, program, engine.program(), options)));
+  }
+
+  /** Opens a module once more, with some of its callees. No result refers to their wrappers. */
+  private ClangEngine openWith(
+      List<String> callees, ReadTask module, Program open, ModuleOptions options) {
+    ReadTask alone = module.with(LinkWrappers.NONE);
+    ModuleSymbols symbols =
+        module.link().files().isEmpty() ? ModuleSymbols.of(open) : symbols(alone, options);
+    List<String> wanted = callees.stream().filter(symbols.needed()::contains).toList();
+    LinkPlan plan = LinkPlan.ofSome(code, ownFiles(alone), symbols, wanted);
+    Path folder = code.scratch().resolve(new ContentHash().add(wanted).toString());
+    SourceRequest request = with(plan, alone, folder).request(code.root(), options);
+    return summarised(ClangEngine.open(request), request, Path.of(module.file()));
   }
 
   /** Gives the stubs of a file, which is named from the root, the summaries of its callees. */
@@ -160,30 +167,41 @@ final class LinkedFiles implements AutoCloseable {
     if (!policy.links() || !Language.of(Path.of(alone.file())).has(Language.Trait.LINKED_FILES)) {
       return alone;
     }
-    Path folder = code.root().resolve(policy.wrappers()).normalize();
-    return link(alone, options, policy.callees(), folder, user::note);
+    Set<String> setups = setups(alone.request(code.root(), options).entries().preparations());
+    LinkPlan plan =
+        LinkPlan.of(
+            code,
+            ownFiles(alone),
+            symbols(alone, options),
+            policy.callees(),
+            setups,
+            alone.stubbed());
+    if (policy.callees() == Callees.REAL && !plan.beyondLimits().isEmpty()) {
+      user.note(
+          "%s: its callees reach too much code, so these stay stubs: %s"
+              .formatted(alone.file(), Suggestions.listing(List.copyOf(plan.beyondLimits()))));
+    }
+    return with(plan, alone, code.root().resolve(policy.wrappers()).normalize());
   }
 
-  private ReadTask link(
-      ReadTask alone, ModuleOptions options, Callees callees, Path folder, Consumer<String> notes) {
+  private ModuleSymbols symbols(ReadTask alone, ModuleOptions options) {
     SourceRequest asked = alone.request(code.root(), options);
-    ModuleSymbols symbols;
     try (ClangEngine engine =
         ClangEngine.open(
             new SourceRequest(asked.file(), asked.clangFlags(), Set.of(), false, false)
                 .withFiles(asked.file(), asked.others()))) {
-      symbols = ModuleSymbols.of(engine.program());
+      return ModuleSymbols.of(engine.program());
     }
+  }
+
+  private static Set<Path> ownFiles(ReadTask alone) {
     Set<Path> own = new HashSet<>(alone.linked());
     own.add(Path.of(alone.file()));
-    LinkPlan plan =
-        LinkPlan.of(
-            code, own, symbols, callees, setups(asked.entries().preparations()), alone.stubbed());
-    if (callees == Callees.REAL && !plan.beyondLimits().isEmpty()) {
-      notes.accept(
-          "%s: its callees reach too much code, so these stay stubs: %s"
-              .formatted(alone.file(), Suggestions.listing(List.copyOf(plan.beyondLimits()))));
-    }
+    return own;
+  }
+
+  /** The module with the files of a plan, whose wrappers are written below a folder. */
+  private ReadTask with(LinkPlan plan, ReadTask alone, Path folder) {
     LinkWrappers link =
         LinkWrappers.of(plan.parts(), alone.source(), code.root(), folder.resolve(alone.name()));
     LinkWrappers.write(link.texts(), code.root());

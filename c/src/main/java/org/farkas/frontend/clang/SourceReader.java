@@ -353,6 +353,7 @@ final class SourceReader {
       }
     }
     finder.finish();
+    partial.ifPresent(_ -> reader.dropUnusedPrototypes());
     Declarations declarations = reader.declarations();
     SourceModel model =
         new SourceModel(

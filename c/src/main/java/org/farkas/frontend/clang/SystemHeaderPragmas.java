@@ -31,6 +31,9 @@ final class SystemHeaderPragmas {
     boolean any = false;
     for (Path file : UserFiles.named(raw)) {
       String text = overlay.text(file);
+      if (!text.contains("system_header")) {
+        continue; // much faster than the pattern
+      }
       String without = PRAGMA.matcher(text).replaceAll(found -> " ".repeat(found.group().length()));
       if (!without.equals(text)) {
         overlay.put(file, without);

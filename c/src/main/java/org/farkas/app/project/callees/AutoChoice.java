@@ -1,11 +1,13 @@
 package org.farkas.app.project.callees;
 
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.project.callees.ModuleSymbols.Signature;
@@ -26,6 +28,9 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class AutoChoice {
+  /** See {@link CalleeFile#textBytes}. */
+  private static final long MAX_TEXT_BYTES = 2_500_000;
+
   private final CalleeGraph graph;
   private final ModuleSymbols module;
 
@@ -55,10 +60,8 @@ final class AutoChoice {
   }
 
   private Set<String> choose(List<String> stubbed) {
-    List<Signature> constructors = fitting(module.constructors());
-    Set<String> chosen = new LinkedHashSet<>();
-    Stream.concat(constructors.stream(), fitting(module.mutators(constructors)).stream())
-        .forEach(each -> chosen.add(each.name()));
+    Set<String> chosen =
+        stateFunctions(each -> module.needed().contains(each.name()) || module.servesHandle(each));
     for (Signature each : module.signatures()) {
       if (module.needed().contains(each.name())
           && !each.builds().isEmpty()
@@ -67,6 +70,11 @@ final class AutoChoice {
       }
     }
     module.needed().stream().filter(name -> fits(name, Allowance.HELPER)).forEach(chosen::add);
+    // Tests can fill other structures themselves, so their functions are worth no further file.
+    Set<CalleeFile> files = files(closure(chosen));
+    chosen.addAll(
+        stateFunctions(each -> files.stream().anyMatch(it -> it.symbols().defines(each.name()))));
+    chosen.retainAll(affordable(chosen));
     while (true) {
       Set<String> linked = closure(chosen);
       Set<String> unusable = new HashSet<>(withoutHandles(linked));
@@ -77,8 +85,35 @@ final class AutoChoice {
     }
   }
 
-  private List<Signature> fitting(List<Signature> functions) {
-    List<Signature> some = LinkPlan.fewOf(functions, module);
+  /** The first functions whose files stay within the limit. */
+  private Set<String> affordable(Set<String> functions) {
+    Set<String> kept = new HashSet<>();
+    for (String name : functions) {
+      kept.add(name);
+      if (files(closure(kept)).stream().mapToLong(each -> each.textBytes).sum() > MAX_TEXT_BYTES) {
+        kept.remove(name);
+      }
+    }
+    return kept;
+  }
+
+  private Set<CalleeFile> files(Collection<String> symbols) {
+    return symbols.stream()
+        .flatMap(name -> graph.fileOf(name).stream())
+        .collect(Collectors.toSet());
+  }
+
+  /** Those of the wanted constructors and mutators that are small enough. */
+  private Set<String> stateFunctions(Predicate<Signature> wanted) {
+    List<Signature> constructors = fitting(module.constructors(), wanted);
+    return Stream.concat(
+            constructors.stream(), fitting(module.mutators(constructors), wanted).stream())
+        .map(Signature::name)
+        .collect(Collectors.toCollection(LinkedHashSet::new));
+  }
+
+  private List<Signature> fitting(List<Signature> functions, Predicate<Signature> wanted) {
+    List<Signature> some = LinkPlan.fewOf(functions.stream().filter(wanted).toList(), module);
     graph.add(some.stream().map(Signature::name).toList());
     return some.stream().filter(each -> fits(each.name(), Allowance.STATE)).toList();
   }

@@ -22,6 +22,10 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class CalleeFile {
   final ModuleSource source;
+
+  /** The size of the file and its headers. The time for linking the file grows with it. */
+  final long textBytes;
+
   private final PlainBitcode bitcode;
   private final Map<String, Function> functions = new ConcurrentHashMap<>();
   private final Map<String, Global> globals = new ConcurrentHashMap<>();
@@ -29,6 +33,7 @@ final class CalleeFile {
   CalleeFile(ModuleSource source, PlainBitcode bitcode) {
     this.source = source;
     this.bitcode = bitcode;
+    this.textBytes = bitcode.files().stream().mapToLong(each -> each.toFile().length()).sum();
   }
 
   BitcodeSymbols symbols() {

@@ -50,13 +50,20 @@ public final class CalleeGraph {
   private final NavigableSet<String> beyondLimits = new TreeSet<>();
   private long instructions;
 
-  /** How far a graph grows. The number of instructions is checked after each file. */
-  record Limits(int files, long instructions) {
+  /**
+   * How far a graph grows. They are checked after each file.
+   *
+   * @param textBytes see {@link CalleeFile#textBytes}
+   */
+  record Limits(int files, long instructions, long textBytes) {
     /** For summaries and {@code --callees auto}. */
-    static final Limits NEAR = new Limits(16, 20_000);
+    static final Limits NEAR = new Limits(16, 20_000, 10_000_000);
 
     /** For {@code --callees real}. */
-    static final Limits FAR = new Limits(32, 100_000);
+    static final Limits FAR = new Limits(32, 100_000, 4_000_000);
+
+    /** For checking a finding, which a run with stubs has to wait for. */
+    static final Limits CHECK = new Limits(6, 20_000, 1_500_000);
   }
 
   /**
@@ -121,7 +128,9 @@ public final class CalleeGraph {
   }
 
   private boolean isFull() {
-    return files.size() >= limits.files() || instructions > limits.instructions();
+    return files.size() >= limits.files()
+        || instructions > limits.instructions()
+        || files.stream().mapToLong(each -> each.textBytes).sum() > limits.textBytes();
   }
 
   private Optional<CalleeFile> definer(String name, List<ModuleSource> candidates) {

@@ -62,16 +62,7 @@ public final class LinkPlan {
     CalleeGraph.Limits limits =
         callees == Callees.REAL ? CalleeGraph.Limits.FAR : CalleeGraph.Limits.NEAR;
     CalleeGraph graph = new CalleeGraph(code, ownFiles, module.defined(), limits);
-    // The library's ranges do not hold for a project's own mathematical functions.
-    List<String> mathematical = module.needed().stream().filter(MATHEMATICAL).toList();
-    graph.add(mathematical);
-    Set<String> linked = new LinkedHashSet<>();
-    for (String name : graph.closure(mathematical, _ -> true)) {
-      graph
-          .fileOf(name)
-          .filter(_ -> MATHEMATICAL.test(name))
-          .ifPresent(each -> linked.addAll(each.symbols().functions()));
-    }
+    Set<String> linked = mathematical(graph, module);
     if (callees != Callees.STUB) {
       List<String> first = module.declared().stream().filter(setups::contains).toList();
       graph.add(first);
@@ -83,6 +74,39 @@ public final class LinkPlan {
       linked.addAll(graph.closure(setups, _ -> true));
     }
     return new LinkPlan(graph, linked);
+  }
+
+  /**
+   * Links some callees for real, and the constructors of the handles that they take.
+   *
+   * @param wanted the most important first, because only a few files are linked
+   */
+  public static LinkPlan ofSome(
+      ProjectCode code, Set<Path> ownFiles, ModuleSymbols module, List<String> wanted) {
+    CalleeGraph graph = new CalleeGraph(code, ownFiles, module.defined(), CalleeGraph.Limits.CHECK);
+    Set<String> linked = mathematical(graph, module);
+    List<Signature> constructors = fewOf(module.constructors(), module);
+    List<String> roots = new ArrayList<>(wanted);
+    Stream.concat(constructors.stream(), fewOf(module.mutators(constructors), module).stream())
+        .filter(module::servesHandle)
+        .forEach(each -> roots.add(each.name()));
+    roots.forEach(name -> graph.add(List.of(name)));
+    linked.addAll(graph.closure(roots, _ -> true));
+    return new LinkPlan(graph, linked);
+  }
+
+  /** The library's ranges do not hold for a project's own mathematical functions. */
+  private static Set<String> mathematical(CalleeGraph graph, ModuleSymbols module) {
+    List<String> mathematical = module.needed().stream().filter(MATHEMATICAL).toList();
+    graph.add(mathematical);
+    Set<String> linked = new LinkedHashSet<>();
+    for (String name : graph.closure(mathematical, _ -> true)) {
+      graph
+          .fileOf(name)
+          .filter(_ -> MATHEMATICAL.test(name))
+          .ifPresent(each -> linked.addAll(each.symbols().functions()));
+    }
+    return linked;
   }
 
   private static Set<String> all(CalleeGraph graph, ModuleSymbols module, boolean hasSetup) {
@@ -144,11 +168,6 @@ public final class LinkPlan {
         file.source,
         Optional.of(new PartialFile(functions)),
         Stream.concat(stubbed, unused).toList());
-  }
-
-  /** Whether a function runs for real. */
-  public boolean links(String function) {
-    return linked.contains(function);
   }
 
   /** The symbols that stay stubs because too much is linked already. */

@@ -1,8 +1,12 @@
 package org.farkas.app.project.callees;
 
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.farkas.app.c.ClangEngine;
 import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
@@ -11,12 +15,22 @@ import org.jspecify.annotations.NullMarked;
 /** A module with its real callees, against which findings are checked. Safe for several threads. */
 @NullMarked
 public final class ModuleCallees implements AutoCloseable {
-  private final Set<String> defined;
-  private final Supplier<ClangEngine> opener;
-  private Optional<ClangEngine> engine = Optional.empty();
-  private boolean tried;
+  /** Each one takes seconds to open. */
+  private static final int MAX_PROGRAMS = 2;
 
-  public ModuleCallees(Set<String> defined, Supplier<ClangEngine> opener) {
+  private final Set<String> defined;
+  private final Function<List<String>, ClangEngine> opener;
+  private final List<Linked> programs = new ArrayList<>();
+
+  /** The engine is empty if linking has failed. */
+  private record Linked(List<String> callees, Optional<ClangEngine> engine) {}
+
+  /**
+   * Opens nothing yet.
+   *
+   * @param opener opens the module with these callees; see {@link LinkPlan#ofSome}
+   */
+  public ModuleCallees(Set<String> defined, Function<List<String>, ClangEngine> opener) {
     this.defined = defined;
     this.opener = opener;
   }
@@ -27,23 +41,36 @@ public final class ModuleCallees implements AutoCloseable {
   }
 
   /**
-   * The module with the same options, linked as by {@code --callees real}. It is opened at the
-   * first call, and closed with the module. Empty if there is nothing to link, or linking fails.
+   * The module with the same options and some real callees, as far as a few files hold them. It is
+   * closed with the module. Empty if linking fails, or too many other programs were needed.
+   *
+   * @param needed the stubs that must be replaced
+   * @param useful further ones, for a program that has to be opened
    */
-  public synchronized Optional<ClangEngine> linked() {
-    if (!tried && !defined.isEmpty()) {
-      tried = true;
-      try {
-        engine = Optional.of(opener.get());
-      } catch (DiagnosticException e) {
-        DebugLog.failure("linking the real callees", e);
+  public synchronized Optional<ClangEngine> linked(
+      Collection<String> needed, Collection<String> useful) {
+    List<String> own = needed.stream().filter(defined::contains).sorted().toList();
+    for (Linked each : programs) {
+      if (each.callees().containsAll(own)) {
+        return each.engine();
       }
     }
+    if (programs.size() == MAX_PROGRAMS) {
+      return Optional.empty();
+    }
+    List<String> callees = Stream.concat(own.stream(), useful.stream()).distinct().toList();
+    Optional<ClangEngine> engine = Optional.empty();
+    try {
+      engine = Optional.of(opener.apply(callees));
+    } catch (DiagnosticException e) {
+      DebugLog.failure("linking the real callees", e);
+    }
+    programs.add(new Linked(callees, engine));
     return engine;
   }
 
   @Override
   public synchronized void close() {
-    engine.ifPresent(ClangEngine::close);
+    programs.forEach(each -> each.engine().ifPresent(ClangEngine::close));
   }
 }

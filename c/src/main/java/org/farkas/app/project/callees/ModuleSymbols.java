@@ -28,6 +28,7 @@ import org.jspecify.annotations.NullMarked;
  * @param declared the other functions that its own headers declare
  * @param signatures of the needed and declared functions that take or give a structure
  * @param states the structures that its public functions take, and the handles in them
+ * @param opaque the structures that it leaves incomplete
  */
 @NullMarked
 public record ModuleSymbols(
@@ -35,7 +36,8 @@ public record ModuleSymbols(
     List<String> needed,
     List<String> declared,
     List<Signature> signatures,
-    Set<Integer> states) {
+    Set<Integer> states,
+    Set<Integer> opaque) {
   private static final Pattern INITIALISER =
       Pattern.compile("(?i)(?<!de|un|re)init|create|new|open|setup");
 
@@ -96,7 +98,9 @@ public record ModuleSymbols(
       }
     }
     defined.removeAll(source.weakDefinitions().names());
-    return new ModuleSymbols(defined, List.copyOf(needed), declared, signatures, states);
+    Set<Integer> opaque =
+        numbered(List.copyOf(numbers.keySet()).stream().filter(each -> !each.complete()), numbers);
+    return new ModuleSymbols(defined, List.copyOf(needed), declared, signatures, states, opaque);
   }
 
   private static Stream<CType.Record> states(CType parameter) {
@@ -167,7 +171,13 @@ public record ModuleSymbols(
   ModuleSymbols onlyNeeded() {
     List<Signature> used =
         signatures.stream().filter(each -> needed.contains(each.name())).toList();
-    return new ModuleSymbols(defined, needed, List.of(), used, states);
+    return new ModuleSymbols(defined, needed, List.of(), used, states, opaque);
+  }
+
+  /** Whether a function builds or changes a handle. */
+  boolean servesHandle(Signature function) {
+    return !Collections.disjoint(function.builds(), opaque)
+        || !Collections.disjoint(function.changes(), opaque);
   }
 
   /** The constructors of the states, and of the handles that those constructors take. */

@@ -14,6 +14,7 @@ import org.farkas.app.project.findings.FindingRanks;
 import org.farkas.base.Budget;
 import org.farkas.base.DebugLog;
 import org.farkas.base.DiagnosticException;
+import org.farkas.cfg.CallGraph;
 import org.farkas.criteria.Ledger;
 import org.farkas.report.ModuleReport.Rank;
 import org.farkas.schedule.Progress;
@@ -53,9 +54,19 @@ final class RealCalleeCheck implements Predicate<Finding> {
     if (!places.containsKey(function) && places.size() < MAX_FUNCTIONS) {
       places.put(
           function,
-          module.callees.linked().map(each -> search(each, function, finding)).orElse(Set.of()));
+          module
+              .callees
+              .linked(FindingRanks.calledStubs(finding), reached(finding))
+              .map(each -> search(each, function, finding))
+              .orElse(Set.of()));
     }
     return places.getOrDefault(function, Set.of()).contains(finding.place());
+  }
+
+  /** All that the test of a finding may call, also to build its state. */
+  private Set<String> reached(Finding finding) {
+    return CallGraph.of(module.engine.program().module())
+        .reachableFrom(List.of(finding.inputs().layout().function()));
   }
 
   private Set<String> search(ClangEngine linked, String function, Finding known) {

@@ -22,6 +22,11 @@ public final class CTypeReader {
   private final TranslationUnit unit;
   private final Map<Long, CType.Record> records = new HashMap<>();
 
+  /**
+   * By declaration. A header may name an enumeration of hundreds of constants in every prototype.
+   */
+  private final Map<Long, List<CType.EnumConstant>> enumerators = new HashMap<>();
+
   public CTypeReader(TranslationUnit unit) {
     this.unit = unit;
   }
@@ -390,6 +395,17 @@ public final class CTypeReader {
     if (!(underlying instanceof CType.Int integer)) {
       return opaque(spelling, canonical, "incomplete enumerations");
     }
+    if (ofFunction(declaration)) {
+      return new CType.Enumeration("", integer, List.of());
+    }
+    return new CType.Enumeration(
+        name(spelling),
+        integer,
+        enumerators.computeIfAbsent(
+            declaration.data(0).address(), _ -> constants(declaration, integer)));
+  }
+
+  private List<CType.EnumConstant> constants(CXCursor declaration, CType.Int integer) {
     List<CType.EnumConstant> constants = new ArrayList<>();
     for (CXCursor child : unit.children(declaration)) {
       if (child.kind() == CXCursor_EnumConstantDecl) {
@@ -400,9 +416,7 @@ public final class CTypeReader {
         constants.add(new CType.EnumConstant(clang_getCursorSpelling(child).getString(), value));
       }
     }
-    return ofFunction(declaration)
-        ? new CType.Enumeration("", integer, List.of())
-        : new CType.Enumeration(name(spelling), integer, List.copyOf(constants));
+    return List.copyOf(constants);
   }
 
   private static CType opaque(String spelling, CXType canonical, String what) {

@@ -153,6 +153,16 @@ public final class DeclarationReader {
       Map<VariableInfo, Integer> staticLocalLines,
       List<Integer> namesOfMain) {}
 
+  /** Forgets the prototypes that nothing added uses. Describing them takes most of the time. */
+  public void dropUnusedPrototypes() {
+    functions
+        .entrySet()
+        .removeIf(
+            each ->
+                !usedFunctions.contains(each.getKey())
+                    && !DeclarationDescriber.definition(each.getValue()));
+  }
+
   /** To be called once, after all has been added. */
   public Declarations declarations() {
     addBodiesInSystemHeaders();
