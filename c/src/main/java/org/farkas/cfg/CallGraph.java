@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.farkas.base.WeakIdentityCache;
 import org.farkas.ir.Block;
 import org.farkas.ir.Function;
 import org.farkas.ir.Global;
@@ -25,6 +26,9 @@ import org.farkas.ir.Value;
  * take other arguments, which it is undefined to call so (C11 6.5.2.2p9).
  */
 public final class CallGraph {
+  private static final WeakIdentityCache<Module, CallGraph> GRAPHS =
+      new WeakIdentityCache<>(CallGraph::build);
+
   private final Map<String, Set<String>> direct;
 
   /** By function with calls through pointers, what these may reach. */
@@ -42,6 +46,10 @@ public final class CallGraph {
   }
 
   public static CallGraph of(Module module) {
+    return GRAPHS.get(module);
+  }
+
+  private static CallGraph build(Module module) {
     Map<String, Set<String>> direct = new LinkedHashMap<>();
     Map<String, List<Instruction.Call>> throughPointers = new LinkedHashMap<>();
     Set<String> addressTaken = new LinkedHashSet<>();
@@ -90,16 +98,12 @@ public final class CallGraph {
     return reached;
   }
 
-  /** Whether a function may be called with what a call passes; a declaration with anything. */
-  static boolean takes(Function function, Instruction.Call call) {
-    return takes(function, passed(call));
-  }
-
-  private static List<Type> passed(Instruction.Call call) {
+  static List<Type> passed(Instruction.Call call) {
     return call.arguments().stream().map(Value::type).toList();
   }
 
-  private static boolean takes(Function function, List<Type> types) {
+  /** Whether a function may be called with arguments of these types; a declaration with any. */
+  static boolean takes(Function function, List<Type> types) {
     List<Type> parameters = function.parameters().stream().map(Value.Register::type).toList();
     return function.declaration()
         || types.equals(parameters)

@@ -3,6 +3,7 @@ package org.farkas.cfg;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
+import org.farkas.base.WeakIdentityCache;
 import org.farkas.ir.CodePoint;
 import org.farkas.ir.Module;
 
@@ -17,6 +18,10 @@ import org.farkas.ir.Module;
  * call that the frame waits for.
  */
 public final class CodeDistances {
+  /** Every search of every function of a module needs the same graphs. */
+  private static final WeakIdentityCache<Module, CodeDistances> WITHOUT_TARGETS =
+      new WeakIdentityCache<>(CodeDistances::withoutTargets);
+
   private final CodeGraph guiding;
   private final CodeGraph reaching;
   private final NonLocalJumps jumps;
@@ -36,9 +41,13 @@ public final class CodeDistances {
 
   /** Distances to the closest of the targets. */
   public static CodeDistances to(Module module, Set<CodePoint> targets) {
+    return WITHOUT_TARGETS.get(module).retarget(targets);
+  }
+
+  private static CodeDistances withoutTargets(Module module) {
     CodeGraph reaching = CodeGraph.of(module, true);
     return new CodeDistances(
-        CodeGraph.of(module, false), reaching, NonLocalJumps.of(module, reaching), targets);
+        CodeGraph.of(module, false), reaching, NonLocalJumps.of(module, reaching), Set.of());
   }
 
   /** The same program with other targets; cheaper than starting anew. */

@@ -12,6 +12,7 @@ import org.farkas.ir.Function;
 import org.farkas.ir.Instruction;
 import org.farkas.ir.Module;
 import org.farkas.ir.Terminator;
+import org.farkas.ir.Type;
 import org.farkas.ir.Value;
 
 /**
@@ -29,6 +30,7 @@ final class CodeGraph {
   private final Map<String, Integer> indexOf = new HashMap<>();
   private final List<Node> functions = new ArrayList<>();
   private final List<Integer> addressTaken = new ArrayList<>();
+  private final Map<List<Type>, List<Integer>> calleesByArguments = new HashMap<>();
   private final boolean reaching;
 
   private CodeGraph(boolean reaching) {
@@ -136,14 +138,22 @@ final class CodeGraph {
   private CallSite site(Module module, Instruction.Call call, int instruction) {
     if (!(call.callee() instanceof Value.FunctionAddress direct)) {
       List<Integer> callees =
-          addressTaken.stream()
-              .filter(c -> CallGraph.takes(module.functions().get(functions.get(c).name), call))
-              .toList();
+          calleesByArguments.computeIfAbsent(
+              CallGraph.passed(call),
+              types ->
+                  addressTaken.stream()
+                      .filter(
+                          c ->
+                              CallGraph.takes(module.functions().get(functions.get(c).name), types))
+                      .toList());
       return new CallSite(instruction, callees, true);
     }
     Function callee = module.functions().get(direct.name());
     if (callee == null || callee.declaration()) {
       boolean returns = callee == null || !callee.noReturn();
+      if (call.arguments().stream().noneMatch(Value.FunctionAddress.class::isInstance)) {
+        return new CallSite(instruction, List.of(), returns);
+      }
       // Who gets a function may call it, as signal and pthread_create do.
       List<Integer> given =
           addressTaken.stream()

@@ -241,7 +241,7 @@ public record ShapeOptions(
   }
 
   private static Optional<String> best(Collection<String> keys, String path) {
-    if (keys.stream().noneMatch(key -> mayName(key, path))) {
+    if (keys.isEmpty() || keys.stream().noneMatch(key -> mayName(key, path))) {
       return Optional.empty();
     }
     Optional<InputPath> place = InputPath.parse(path);

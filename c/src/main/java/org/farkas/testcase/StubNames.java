@@ -1,15 +1,23 @@
 package org.farkas.testcase;
 
+import org.farkas.base.WeakIdentityCache;
 import org.farkas.source.CType;
 
 /** Names of the stub functions that function-pointer inputs may point to. */
 public final class StubNames {
   private static final String PREFIX = "farkas_pointer_stub_";
 
+  private static final WeakIdentityCache<CType.Function, String> NAMES =
+      new WeakIdentityCache<>(StubNames::name);
+
   private StubNames() {}
 
   /** The stub for a function-pointer type; equal types give equal names. */
   public static String forPointerTo(CType.Function type) {
+    return NAMES.get(type);
+  }
+
+  private static String name(CType.Function type) {
     StringBuilder key = new StringBuilder();
     append(type, key, 0);
     return PREFIX + Integer.toHexString(key.toString().hashCode());

@@ -302,8 +302,9 @@ public final class Comparisons implements ValueChecks {
 
   void bytes(String address, int from, int to) {
     byte[] expected = Arrays.copyOfRange(value.bytes(), from, to);
-    List<String> pieces = isText(expected) ? CharacterText.strings(expected) : new ArrayList<>();
-    for (int at = 0; !isText(expected) && at < expected.length; at += LINE_BYTES) {
+    boolean text = isText(expected);
+    List<String> pieces = text ? CharacterText.strings(expected) : new ArrayList<>();
+    for (int at = 0; !text && at < expected.length; at += LINE_BYTES) {
       pieces.add(
           literal(Arrays.copyOfRange(expected, at, Math.min(at + LINE_BYTES, expected.length))));
     }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.farkas.base.DiagnosticException;
+import org.farkas.base.WeakIdentityCache;
 import org.farkas.cfg.CallGraph;
 import org.farkas.cfg.WrittenVariables;
 import org.farkas.exec.library.LibraryModels;
@@ -46,6 +47,8 @@ import org.farkas.testcase.VerifierFunctions;
 
 /** The program as all states share it: decoded functions, global objects, initial memory. */
 final class ProgramImage {
+  private static final WeakIdentityCache<Module, Set<String>> ESCAPING =
+      new WeakIdentityCache<>(WrittenVariables::escaping);
 
   /** Above those that memories give: these objects are made while states have theirs already. */
   private static final int FIRST_SERIAL_WITHOUT_CONTENTS = 1 << 27;
@@ -71,7 +74,6 @@ final class ProgramImage {
   private final boolean hasUserFunctions;
   private int objectsWithoutContents;
   private int undefinedConstants;
-  private Set<String> escapingVariables;
   private final Map<String, Set<String>> reachable = new HashMap<>();
   private final Map<String, UsedMembers> usedMembers = new HashMap<>();
 
@@ -140,10 +142,7 @@ final class ProgramImage {
 
   /** Variables that a pointer from elsewhere may lead to; made on first use. */
   Set<String> escapingVariables() {
-    if (escapingVariables == null) {
-      escapingVariables = WrittenVariables.escaping(module);
-    }
-    return escapingVariables;
+    return ESCAPING.get(module);
   }
 
   Module module() {

@@ -84,7 +84,7 @@ final class TypedSnapshot {
       if (rawUnknown.get(i) || !union && addresses.get(i)) {
         unknown.set(i);
       }
-      PointerTarget target = raw.value().pointers().get((long) i);
+      PointerTarget target = addresses.get(i) ? raw.value().pointers().get((long) i) : null;
       if (target != null && !(target instanceof PointerTarget.Null)) {
         pointers.put((long) i, target);
         if (!union || target instanceof PointerTarget.Elsewhere) {

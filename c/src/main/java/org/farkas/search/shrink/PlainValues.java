@@ -26,7 +26,8 @@ public final class PlainValues {
 
   /** The easiest value of all, as bits; empty where none is known that the ranges allow. */
   public Optional<Long> plainest(ScalarCell cell) {
-    return candidates(cell).stream().findFirst();
+    boolean zero = cell.type() instanceof CType.Int && options.rangeAt(cell.path()).isEmpty();
+    return zero ? Optional.of(0L) : candidates(cell).stream().findFirst();
   }
 
   /** Values that are easier than the given one, as bits, the easiest first. */

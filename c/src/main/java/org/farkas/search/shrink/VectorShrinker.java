@@ -334,7 +334,7 @@ public final class VectorShrinker {
   private boolean hidden(Place place) {
     ObjectValue contents = best.values().get(place.object());
     return best.object(place.object()).slots().stream()
-        .anyMatch(slot -> slot.mayBeNumber() && slot.hides(place.cell(), contents));
+        .anyMatch(slot -> slot.hides(place.cell(), contents) && slot.mayBeNumber());
   }
 
   private long bits(Place place) {

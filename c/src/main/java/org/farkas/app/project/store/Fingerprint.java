@@ -1,6 +1,7 @@
 package org.farkas.app.project.store;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -8,8 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.ContentHash;
+import org.farkas.base.WeakIdentityCache;
 import org.farkas.frontend.clang.Program;
 import org.farkas.ir.Function;
 import org.farkas.ir.Global;
@@ -36,6 +39,23 @@ public record Fingerprint(String code, String numbering) {
       Pattern.compile("(__farkas_(?:condition|begin|end|switch)\\()[^,)]*");
   private static final Pattern LITERAL = Pattern.compile("\\.str(\\.\\d+)*");
 
+  /** Through function pointers, each function of a module may reach all the others. */
+  private static final WeakIdentityCache<Function, Part> FUNCTIONS =
+      new WeakIdentityCache<>(
+          function ->
+              Part.of(IrPrinter.print(function), function.blocks().stream().flatMap(Operands::of)));
+
+  /** Whole lines of the hashed text, with and without the numbers of marks, and what they name. */
+  private record Part(String exact, String unnumbered, List<String> symbols) {
+    static Part of(String text, Stream<Value> used) {
+      String exact = PLACE.matcher(text).replaceAll("");
+      return new Part(
+          exact,
+          MARK.matcher(exact).replaceAll("$1"),
+          used.flatMap(Operands::symbolsIn).distinct().toList());
+    }
+  }
+
   /**
    * Computes it.
    *
@@ -44,6 +64,7 @@ public record Fingerprint(String code, String numbering) {
    */
   public static Fingerprint of(Program program, List<UnitCode> units, List<String> settings) {
     Module module = program.module();
+    List<Part> parts = new ArrayList<>();
     StringBuilder text = new StringBuilder();
     SequencedSet<String> symbols = new LinkedHashSet<>();
     TypeDescription types = new TypeDescription(text);
@@ -62,17 +83,17 @@ public record Fingerprint(String code, String numbering) {
     while (!pending.isEmpty()) {
       String name = pending.remove();
       program.source().function(name).ifPresent(function -> types.add(name, function.type()));
-      print(module, name, text)
-          .flatMap(Operands::symbolsIn)
-          .filter(symbols::add)
-          .forEach(pending::add);
+      parts.add(Part.of(text.toString(), Stream.empty()));
+      text.setLength(0);
+      parts.add(part(module, name));
+      parts.getLast().symbols().stream().filter(symbols::add).forEach(pending::add);
     }
     // String literals are numbered by their first use in this text, not by their place in the file.
     Map<String, Integer> literals = new HashMap<>();
-    String exact = PLACE.matcher(text).replaceAll("");
+    String exact = parts.stream().map(Part::exact).collect(Collectors.joining());
     String code =
         LITERAL
-            .matcher(MARK.matcher(exact).replaceAll("$1"))
+            .matcher(parts.stream().map(Part::unnumbered).collect(Collectors.joining()))
             .replaceAll(
                 literal ->
                     "literal" + literals.computeIfAbsent(literal.group(), _ -> literals.size()));
@@ -81,20 +102,16 @@ public record Fingerprint(String code, String numbering) {
         new ContentHash().add(exact).toString());
   }
 
-  /** Prints a function or variable, and returns the values that it uses. */
-  private static Stream<Value> print(Module module, String name, StringBuilder text) {
+  private static Part part(Module module, String name) {
     Global global = module.globals().get(name);
     if (global != null) {
-      text.append(IrPrinter.print(global));
-      return global.initialiser().stream()
-          .flatMap(each -> each.relocations().stream())
-          .map(Global.Relocation::target);
+      return Part.of(
+          IrPrinter.print(global),
+          global.initialiser().stream()
+              .flatMap(each -> each.relocations().stream())
+              .map(Global.Relocation::target));
     }
     Function function = module.functions().get(name);
-    if (function == null) {
-      return Stream.empty();
-    }
-    text.append(IrPrinter.print(function));
-    return function.blocks().stream().flatMap(Operands::of);
+    return function == null ? Part.of("", Stream.empty()) : FUNCTIONS.get(function);
   }
 }
