@@ -162,7 +162,7 @@ public record ScalarCell(long bitOffset, int bitWidth, int valueBits, CType type
   private static void collectRecord(
       CType.Record record, long bitOffset, String path, boolean sparse, List<ScalarCell> cells) {
     if (record.union()) {
-      collectUnion(record, bitOffset, path, cells);
+      collectUnion(record, bitOffset, path, sparse, cells);
       return;
     }
     for (CType.Field field : record.fields()) {
@@ -180,9 +180,11 @@ public record ScalarCell(long bitOffset, int bitWidth, int valueBits, CType type
 
   /** The widest scalar member, and the bytes that it leaves. */
   private static void collectUnion(
-      CType.Record union, long bitOffset, String path, List<ScalarCell> cells) {
+      CType.Record union, long bitOffset, String path, boolean sparse, List<ScalarCell> cells) {
     int before = cells.size();
+    BitSet large = sparse ? SparseInputs.largeBytesOfUnion(union) : new BitSet();
     widest(union)
+        .filter(_ -> large.isEmpty())
         .ifPresent(
             field ->
                 collect(field.type(), bitOffset, memberName(path, field.name()), false, cells));
@@ -191,7 +193,7 @@ public record ScalarCell(long bitOffset, int bitWidth, int valueBits, CType type
     pointers.andNot(TypeBytes.values(union));
     CType.Int octet = new CType.Int("unsigned char", 8, false, CType.IntKind.CHAR, 1);
     for (int i = from; i < union.sizeBytes(); i++) {
-      if (!pointers.get(i)) {
+      if (!pointers.get(i) && !large.get(i)) {
         cells.add(new ScalarCell(bitOffset + i * 8L, 8, 8, octet, path + "{" + i + "}"));
       }
     }

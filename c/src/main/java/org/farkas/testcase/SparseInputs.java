@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import org.farkas.source.CType;
+import org.farkas.source.TypeBytes;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -68,12 +69,29 @@ public final class SparseInputs {
       record
           .fields()
           .forEach(field -> markLarge(field.type(), offset + field.offsetBits() / 8, large));
+    } else if (type instanceof CType.Record union) {
+      largeBytesOfUnion(union).stream().forEach(at -> large.set((int) offset + at));
     } else if (type instanceof CType.Array array
         && array.element().sizeBytes() > MAX_DENSE_SCALARS) {
       for (long i = 0; i < array.count(); i++) {
         markLarge(array.element(), offset + i * array.element().sizeBytes(), large);
       }
     }
+  }
+
+  /**
+   * The bytes of a union that lie in the large arrays of its structures. An array beside them only
+   * reserves room, as in {@code union { char storage[N]; struct state state; }}.
+   */
+  static BitSet largeBytesOfUnion(CType.Record union) {
+    BitSet large = new BitSet();
+    union.fields().stream()
+        .filter(field -> field.type() instanceof CType.Record)
+        .forEach(field -> markLarge(field.type(), 0, large));
+    if (!large.isEmpty()) {
+      large.andNot(TypeBytes.pointers(union));
+    }
+    return large;
   }
 
   /** The cells of a sparse input around its bytes that are not zero, in large arrays too. */

@@ -29,6 +29,9 @@ import org.farkas.testcase.PointerTarget;
  * unions whose contents no member holds.
  */
 public final class ObjectInitialisers {
+  private static final long MAX_COPIED_BYTES = 1_024;
+  private static final long COPIED_PART_BYTES = 16;
+
   private final Addresses addresses;
   private final IntPredicate declared;
   private final boolean constantsOnly;
@@ -219,7 +222,11 @@ public final class ObjectInitialisers {
       return items.isEmpty() ? Optional.empty() : Optional.of(new Initialiser.Braces(items));
     }
     clear(type, offset, lvalue);
-    bytesLate(type.sizeBytes(), offset, lvalue);
+    if (type.sizeBytes() <= MAX_COPIED_BYTES) {
+      bytesLate(type.sizeBytes(), offset, lvalue);
+    } else {
+      nonzeroBytesLate(type.sizeBytes(), offset, lvalue);
+    }
     value
         .pointers()
         .subMap(offset, offset + type.sizeBytes())
@@ -249,6 +256,14 @@ public final class ObjectInitialisers {
               lvalue.text() + path.get(), at, lvalue.readOnly() || Lvalue.hasConstMember(type));
       String text = address(addresses, target, found.get(), member.text());
       late.add(member.assignment(text));
+    }
+  }
+
+  /** Copies the parts of a large union that are not zero. */
+  private void nonzeroBytesLate(long sizeBytes, long offset, Lvalue lvalue) {
+    long end = offset + sizeBytes;
+    for (long from = offset; from < end; from += COPIED_PART_BYTES) {
+      bytesLate(Math.min(COPIED_PART_BYTES, end - from), from, lvalue);
     }
   }
 

@@ -197,9 +197,7 @@ public final class Confirmer {
       endlessRuns += stopped ? 1 : 0;
       return false;
     }
-    ConcreteRun concrete = machine.runConcretely(inputs, MAX_INSTRUCTIONS);
-    instructions += concrete.instructions();
-    task.budget().spend(concrete.instructions() * Effort.CONCRETE_INSTRUCTION_NANOS);
+    ConcreteRun concrete = runInMachine(inputs);
     endlessRuns += stopped && concrete.end() instanceof PathEnd.Cut ? 1 : 0;
     if (stopped && !forFinding && !worthAllItsTime(first, concrete)) {
       return false;
@@ -302,6 +300,9 @@ public final class Confirmer {
       boolean first = !reserve.holdsAll(usable);
       reserve.hold(new Candidate(-1, inputs, run, unknown, usable, fault), concrete, stopped);
       showProgress();
+      if (first && confirmRepaired(inputs, concrete.end())) {
+        return true;
+      }
       return first
           && concrete.end() instanceof PathEnd.Cut cut
           && cut.limit() != PathEnd.Limit.REPEATED_STATE
@@ -339,10 +340,21 @@ public final class Confirmer {
 
   /** The inputs with all stub outputs planned; a loop may need one more call in each round. */
   private InputVector completed(InputVector inputs) {
+    return runInMachine(inputs).completed().map(this::completed).orElse(inputs);
+  }
+
+  private boolean confirmRepaired(InputVector inputs, PathEnd end) {
+    return NullRepairs.of(inputs, end, this::runInMachine)
+        .filter(repaired -> ContractWalk.keeps(repaired, task.options()))
+        .filter(this::confirm)
+        .isPresent();
+  }
+
+  private ConcreteRun runInMachine(InputVector inputs) {
     ConcreteRun concrete = machine.runConcretely(inputs, MAX_INSTRUCTIONS);
     instructions += concrete.instructions();
     task.budget().spend(concrete.instructions() * Effort.CONCRETE_INSTRUCTION_NANOS);
-    return concrete.completed().map(this::completed).orElse(inputs);
+    return concrete;
   }
 
   /** Tries smaller numbers for what a run covers that is too long; whether that covers anything. */

@@ -2,7 +2,6 @@ package org.farkas.search.random;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -44,7 +43,8 @@ public final class SeedVectors {
   /** In a structure of more cells, only the first 16 elements of each array vary. */
   private static final int MOST_DENSE_CELLS = 2_048;
 
-  private static final Pattern LATE_ELEMENT = Pattern.compile("\\[(1[6-9]|[2-9]\\d|\\d{3,})]");
+  private static final Pattern LATE_ELEMENT =
+      Pattern.compile("\\[(1[6-9]|[2-9]\\d|\\d{3,})]|\\{\\d{4,}}");
 
   private final InputLayout layout;
   private final SeedScalars scalars;
@@ -69,7 +69,6 @@ public final class SeedVectors {
       List<PointerTarget> possible, int owns, boolean numbers, List<PointerTarget> starts) {}
 
   private final Map<ScalarCell, ShapeOptions.Range> ranges = new IdentityHashMap<>();
-  private final Set<ScalarCell> unvaried = Collections.newSetFromMap(new IdentityHashMap<>());
   private final List<Aliases.Equal> equalPointers;
   private final TextSeeds texts;
   private final StreamSeeds streams;
@@ -77,6 +76,7 @@ public final class SeedVectors {
   /** The fewest elements that an array of numbers has; 0 if there is none. */
   private final long room;
 
+  private CursorSeeds cursors;
   private int produced;
 
   /**
@@ -107,22 +107,23 @@ public final class SeedVectors {
             .mapToLong(SeedVectors::elements)
             .min()
             .orElse(0);
+    this.cursors = new CursorSeeds(layout, List.of(), random);
     this.equalPointers = Aliases.equal(layout, options);
     this.texts = texts.apply(new SplittableRandom(~seed));
     this.streams = streams.apply(new SplittableRandom(seed ^ Long.MIN_VALUE));
     for (InputObject object : layout.objects()) {
       boolean settable = !(object.origin() instanceof InputObject.InitialVariable);
       List<ScalarCell> own = settable ? ScalarCell.of(object) : List.of();
-      cells.add(own);
-      if (own.size() > MOST_DENSE_CELLS && object.elementType() instanceof CType.Record) {
-        own.stream()
-            .filter(cell -> LATE_ELEMENT.matcher(cell.path()).find())
-            .forEach(unvaried::add);
-      }
+      own.forEach(cell -> options.rangeAt(cell.path()).ifPresent(range -> ranges.put(cell, range)));
+      boolean large = own.size() > MOST_DENSE_CELLS && object.elementType() instanceof CType.Record;
+      cells.add(large ? own.stream().filter(this::variesInLargeStructure).toList() : own);
 
       targets.add(object.slots().stream().map(slot -> targets(object, slot)).toList());
-      own.forEach(cell -> options.rangeAt(cell.path()).ifPresent(range -> ranges.put(cell, range)));
     }
+  }
+
+  private boolean variesInLargeStructure(ScalarCell cell) {
+    return ranges.containsKey(cell) || !LATE_ELEMENT.matcher(cell.path()).find();
   }
 
   /** Candidates for a unit whose inputs are as large as a guess says. */
@@ -130,13 +131,16 @@ public final class SeedVectors {
     Set<String> functions = usersFunctions(task);
     ProgramConstants constants = ProgramConstants.of(task.module(), functions);
     InputLayout layout = task.layout(guess);
-    return new SeedVectors(
-        layout,
-        task.options(),
-        constants,
-        random -> TextSeeds.of(task.module(), functions, constants, random),
-        random -> StreamSeeds.of(task, random),
-        seed);
+    SeedVectors seeds =
+        new SeedVectors(
+            layout,
+            task.options(),
+            constants,
+            random -> TextSeeds.of(task.module(), functions, constants, random),
+            random -> StreamSeeds.of(task, random),
+            seed);
+    seeds.cursors = new CursorSeeds(layout, guess.kin(), seeds.random);
+    return seeds;
   }
 
   /** Those of the unit's functions that are no models of library functions. */
@@ -191,6 +195,7 @@ public final class SeedVectors {
     for (InputObject object : layout.objects()) {
       values.add(value(object, index, smallOnly, nullPercent));
     }
+    cursors.arrange(values);
     for (Aliases.Equal equal : equalPointers) {
       Aliases.Place from = equal.leader();
       Aliases.Place to = equal.follower();
@@ -246,7 +251,7 @@ public final class SeedVectors {
       } else if (orderly && mayBeLength(object)) {
         bits = index == REGULAR ? room : random.nextLong(room + 1);
       } else if (!uniform || cell.bitOffset() == 0 && index > REGULAR) {
-        bits = scalars.scalar(cell, unvaried.contains(cell) ? 0 : index, smallOnly);
+        bits = scalars.scalar(cell, index, smallOnly);
       }
       bits = clampToRange(cell, bits);
       bits = addresses.isEmpty() ? bits : addresses.getOrDefault(cell.path(), bits);

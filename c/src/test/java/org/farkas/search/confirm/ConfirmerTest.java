@@ -9,22 +9,29 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.farkas.criteria.BranchCriterion;
+import org.farkas.exec.machine.Machine;
+import org.farkas.expr.simplify.Simplifications;
 import org.farkas.model.RunEnd;
 import org.farkas.model.RunFault;
+import org.farkas.search.Candidate;
 import org.farkas.search.Effort;
 import org.farkas.search.SearchedUnit;
 import org.farkas.search.StrategyResult;
 import org.farkas.search.UnitTask;
+import org.farkas.search.entry.FirstGuess;
 import org.farkas.search.portfolio.Portfolio;
 import org.farkas.search.random.ProgramConstants;
 import org.farkas.search.random.SeedVectors;
 import org.farkas.search.random.StreamSeeds;
 import org.farkas.search.random.TextSeeds;
+import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.LayoutBuilder;
 import org.farkas.testcase.NativeRun;
 import org.farkas.testcase.NativeRunner;
+import org.farkas.testcase.ObjectValue;
 import org.farkas.testcase.ShapeGuess;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
@@ -80,6 +87,56 @@ class ConfirmerTest {
 
   private Watched watched;
 
+  @Test
+  void aNullPointerThatTheTargetDoesNotNeedIsRepaired() {
+    searched(
+        "struct s { int *in; }; int unit(int k, struct s *p) { return k == 0 ? *p->in : 1; }",
+        false,
+        task -> {
+          Confirmer confirmer = Confirmer.of(task);
+          InputLayout layout = task.layout(ShapeGuess.FIRST);
+          List<ObjectValue> zeros =
+              layout.objects().stream().map(each -> ObjectValue.zero(each.sizeBytes())).toList();
+          confirmer.confirm(new InputVector(layout, List.of(), zeros, List.of(), List.of()));
+          assertThat(confirmer.candidates()).singleElement().matches(Candidate::clean);
+          return result(confirmer);
+        });
+  }
+
+  @Test
+  void randomInputsPointACursorAndItsEndIntoOneBuffer() {
+    searched(
+        """
+        int unit(const char **from, const char *end, const short *to, const short *limit) {
+          return (end - *from > 2) + (limit - to > 2);
+        }
+        """,
+        false,
+        task -> {
+          SeedVectors seeds = SeedVectors.of(task, FirstGuess.of(task), 1);
+          Machine machine = task.machine(Simplifications.newContext());
+          assertThat(
+                  Stream.generate(seeds::next)
+                      .limit(40)
+                      .map(each -> machine.runConcretely(each, 1_000).end()))
+              .filteredOn(RunComparison::isClean)
+              .hasSizeGreaterThan(20);
+          return result(Confirmer.of(task));
+        });
+  }
+
+  private static StrategyResult result(Confirmer confirmer) {
+    return new StrategyResult(
+        confirmer.candidates(),
+        confirmer.faults().findings(),
+        confirmer.faults().requiredPreconditions(),
+        confirmer.mismatches(),
+        List.of(),
+        Optional.empty(),
+        true,
+        new Effort(0, 0, 0, 0, confirmer.nativeRuns()));
+  }
+
   /** Confirms so many boundary and random inputs. */
   private SearchedUnit confirm(String text, boolean busy, int inputs) {
     return searched(
@@ -109,15 +166,7 @@ class ConfirmerTest {
             confirmer.confirm(seeds.next());
           }
           confirmer.creditReserve();
-          return new StrategyResult(
-              confirmer.candidates(),
-              confirmer.faults().findings(),
-              confirmer.faults().requiredPreconditions(),
-              confirmer.mismatches(),
-              List.of(),
-              Optional.empty(),
-              true,
-              new Effort(0, 0, 0, 0, confirmer.nativeRuns()));
+          return result(confirmer);
         });
   }
 

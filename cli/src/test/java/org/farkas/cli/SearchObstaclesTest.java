@@ -10,7 +10,7 @@ import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
 
 /** What stands between an exploration and a test: it is overcome, or the reason names it. */
-class ObstaclesTest extends CommandLineFixture {
+class SearchObstaclesTest extends CommandLineFixture {
   @Test
   @InTier(Tier.ALL)
   void anUnfinishedSearchNamesTheObstacle() throws IOException {
@@ -89,12 +89,53 @@ class ObstaclesTest extends CommandLineFixture {
         .noneMatch(item -> item.path("notInSuite").asBoolean());
   }
 
+  @Test
+  @InTier(Tier.ALL)
+  void anAddressFromANumberIsAPreconditionAndNoFault() throws IOException {
+    generate(
+        """
+        static void put(volatile unsigned *to, unsigned value) { *to = value; }
+        void passed(unsigned long base) { put((volatile unsigned *)(base + 8), 1); }
+        int plain(unsigned long base) { return ((unsigned *)base)[1] & 1; }
+        int aligned(int k) {
+          int x = 0, *p = k == 3 ? 0 : &x;
+          return *(int *)((unsigned long)p & ~3ul);
+        }
+        """,
+        "--all",
+        "--strengthen",
+        "off");
+
+    assertThat(result("passed").get("findings")).as(said()).isEmpty();
+    assertThat(result("plain").get("findings")).isEmpty();
+    assertThat(result("aligned").get("findings")).isNotEmpty();
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void aStateInAUnionWithItsStorageStaysSparse() throws IOException {
+    generate(
+        """
+        struct state { unsigned table[32768]; const char *at; int level; };
+        union stream { char storage[140000]; struct state state; };
+        int lookup(const union stream *s, unsigned short key) {
+          return s->state.level == 9 && s->state.table[key % 32768] == 77;
+        }
+        """,
+        "--all", "--strengthen", "off");
+
+    assertThat(notCovered(result("lookup"))).as(said()).isEmpty();
+    assertThat(results().resolve("lookup/tests/inputs.json")).content().contains("\"sparse\"");
+    assertThat(suite("lookup")).hasSizeLessThan(30_000);
+    assertThat(farkas("replay", results().toString())).as(said()).isZero();
+  }
+
   private List<String> open(String function) throws IOException {
     return result(function)
         .get("items")
         .valueStream()
         .filter(item -> item.get("verdict").asText().equals("open"))
-        .map(ObstaclesTest::explanation)
+        .map(SearchObstaclesTest::explanation)
         .distinct()
         .toList();
   }
