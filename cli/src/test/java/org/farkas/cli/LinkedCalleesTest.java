@@ -2,6 +2,7 @@ package org.farkas.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
 import org.junit.jupiter.api.Test;
@@ -117,6 +118,27 @@ class LinkedCalleesTest extends ProjectFixture {
     assertThat(project().at("/targets/infeasible").asInt()).isZero();
     assertThat(said()).contains("initial");
     assertThat(shell("make -C farkas-out/tests test")).isZero();
+  }
+
+  @Test
+  void aFaultInALinkedFileIsNamedFromTheRoot() throws Exception {
+    file("src/lib.c", "int share(int n) { return 100 / n; }\nint unused(void) { return 0; }\n");
+    file("a.c", "int share(int);\nint f(int x) { return share(x - 4); }\n");
+    Path out = folder.resolve("elsewhere");
+
+    farkas(
+        "generate",
+        root().toString(),
+        "--out=" + out,
+        "--include=a.c",
+        "--callees=auto",
+        "--strengthen=off",
+        "--all-findings");
+
+    assertThat(said()).contains(" src/lib.c:1:").doesNotContain("../", "not found");
+    assertThat(out.resolve("modules/a/result.json"))
+        .content()
+        .doesNotContain("..src/", "linked/a/..");
   }
 
   @Test

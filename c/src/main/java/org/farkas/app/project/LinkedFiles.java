@@ -37,8 +37,6 @@ import org.jspecify.annotations.NullMarked;
 /** Opens the modules of a project together with the code that they call in its other files. */
 @NullMarked
 final class LinkedFiles implements AutoCloseable {
-  private static final String WRAPPERS = "generated/linked";
-
   private final ProjectCode code;
   private final Policy policy;
   private final UserInterface user;
@@ -81,7 +79,7 @@ final class LinkedFiles implements AutoCloseable {
       ProjectLayout layout, ProjectCode code, Callees callees, UserInterface user) {
     boolean links =
         callees != Callees.STUB || MathRanges.functions().stream().anyMatch(code::hasFunction);
-    String wrappers = layout.relative(layout.resolve(WRAPPERS)).toString();
+    String wrappers = layout.relative(layout.resolve(ProjectLayout.WRAPPERS)).toString();
     return new LinkedFiles(code, new Policy(callees, links, wrappers), user);
   }
 

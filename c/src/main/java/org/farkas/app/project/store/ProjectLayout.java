@@ -2,6 +2,8 @@ package org.farkas.app.project.store;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.SourceSpan;
 import org.farkas.job.output.OutputFile;
@@ -17,6 +19,9 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record ProjectLayout(Path root, OutputFolder out) {
   public static final String TESTS = "tests";
+
+  /** The folder with the wrappers of each module's linked files. */
+  public static final String WRAPPERS = "generated/linked";
 
   public static final String MODULES = ResultFolders.MODULES;
 
@@ -40,7 +45,7 @@ public record ProjectLayout(Path root, OutputFolder out) {
 
   /** A text in which the project's files are named from the root. */
   public String portable(String text) {
-    return root.getNameCount() == 0 ? text : text.replace(root + "/", "");
+    return root.getNameCount() == 0 ? text : withoutWrappers(text).replace(root + "/", "");
   }
 
   public SourceSpan portable(SourceSpan where) {
@@ -52,7 +57,21 @@ public record ProjectLayout(Path root, OutputFolder out) {
   /** JSON in which the project's files are named from the root. */
   public String portableJson(String json) {
     String prefix = new String(JsonStringEncoder.getInstance().quoteAsString(root + "/"));
-    return root.getNameCount() == 0 ? json : json.replace(prefix, "");
+    return root.getNameCount() == 0 ? json : withoutWrappers(json).replace(prefix, "");
+  }
+
+  /** Clang names a linked file by the path from its wrapper. */
+  private String withoutWrappers(String text) {
+    if (!text.contains(WRAPPERS)) {
+      return text;
+    }
+    String folder = root.resolve(relative(resolve(WRAPPERS))).toString();
+    return Pattern.compile(Pattern.quote(folder) + "/\\w+/(\\.\\./)+")
+        .matcher(text)
+        .replaceAll(
+            found ->
+                Matcher.quoteReplacement(
+                    (Path.of(found.group()).normalize() + "/").replace("//", "/")));
   }
 
   public void store(String path, String text) {
