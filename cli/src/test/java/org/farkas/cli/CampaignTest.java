@@ -138,6 +138,31 @@ class CampaignTest extends ProjectFixture {
 
   @Test
   @InTier(Tier.ALL)
+  void anExecutorGoesBackToStubsAsALocalRunDoes() throws Exception {
+    file("farkas.yaml", "callees: auto\ninclude: [a.c]\nstrengthen: off\n");
+    String declarations = "struct box *box_new(void);\nint box_add(struct box *b);\n";
+    file(
+        "box.c",
+        declarations
+            + """
+            #include <stdlib.h>
+            struct box { unsigned count; };
+            struct box *box_new(void) { return calloc(1, sizeof(struct box)); }
+            int box_add(struct box *b) { return b->count == 1000000 ? -1 : (b->count++, 0); }
+            """);
+    file(
+        "a.c",
+        declarations + "int add(struct box *b) { if (box_add(b) < 0) return 1; return 0; }\n");
+
+    String said =
+        output("'%s/farkas' generate .%s --spark 'local[1]'".formatted(CHECKOUT, OPTIONS));
+
+    assertThat(said).startsWith("exit 0").contains("tests then cover more: box_add");
+    assertEqualToALocalRun(said, "exit 0");
+  }
+
+  @Test
+  @InTier(Tier.ALL)
   void executorsReadLinkedFilesAndTheDriverOnlyWhatTheyCannot() throws Exception {
     file("farkas.yaml", "callees: real\n");
     file("inc/twice.h", "static inline int twice(int v) { return v > 99 || v < 0 ? 0 : 2 * v; }\n");

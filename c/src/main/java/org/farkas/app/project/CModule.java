@@ -280,11 +280,9 @@ final class CModule implements Project.Source {
         if (first.isEmpty()) {
           return new Project.Done(Optional.empty(), ExitStatus.INTERRUPTED);
         }
-        return new StubFallback(project, options, claim.seen().names)
-            .after(linked, first.get(), time, weight())
-            .map(
-                better -> write(better.result(), claim.relinked(linked.program(), better.hashes())))
-            .orElseGet(() -> write(first.get(), claim));
+        StubFallback fallback =
+            new StubFallback(project.linked, layout, project.options, options, claim.seen().names);
+        return write(fallback.after(linked, first.get(), time, weight()), linked.program(), claim);
       };
     } catch (RuntimeException e) {
       linked.close();
@@ -318,7 +316,7 @@ final class CModule implements Project.Source {
                 claim.seen().names,
                 options.settings(),
                 read.programHash())
-            .pack(read, layout, result -> write(result, claim));
+            .pack(read, layout, outcome -> write(outcome, read.program(), claim));
       }
     };
   }
@@ -377,8 +375,12 @@ final class CModule implements Project.Source {
     return new Claim(seen, settings, inputs, survey.helpedByAuto());
   }
 
-  private Project.Done write(ModuleRun.Result result, Claim claim) {
-    Project.Done done = store(result, claim);
+  private Project.Done write(StubFallback.Outcome outcome, ReadTask first, Claim claim) {
+    ModuleRun.Result result = outcome.result();
+    Optional<StubFallback.Relinked> relinked = outcome.relinked();
+    relinked.ifPresent(each -> project.linked.writeOnly(each.program()));
+    Project.Done done =
+        store(result, relinked.map(each -> claim.relinked(first, each.hashes())).orElse(claim));
     scope = claim.seen().scope();
     obstructingStubs =
         result.report().gaps().stream()

@@ -87,6 +87,10 @@ final class LinkedFiles implements AutoCloseable {
     return policy.callees();
   }
 
+  UserInterface user() {
+    return user;
+  }
+
   ProjectCode code() {
     return code;
   }

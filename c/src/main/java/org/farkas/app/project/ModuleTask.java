@@ -27,6 +27,7 @@ import org.farkas.job.output.OutputFolder;
 import org.farkas.job.project.Parcel;
 import org.farkas.job.project.Project;
 import org.farkas.job.project.ProjectOptions;
+import org.farkas.job.project.SearchTime;
 import org.farkas.report.ModuleReport;
 import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
@@ -46,7 +47,7 @@ public record ModuleTask(
     Map<String, List<String>> settings,
     String programHash) {
 
-  /** A {@link ModuleRun.Result} as JSON can hold it. */
+  /** A {@link StubFallback.Outcome} as JSON can hold it. */
   record Result(
       ModuleReport report,
       boolean blocked,
@@ -55,8 +56,10 @@ public record ModuleTask(
       String result,
       String outline,
       boolean complete,
-      ExitStatus status) {
-    static Result of(ModuleRun.Result run) {
+      ExitStatus status,
+      List<StubFallback.Relinked> relinked) {
+    static Result of(StubFallback.Outcome outcome) {
+      ModuleRun.Result run = outcome.result();
       return new Result(
           run.report(),
           run.files().isEmpty(),
@@ -65,24 +68,29 @@ public record ModuleTask(
           run.result(),
           run.outline(),
           run.complete(),
-          run.status());
+          run.status(),
+          outcome.relinked().stream().toList());
     }
 
-    ModuleRun.Result asRun() {
-      return new ModuleRun.Result(
-          report,
-          Optional.of(files).filter(_ -> !blocked),
-          build.stream().findFirst(),
-          result,
-          outline,
-          complete,
-          status);
+    StubFallback.Outcome asOutcome() {
+      ModuleRun.Result run =
+          new ModuleRun.Result(
+              report,
+              Optional.of(files).filter(_ -> !blocked),
+              build.stream().findFirst(),
+              result,
+              outline,
+              complete,
+              status);
+      return new StubFallback.Outcome(run, relinked.stream().findFirst());
     }
   }
 
   /** Files that are found from the project's root travel; executors must have the others. */
   Parcel pack(
-      ReadTask.Result read, ProjectLayout layout, Function<ModuleRun.Result, Project.Done> write) {
+      ReadTask.Result read,
+      ProjectLayout layout,
+      Function<StubFallback.Outcome, Project.Done> write) {
     Map<Boolean, Set<Path>> travels =
         read.files().stream()
             .map(Path::of)
@@ -98,7 +106,7 @@ public record ModuleTask(
         sent,
         travels.getOrDefault(false, Set.of()),
         List.of(Language.of(Path.of(program.file())).gnuCompiler()),
-        json -> write.apply(RecordJson.parse(json, Result.class).asRun()));
+        json -> write.apply(RecordJson.parse(json, Result.class).asOutcome()));
   }
 
   /** Runs the module on an executor. */
@@ -115,8 +123,12 @@ public record ModuleTask(
       ModuleOptions options =
           new ModuleOptions(given.general(), given.sections(), settings, given.fixedBudgets());
       OpenModule module = checked(opened, options, functions, layout, place.user());
+      SearchTime time = place.time(project);
+      ModuleRun.Result first =
+          new ModuleRun(module, project, time).run(place.weight()).orElseThrow();
       return Result.of(
-          new ModuleRun(module, project, place.time(project)).run(place.weight()).orElseThrow());
+          new StubFallback(linked, layout, project, options, functions)
+              .after(opened, first, time, place.weight()));
     }
   }
 

@@ -19,6 +19,7 @@ import org.farkas.cfg.CallGraph;
 import org.farkas.frontend.clang.Program;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.Suggestions;
+import org.farkas.job.project.ProjectOptions;
 import org.farkas.job.project.SearchTime;
 import org.farkas.report.ModuleReport;
 import org.jspecify.annotations.NullMarked;
@@ -31,7 +32,12 @@ import org.jspecify.annotations.NullMarked;
  * @param functions the module's own
  */
 @NullMarked
-record StubFallback(CProject project, ModuleOptions options, List<String> functions) {
+record StubFallback(
+    LinkedFiles linked,
+    ProjectLayout layout,
+    ProjectOptions project,
+    ModuleOptions options,
+    List<String> functions) {
   /** In a module's folder: the callees that stay stubs, because stored tests need them as such. */
   static final String FILE_NAME = "stubbed.json";
 
@@ -41,11 +47,14 @@ record StubFallback(CProject project, ModuleOptions options, List<String> functi
   record Stored(List<String> functions) {}
 
   /**
-   * A result with more stubs. The results of its functions are stored.
+   * A module with more stubs.
    *
    * @param hashes see {@link ModuleSurvey#hashes}
    */
-  record Better(ModuleRun.Result result, Map<String, String> hashes) {}
+  record Relinked(ReadTask program, Map<String, String> hashes) {}
+
+  /** The result that is kept. The results of its functions are stored. */
+  record Outcome(ModuleRun.Result result, Optional<Relinked> relinked) {}
 
   static List<String> stored(Path moduleFolder) {
     return RecordJson.read(moduleFolder.resolve(FILE_NAME), Stored.class)
@@ -58,25 +67,24 @@ record StubFallback(CProject project, ModuleOptions options, List<String> functi
    *
    * @param weight the module's share of a total budget
    */
-  Optional<Better> after(
-      LinkedFiles.Opened module, ModuleRun.Result first, SearchTime time, long weight) {
+  Outcome after(LinkedFiles.Opened module, ModuleRun.Result first, SearchTime time, long weight) {
     ReadTask program = module.program();
-    if (project.linked.callees() != Callees.AUTO
+    Outcome same = new Outcome(first, Optional.empty());
+    if (linked.callees() != Callees.AUTO
         || program.link().files().isEmpty()
         || first.files().isEmpty()) {
-      return Optional.empty();
+      return same;
     }
     Set<String> suspects = suspects(module.engine().program(), first.report());
     if (suspects.isEmpty() || !time.hasLeft(LEAST_MILLIS)) {
-      return Optional.empty();
+      return same;
     }
     DebugLog.log("searching %s again with stubs for %s", program.file(), suspects);
-    Optional<Better> better = Optional.empty();
+    Optional<Outcome> better = Optional.empty();
     try {
       ReadTask second =
           time.onCore(
-              () ->
-                  project.linked.link(program.with(LinkWrappers.NONE).stubbing(suspects), options));
+              () -> linked.link(program.with(LinkWrappers.NONE).stubbing(suspects), options));
       if (!second.link().equals(program.link())) {
         time.repeat(weight);
         better = search(second, first, time, weight);
@@ -85,15 +93,15 @@ record StubFallback(CProject project, ModuleOptions options, List<String> functi
       DebugLog.failure("searching with more stubs", e); // the first result stands
     } finally {
       if (better.isEmpty()) {
-        project.linked.writeOnly(program);
+        linked.writeOnly(program);
       }
     }
-    return better;
+    return better.orElse(same);
   }
 
   /** The linked functions that the module calls from the functions with uncovered targets. */
   private static Set<String> suspects(Program program, ModuleReport report) {
-    Set<String> linked = program.source().otherFunctions();
+    Set<String> real = program.source().otherFunctions();
     CallGraph calls = CallGraph.of(program.module());
     List<String> uncovered =
         report.gaps().stream()
@@ -101,22 +109,18 @@ record StubFallback(CProject project, ModuleOptions options, List<String> functi
             .map(ModuleReport.Gap::function)
             .toList();
     return calls.reachableFrom(uncovered).stream()
-        .filter(name -> !linked.contains(name))
+        .filter(name -> !real.contains(name))
         .flatMap(name -> calls.directCallees(name).stream())
-        .filter(linked::contains)
+        .filter(real::contains)
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  private Optional<Better> search(
+  private Optional<Outcome> search(
       ReadTask program, ModuleRun.Result first, SearchTime time, long weight) {
-    ProjectLayout layout = project.layout;
-    try (LinkedFiles.Opened module =
-        time.onCore(() -> project.linked.openLinked(program, options))) {
+    try (LinkedFiles.Opened module = time.onCore(() -> linked.openLinked(program, options))) {
       ModuleRun run =
           ModuleRun.tentative(
-              ModuleTask.checked(module, options, functions, layout, project.user),
-              project.options,
-              time);
+              ModuleTask.checked(module, options, functions, layout, linked.user()), project, time);
       Optional<ModuleRun.Result> second = run.run(weight).filter(each -> isBetter(each, first));
       if (second.isEmpty()) {
         return Optional.empty();
@@ -125,12 +129,14 @@ record StubFallback(CProject project, ModuleOptions options, List<String> functi
           ProjectLayout.module(program.name()) + "/" + FILE_NAME,
           RecordJson.write(new Stored(program.stubbed())));
       run.store();
-      project.linked.writeOnly(program);
-      project.user.note(
-          "%s: these callees are stubs, because tests then cover more: %s"
-              .formatted(program.file(), Suggestions.listing(program.stubbed())));
+      linked
+          .user()
+          .note(
+              "%s: these callees are stubs, because tests then cover more: %s"
+                  .formatted(program.file(), Suggestions.listing(program.stubbed())));
       ModuleSurvey survey = ModuleSurvey.of(module, options.general(), layout.root(), path -> path);
-      return Optional.of(new Better(second.get(), survey.hashes()));
+      return Optional.of(
+          new Outcome(second.get(), Optional.of(new Relinked(program, survey.hashes()))));
     }
   }
 
