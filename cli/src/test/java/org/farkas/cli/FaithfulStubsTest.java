@@ -214,6 +214,29 @@ class FaithfulStubsTest extends CommandLineFixture {
     assertThat(notCovered(result("f"))).as(said()).isEmpty();
   }
 
+  @Test
+  void unexpectedResultsAreTriedBeforeAllBuffersHaveGrown() throws IOException {
+    generate(
+        """
+        enum state { IDLE, BUSY };
+        enum state state(void);
+        int f(const char *s, const unsigned char *b, int n) {
+          int k = 0;
+          for (int i = 0; i < n; i++) if (b[i] == s[k]) k++;
+          if (k * 7 + n != 24) return 0;
+          switch (state()) { case IDLE: return 1; case BUSY: return 2; default: return 3; }
+        }
+        """,
+        "--function",
+        "f",
+        "--strategy",
+        "explore",
+        "--budget",
+        "3s");
+
+    assertThat(notCovered(result("f"))).as(said()).isEmpty();
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"explore", "bounded"})
   void eachSearchSetsErrnoAndAllocates(String strategy) throws IOException {

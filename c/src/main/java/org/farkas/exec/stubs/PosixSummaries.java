@@ -1,5 +1,6 @@
 package org.farkas.exec.stubs;
 
+import org.farkas.source.stubs.StubSummary.NeverNull;
 import static org.farkas.source.stubs.StubSummary.ABSENT;
 
 import java.util.List;
@@ -69,6 +70,9 @@ final class PosixSummaries {
   private static StubSummary results(String name) {
     if (name.matches("pthread_(create|join|detach|(mutex|cond|rwlock|attr)\\w+)")) {
       return StubSummary.of(new ReturnsRange(0, ABSENT), new Succeeds(Success.ZERO));
+    }
+    if (name.matches("(gai_)?strerror|strsignal|inet_ntoa")) {
+      return StubSummary.of(new NeverNull());
     }
     if (name.equals("getaddrinfo")) {
       return StubSummary.of(new Succeeds(Success.ZERO));

@@ -75,6 +75,10 @@ public final class ExploreSearch implements Search {
 
   private Optional<Round> current = Optional.empty();
   private boolean exhausted;
+  private boolean triedAnyStubs;
+
+  /** The round from which the search goes on after {@link #withAnyStubs}. */
+  private Optional<Round> interrupted = Optional.empty();
 
   /** Of the rounds that are no longer kept. */
   private long droppedStates;
@@ -144,11 +148,16 @@ public final class ExploreSearch implements Search {
    * else, at first, with merged branches, then with each target by itself, for which everything
    * else can be merged and left out; else with the next round that is not finished.
    */
-  private Optional<Round> next(Round current) {
+  private Optional<Round> next(Round last) {
+    Round current = interrupted.orElse(last);
+    interrupted = Optional.empty();
     boolean room =
         rounds.size() < MAX_ROUNDS && task.ledger().targets().size() <= MAX_TARGETS_FOR_ROUNDS;
     if (room && !grownFrom.contains(current)) {
       SequencedSet<Assumption> blocking = current.obstacles(task).blockingGuesses(current.open());
+      if (!triedAnyStubs && rounds.size() > 1 && blocking.contains(Assumption.FAITHFUL_STUBS)) {
+        return Optional.of(withAnyStubs(current));
+      }
       Optional<ShapeGuess> grown = GuessGrowth.grown(current.guess(), current.layout(), blocking);
       boolean closed = current.exploration().closed();
       if (grown.isPresent() && (closed || current.merged() && current.focus().isEmpty())) {
@@ -174,6 +183,18 @@ public final class ExploreSearch implements Search {
       }
     }
     return Optional.empty();
+  }
+
+  /**
+   * Opens one early round whose stubs may do anything. Guesses lift that limit last, which a large
+   * function never gets to, and error handling often needs no more than an unexpected result.
+   */
+  private Round withAnyStubs(Round current) {
+    Round round = open(firstGuess.withFaithfulStubs(false), current.merged(), Optional.empty());
+    grownFrom.add(round);
+    triedAnyStubs = true;
+    interrupted = Optional.of(current);
+    return round;
   }
 
   /** Whether each open target has a round of its own over the same shapes, with fewer paths. */
