@@ -1,6 +1,5 @@
 package org.farkas.exec.stubs;
 
-import org.farkas.source.stubs.StubSummary.NeverNull;
 import static org.farkas.source.stubs.StubSummary.ABSENT;
 
 import java.util.List;
@@ -11,6 +10,7 @@ import java.util.stream.Stream;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.stubs.StubSummary;
 import org.farkas.source.stubs.StubSummary.Fact;
+import org.farkas.source.stubs.StubSummary.NeverNull;
 import org.farkas.source.stubs.StubSummary.OnlyReads;
 import org.farkas.source.stubs.StubSummary.ReturnsOneOf;
 import org.farkas.source.stubs.StubSummary.ReturnsRange;
