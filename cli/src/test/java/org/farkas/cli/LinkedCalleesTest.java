@@ -108,6 +108,22 @@ class LinkedCalleesTest extends ProjectFixture {
   }
 
   @Test
+  void aRunWithStubsSuggestsAutoWhereAStubCannotGiveThePointer() throws Exception {
+    file("lib.h", "struct box { int a; };\nstruct box *box_same(struct box *b);\n");
+    file("lib.c", "#include \"lib.h\"\nstruct box *box_same(struct box *b) { return b; }\n");
+    file(
+        "a.c",
+        "#include \"lib.h\"\nint f(struct box *b) { return b && box_same(b) == b ? 1 : 0; }\n");
+
+    run("--include=a.c", "--strengthen=off", "--budget=1s");
+    assertThat(said()).contains("Try --callees auto", "(box_same)");
+
+    assertThat(run("--include=a.c", "--strengthen=off", "--callees=auto", "--accept"))
+        .as(said())
+        .isZero();
+  }
+
+  @Test
   void aVariableThatOnlyUnlinkedFunctionsWriteIsNoConstant() throws Exception {
     file("lib.h", HEADER);
     file("lib.c", LIBRARY);

@@ -112,8 +112,8 @@ public final class Options {
   public static final Option<String> CALLEES =
       text("callees", "stub|auto|real", RUN, PROJECT, C, new Default("stub"))
           .help(
-              "Replace functions from other files of the project with stubs (default), link"
-                  + " constructors, accessors and small helpers (auto), or link all (real).");
+              "Which functions of the project's other files run for real: none (stub, the default),"
+                  + " constructors, accessors and small helpers (auto), or all (real).");
   public static final Option<Long> TOTAL_BUDGET =
       declare("total-budget", "TIME", Values::millis, RUN, PROJECT)
           .help("Time for the whole run (default for a project: 3s per function).");
