@@ -43,6 +43,9 @@ final class PreparedRounds {
   /** A search needs about so long to get anywhere, so a short budget leaves out the last ones. */
   private static final long MIN_MILLIS = 300;
 
+  /** A shorter search has no time for sequences. In a project, they get a pass of their own. */
+  private static final long ROOMY_MILLIS = 1_000;
+
   /** The time for sequences that only replace tests with assigned states. */
   private static final long REPLACING_MILLIS = 200;
 
@@ -93,13 +96,19 @@ final class PreparedRounds {
   private boolean automatic(Preparation entry) {
     // A variable that a test assigns is as plain as a call that does so.
     boolean preferred = !entry.handles().isEmpty();
+    if (unit.options().strategy().equals(Strategies.SEQUENCES)) {
+      return sequencesOnly(entry);
+    }
     List<InputVector> seeds = seedsOf(entry);
     if (!seeds.isEmpty()) {
       gathered.add(
           withoutFaultsOfPreparation(next.search(through(entry).with(account(), budget, seeds))));
     }
+    if (budget.remainingMillis() < ROOMY_MILLIS) {
+      return direct(budget, directSeeds(), "");
+    }
     if (preferred) {
-      tryCalls(entry, account(), Route.share(budget, 2, 5), SHORT_PATIENCE);
+      tryCalls(entry, account(), Route.share(budget, 1, 4), SHORT_PATIENCE);
     }
     int built = gathered.cleanTests().size();
     boolean complete = direct(Route.share(budget, 2, 3), directSeeds(), "");
@@ -118,6 +127,15 @@ final class PreparedRounds {
       gathered.add(withoutFaultsOfPreparation(next.search(rest)));
     }
     return complete || (!budget.exhausted() && direct(budget, List.of(), "-again"));
+  }
+
+  /** The seeds are the tests and findings of earlier searches, and do not become tests again. */
+  private boolean sequencesOnly(Preparation entry) {
+    Confirmer faults = Confirmer.ofFaults(task.withoutProgress());
+    directSeeds().forEach(faults::confirmFault);
+    gathered.add(faults);
+    tryCalls(entry, account(), budget, 2 * SHORT_PATIENCE);
+    return false;
   }
 
   private List<Finding> assignedFindings() {
@@ -221,9 +239,12 @@ final class PreparedRounds {
         () ->
             new CallSearch(sparse, entry, confirmer, this::inUnit)
                 .run(
-                    Stream.concat(
+                    Stream.of(
+                            task.seeds().stream(),
                             gathered.cleanTests().stream().map(Candidate::inputs),
                             assigned.stream().map(Finding::inputs))
+                        .flatMap(each -> each)
+                        .distinct()
                         .toList(),
                     assigned.stream().map(Finding::where).collect(Collectors.toSet()),
                     patience));

@@ -36,6 +36,14 @@ public final class PreparedUnits {
         .toList();
   }
 
+  /** The same without an automatic entry if the user describes what tests assign. */
+  public static List<Preparation> searched(String unit, SourceModel source, ShapeOptions shapes) {
+    boolean assigned = shapes.speaksOfInputs() || !shapes.aliases().isEmpty();
+    return of(unit, source).stream()
+        .filter(each -> !(assigned && each.entry().automatic()))
+        .toList();
+  }
+
   /** The user's options for every call of the unit, and the ranges of the steps' own inputs. */
   static ShapeOptions shapes(Preparation preparation, ShapeOptions given) {
     FunctionInfo unit = preparation.last().function();

@@ -26,6 +26,10 @@ public final class Strategies {
   /** What is used if the user names none. */
   public static final String DEFAULT = "portfolio";
 
+  /** Searches only the call sequences of an automatic entry, in a late pass of a project run. */
+  public static final Strategy SEQUENCES =
+      new Strategy("sequences", List.of(), Strategy.RandomUse.ON_STALL);
+
   private static final String REFINE = "refine";
 
   /** Refinement that keeps what targets needed that are decided: for comparison. */

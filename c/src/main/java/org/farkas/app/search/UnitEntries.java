@@ -36,11 +36,7 @@ record UnitEntries(RunUnits units, String function, GenerateOptions options, Cal
 
   /** The prepared entries, the shortest first. */
   List<Preparation> preparations() {
-    // The user's options speak of members and variables that a test assigns.
-    boolean assigned = options.shapes().speaksOfInputs() || !options.shapes().aliases().isEmpty();
-    return PreparedUnits.of(function, units.source()).stream()
-        .filter(each -> !(assigned && each.entry().automatic()))
-        .toList();
+    return PreparedUnits.searched(function, units.source(), options.shapes());
   }
 
   /** Whether every test has to call a setup function. */

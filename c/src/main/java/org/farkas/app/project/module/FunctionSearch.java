@@ -10,7 +10,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.UnitEngine;
+import org.farkas.app.search.PreparedUnits;
 import org.farkas.app.search.ReplacementSearch;
+import org.farkas.app.search.Strategies;
 import org.farkas.base.Budget;
 import org.farkas.base.Category;
 import org.farkas.base.DiagnosticException;
@@ -157,7 +159,7 @@ final class FunctionSearch implements SearchPasses.Unit {
     module.user.status(
         module.paths.file().toString(),
         module.paths.file() + ": " + name + (passes() == 0 ? "" : ", pass " + (passes() + 1)));
-    guarded(() -> pass(wantedTargets(), budget));
+    guarded(() -> pass(wantedTargets(), budget, false));
   }
 
   /** Searches for tests to replace those that delivery left out; returns whether it found any. */
@@ -184,6 +186,25 @@ final class FunctionSearch implements SearchPasses.Unit {
     return !result.equals(before);
   }
 
+  /** The targets that a {@link SequencePass} would search for. */
+  List<Target> wantedSequences() {
+    return searched
+            && status == ExitStatus.DECIDED
+            && options.strategy().name().equals(Strategies.DEFAULT)
+        ? PreparedUnits.searched(name, module.engine.source(), options.shapes()).stream()
+            .filter(each -> each.entry().automatic())
+            .flatMap(entry -> SequencePass.targets(entry, result, scope, wantedTargets()).stream())
+            .toList()
+        : List.of();
+  }
+
+  /** Searches call sequences alone. Open targets keep their reasons. */
+  void searchSequences(Budget budget) {
+    module.user.status(
+        module.paths.file().toString(), module.paths.file() + ": " + name + ", call sequences");
+    guarded(() -> pass(wantedSequences(), budget, true));
+  }
+
   /** Notes that the run has ended in order, so that the next one does not go on with it. */
   void finish(boolean complete) {
     if (complete) {
@@ -194,12 +215,12 @@ final class FunctionSearch implements SearchPasses.Unit {
     }
   }
 
-  private void pass(List<Target> wanted, Budget budget) {
+  private void pass(List<Target> wanted, Budget budget, boolean sequences) {
     searched = true;
     long startMillis = budget.nowMillis();
     FunctionResult before = result;
     Ledger ledger = scope.only(wanted);
-    if (!ledger.pairs().isEmpty()) {
+    if (!ledger.pairs().isEmpty() && !sequences) {
       before.tests().stream()
           .filter(Candidate::clean)
           .forEach(test -> ledger.credit(-1 - test.number(), test.usable()));
@@ -210,7 +231,12 @@ final class FunctionSearch implements SearchPasses.Unit {
         new UnitEngine.Task(
             name,
             ledger,
-            options.withWork(workOfPass(budget)),
+            options
+                .with(
+                    options.scope(),
+                    options.criterion(),
+                    sequences ? Strategies.SEQUENCES : options.strategy())
+                .withWork(workOfPass(budget)),
             budget,
             new UnitEngine.Simplification(
                 found -> chosenAmong(found.candidates(), raw),
@@ -218,12 +244,14 @@ final class FunctionSearch implements SearchPasses.Unit {
                     ? time.whole().ofWork(simplifying)
                     : time.whole().slice(budget.remainingMillis() + simplifying)),
             module.user.warningOfFailures(name, Progress.NONE));
-    StrategyResult found = module.engine.search(task).result().withoutDoubtfulProofs(ledger);
+    List<InputVector> known = sequences ? before.asStrategyResult().inputs().toList() : List.of();
+    StrategyResult found =
+        module.engine.search(task.with(known)).result().withoutDoubtfulProofs(ledger);
     found.mismatches().stream()
         .limit(1)
         .forEach(each -> module.user.note(name + ": replay mismatch: " + each.message()));
     List<Candidate> tests = chosen(withOwn(found.candidates()), raw);
-    adopt(PassMerge.of(before, found, ledger, tests, time.whole().cancelled()));
+    adopt(PassMerge.of(before, found, ledger, tests, sequences || time.whole().cancelled()));
     strengthening.passed(budget.nowMillis() - startMillis, found.candidates(), result.tests());
     store.write(result);
   }

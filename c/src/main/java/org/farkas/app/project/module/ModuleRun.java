@@ -118,12 +118,15 @@ public final class ModuleRun {
         limited && module.options.general().work().strengthen()
             ? millis / STRENGTHENING_DIVISOR
             : 0;
+    long forSequences = limited ? SequencePass.shareOf(millis, module) : 0;
     long unused =
-        new SearchPasses(time, millis - reserved, limited)
+        new SearchPasses(time, millis - reserved - forSequences, limited)
             .run(
                 List.of(
                     byHelper.getOrDefault(false, List.of()),
                     byHelper.getOrDefault(true, List.of())));
+    long allowed = limited ? forSequences + Math.max(0, unused) / 2 : Long.MAX_VALUE;
+    unused += forSequences - SequencePass.run(all, time, allowed);
     unused -= rankFindings();
     if (limited) {
       time.giveBack(strengthen(reserved + Math.max(0, unused)) + Math.min(0, unused));

@@ -1,0 +1,91 @@
+package org.farkas.app.project.module;
+
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import org.farkas.base.Budget;
+import org.farkas.criteria.Ledger;
+import org.farkas.criteria.Target;
+import org.farkas.job.project.SearchTime;
+import org.farkas.search.Candidate;
+import org.farkas.source.Preparation;
+import org.farkas.source.PreparedEntry;
+import org.farkas.testcase.InputVector;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The last pass of a module's searches. It looks for call sequences that cover what is open, that
+ * replace tests with assigned states, and that repeat the faults of such tests. It comes last so
+ * that it takes little time from coverage.
+ */
+@NullMarked
+final class SequencePass {
+  private static final int DIVISOR = 8;
+  private static final long MILLIS_PER_TARGET = 100;
+  private static final long LEAST_MILLIS = 250;
+  private static final long MOST_MILLIS = 1_500;
+
+  private SequencePass() {}
+
+  /** What the other passes leave to it of a total budget. */
+  static long shareOf(long millis, OpenModule module) {
+    boolean any =
+        module.engine.source().sequences().stream()
+            .anyMatch(each -> PreparedEntry.isEntry(each.name()));
+    return any ? millis / DIVISOR : 0;
+  }
+
+  /** Functions with open targets go first. Returns the core time that the pass took. */
+  static long run(List<FunctionSearch> searches, SearchTime time, long coreMillis) {
+    List<FunctionSearch> wanting =
+        searches.stream()
+            .filter(each -> !each.wantedSequences().isEmpty())
+            .sorted(Comparator.comparingInt(each -> -each.wanted()))
+            .toList();
+    long even = coreMillis / Math.max(1, wanting.size());
+    AtomicLong used = new AtomicLong();
+    time.forEach(
+        wanting,
+        each -> {
+          long millis = Math.min(even, MILLIS_PER_TARGET * each.wantedSequences().size());
+          Budget budget = time.search(Math.clamp(millis, LEAST_MILLIS, MOST_MILLIS));
+          long start = budget.nowMillis();
+          if (used.get() < coreMillis && !budget.exhausted()) {
+            each.searchSequences(budget);
+            used.addAndGet(budget.nowMillis() - start);
+          }
+        });
+    return used.get();
+  }
+
+  /**
+   * The targets of one function. A test that assigns only variables needs no replacement.
+   *
+   * @param scope without any credit
+   */
+  static List<Target> targets(
+      Preparation entry, FunctionResult result, Ledger scope, List<Target> open) {
+    Set<Target> wanted = new HashSet<>(open);
+    if (!entry.handles().isEmpty()
+        || result.findings().stream().anyMatch(each -> !isSequence(each.inputs()))) {
+      wanted.addAll(coveredBy(result, false, scope));
+      wanted.removeAll(coveredBy(result, true, scope));
+    }
+    return scope.targets().stream().filter(wanted::contains).toList();
+  }
+
+  private static Set<Target> coveredBy(FunctionResult result, boolean sequences, Ledger scope) {
+    Set<Target> covered = new HashSet<>();
+    result.tests().stream()
+        .filter(Candidate::clean)
+        .filter(test -> isSequence(test.inputs()) == sequences)
+        .forEach(test -> covered.addAll(scope.preview(test.usable()).newlyCovered()));
+    return covered;
+  }
+
+  private static boolean isSequence(InputVector inputs) {
+    return PreparedEntry.isEntry(inputs.layout().function());
+  }
+}
