@@ -144,7 +144,7 @@ public final class Confirmer {
   /** Runs inputs only for their fault. They become no test, whatever they cover. */
   public synchronized void confirmFault(InputVector inputs) {
     if (meant(inputs)) {
-      ConcreteRun concrete = machine.runConcretely(inputs, MAX_INSTRUCTIONS);
+      ConcreteRun concrete = runInMachine(inputs, INSTRUCTIONS_BEFORE_SPINNING);
       faults.record(
           concrete.end(), inputs, runNatively(inputs, FIRST_MILLIS), concrete.unfaithful());
     }
@@ -197,7 +197,7 @@ public final class Confirmer {
       endlessRuns += stopped ? 1 : 0;
       return false;
     }
-    ConcreteRun concrete = runInMachine(inputs);
+    ConcreteRun concrete = runInMachine(inputs, MAX_INSTRUCTIONS);
     endlessRuns += stopped && concrete.end() instanceof PathEnd.Cut ? 1 : 0;
     if (stopped && !forFinding && !worthAllItsTime(first, concrete)) {
       return false;
@@ -215,9 +215,7 @@ public final class Confirmer {
    * again would take as long as hundreds of other runs.
    */
   private boolean spinsAfterKnownFault(InputVector inputs) {
-    ConcreteRun concrete = machine.runConcretely(inputs, INSTRUCTIONS_BEFORE_SPINNING);
-    instructions += concrete.instructions();
-    task.budget().spend(concrete.instructions() * Effort.CONCRETE_INSTRUCTION_NANOS);
+    ConcreteRun concrete = runInMachine(inputs, INSTRUCTIONS_BEFORE_SPINNING);
     boolean faults = concrete.end() instanceof PathEnd.Undefined;
     spins |= faults;
     return faults && reserve.holdsAll(concrete.trace());
@@ -340,18 +338,18 @@ public final class Confirmer {
 
   /** The inputs with all stub outputs planned; a loop may need one more call in each round. */
   private InputVector completed(InputVector inputs) {
-    return runInMachine(inputs).completed().map(this::completed).orElse(inputs);
+    return runInMachine(inputs, MAX_INSTRUCTIONS).completed().map(this::completed).orElse(inputs);
   }
 
   private boolean confirmRepaired(InputVector inputs, PathEnd end) {
-    return NullRepairs.of(inputs, end, this::runInMachine)
+    return NullRepairs.of(inputs, end, each -> runInMachine(each, INSTRUCTIONS_BEFORE_SPINNING))
         .filter(repaired -> ContractWalk.keeps(repaired, task.options()))
         .filter(this::confirm)
         .isPresent();
   }
 
-  private ConcreteRun runInMachine(InputVector inputs) {
-    ConcreteRun concrete = machine.runConcretely(inputs, MAX_INSTRUCTIONS);
+  private ConcreteRun runInMachine(InputVector inputs, long limit) {
+    ConcreteRun concrete = machine.runConcretely(inputs, limit);
     instructions += concrete.instructions();
     task.budget().spend(concrete.instructions() * Effort.CONCRETE_INSTRUCTION_NANOS);
     return concrete;
