@@ -26,6 +26,10 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class ConcreteStubs {
   private static final int MAX_CLEARED_BYTES = 32;
+  private static final int MANY_CALLS = 500;
+
+  /** In instructions, for each unplanned call of a stub after its first {@link #MANY_CALLS}. */
+  private static final long COST_OF_A_LATE_CALL = 300;
 
   private final Execution x;
   private final StubObjects objects;
@@ -85,8 +89,15 @@ final class ConcreteStubs {
       written.write(result.orElseGet(() -> zeros(resultBytes)), targets.getFirst().get().operand());
     } else if (call.isPresent()) {
       follow(site, call.get(), targets, offsets);
-    } else {
+    } else if (inputs.callsOf(name) <= MANY_CALLS) {
       noteUnplanned(site, targets, offsets);
+    } else {
+      // The run is probably endless, and should reach its limit soon.
+      x.state.count(COST_OF_A_LATE_CALL);
+      targets.stream()
+          .flatMap(Optional::stream)
+          .flatMap(target -> effects.unset(name, target.operand()).stream())
+          .forEach(place -> effects.happen(List.of(place)));
     }
   }
 

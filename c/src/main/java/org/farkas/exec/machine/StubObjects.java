@@ -1,6 +1,8 @@
 package org.farkas.exec.machine;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.farkas.exec.library.StreamFunctions;
@@ -8,6 +10,7 @@ import org.farkas.ir.Function;
 import org.farkas.source.CType;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.PointeeGuesses;
+import org.farkas.source.PointeeTypes;
 import org.farkas.source.stubs.StubSummary;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputObject;
@@ -23,6 +26,7 @@ public final class StubObjects {
   static final CType.Int OCTET = new CType.Int("unsigned char", 8, false, CType.IntKind.OTHER, 1);
 
   private final ProgramImage program;
+  private final Map<PointeeTypes.Argument, Optional<CType>> passed = new HashMap<>();
 
   StubObjects(ProgramImage program) {
     this.program = program;
@@ -58,11 +62,18 @@ public final class StubObjects {
   }
 
   private Optional<CType> passed(String name, int parameter, String unit) {
-    return program
-        .function(name)
-        .filter(each -> !each.addressTaken())
-        .flatMap(
-            _ -> program.source().pointees().written(program.reachableFrom(unit), name, parameter));
+    return passed.computeIfAbsent(
+        new PointeeTypes.Argument(unit, name, parameter),
+        _ ->
+            program
+                .function(name)
+                .filter(each -> !each.addressTaken())
+                .flatMap(
+                    _ ->
+                        program
+                            .source()
+                            .pointees()
+                            .written(program.reachableFrom(unit), name, parameter)));
   }
 
   /**

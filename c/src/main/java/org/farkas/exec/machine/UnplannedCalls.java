@@ -163,12 +163,23 @@ final class UnplannedCalls {
                           call.function(), call.number(), parameter, extent, room()))));
       written.forEach(
           (parameter, extent) -> {
+            pointToFunctions(Objects.requireNonNull(outputs.get(parameter)));
             if (summary.has(new StubSummary.WritesOutput(parameter))
                 && extent.element() instanceof CType.Pointer) {
               pointToObject(Objects.requireNonNull(outputs.get(parameter)));
             }
           });
       planned.add(new StubCall(call.function(), call.number(), result, outputs));
+    }
+
+    /** A function that initialises a structure leaves its function pointers ready to be called. */
+    private void pointToFunctions(int id) {
+      for (PointerSlot slot : objects.get(id - original.layout().objects().size()).slots()) {
+        StubRules.firstObject(slot)
+            .filter(
+                each -> each instanceof PointerTarget.Function && original.layout().faithfulStubs())
+            .ifPresent(target -> values.set(id, slot.set(values.get(id), target)));
+      }
     }
 
     private void pointToObject(int id) {
