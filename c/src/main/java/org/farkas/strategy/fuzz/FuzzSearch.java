@@ -45,6 +45,9 @@ public final class FuzzSearch implements Search {
   /** With so many, solvers take seconds to prepare, and it goes ahead of them. */
   private static final int VERY_MANY_TARGETS = 400;
 
+  /** With so many, it does not wait for a stall either if other functions share its build. */
+  private static final int SEVERAL_TARGETS = 10;
+
   /** It also goes ahead with so many blocks of linked files, among whose paths solvers get lost. */
   private static final int MANY_LINKED_BLOCKS = 300;
 
@@ -73,6 +76,7 @@ public final class FuzzSearch implements Search {
   private final List<InputVector> seeds = new ArrayList<>();
   private final BranchFlipper flipper;
   private final boolean linksMuchCode;
+  private final boolean sharesBuild;
   private @Nullable Tools tools;
   private @Nullable Boolean essential;
   private boolean unavailable;
@@ -87,6 +91,16 @@ public final class FuzzSearch implements Search {
   private record Tools(Fuzzer fuzzer, FuzzedInputs inputs, Machine machine) {}
 
   public FuzzSearch(UnitTask task, Confirmer confirmer, SolverStatistics statistics) {
+    this(task, confirmer, statistics, false);
+  }
+
+  /** For a function of a large module, whose functions share the cost of the build. */
+  public static FuzzSearch sharingItsBuild(UnitTask task, Confirmer confirmer, SolverStatistics statistics) {
+    return new FuzzSearch(task, confirmer, statistics, true);
+  }
+
+  private FuzzSearch(UnitTask task, Confirmer confirmer, SolverStatistics statistics, boolean sharesBuild) {
+ this.sharesBuild = sharesBuild;
     this.task = task;
     this.confirmer = confirmer;
     this.flipper = new BranchFlipper(task, confirmer, statistics);
@@ -98,7 +112,7 @@ public final class FuzzSearch implements Search {
     if (task.ledger().undecided().size() >= VERY_MANY_TARGETS || linksMuchCode) {
       return -LEAD_MILLIS;
     }
-    return isLarge() ? 0 : JOINS_AFTER_MILLIS;
+    return isLarge() || (sharesBuild && task.ledger().undecided().size() >= SEVERAL_TARGETS) ? 0 : JOINS_AFTER_MILLIS;
   }
 
   /** Its preparation is one compilation, whatever the size of the unit's formulas. */

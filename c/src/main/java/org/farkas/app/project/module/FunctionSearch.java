@@ -13,6 +13,7 @@ import org.farkas.app.UnitEngine;
 import org.farkas.app.search.PreparedUnits;
 import org.farkas.app.search.ReplacementSearch;
 import org.farkas.app.search.Strategies;
+import org.farkas.search.portfolio.Strategy;
 import org.farkas.base.Budget;
 import org.farkas.base.Category;
 import org.farkas.base.DiagnosticException;
@@ -235,7 +236,7 @@ final class FunctionSearch implements SearchPasses.Unit {
                 .with(
                     options.scope(),
                     options.criterion(),
-                    sequences ? Strategies.SEQUENCES : options.strategy())
+                    sequences ? Strategies.SEQUENCES : strategy())
                 .withWork(workOfPass(budget)),
             budget,
             new UnitEngine.Simplification(
@@ -254,6 +255,10 @@ final class FunctionSearch implements SearchPasses.Unit {
     adopt(PassMerge.of(before, found, ledger, tests, sequences || time.whole().cancelled()));
     strengthening.passed(budget.nowMillis() - startMillis, found.candidates(), result.tests());
     store.write(result);
+  }
+
+  private Strategy strategy() {
+    return module.isLarge() ? Strategies.inLargeModule(options.strategy()) : options.strategy();
   }
 
   /** By default a short pass also has little time for tests that cover several targets at once. */

@@ -1,5 +1,6 @@
 package org.farkas.app.project.module;
 
+import org.farkas.source.Language;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -31,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public final class OpenModule {
+ private static final int MANY_CONDITIONS = 60;
+
   final String name;
   final ClangEngine engine;
   final ModuleCallees callees;
@@ -94,6 +97,11 @@ public final class OpenModule {
   /** Whether a function has a search of its own; in C++, only its callers may be able to run it. */
   boolean isCallable(String function) {
     return engine.source().function(function).orElseThrow().callable();
+  }
+
+  /** Whether a second native build pays for the module as a whole. In C++ it takes too long. */
+  boolean isLarge() {
+    return !engine.source().language().has(Language.Trait.GENERATED_ENTRIES) && engine.source().conditions().size() >= MANY_CONDITIONS;
   }
 
   /** The functions whose targets a function is searched for, itself included. */
