@@ -52,7 +52,7 @@ public final class Strategies {
               "intervals",
               List.of(IntervalSearch::new),
               DEFAULT,
-portfolio(BoundedSearch::new, FuzzSearch::new)));
+              portfolio(BoundedSearch::new, FuzzSearch::new)));
 
   /** CPA-STDG, with the provers that get the targets for which it finds no solution. */
   public static final Strategy CONSTRAINTS =
@@ -65,23 +65,28 @@ portfolio(BoundedSearch::new, FuzzSearch::new)));
 
   /** The portfolio, with the two searches that follow the exploration in this order. */
   private static List<Search.Factory> portfolio(Search.Factory second, Search.Factory third) {
-    return               List.of(
-                  IntervalSearch::new,
-                  ExploreSearch::new,
-                  RowSearch::new,
-                  LateSearch.after(400, RowSearch::new),
-                  second, third,
-                  LateSearch.after(150, InvariantSearch::new),
-                  LateSearch.after(1_500, RefineSearch::new),
-                  PairSearch::new,
-                  NumeralSearch::new,
-                  EvolveSearch::assisting);
+    return List.of(
+        IntervalSearch::new,
+        ExploreSearch::new,
+        RowSearch::new,
+        LateSearch.after(400, RowSearch::new),
+        second,
+        third,
+        LateSearch.after(150, InvariantSearch::new),
+        LateSearch.after(1_500, RefineSearch::new),
+        PairSearch::new,
+        NumeralSearch::new,
+        EvolveSearch::assisting);
   }
 
   /** A strategy as it runs in a large module: the portfolio then starts its fuzzer early. */
   public static Strategy inLargeModule(Strategy strategy) {
     return strategy.name().equals(DEFAULT)
-        ? new Strategy(DEFAULT, portfolio(FuzzSearch::sharingItsBuild, BoundedSearch::new), strategy.random(), strategy.paths())
+        ? new Strategy(
+            DEFAULT,
+            portfolio(FuzzSearch::sharingItsBuild, BoundedSearch::new),
+            strategy.random(),
+            strategy.paths())
         : strategy;
   }
 

@@ -3,6 +3,7 @@ package org.farkas.exec.machine;
 import java.math.BigInteger;
 import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.farkas.expr.Term;
@@ -31,6 +32,21 @@ public final class InputModels {
       }
     }
     return variables;
+  }
+
+  /** Values of the selectors alone, for those pointers that the objects' contents set. */
+  public static Assignment ofPointers(
+      TermContext terms, InputLayout layout, List<ObjectValue> contents) {
+    Map<Term, BigInteger> values = new IdentityHashMap<>();
+    for (InputObject object : layout.objects()) {
+      for (PointerSlot slot : object.slots()) {
+        int choice = slot.choices().indexOf(slot.in(contents.get(object.id())));
+        if (choice > 0 && !slot.mayBeNumber()) {
+          values.put(InputMemory.selector(terms, object.id(), slot), BigInteger.valueOf(choice));
+        }
+      }
+    }
+    return new Assignment(values, Map.of());
   }
 
   /** Values of the variables that {@link Machine#start} makes for the vector's layout. */

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.function.ToIntBiFunction;
 import org.farkas.testcase.Aliases;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputObject;
@@ -20,12 +21,10 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class CursorSeeds {
   private final List<Pair> pairs = new ArrayList<>();
-  private final SplittableRandom random;
 
   private record Pair(Aliases.Place earlier, Aliases.Place later) {}
 
-  CursorSeeds(InputLayout layout, List<Aliases.Alias> related, SplittableRandom random) {
-    this.random = random;
+  CursorSeeds(InputLayout layout, List<Aliases.Alias> related) {
     Map<String, Aliases.Place> places = new HashMap<>();
     for (InputObject object : related.isEmpty() ? List.<InputObject>of() : layout.objects()) {
       object.slots().forEach(slot -> places.put(slot.path(), new Aliases.Place(object.id(), slot)));
@@ -48,10 +47,21 @@ final class CursorSeeds {
   }
 
   /** Changes the values of a candidate, but leaves one candidate in eight as it is. */
-  void arrange(List<ObjectValue> values) {
-    if (pairs.isEmpty() || random.nextInt(8) == 0) {
-      return;
+  void arrange(List<ObjectValue> values, SplittableRandom random) {
+    if (!pairs.isEmpty() && random.nextInt(8) != 0) {
+      arrange(values, (_, places) -> random.nextInt(3) == 0 ? places - 1 : random.nextInt(places));
     }
+  }
+
+  /** Puts each cursor at the start of its buffer, and the last pointer at its end. */
+  void spanBuffers(List<ObjectValue> values) {
+    arrange(
+        values,
+        (pointer, places) ->
+            pairs.stream().anyMatch(pair -> pair.earlier().equals(pointer)) ? 0 : places - 1);
+  }
+
+  private void arrange(List<ObjectValue> values, ToIntBiFunction<Aliases.Place, Integer> position) {
     for (Pair pair : pairs) {
       Aliases.Place earlier = pair.earlier();
       Aliases.Place later = pair.later();
@@ -66,8 +76,7 @@ final class CursorSeeds {
                 .sorted(Comparator.comparingLong(PointerTarget.Into::offsetBytes))
                 .toList();
         if (!ends.isEmpty()) {
-          PointerTarget end =
-              random.nextInt(3) == 0 ? ends.getLast() : ends.get(random.nextInt(ends.size()));
+          PointerTarget end = ends.get(position.applyAsInt(later, ends.size()));
           values.set(later.object(), later.slot().set(values.get(later.object()), end));
         }
       }

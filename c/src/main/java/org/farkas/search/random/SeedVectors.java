@@ -107,7 +107,7 @@ public final class SeedVectors {
             .mapToLong(SeedVectors::elements)
             .min()
             .orElse(0);
-    this.cursors = new CursorSeeds(layout, List.of(), random);
+    this.cursors = new CursorSeeds(layout, List.of());
     this.equalPointers = Aliases.equal(layout, options);
     this.texts = texts.apply(new SplittableRandom(~seed));
     this.streams = streams.apply(new SplittableRandom(seed ^ Long.MIN_VALUE));
@@ -139,7 +139,7 @@ public final class SeedVectors {
             random -> TextSeeds.of(task.module(), functions, constants, random),
             random -> StreamSeeds.of(task, random),
             seed);
-    seeds.cursors = new CursorSeeds(layout, guess.kin(), seeds.random);
+    seeds.cursors = new CursorSeeds(layout, guess.kin());
     return seeds;
   }
 
@@ -195,7 +195,7 @@ public final class SeedVectors {
     for (InputObject object : layout.objects()) {
       values.add(value(object, index, smallOnly, nullPercent));
     }
-    cursors.arrange(values);
+    cursors.arrange(values, random);
     for (Aliases.Equal equal : equalPointers) {
       Aliases.Place from = equal.leader();
       Aliases.Place to = equal.follower();

@@ -9,8 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
-import org.farkas.exec.machine.Alternative;
-import org.farkas.model.Assumption;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -47,7 +45,7 @@ final class Detours {
   void endPath(List<Target> missed) {
     if (missed.stream().anyMatch(this::mayTry)) {
       ofPath.reversed().stream()
-          .filter(side -> !afterAddress(side.alternative().orElseThrow()))
+          .filter(side -> !side.dependsOnAddress())
           .limit(MAX_SIDES_PER_PATH)
           .toList()
           .reversed()
@@ -78,14 +76,5 @@ final class Detours {
 
   private boolean mayTry(Target target) {
     return attempts.getOrDefault(target, 0) < MAX_ATTEMPTS_PER_TARGET;
-  }
-
-  private static boolean afterAddress(Alternative side) {
-    return isAddress(side.assumption())
-        || side.pathCondition().stream().anyMatch(each -> isAddress(each.assumption()));
-  }
-
-  private static boolean isAddress(Optional<Assumption> assumption) {
-    return assumption.filter(each -> each.kind() == Assumption.Kind.ADDRESS).isPresent();
   }
 }

@@ -28,6 +28,7 @@ import org.farkas.exec.semantics.UndefinedKind;
 import org.farkas.expr.Term;
 import org.farkas.expr.TermContext;
 import org.farkas.expr.eval.Assignment;
+import org.farkas.expr.eval.Evaluator;
 import org.farkas.ir.CodePoint;
 import org.farkas.model.Assumption;
 import org.farkas.model.OpenReason;
@@ -39,11 +40,13 @@ import org.farkas.search.confirm.Confirmer;
 import org.farkas.search.confirm.Faults;
 import org.farkas.search.confirm.SideQuestions;
 import org.farkas.search.entry.UnitEntrance;
+import org.farkas.search.random.ValidPointers;
 import org.farkas.solve.Answer;
 import org.farkas.solve.Query;
 import org.farkas.solve.Solver;
 import org.farkas.testcase.InputLayout;
 import org.farkas.testcase.InputVector;
+import org.farkas.testcase.ShapeGuess;
 import org.farkas.trace.Trace;
 
 /**
@@ -57,6 +60,7 @@ final class Exploration {
   /** What several searchers hold and one has handed out keeps its states until then. */
   private static final int TAKEN_UNTIL_SWEEP = 500;
 
+  private static final int ADDRESS_PICK_INTERVAL = 8;
   private static final long QUANTUM_INSTRUCTIONS = 200_000;
   private static final long MAX_PATH_INSTRUCTIONS = 4_000_000;
   private static final int FORKS_BEFORE_SUSPENSION = 200;
@@ -71,6 +75,7 @@ final class Exploration {
   private final Confirmer confirmer;
   private final TargetGuide guide;
   private final UnitEntrance entrance;
+  private final ShapeGuess guess;
 
   /** For runs that are only looked at, by their layouts. */
   private final Map<InputLayout, UnitEntrance> entrances = new IdentityHashMap<>();
@@ -79,6 +84,10 @@ final class Exploration {
   private final boolean exhaustive;
 
   private Searcher<Pending> searcher;
+
+  /** Sides of paths that depend on an address. Few of them can be tests, so they mostly wait. */
+  private Searcher<Pending> afterAddress;
+
   private final List<Pending> hard = new ArrayList<>();
   private final ExplorationRecord record = new ExplorationRecord();
 
@@ -102,6 +111,7 @@ final class Exploration {
   private boolean started;
   private boolean closed;
   private int takenSinceSweep;
+  private long picks;
   private long states;
   private long completePaths;
   private long refutedSides;
@@ -114,7 +124,8 @@ final class Exploration {
       Solver solver,
       Confirmer confirmer,
       TargetGuide guide,
-      UnitEntrance entrance) {
+      UnitEntrance entrance,
+      ShapeGuess guess) {
     this.task = task;
     this.machine = machine;
     this.terms = terms;
@@ -122,12 +133,14 @@ final class Exploration {
     this.confirmer = confirmer;
     this.guide = guide;
     this.entrance = entrance;
+    this.guess = guess;
     entrances.put(entrance.layout(), entrance);
     this.exhaustive = task.countPaths();
     this.sideQuestions = new SideQuestions(solver, confirmer);
     this.assertions = new FailingAssertions(task.module(), task.source().stubs());
     this.detours = new Detours(task.ledger());
     this.searcher = searcher(task);
+    this.afterAddress = searcher(task);
   }
 
   private static Searcher<Pending> searcher(UnitTask task) {
@@ -145,6 +158,7 @@ final class Exploration {
   /** Forgets all ways that are left to try; it is never closed then. */
   void forgetPending() {
     searcher = searcher(task);
+    afterAddress = searcher(task);
     hard.clear();
     detours.clear();
     postponed.clear();
@@ -154,7 +168,7 @@ final class Exploration {
   /** Works until the tree is closed, everything is decided, or the slice is used up. */
   void advance(Budget slice) {
     if (guide.refresh()) {
-      searcher.reorder();
+      reorder();
     }
     opening = !started;
     if (!started) {
@@ -171,7 +185,10 @@ final class Exploration {
         pursue(detour.get());
         continue;
       }
-      Optional<Pending> next = searcher.next();
+      Optional<Pending> next =
+          ++picks % ADDRESS_PICK_INTERVAL == 0
+              ? afterAddress.next().or(searcher::next)
+              : searcher.next().or(afterAddress::next);
       if (next.isEmpty()) {
         opening = false;
         if (postponed.isEmpty() && !retryHard(slice)) {
@@ -249,11 +266,11 @@ final class Exploration {
     // The empty model need not satisfy the entry constraints (ranges, terminators): solve for them.
     Answer answer = solver.check(new Query(entry, task.budget().work(HARD_TIMEOUT_MILLIS)));
     switch (answer) {
-      case Answer.Sat sat -> follow(entrance.at(sat.model()), root);
+      case Answer.Sat sat -> follow(entrance.at(withValidPointers(sat.model(), entry)), root);
       case Answer.Unsat unsat -> {
-        Optional<Assumption> guess = entrance.guessIn(state, unsat.core());
-        if (guess.isPresent()) {
-          blockedByGuess(root, List.of(), guess.get());
+        Optional<Assumption> needed = entrance.guessIn(state, unsat.core());
+        if (needed.isPresent()) {
+          blockedByGuess(root, List.of(), needed.get());
         } else {
           record.refuted(root, entry);
         }
@@ -263,6 +280,11 @@ final class Exploration {
           block(
               root, List.of(), new OpenReason.SolverUnknown(unknown.detail()), SourceSpan.UNKNOWN);
     }
+  }
+
+  private Assignment withValidPointers(Assignment model, List<Term> entry) {
+    Assignment valid = model.overriddenBy(ValidPointers.model(terms, entrance.layout(), guess));
+    return new Evaluator(valid).holdAll(entry) ? valid : model;
   }
 
   private boolean retryHard(Budget slice) {
@@ -298,7 +320,7 @@ final class Exploration {
       solve(pending, opening ? OPENING_TIMEOUT_MILLIS : FIRST_TIMEOUT_MILLIS, false);
     }
     if (guide.refresh() || ++takenSinceSweep >= TAKEN_UNTIL_SWEEP) {
-      searcher.reorder(); // and drops what was taken
+      reorder(); // and drops what was taken
       takenSinceSweep = 0;
     }
   }
@@ -332,6 +354,7 @@ final class Exploration {
    * A refutation that needs a guessed shape is no refutation: the guess blocks what lies behind.
    */
   private void refuted(Pending pending, List<PathConstraint> path, List<Term> core) {
+    stops.refuted(pending.stack());
     Set<Term> asked = Collections.newSetFromMap(new IdentityHashMap<>());
     for (PathConstraint constraint : path) {
       if (constraint.assumption().isEmpty()) {
@@ -418,7 +441,9 @@ final class Exploration {
   private int fork(State state, int node, List<Alternative> alternatives) {
     SourceSpan where = state.where();
     record.forked(node, where);
-    stops.forked(state.stack());
+    stops.forked(
+        state.stack(),
+        alternatives.stream().anyMatch(each -> each.kind() == Alternative.Kind.BRANCH));
     for (Alternative alternative : alternatives) {
       int child = record.child(node, alternative.constraint());
       switch (alternative.kind()) {
@@ -464,7 +489,12 @@ final class Exploration {
       return; // stays unexplored in the tree; the certificate says why that is all right
     }
     pending.score(guide.score(pending.stack()));
-    searcher.add(pending);
+    (pending.dependsOnAddress() ? afterAddress : searcher).add(pending);
+  }
+
+  private void reorder() {
+    searcher.reorder();
+    afterAddress.reorder();
   }
 
   private void end(State state, int node, PathEnd end) {

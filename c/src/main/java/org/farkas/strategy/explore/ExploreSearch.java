@@ -25,6 +25,7 @@ import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
 import org.farkas.model.Assumption;
 import org.farkas.model.OpenReason;
+import org.farkas.model.Remedy;
 import org.farkas.search.Blocker;
 import org.farkas.search.Candidate;
 import org.farkas.search.StrategyResult;
@@ -371,6 +372,8 @@ public final class ExploreSearch implements Search {
         about.stream()
             .flatMap(round -> round.exploration().unconfirmed(target).stream())
             .filter(blocker -> blocker.reason().kind() == OpenReason.Kind.APPROXIMATION)
+            // Paths that depend on an address are rarely the only ones.
+            .filter(blocker -> blocker.reason().remedy().kind() != Remedy.Kind.NONE)
             .findFirst();
     if (approximation.isPresent() || about.isEmpty()) {
       return approximation;

@@ -35,14 +35,21 @@ final class PathStops {
   private final Set<List<CodePoint>> forks = new HashSet<>();
   private final Map<List<CodePoint>, Stop> stops = new LinkedHashMap<>();
 
+  private List<CodePoint> lastBranch = List.of();
+
   private record Stop(Blocker blocker, int paths) {
     boolean lasting() {
       return paths >= LEAST_PATHS || blocker.reason() instanceof OpenReason.Unsupported;
     }
   }
 
-  /** Notes a place that a path has reached. */
-  void forked(List<CodePoint> stack) {
+  /**
+   * Notes a place that a path has reached.
+   *
+   * @param branches whether other inputs may go on from there
+   */
+  void forked(List<CodePoint> stack, boolean branches) {
+    lastBranch = branches ? stack : List.of();
     if (forks.size() < MAX_PLACES) {
       forks.add(stack);
     }
@@ -50,9 +57,17 @@ final class PathStops {
 
   void stopped(Blocker blocker) {
     if (!blocker.stack().isEmpty() && stops.size() < MAX_PLACES) {
+      // A path that could still branch off here counts only when that branch is refuted.
+      int paths = blocker.stack().equals(lastBranch) ? 0 : 1;
       stops.merge(
-          blocker.stack(), new Stop(blocker, 1), (old, _) -> new Stop(blocker, old.paths() + 1));
+          blocker.stack(),
+          new Stop(blocker, paths),
+          (old, _) -> new Stop(blocker, old.paths() + paths));
     }
+  }
+
+  void refuted(List<CodePoint> stack) {
+    stops.computeIfPresent(stack, (_, old) -> new Stop(old.blocker(), old.paths() + 1));
   }
 
   void faulted(List<CodePoint> stack, PathEnd.Undefined fault) {

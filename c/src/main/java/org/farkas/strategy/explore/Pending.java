@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.farkas.exec.machine.Alternative;
 import org.farkas.exec.machine.State;
 import org.farkas.ir.CodePoint;
+import org.farkas.model.Assumption;
 
 /** A side of a fork that nobody followed yet, or a state that was put aside. */
 final class Pending implements Searcher.Item {
@@ -67,5 +68,19 @@ final class Pending implements Searcher.Item {
 
   void score(double value) {
     score = value;
+  }
+
+  /** Whether the numeric address of an object decides that a path gets here. */
+  boolean dependsOnAddress() {
+    return alternative()
+        .filter(
+            side ->
+                isAddress(side.assumption())
+                    || side.pathCondition().stream().anyMatch(each -> isAddress(each.assumption())))
+        .isPresent();
+  }
+
+  private static boolean isAddress(Optional<Assumption> assumption) {
+    return assumption.filter(each -> each.kind() == Assumption.Kind.ADDRESS).isPresent();
   }
 }

@@ -69,7 +69,7 @@ record Round(
             reach, task.ledger(), target -> focus.map(each -> each.contains(target)).orElse(true));
     UnitEntrance entrance = UnitEntrance.of(task, machine, layout, guess.sharing(), terms, solver);
     Exploration exploration =
-        new Exploration(task, machine, terms, solver, confirmer, guide, entrance);
+        new Exploration(task, machine, terms, solver, confirmer, guide, entrance, guess);
     return new Round(
         guess, layout, merged, focus, reach, guide, machine, entrance, exploration, solver);
   }

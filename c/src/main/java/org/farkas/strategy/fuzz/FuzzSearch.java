@@ -95,12 +95,14 @@ public final class FuzzSearch implements Search {
   }
 
   /** For a function of a large module, whose functions share the cost of the build. */
-  public static FuzzSearch sharingItsBuild(UnitTask task, Confirmer confirmer, SolverStatistics statistics) {
+  public static FuzzSearch sharingItsBuild(
+      UnitTask task, Confirmer confirmer, SolverStatistics statistics) {
     return new FuzzSearch(task, confirmer, statistics, true);
   }
 
-  private FuzzSearch(UnitTask task, Confirmer confirmer, SolverStatistics statistics, boolean sharesBuild) {
- this.sharesBuild = sharesBuild;
+  private FuzzSearch(
+      UnitTask task, Confirmer confirmer, SolverStatistics statistics, boolean sharesBuild) {
+    this.sharesBuild = sharesBuild;
     this.task = task;
     this.confirmer = confirmer;
     this.flipper = new BranchFlipper(task, confirmer, statistics);
@@ -112,7 +114,9 @@ public final class FuzzSearch implements Search {
     if (task.ledger().undecided().size() >= VERY_MANY_TARGETS || linksMuchCode) {
       return -LEAD_MILLIS;
     }
-    return isLarge() || (sharesBuild && task.ledger().undecided().size() >= SEVERAL_TARGETS) ? 0 : JOINS_AFTER_MILLIS;
+    return isLarge() || (sharesBuild && task.ledger().undecided().size() >= SEVERAL_TARGETS)
+        ? 0
+        : JOINS_AFTER_MILLIS;
   }
 
   /** Its preparation is one compilation, whatever the size of the unit's formulas. */

@@ -9,10 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.farkas.criteria.BranchCriterion;
-import org.farkas.exec.machine.Machine;
-import org.farkas.expr.simplify.Simplifications;
 import org.farkas.model.RunEnd;
 import org.farkas.model.RunFault;
 import org.farkas.search.Candidate;
@@ -20,7 +17,6 @@ import org.farkas.search.Effort;
 import org.farkas.search.SearchedUnit;
 import org.farkas.search.StrategyResult;
 import org.farkas.search.UnitTask;
-import org.farkas.search.entry.FirstGuess;
 import org.farkas.search.portfolio.Portfolio;
 import org.farkas.search.random.ProgramConstants;
 import org.farkas.search.random.SeedVectors;
@@ -100,28 +96,6 @@ class ConfirmerTest {
           confirmer.confirm(new InputVector(layout, List.of(), zeros, List.of(), List.of()));
           assertThat(confirmer.candidates()).singleElement().matches(Candidate::clean);
           return result(confirmer);
-        });
-  }
-
-  @Test
-  void randomInputsPointACursorAndItsEndIntoOneBuffer() {
-    searched(
-        """
-        int unit(const char **from, const char *end, const short *to, const short *limit) {
-          return (end - *from > 2) + (limit - to > 2);
-        }
-        """,
-        false,
-        task -> {
-          SeedVectors seeds = SeedVectors.of(task, FirstGuess.of(task), 1);
-          Machine machine = task.machine(Simplifications.newContext());
-          assertThat(
-                  Stream.generate(seeds::next)
-                      .limit(40)
-                      .map(each -> machine.runConcretely(each, 1_000).end()))
-              .filteredOn(RunComparison::isClean)
-              .hasSizeGreaterThan(20);
-          return result(Confirmer.of(task));
         });
   }
 

@@ -80,6 +80,24 @@ class FuzzSearchTest {
   }
 
   @Test
+  void withASharedBuildItWaitsForNoStall() {
+    SearchedUnit.withFuzzer(
+        scratch,
+        HEADERS + MAGIC_FRAME,
+        new BranchCriterion(),
+        20_000,
+        task -> {
+          Confirmer confirmer = Confirmer.of(task);
+          SolverStatistics statistics = new SolverStatistics();
+          FuzzSearch alone = new FuzzSearch(task, confirmer, statistics);
+          assertThat(alone.joinsAfterMillis()).isPositive();
+          assertThat(FuzzSearch.sharingItsBuild(task, confirmer, statistics).joinsAfterMillis())
+              .isZero();
+          return SearchedUnit.result(alone, confirmer, statistics, true);
+        });
+  }
+
+  @Test
   void theSameSeedGivesTheSameTests() {
     assertThat(values(fuzz(MAGIC_FRAME))).isEqualTo(values(fuzz(MAGIC_FRAME)));
   }

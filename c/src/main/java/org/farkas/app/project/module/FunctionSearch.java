@@ -13,7 +13,6 @@ import org.farkas.app.UnitEngine;
 import org.farkas.app.search.PreparedUnits;
 import org.farkas.app.search.ReplacementSearch;
 import org.farkas.app.search.Strategies;
-import org.farkas.search.portfolio.Strategy;
 import org.farkas.base.Budget;
 import org.farkas.base.Category;
 import org.farkas.base.DiagnosticException;
@@ -28,6 +27,7 @@ import org.farkas.model.OpenReason;
 import org.farkas.schedule.Progress;
 import org.farkas.search.Candidate;
 import org.farkas.search.StrategyResult;
+import org.farkas.search.portfolio.Strategy;
 import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
 

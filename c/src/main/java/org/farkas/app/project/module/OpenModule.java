@@ -1,6 +1,5 @@
 package org.farkas.app.project.module;
 
-import org.farkas.source.Language;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -22,6 +21,7 @@ import org.farkas.model.Mutant;
 import org.farkas.model.RunEnd;
 import org.farkas.report.TargetKeys;
 import org.farkas.search.Candidate;
+import org.farkas.source.Language;
 import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public final class OpenModule {
- private static final int MANY_CONDITIONS = 60;
+  private static final int MANY_CONDITIONS = 60;
 
   final String name;
   final ClangEngine engine;
@@ -101,7 +101,8 @@ public final class OpenModule {
 
   /** Whether a second native build pays for the module as a whole. In C++ it takes too long. */
   boolean isLarge() {
-    return !engine.source().language().has(Language.Trait.GENERATED_ENTRIES) && engine.source().conditions().size() >= MANY_CONDITIONS;
+    return !engine.source().language().has(Language.Trait.GENERATED_ENTRIES)
+        && engine.source().conditions().size() >= MANY_CONDITIONS;
   }
 
   /** The functions whose targets a function is searched for, itself included. */
