@@ -188,6 +188,20 @@ public final class ClangEngine implements UnitEngine {
     }
   }
 
+  /**
+   * An engine for other entries, for which the linked files are not read again. It replaces this
+   * one, and its request must {@linkplain SourceRequest#instrumentsLike instrument alike}.
+   */
+  public ClangEngine with(SourceRequest other) {
+    try {
+      return new ClangEngine(
+          other, solvers, scratch, LoadedProgram.of(other.entries(), loaded.frontEnd()));
+    } catch (RuntimeException | Error e) {
+      close();
+      throw e;
+    }
+  }
+
   @Override
   public SourceModel source() {
     return program.source();

@@ -21,13 +21,15 @@ import org.jspecify.annotations.NullMarked;
  * A program with those of its generated entries that compile.
  *
  * @param refused the functions whose entries do not compile, each with the error
- * @param described gives the same program with other summaries of its stubs
+ * @param request with the entries that were chosen
+ * @param frontEnd loads the same files for another request
  */
 @NullMarked
 record LoadedProgram(
     Program program,
     Map<String, DiagnosticException> refused,
-    Function<StubSummaries, Program> described) {
+    EntryRequest request,
+    Function<EntryRequest, Program> frontEnd) {
 
   /** Prepared entries are chosen from the linked program, so one that needs any is built twice. */
   static LoadedProgram of(EntryRequest asked, Function<EntryRequest, Program> frontEnd) {
@@ -42,9 +44,7 @@ record LoadedProgram(
                 .toList();
         EntryRequest complete = request.with(Preparations.of(entries));
         return new LoadedProgram(
-            entries.isEmpty() ? program : frontEnd.apply(complete),
-            refused,
-            stubs -> frontEnd.apply(complete.with(stubs)));
+            entries.isEmpty() ? program : frontEnd.apply(complete), refused, complete, frontEnd);
       } catch (DiagnosticException e) {
         Optional<String> function =
             CallSequence.ownerOfEntryIn(e.diagnostic().message())
@@ -58,7 +58,7 @@ record LoadedProgram(
   }
 
   LoadedProgram with(StubSummaries stubs) {
-    return new LoadedProgram(described.apply(stubs), refused, described);
+    return new LoadedProgram(frontEnd.apply(request.with(stubs)), refused, request, frontEnd);
   }
 
   /** The notes of the front end, and one for each refused function. */

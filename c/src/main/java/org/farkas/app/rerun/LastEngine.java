@@ -3,6 +3,7 @@ package org.farkas.app.rerun;
 import java.util.Optional;
 import org.farkas.app.SourceRequest;
 import org.farkas.app.UnitEngine;
+import org.farkas.app.c.ClangEngine;
 import org.jspecify.annotations.NullMarked;
 
 /** Keeps the last opened file, because the suites of its functions follow each other. */
@@ -19,7 +20,17 @@ public final class LastEngine implements AutoCloseable {
 
   /** An engine that stays open until the next call. */
   UnitEngine open(SourceRequest request) {
-    if (last.filter(open -> open.request().equals(request)).isEmpty()) {
+    Open before = last.orElse(null);
+    if (before != null && before.request().equals(request)) {
+      return before.engine();
+    }
+    if (before != null
+        && before.engine() instanceof ClangEngine linked
+        && !request.others().isEmpty()
+        && before.request().instrumentsLike(request)) {
+      last = Optional.empty(); // it is closed if this fails
+      last = Optional.of(new Open(request, linked.with(request)));
+    } else {
       close();
       last = Optional.of(new Open(request, engines.open(request)));
     }
