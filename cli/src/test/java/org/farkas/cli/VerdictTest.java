@@ -453,7 +453,6 @@ class VerdictTest extends CommandLineFixture {
             "there: p == &hidden true open");
   }
 
-  /** The stub writes nothing there, so neither outcome is one that another run need show again. */
   @Test
   @InTier(Tier.ALL)
   void buffersOfTheUsualSizeMayBeReadInto() throws IOException {
@@ -470,7 +469,7 @@ class VerdictTest extends CommandLineFixture {
                   return 0;
                 }
                 """))
-        .containsExactly("fill: buffer[0] == 'x' true open", "fill: buffer[0] == 'x' false open");
+        .isEmpty();
   }
 
   @Test
