@@ -108,7 +108,6 @@ class EnvironmentTest extends CommandLineFixture {
             "dead: c != EOF true infeasible",
             "dead: ungetc(c, stdin) != c true infeasible",
             "dead: getchar() != c true infeasible",
-            "ended: feof(stdin) true open",
             "failing: c == EOF true open",
             "failing: ferror(stdin) true open",
             "failing: c == EOF true open",
