@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.farkas.base.SourceSpan;
+import org.farkas.source.Preparation;
 import org.farkas.source.PreparedEntry;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
@@ -17,6 +18,10 @@ import org.farkas.testcase.NativeRun;
  */
 public record Finding(
     String kind, SourceSpan where, String message, InputVector inputs, NativeRun run) {
+  public Finding {
+    message = message.replaceAll(Preparation.STORAGE + "\\d+_", "");
+  }
+
   /** The fault, whatever its inputs. */
   public String place() {
     return kind + "@" + where;

@@ -34,7 +34,7 @@ class CallVerdictsTest extends SequenceFixture {
 
   @Test
   void withoutSequencesNothingChanges() throws Exception {
-    assertThat(tests(DEBOUNCE, "debounce")).isEqualTo(1);
+    assertThat(tests(DEBOUNCE, "debounce", "--strategy=explore")).isEqualTo(1);
     assertThat(notCovered("debounce")).containsExactly("++count >= 4 true open");
     assertThat(out.toString()).contains("one call, starting as initialised");
     assertThat(unit("debounce").resolve("certificates")).doesNotExist();

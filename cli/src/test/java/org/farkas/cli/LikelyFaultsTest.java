@@ -29,15 +29,17 @@ class LikelyFaultsTest extends ProjectFixture {
         int path(const char *name) { char p[64] = "/"; strcat(p, name); return p[1]; }
         int get(int x, int *out) { if (x) { if (out) *out = 1; return 1; } *out = 0; return 0; }
         int days(unsigned month) { static const int d[] = {31, 28, 31}; return d[month - 1] > 30 ? 1 : 0; }
+        int page_size(void);
+        int last(void) { static const char page[8]; return page[page_size() - 1] ? 1 : 0; }
         """);
     run("--strengthen=off", "--deterministic", "--format=sarif");
     Map<Integer, Integer> ranks = ranksByLine();
     assertThat(ranks).as(said()).containsAllEntriesOf(Map.of(5, 1, 9, 3, 10, 1, 11, 1, 12, 1));
-    assertThat(ranks).containsEntry(13, 3);
+    assertThat(ranks).containsEntry(13, 3).containsEntry(15, 3);
     assertThat(ranks.getOrDefault(8, 2)).isGreaterThan(1);
     assertThat(said())
         .contains("Faults found", "a.c:5:", "--all-findings")
-        .doesNotContain("a.c:9:");
+        .doesNotContain("a.c:9:", "__storage");
     assertThat(text("farkas-out/report/findings.sarif"))
         .contains("out is NULL")
         .doesNotContain("even %");

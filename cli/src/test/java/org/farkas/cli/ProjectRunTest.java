@@ -180,7 +180,7 @@ class ProjectRunTest extends ProjectFixture {
         """);
 
     for (int i = 0; i < 2; i++) {
-      run("--budget", "1s");
+      run("--budget", "1s", "--all-findings");
       assertThat(out.toString().replaceAll("\\s+", " "))
           .contains("covered only by a direct call of a static function: try a larger --budget")
           .contains("(needs a direct call of a static function)");

@@ -16,6 +16,7 @@ import org.farkas.base.DiagnosticException;
 import org.farkas.frontend.clang.Program;
 import org.farkas.search.Precondition;
 import org.farkas.source.CType;
+import org.farkas.source.CallCounts;
 import org.farkas.source.EntryRequest;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.HandleTypes;
@@ -76,9 +77,7 @@ public final class PreparedEntries {
     }
     PreparedEntries chooser = new PreparedEntries(program, request.preparations().stored());
     List<PreparedEntry> entries = new ArrayList<>();
-    units.forEach(
-        (unit, options) ->
-            entries.addAll(chooser.of(unit, options, request.calls().of(unit.name()) > 1)));
+    units.forEach((unit, options) -> entries.addAll(chooser.of(unit, options, request.calls())));
     return entries;
   }
 
@@ -88,12 +87,15 @@ public final class PreparedEntries {
         && (function.defined() || source.otherFunctions().contains(function.name()));
   }
 
-  private List<PreparedEntry> of(FunctionInfo unit, Preparations.Options options, boolean again) {
+  private List<PreparedEntry> of(
+      FunctionInfo unit, Preparations.Options options, CallCounts counts) {
+    boolean again = counts.of(unit.name()) > 1;
     if (!fitsPrecondition(unit, options.precondition())) {
       return List.of();
     }
     Optional<Preparation> preparation = needed(unit, options);
-    if (preparation.isEmpty() && options.automatic() && calls.contains(unit)) {
+    boolean automatic = options.automatic() && counts.asked(unit.name()) <= 1;
+    if (preparation.isEmpty() && automatic && calls.contains(unit)) {
       preparation = automatic(unit, options);
     }
     if (preparation.isEmpty()) {

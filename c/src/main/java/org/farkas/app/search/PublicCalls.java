@@ -85,12 +85,21 @@ final class PublicCalls {
         api.stream()
             .filter(each -> !isDestructor(each))
             .flatMap(each -> Constructor.of(each).stream())
+            .filter(this::storesItsResult)
             .filter(
                 each ->
                     each.type().complete()
                         ? !each.form().inPlace() || fitsInPlace(each.type())
                         : !each.function().defined())
             .toList();
+  }
+
+  /** A parameter like {@code struct item **items} may as well be an array that is only read. */
+  private boolean storesItsResult(Constructor each) {
+    return each.form() != Constructor.Form.STORES_POINTER
+        || !each.type().complete()
+        || (each.function().passedAsWritten()
+            && writes.through(each.function().name(), each.position()));
   }
 
   private static boolean fitsInPlace(CType.Record type) {

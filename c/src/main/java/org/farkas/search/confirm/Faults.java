@@ -23,6 +23,7 @@ import org.farkas.search.Finding;
 import org.farkas.search.RequiredPrecondition;
 import org.farkas.search.SuspectPointers;
 import org.farkas.search.UnitTask;
+import org.farkas.source.CType;
 import org.farkas.source.CallSequence;
 import org.farkas.source.Postcondition;
 import org.farkas.testcase.InputVector;
@@ -140,7 +141,7 @@ public final class Faults {
   private void find(
       String kind, SourceSpan where, String message, InputVector inputs, NativeRun run) {
     String fault = kind + "@" + where;
-    if (findings.containsKey(fault)) {
+    if (findings.containsKey(fault) || overrunsHandleVariable(message, inputs)) {
       return;
     }
     Optional<String> shared =
@@ -179,6 +180,13 @@ public final class Faults {
     }
     findings.put(
         fault, new Finding(kind, where, CallSequence.withoutNumbers(message), inputs, run));
+  }
+
+  /** A function that takes the address of a handle may expect an array of handles. */
+  private static boolean overrunsHandleVariable(String message, InputVector inputs) {
+    return inputs.layout().objects().stream()
+        .filter(each -> each.isBlank() && each.elementType() instanceof CType.Pointer)
+        .anyMatch(each -> message.startsWith(each.name() + ", which has"));
   }
 
   /** Notes that callers must avoid a fault, once per input. */

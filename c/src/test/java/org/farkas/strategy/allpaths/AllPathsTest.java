@@ -601,7 +601,7 @@ class AllPathsTest {
         "s[8] == 'x' ? 1 : 2 | string capacity",
         "list->next && list->next->next && list->next->next->next && list->v ? 1 : 2 | pointer"
             + " depth",
-        "get(got) > 0 && got[0] > 5 ? 1 : 2 | get",
+        "get(0, got) > 0 && got[0] > 5 ? 1 : 2 | get",
       })
   void aBoundThatMayHidePathsIsNamed(String result, String bound) {
     PathsFound found =
@@ -609,7 +609,7 @@ class AllPathsTest {
             """
             #include <string.h>
             struct node { int v; struct node *next; };
-            extern int get(void *);
+            extern int get(int, ...);
             int unit(const char *s, const struct node *list)
             {
                 int got[1] = {0};

@@ -21,7 +21,7 @@ import org.jspecify.annotations.NullMarked;
 /** Tells whether a fault depends on variables or structures that its test assigns. */
 @NullMarked
 final class AssumedState {
-  private static final long MAX_INSTRUCTIONS = 1_000_000;
+  static final long MAX_INSTRUCTIONS = 1_000_000;
 
   private AssumedState() {}
 

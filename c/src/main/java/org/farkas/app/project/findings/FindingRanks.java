@@ -3,10 +3,9 @@ package org.farkas.app.project.findings;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.farkas.app.c.ClangEngine;
 import org.farkas.app.generate.InputListing;
@@ -24,8 +23,6 @@ import org.farkas.source.Postcondition;
 import org.farkas.source.Preparation;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
-import org.farkas.testcase.StubCall;
-import org.farkas.testcase.StubNames;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -42,15 +39,16 @@ public final class FindingRanks {
 
   private final ClangEngine engine;
   private final Machine machine;
-  private final Predicate<Finding> withRealCallees;
+  private final Function<Finding, Optional<Boolean>> withRealCallees;
   private final Map<Finding, Rank> ranks = new HashMap<>();
 
   /**
    * Prepares the ranks of one program.
    *
-   * @param withRealCallees whether a fault also occurs with the functions that its stubs replace
+   * @param withRealCallees whether a fault also occurs with the functions that its stubs replace;
+   *     empty if the project defines none of them
    */
-  public FindingRanks(ClangEngine engine, Predicate<Finding> withRealCallees) {
+  public FindingRanks(ClangEngine engine, Function<Finding, Optional<Boolean>> withRealCallees) {
     this.engine = engine;
     this.machine = engine.machine();
     this.withRealCallees = withRealCallees;
@@ -78,12 +76,8 @@ public final class FindingRanks {
       return Rank.INPUT;
     }
     Rank rank = ofCalls(finding, unit);
-    if (calledStubs(finding).isEmpty()) {
-      return rank;
-    }
-    return (rank == Rank.FAULT ? withRealCallees.test(finding) : !needsStubResults(finding))
-        ? rank
-        : Rank.STUB;
+    Optional<Boolean> real = rank == Rank.FAULT ? withRealCallees.apply(finding) : Optional.empty();
+    return real.orElseGet(() -> !AssumedStubs.areNeededBy(finding, machine)) ? rank : Rank.STUB;
   }
 
   private Rank ofCalls(Finding finding, FunctionInfo unit) {
@@ -111,33 +105,6 @@ public final class FindingRanks {
                         each ->
                             each instanceof Preparation.Handle
                                 && !each.equals(step.builds().get())));
-  }
-
-  /** The functions whose stubs its run calls, or has planned results for. */
-  public static Set<String> calledStubs(Finding finding) {
-    return Stream.concat(
-            finding.run().stubCalls().entrySet().stream()
-                .filter(each -> each.getValue() > 0)
-                .map(Map.Entry::getKey),
-            finding.inputs().stubCalls().stream().map(StubCall::function))
-        .collect(Collectors.toSet());
-  }
-
-  /** Whether a stub has to return or write a number other than zero, or a divisor of zero. */
-  public static boolean needsStubResults(Finding finding) {
-    InputVector inputs = finding.inputs();
-    return finding.kind().equals(UndefinedKind.DIVISION_BY_ZERO.label())
-        || inputs.dynamicObjects().stream()
-            .filter(each -> !isCallback(each))
-            .map(each -> inputs.values().get(each.id()))
-            .anyMatch(
-                value -> IntStream.range(0, value.sizeBytes()).anyMatch(i -> value.byteAt(i) != 0));
-  }
-
-  /** A function that the caller passes, such as one that compares keys, may return 1 or -1. */
-  private static boolean isCallback(InputObject object) {
-    return object.origin() instanceof InputObject.StubResult result
-        && StubNames.isPointerStub(result.function());
   }
 
   /** A size that wraps before an allocation gives a block that is too small. */

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.farkas.exec.library.LengthNames;
 import org.farkas.exec.machine.Machine;
+import org.farkas.exec.semantics.UndefinedKind;
 import org.farkas.search.Finding;
 import org.farkas.search.shrink.PlainValues;
 import org.farkas.source.CType;
@@ -35,11 +36,12 @@ final class InvalidArguments {
 
   /**
    * Whether another value avoids the fault, although no decision before the fault looks at it. Such
-   * an index, divisor or shift has a precondition. The length of data is different: it comes from
+   * an index or shift has a precondition. Divisors and lengths are different: they often come from
    * outside, and must be checked.
    */
   private static boolean isUnchecked(Finding finding, InputObject argument, Machine machine) {
-    if (argument.sizeBytes() > Long.BYTES
+    if (finding.kind().equals(UndefinedKind.DIVISION_BY_ZERO.label())
+        || argument.sizeBytes() > Long.BYTES
         || PreparedInputs.withoutValue(finding.inputs()).contains(argument.id())
         || (LengthNames.isLength(argument.name()) && number(finding, argument) > 0)) {
       return false;

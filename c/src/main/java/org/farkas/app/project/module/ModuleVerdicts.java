@@ -35,7 +35,7 @@ final class ModuleVerdicts {
   ModuleVerdicts(OpenModule module, SequencedMap<String, FunctionSearch> searches, Budget whole) {
     this.module = module;
     this.searches = searches;
-    this.ranks = new FindingRanks(module.engine, new RealCalleeCheck(module, whole));
+    this.ranks = new FindingRanks(module.engine, new RealCalleeCheck(module, whole)::confirms);
   }
 
   /**

@@ -4,12 +4,13 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.UnitEngine;
 import org.farkas.app.c.ClangEngine;
+import org.farkas.app.project.findings.AssumedStubs;
 import org.farkas.app.project.findings.FindingRanks;
 import org.farkas.base.Budget;
 import org.farkas.base.DebugLog;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.NullMarked;
  * them, and searches the fault's function once more. Not thread-safe.
  */
 @NullMarked
-final class RealCalleeCheck implements Predicate<Finding> {
+final class RealCalleeCheck {
   private static final long MILLIS = 1_200;
 
   /** The faults of further functions keep a lower rank. */
@@ -45,10 +46,10 @@ final class RealCalleeCheck implements Predicate<Finding> {
     this.whole = whole;
   }
 
-  @Override
-  public boolean test(Finding finding) {
-    if (Collections.disjoint(FindingRanks.calledStubs(finding), module.callees.defined())) {
-      return !FindingRanks.needsStubResults(finding);
+  /** Empty if the project defines none of the stubs that its test calls. */
+  Optional<Boolean> confirms(Finding finding) {
+    if (Collections.disjoint(AssumedStubs.calledStubs(finding), module.callees.defined())) {
+      return Optional.empty();
     }
     String function = SuiteSelection.functionOf(finding.inputs());
     if (!places.containsKey(function) && places.size() < MAX_FUNCTIONS) {
@@ -56,11 +57,11 @@ final class RealCalleeCheck implements Predicate<Finding> {
           function,
           module
               .callees
-              .linked(FindingRanks.calledStubs(finding), reached(finding))
+              .linked(AssumedStubs.calledStubs(finding), reached(finding))
               .map(each -> search(each, function, finding))
               .orElse(Set.of()));
     }
-    return places.getOrDefault(function, Set.of()).contains(finding.place());
+    return Optional.of(places.getOrDefault(function, Set.of()).contains(finding.place()));
   }
 
   /** All that the test of a finding may call, also to build its state. */
@@ -79,7 +80,7 @@ final class RealCalleeCheck implements Predicate<Finding> {
           new UnitEngine.Simplification(_ -> Set.of(), whole.ofWork(MILLIS));
       UnitEngine.Task task =
           new UnitEngine.Task(function, ledger, options, budget, ofFindings, Progress.NONE);
-      FindingRanks ranks = new FindingRanks(linked, each -> !FindingRanks.needsStubResults(each));
+      FindingRanks ranks = new FindingRanks(linked, _ -> Optional.empty());
       return linked
           .search(task.with(withoutStubs(known.inputs(), linked)))
           .result()
