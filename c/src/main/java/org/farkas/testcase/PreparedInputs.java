@@ -52,6 +52,23 @@ public final class PreparedInputs {
     return ids;
   }
 
+  /** How often a step makes its call. */
+  public static long times(InputVector inputs, Preparation.Step step) {
+    return step.times().map(each -> control(inputs, each)).orElse(1L);
+  }
+
+  /** The call that a step makes, if any. */
+  public static Optional<Preparation.Call> callOf(InputVector inputs, Preparation.Step step) {
+    long choice = step.choice().map(each -> control(inputs, each)).orElse(0L);
+    return times(inputs, step) == 0 || choice >= step.calls().size()
+        ? Optional.empty()
+        : Optional.of(step.calls().get((int) choice));
+  }
+
+  private static long control(InputVector inputs, Preparation.Input input) {
+    return inputs.values().get(input.index()).bits(0, Short.SIZE);
+  }
+
   /** An input's path without the marks that keep it apart from the user's names. */
   public static String label(InputVector inputs, String path) {
     Optional<PreparedEntry> entry = PreparedEntry.named(inputs.layout().function());

@@ -41,6 +41,39 @@ class PublicStatesTest extends ProjectFixture {
   }
 
   @Test
+  void aChangeInsideAnAllocatedStructureIsReported() throws Exception {
+    file(
+        "s.c",
+        """
+        #include <stdlib.h>
+        struct st { int n; };
+        struct st *st_new(void) { return calloc(1, sizeof(struct st)); }
+        void st_push(struct st *s) { s->n += 1; }
+        """);
+    assertThat(run("--strengthen=off", "--deterministic")).as(said()).isZero();
+    edit("s.c", "+= 1", "+= 2");
+    assertThat(run("--strengthen=off", "--deterministic")).as(said()).isOne();
+    assertThat(said()).contains("Changed behaviour", "test_st_push");
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void aSetUpCallMayReachWhatTheFunctionCannot() throws Exception {
+    file(
+        "s.c",
+        """
+        struct st { int n; };
+        static void grow(struct st *s, int by) { if (by > 0) s->n++; }
+        void st_init(struct st *s) { s->n = 0; }
+        int st_full(struct st *s) { grow(s, 0); return s->n == 2 ? 1 : 0; }
+        void st_add(struct st *s) { grow(s, 1); }
+        """);
+    assertThat(run("--strengthen=off", "--deterministic")).as(said()).isZero();
+    assertThat(project().at("/targets/infeasible").asInt()).isZero();
+    assertThat(text("farkas-out/tests/test_s.c")).contains("st_add(&s);");
+  }
+
+  @Test
   @InTier(Tier.ALL)
   void storedSequencesShowAnEditThatWouldChangeTheChoiceOfCalls() throws Exception {
     file("list.c", LIST);

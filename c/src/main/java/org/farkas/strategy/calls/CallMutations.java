@@ -90,7 +90,10 @@ final class CallMutations {
   InputVector mutated(InputVector inputs) {
     List<Step> steps = preparation.steps();
     Step step = steps.get(random.nextInt(steps.size()));
-    Call call = random.nextBoolean() ? preparation.last() : callOf(inputs, step).orElse(null);
+    Call call =
+        random.nextBoolean()
+            ? preparation.last()
+            : PreparedInputs.callOf(inputs, step).orElse(null);
     int choice = random.nextInt(10);
     if (choice < 3 || call == null) {
       return chosen(inputs, step);
@@ -166,28 +169,13 @@ final class CallMutations {
     return inputs.withValues(values);
   }
 
-  static long times(InputVector inputs, Step step) {
-    return step.times().map(each -> number(inputs, each)).orElse(1L);
-  }
-
   static InputVector withTimes(InputVector inputs, Step step, long times) {
     return step.times().map(each -> withNumber(inputs, each, times)).orElse(inputs);
-  }
-
-  private static long number(InputVector inputs, Input control) {
-    return inputs.values().get(control.index()).bits(0, Short.SIZE);
   }
 
   private static InputVector withNumber(InputVector inputs, Input control, long number) {
     return inputs.withValue(
         control.index(), inputs.values().get(control.index()).withBits(0, Short.SIZE, number));
-  }
-
-  private static Optional<Call> callOf(InputVector inputs, Step step) {
-    long choice = step.choice().map(each -> number(inputs, each)).orElse(0L);
-    return times(inputs, step) == 0 || choice >= step.calls().size()
-        ? Optional.empty()
-        : Optional.of(step.calls().get((int) choice));
   }
 
   /** A step with a new call. The first functions insert, and are chosen more often. */

@@ -25,6 +25,7 @@ import org.farkas.source.PreparedEntry;
 import org.farkas.testcase.ContractWalk;
 import org.farkas.testcase.InputVector;
 import org.farkas.testcase.NativeRun;
+import org.farkas.testcase.PreparedInputs;
 import org.farkas.trace.Trace;
 import org.jspecify.annotations.NullMarked;
 
@@ -266,7 +267,7 @@ public final class CallSearch {
   private InputVector shortened(InputVector given, Predicate<Machine.Course> good) {
     InputVector inputs = given;
     for (Preparation.Step step : preparation.steps().reversed()) {
-      long times = step.times().isPresent() ? CallMutations.times(inputs, step) : 0;
+      long times = step.times().isPresent() ? PreparedInputs.times(inputs, step) : 0;
       for (long fewer = 0; fewer < times; fewer = Math.max(fewer + 1, 2 * fewer)) {
         InputVector shorter = CallMutations.withTimes(inputs, step, fewer);
         if (good.test(course(shorter))) {

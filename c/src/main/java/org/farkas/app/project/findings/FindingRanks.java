@@ -23,6 +23,8 @@ import org.farkas.source.Postcondition;
 import org.farkas.source.Preparation;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
+import org.farkas.testcase.PointerTarget;
+import org.farkas.testcase.PreparedInputs;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -90,7 +92,23 @@ public final class FindingRanks {
     if (AssumedState.isNeededBy(finding, machine)) {
       return Rank.STATE;
     }
-    return usesDependentHandle(finding) ? Rank.ORDER : Rank.FAULT;
+    return usesDependentHandle(finding) || givesOnePointerTwice(finding) ? Rank.ORDER : Rank.FAULT;
+  }
+
+  /** A container that owns its elements frees one twice if a repeated call inserts it twice. */
+  private boolean givesOnePointerTwice(Finding finding) {
+    return Stream.of(UndefinedKind.DOUBLE_FREE, UndefinedKind.USE_AFTER_FREE)
+            .anyMatch(each -> each.label().equals(finding.kind()))
+        && Preparation.named(finding.inputs().layout().function(), engine.source()).stream()
+            .flatMap(each -> each.steps().stream())
+            .filter(step -> PreparedInputs.times(finding.inputs(), step) > 1)
+            .flatMap(step -> PreparedInputs.callOf(finding.inputs(), step).stream())
+            .flatMap(call -> call.inputIndices().stream())
+            .anyMatch(
+                id ->
+                    id >= 0
+                        && finding.inputs().values().get(id).pointers().values().stream()
+                            .anyMatch(PointerTarget.Into.class::isInstance));
   }
 
   /** An iterator or a node is valid only after some calls, and until others. */

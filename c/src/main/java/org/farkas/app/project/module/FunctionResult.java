@@ -1,5 +1,6 @@
 package org.farkas.app.project.module;
 
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import org.farkas.search.Finding;
 import org.farkas.search.ReplayMismatch;
 import org.farkas.search.RequiredPrecondition;
 import org.farkas.search.StrategyResult;
+import org.farkas.source.PreparedEntry;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -60,6 +62,36 @@ record FunctionResult(
             ledger.markInfeasible(target, proof.certificate(), proof.assumptions());
           }
         });
+  }
+
+  /**
+   * The same without proofs of what its call sequences cover. Their earlier calls may reach a part
+   * of a helper that the function itself cannot.
+   *
+   * @param scope without any credit
+   */
+  FunctionResult withoutProofsOfSequences(Ledger scope) {
+    Ledger ledger = scope.fresh();
+    tests.stream()
+        .filter(test -> PreparedEntry.isEntry(test.inputs().layout().function()))
+        .forEach(test -> test.creditTo(ledger));
+    Map<Target, Verdict> kept = new HashMap<>(verdicts);
+    Set<String> covered = new HashSet<>();
+    verdicts.forEach(
+        (target, verdict) -> {
+          if (verdict instanceof Verdict.Infeasible && ledger.covered(target)) {
+            kept.remove(target);
+            covered.add(target.id());
+          }
+        });
+    List<Certificate> left =
+        certificates.stream()
+            .map(each -> each.without(covered))
+            .filter(each -> !each.claims().isEmpty())
+            .toList();
+    return covered.isEmpty()
+        ? this
+        : new FunctionResult(tests, findings, preconditions, mismatches, left, kept, progress);
   }
 
   FunctionResult finished() {

@@ -317,7 +317,8 @@ final class FunctionSearch implements SearchPasses.Unit {
     return ledger;
   }
 
-  private void adopt(FunctionResult next) {
+  private void adopt(FunctionResult found) {
+    FunctionResult next = found.withoutProofsOfSequences(scope);
     // A target that only a faulting test reaches stays wanted: a longer pass may find a clean one.
     Ledger ledger = credited(next.tests().stream().filter(Candidate::clean).toList());
     next.addProofsTo(ledger);

@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -76,6 +77,7 @@ final class FunctionStore {
   private Optional<FunctionResult> written = Optional.empty();
 
   private Map<String, List<String>> writtenCalls = Map.of();
+  private final Map<InputVector, List<String>> heapLines = new IdentityHashMap<>();
 
   FunctionStore(
       OpenModule module, String function, GenerateOptions options, Ledger scope, boolean accept) {
@@ -307,12 +309,17 @@ final class FunctionStore {
     if (module.engine.source().language().has(Language.Trait.GENERATED_ENTRIES)) {
       writtenCalls.put(ENTRY_PLAN, entryPlan());
     }
+    StoredHeap heap = new StoredHeap(module.engine);
     for (SuitePlan.PlannedTest planned : plan.tests()) {
       Candidate test = result.tests().get(planned.test());
       if (test.clean() && test.run().end().kind() == RunEnd.Kind.RETURNED) {
         boolean any = test.run().stubCalls().values().stream().anyMatch(count -> count > 0);
         writtenCalls.put(
             planned.name(), any ? StoredBehaviour.calls(module.engine, test.inputs()) : List.of());
+        List<String> blocks = heapLines.computeIfAbsent(test.inputs(), heap::lines);
+        if (!blocks.isEmpty()) {
+          writtenCalls.put(StoredHeap.key(planned.name()), blocks);
+        }
       }
     }
   }

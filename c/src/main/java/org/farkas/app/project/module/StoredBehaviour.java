@@ -33,7 +33,7 @@ final class StoredBehaviour {
   /**
    * The differences.
    *
-   * @param calls by test, the stub calls that it made
+   * @param calls by test, the stub calls that it made, and its {@link StoredHeap}
    */
   static List<ModuleReport.Change> changes(
       ClangEngine engine,
@@ -41,11 +41,22 @@ final class StoredBehaviour {
       Map<String, List<String>> calls,
       AssertedCalls asserted) {
     List<ModuleReport.Change> changes = new ArrayList<>();
+    StoredHeap heap = new StoredHeap(engine);
     try (NativeRunner runner = engine.runner()) {
       for (StoredTest test : suite.tests()) {
-        differences(engine, test, Optional.ofNullable(calls.get(test.id())), asserted, runner)
-            .forEach(
-                each -> changes.add(new ModuleReport.Change(suite.function(), test.id(), each)));
+        List<String> found =
+            differences(engine, test, Optional.ofNullable(calls.get(test.id())), asserted, runner);
+        List<String> blocks = calls.get(StoredHeap.key(test.id()));
+        if (found.isEmpty() && blocks != null) {
+          found =
+              ChangedBehaviour.fitted(test, engine.source())
+                  .inputs()
+                  .flatMap(each -> heap.difference(blocks, each))
+                  .stream()
+                  .toList();
+        }
+        found.forEach(
+            each -> changes.add(new ModuleReport.Change(suite.function(), test.id(), each)));
       }
     }
     return changes;
