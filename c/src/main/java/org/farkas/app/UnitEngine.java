@@ -231,8 +231,15 @@ public interface UnitEngine extends AutoCloseable {
    *
    * @param kept their numbers, by what was found
    * @param budget of this step, beside that of the search
+   * @param explainsPairs whether the task's ledger is reported, and so is to say why a condition
+   *     has no unique-cause pair
    */
-  record Simplification(Function<StrategyResult, Set<Integer>> kept, Budget budget) {}
+  record Simplification(
+      Function<StrategyResult, Set<Integer>> kept, Budget budget, boolean explainsPairs) {
+    public Simplification(Function<StrategyResult, Set<Integer>> kept, Budget budget) {
+      this(kept, budget, false);
+    }
+  }
 
   /**
    * What a search found.

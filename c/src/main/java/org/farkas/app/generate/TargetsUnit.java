@@ -113,7 +113,8 @@ final class TargetsUnit implements UnitOutcome {
                           options.work().coverBudget(unit.whole())));
               return testsToSimplify(planned.getFirst(), stored);
             },
-            simplificationBudget(options.work(), unit.whole()));
+            simplificationBudget(options.work(), unit.whole()),
+            true);
     UnitEngine.Task task =
         new UnitEngine.Task(
             function,

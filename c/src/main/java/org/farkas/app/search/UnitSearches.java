@@ -86,7 +86,9 @@ public final class UnitSearches {
     }
     Routes routes = Routes.of(entries);
     StrategyResult found = routes.search(direct, this::strategy);
-    explainMissingPairs(found);
+    if (task.simplification().explainsPairs()) {
+      explainMissingPairs(found);
+    }
     StrategyResult result = simplified(routes, found);
     return new UnitEngine.Outcome(
         result,

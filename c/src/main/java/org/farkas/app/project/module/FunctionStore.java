@@ -77,7 +77,7 @@ final class FunctionStore {
   private Optional<FunctionResult> written = Optional.empty();
 
   private Map<String, List<String>> writtenCalls = Map.of();
-  private final Map<InputVector, List<String>> heapLines = new IdentityHashMap<>();
+  private final IdentityHashMap<InputVector, List<String>> heapLines = new IdentityHashMap<>();
 
   FunctionStore(
       OpenModule module, String function, GenerateOptions options, Ledger scope, boolean accept) {
