@@ -134,7 +134,7 @@ final class PreparedRounds {
     Confirmer faults = Confirmer.ofFaults(task.withoutProgress());
     directSeeds().forEach(faults::confirmFault);
     gathered.add(faults);
-    tryCalls(entry, account(), budget, 2 * SHORT_PATIENCE);
+    tryCalls(entry, account(), Route.share(budget, 3, 4), 2 * SHORT_PATIENCE);
     return false;
   }
 

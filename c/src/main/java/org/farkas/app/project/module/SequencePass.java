@@ -10,6 +10,7 @@ import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
 import org.farkas.job.project.SearchTime;
 import org.farkas.search.Candidate;
+import org.farkas.search.confirm.Faults;
 import org.farkas.source.Preparation;
 import org.farkas.source.PreparedEntry;
 import org.farkas.testcase.InputVector;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.NullMarked;
 final class SequencePass {
   private static final int DIVISOR = 8;
   private static final long MILLIS_PER_TARGET = 100;
-  private static final long LEAST_MILLIS = 250;
+  private static final long LEAST_MILLIS = 300;
   private static final long MOST_MILLIS = 1_500;
 
   private SequencePass() {}
@@ -37,12 +38,17 @@ final class SequencePass {
     return any ? millis / DIVISOR : 0;
   }
 
-  /** Functions with open targets go first. Returns the core time that the pass took. */
+  /**
+   * Functions with such faults go first, then those with open targets. Returns the core time that
+   * the pass took.
+   */
   static long run(List<FunctionSearch> searches, SearchTime time, long coreMillis) {
     List<FunctionSearch> wanting =
         searches.stream()
             .filter(each -> !each.wantedSequences().isEmpty())
-            .sorted(Comparator.comparingInt(each -> -each.wanted()))
+            .sorted(
+                Comparator.comparing((FunctionSearch each) -> !hasAssignedFault(each.result()))
+                    .thenComparingInt(each -> -each.wanted()))
             .toList();
     long even = coreMillis / Math.max(1, wanting.size());
     AtomicLong used = new AtomicLong();
@@ -68,12 +74,17 @@ final class SequencePass {
   static List<Target> targets(
       Preparation entry, FunctionResult result, Ledger scope, List<Target> open) {
     Set<Target> wanted = new HashSet<>(open);
-    if (!entry.handles().isEmpty()
-        || result.findings().stream().anyMatch(each -> !isSequence(each.inputs()))) {
+    if (!entry.handles().isEmpty() || hasAssignedFault(result)) {
       wanted.addAll(coveredBy(result, false, scope));
       wanted.removeAll(coveredBy(result, true, scope));
     }
     return scope.targets().stream().filter(wanted::contains).toList();
+  }
+
+  private static boolean hasAssignedFault(FunctionResult result) {
+    return result.findings().stream()
+        .anyMatch(
+            each -> !isSequence(each.inputs()) && !each.kind().equals(Faults.FAILING_ASSERTION));
   }
 
   private static Set<Target> coveredBy(FunctionResult result, boolean sequences, Ledger scope) {
