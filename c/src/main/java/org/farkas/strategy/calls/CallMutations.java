@@ -89,6 +89,9 @@ final class CallMutations {
   /** One small change. */
   InputVector mutated(InputVector inputs) {
     List<Step> steps = preparation.steps();
+    if (steps.isEmpty()) {
+      return withArguments(inputs, preparation.last()); // the unit is the setup function
+    }
     Step step = steps.get(random.nextInt(steps.size()));
     Call call =
         random.nextBoolean()
