@@ -1,6 +1,10 @@
 package org.farkas.frontend.clang.ast;
 
 import static org.bytedeco.llvm.global.clang.*;
+import static org.bytedeco.llvm.global.clang.CXCursor_InitListExpr;
+import static org.bytedeco.llvm.global.clang.CXType_ConstantArray;
+import static org.bytedeco.llvm.global.clang.CXType_Invalid;
+import static org.bytedeco.llvm.global.clang.CXType_Record;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -192,6 +196,11 @@ public final class AstNode {
   }
 
   private <T> Optional<T> folded(Function<CXEvalResult, Optional<T>> reader) {
+    // libclang crashes on some lists as they are written, such as {{1}}; none is a number.
+    int type = kind() == CXCursor_InitListExpr ? canonicalTypeKind() : CXType_Invalid;
+    if (type == CXType_ConstantArray || type == CXType_Record) {
+      return Optional.empty();
+    }
     CXEvalResult result = clang_Cursor_Evaluate(cursor);
     if (result == null || result.isNull()) {
       return Optional.empty();

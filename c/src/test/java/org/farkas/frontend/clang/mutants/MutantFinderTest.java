@@ -68,6 +68,13 @@ class MutantFinderTest {
   }
 
   @Test
+  void nestedListsThatLeaveElementsOutAreRead() throws IOException {
+    String text = "int f(int i) { struct { int x[3]; } s = {{7}}; return s.x[i]; }";
+
+    assertThat(mutants("a.c", text)).contains("7 replaced by 8");
+  }
+
+  @Test
   void descriptionsKeepTheGroupingAndOnlyLiveInitialisersHaveMutants() throws IOException {
     assertThat(
             mutants(
