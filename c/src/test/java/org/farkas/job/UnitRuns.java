@@ -21,6 +21,7 @@ public final class UnitRuns {
         false,
         List.of(),
         List.of(),
+        Optional.empty(),
         Optional.empty());
   }
 }

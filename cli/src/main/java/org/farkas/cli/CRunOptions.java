@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -55,7 +56,7 @@ record CRunOptions(
    */
   private List<String> functions() {
     Settings given = configuration.given();
-    if (given.has(Options.FUNCTION) || given.get(Options.ALL)) {
+    if (given.has(Options.FUNCTION) || given.get(Options.ALL) || given.get(Options.EXISTING)) {
       return given.all(Options.FUNCTION);
     }
     Path beside = path.resolveSibling(ConfigurationFile.NAME);
@@ -156,7 +157,8 @@ record CRunOptions(
         general,
         settings.sections(options),
         settings.fingerprints(general.criterion()),
-        settings.fixedBudgets());
+        settings.fixedBudgets(),
+        Optional.empty());
   }
 
   /** One program serves all functions of a file, so it has what the options of any need. */

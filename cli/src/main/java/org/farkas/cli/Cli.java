@@ -64,6 +64,7 @@ final class Cli {
   static CommandLine program(Session session) {
     CommandLine program = new CommandLine(new FarkasCommand());
     program.addSubcommand(new GenerateCommand(session));
+    program.addSubcommand(new MeasureCommand(session));
     program.addSubcommand(new ListCommand(session));
     program.addSubcommand(new ReportCommand(session));
     program.addSubcommand(new ExplainCommand(session));
@@ -98,6 +99,7 @@ final class Cli {
       Platform.current().requireSupported();
       return switch (chosen.getCommandSpec().userObject()) {
         case GenerateCommand generate -> generate.call();
+        case MeasureCommand measure -> measure.call();
         case ReportCommand report ->
             OutputLock.holding(FileArguments.path(report.results.folder), report::call);
         case ExplainCommand explain -> explain.call();

@@ -31,6 +31,7 @@ final class FarkasCommand implements Callable<ExitStatus> {
     throw DiagnosticException.user(
         "no-command",
         "no command given",
-        "use generate, report, explain, list, replay, certify or doctor; see farkas --help");
+        "use generate, measure, report, explain, list, replay, certify or doctor; see farkas"
+            + " --help");
   }
 }

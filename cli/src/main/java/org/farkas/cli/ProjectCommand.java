@@ -114,7 +114,8 @@ final class ProjectCommand {
             options.criterion(), SparkArguments.cluster(configuration, console));
     ProjectJob.Outcome outcome;
     Optional<String> advice;
-    try (CProject files = new CProject(options.selection(), project, this::module, console)) {
+    try (CProject files =
+        new CProject(options.selection(), project, this::module, console, session.budget())) {
       outcome = files.run(session.budget());
       advice = files.advice();
     }

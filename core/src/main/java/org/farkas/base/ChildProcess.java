@@ -60,6 +60,15 @@ public final class ChildProcess {
     return process;
   }
 
+  /** Kills a process that has its own session, and all that it has left running there. */
+  public static void killGroup(Process process) throws IOException {
+    if (process.isAlive()) {
+      kill(process, "the end of its time");
+    }
+    List<String> command = List.of("/bin/sh", "-c", "kill -s KILL -- -" + process.pid());
+    start(builder(command).redirectError(ProcessBuilder.Redirect.DISCARD)).onExit().join();
+  }
+
   private static String commandLine(ProcessBuilder builder) {
     return String.join(" ", builder.command())
         + (builder.directory() == null ? "" : " (in " + builder.directory() + ")");

@@ -29,6 +29,7 @@ import org.farkas.model.DecisionModel;
 import org.farkas.model.Mutant;
 import org.farkas.model.OpenReason;
 import org.farkas.trace.DecisionRow;
+import org.farkas.trace.ExistingCoverage;
 import org.farkas.trace.Observations;
 import org.farkas.trace.Trace;
 import org.farkas.trace.TraceReader;
@@ -69,6 +70,11 @@ public final class Ledger {
   private final Set<String> coveredPairs = new HashSet<>();
 
   private int coveredCount;
+
+  /** Present if the targets are those that existing tests leave. */
+  private Optional<CoverageGap> gap = Optional.empty();
+
+  private final SequencedMap<Integer, String> existingNames = new LinkedHashMap<>();
 
   /** Searches ask for it at every step; empty once something was decided. */
   private Optional<List<Target>> undecided = Optional.empty();
@@ -131,13 +137,14 @@ public final class Ledger {
   /** An account of the same targets in which nothing is covered or decided. */
   public Ledger fresh() {
     return new Ledger(
-        source,
-        targets.stream().filter(target -> !auxiliary.contains(target)).toList(),
-        targets.stream().filter(auxiliary::contains).toList(),
-        pairs,
-        mutants,
-        criteria,
-        trees);
+            source,
+            targets.stream().filter(target -> !auxiliary.contains(target)).toList(),
+            targets.stream().filter(auxiliary::contains).toList(),
+            pairs,
+            mutants,
+            criteria,
+            trees)
+        .within(gap);
   }
 
   /** A fresh account of some of the targets, and of the pairs in their functions. */
@@ -148,13 +155,68 @@ public final class Ledger {
             .map(Target::function)
             .collect(Collectors.toSet());
     return new Ledger(
-        source,
-        wanted.stream().filter(target -> !auxiliary.contains(target)).toList(),
-        wanted.stream().filter(auxiliary::contains).toList(),
-        pairs.stream().filter(pair -> functions.contains(pair.function())).toList(),
-        mutants,
-        criteria,
-        trees);
+            source,
+            wanted.stream().filter(target -> !auxiliary.contains(target)).toList(),
+            wanted.stream().filter(auxiliary::contains).toList(),
+            pairs.stream().filter(pair -> functions.contains(pair.function())).toList(),
+            mutants,
+            criteria,
+            trees)
+        .within(gap);
+  }
+
+  private Ledger within(Optional<CoverageGap> left) {
+    gap = left;
+    return this;
+  }
+
+  /** A fresh account of the targets and pairs that existing tests do not cover. */
+  public Ledger without(ExistingCoverage existing) {
+    Observations shown =
+        existing.in(source, targets.stream().map(Target::function).collect(Collectors.toSet()));
+    CoverageGap left = new CoverageGap(fresh(), existing, List.copyOf(shown.rows()));
+    Set<Target> covered = satisfiedBy(shown);
+    List<Target> rest = targets.stream().filter(target -> !covered.contains(target)).toList();
+    return new Ledger(
+            source,
+            rest.stream().filter(target -> !auxiliary.contains(target)).toList(),
+            rest.stream().filter(auxiliary::contains).toList(),
+            pairs.stream().filter(pair -> !left.shows(pair)).toList(),
+            mutants,
+            criteria,
+            trees)
+        .within(Optional.of(left));
+  }
+
+  Optional<CoverageGap> gap() {
+    return gap;
+  }
+
+  /**
+   * Reverses {@link #without} for a report: all targets, with these tests and verdicts, and with
+   * the existing tests under negative numbers. Any other account is returned itself.
+   */
+  public synchronized Ledger withExistingTests() {
+    if (gap.isEmpty()) {
+      return this;
+    }
+    Ledger whole = gap.get().whole().fresh();
+    for (ExistingCoverage.Test test : gap.get().existing().tests()) {
+      int number = Integer.MIN_VALUE + whole.existingNames.size();
+      if (!whole.satisfiedBy(test.observations()).isEmpty()) {
+        whole.credit(number, test.observations());
+        whole.existingNames.put(number, test.name());
+      }
+    }
+    tests.forEach(whole::credit);
+    whole.verdicts.putAll(verdicts);
+    whole.couplings.putAll(couplings);
+    return whole;
+  }
+
+  /** The names of the tests that {@link #withExistingTests} has credited, by their numbers. */
+  public SequencedMap<Integer, String> existingTests() {
+    return Collections.unmodifiableSequencedMap(existingNames);
   }
 
   /** The names of the criteria that ask for an item. */
@@ -237,7 +299,10 @@ public final class Ledger {
    * @throws DiagnosticException category INTERNAL, if it covers a target that is infeasible
    */
   public synchronized Credit credit(int test, Trace usablePrefix) {
-    Observations observations = observations(usablePrefix);
+    return credit(test, observations(usablePrefix));
+  }
+
+  private Credit credit(int test, Observations observations) {
     Credit credit = preview(observations);
     if (tests.putIfAbsent(test, observations) != null) {
       throw new IllegalArgumentException("test " + test + " is credited already");
@@ -421,7 +486,11 @@ public final class Ledger {
 
   /** The rows of one decision that tests showed. */
   synchronized List<DecisionRow> rowsOf(int decision) {
-    return rows.keySet().stream().filter(row -> row.decision() == decision).toList();
+    return Stream.concat(
+            gap.stream().flatMap(each -> each.rowsOf(decision).stream()),
+            rows.keySet().stream().filter(row -> row.decision() == decision))
+        .distinct()
+        .toList();
   }
 
   /** The tests that showed a row. */

@@ -57,6 +57,9 @@ final class SuiteChoice {
    */
   List<Integer> clean(List<Decision> decisions) {
     Pairs pairs = new Pairs(this::regular);
+    if (ledger.gap().isPresent()) {
+      return clean(this::regular, pairs.completing(ledger.gap().get()), Set.of(), List.of());
+    }
     decisions.forEach(pairs::add);
     return clean(this::regular, pairs.rows(), Set.of(), decisions);
   }
@@ -96,7 +99,7 @@ final class SuiteChoice {
                 Set<Object> own = new LinkedHashSet<>(ledger.servedBy(test));
                 own.removeAll(done);
                 seen.rows().stream().filter(rows::contains).forEach(own::add);
-                if (regular(test)) {
+                if (regular(test) && ledger.gap().isEmpty()) {
                   own.addAll(ledger.expectedKills().of(test));
                 }
                 if (sets.kept().contains(test)) {
@@ -202,6 +205,20 @@ final class SuiteChoice {
 
     /** The rows of the pairs that were added. */
     Set<DecisionRow> rows() {
+      return chosen;
+    }
+
+    /** The rows that the pair targets need besides those of existing tests. */
+    Set<DecisionRow> completing(CoverageGap gap) {
+      for (DecisionRow row : gap.rows()) {
+        chosen.add(row);
+        byDecision.computeIfAbsent(row.decision(), _ -> new ArrayList<>()).add(row);
+      }
+      for (PairTarget pair : ledger.pairs()) {
+        add(ledger.source().decisions().get(pair.decision()), pair.position());
+      }
+      gap.rows().forEach(chosen::remove);
+      minimal &= chosen.isEmpty(); // other pairs might need fewer tests
       return chosen;
     }
 

@@ -127,16 +127,17 @@ public final class UnitJob {
     Subject.Unit unit = outcome.unit();
     SuitePlan plan = outcome.plan();
     Delivered delivered = deliver(outcome, plan);
+    Ledger ledger = unit.ledger().withExistingTests();
     Report report =
         ReportBuilder.build(
             outcome.header(),
             unit.whole().cancelled(),
-            unit.ledger(),
+            ledger,
             outcome.found(),
             plan,
             delivered.remarksOn(plan),
             unit.decisions(),
-            new VerdictExplanation(unit.ledger()),
+            new VerdictExplanation(ledger),
             measured.apply(outcome.found().effort()));
     DebugLog.log("%s: tried a suite of %d tests", unit.function(), plan.tests().size());
     return new Suite(outcome, plan, delivered, outcome.complete(report, plan));

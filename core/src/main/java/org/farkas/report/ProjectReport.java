@@ -17,6 +17,7 @@ import org.jspecify.annotations.NullMarked;
  * @param untested all code in scope that was not tested, including those files
  * @param excused the user's reasons for leaving such code untested
  * @param justified by the key of a target, the user's reason for leaving it uncovered
+ * @param existing present if the project's own tests were measured
  */
 @NullMarked
 public record ProjectReport(
@@ -28,7 +29,8 @@ public record ProjectReport(
     Map<Untested, String> excused,
     Map<String, String> justified,
     List<Requirement> requirements,
-    boolean interrupted) {
+    boolean interrupted,
+    Optional<ExistingTestRun> existing) {
 
   /** A file that could not be tested, with the error's code and message. */
   public record Failure(String file, String code, String message) {
@@ -37,8 +39,12 @@ public record ProjectReport(
     }
   }
 
-  /** A least share of a criterion's feasible targets that the suites must cover, in percent. */
-  public record Requirement(String criterion, BigDecimal percent) {}
+  /**
+   * A least share of a criterion's feasible targets that the tests must cover, in percent.
+   *
+   * @param existingOnly whether generated tests do not count
+   */
+  public record Requirement(String criterion, BigDecimal percent, boolean existingOnly) {}
 
   /** The targets of the modules, and those of the untested code as open ones. */
   public Totals totals() {
@@ -52,7 +58,12 @@ public record ProjectReport(
   /** The targets that untested code adds. */
   public Totals outsideModules() {
     long open = untested.stream().mapToLong(Untested::targets).sum();
-    return new Totals(open, 0, 0, open, 0);
+    return new Totals(open, 0, 0, open, 0, 0);
+  }
+
+  /** Whether the run has only measured the existing tests. */
+  public boolean onlyMeasured() {
+    return existing.filter(ExistingTestRun::onlyMeasured).isPresent();
   }
 
   /** Whether any module has a target. */
@@ -106,7 +117,8 @@ public record ProjectReport(
     if (wanted == 0) {
       return BigDecimal.valueOf(hasTargets() ? 10_000 : 0, 2);
     }
-    return BigDecimal.valueOf(10_000 * totals.inSuite() / wanted, 2);
+    long covered = requirement.existingOnly() ? totals.byExistingTests() : totals.inSuite();
+    return BigDecimal.valueOf(10_000 * covered / wanted, 2);
   }
 
   public boolean meets(Requirement requirement) {

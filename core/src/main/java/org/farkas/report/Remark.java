@@ -23,6 +23,14 @@ public sealed interface Remark {
     }
   }
 
+  /** The test is one of the project's own. */
+  record Existing() implements Remark {
+    @Override
+    public String reason() {
+      return "it is one of the project's own tests";
+    }
+  }
+
   /** The test stands in the program, but its results are not compared. */
   record NotCompared(String reason) implements Remark {}
 }

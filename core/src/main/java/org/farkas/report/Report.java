@@ -130,6 +130,7 @@ public record Report(
    * @param tests of the suite, that cover it; empty unless it is covered
    * @param notInSuite whether it is covered, but by no test that is {@link TestEntry#inSuite}
    * @param criteria names of the criteria that ask for it
+   * @param byExistingTests whether the project's own tests cover it; they count as in the suite
    */
   public record Item(
       String id,
@@ -144,7 +145,8 @@ public record Report(
       boolean notInSuite,
       List<String> criteria,
       Optional<Probe.DefUse> defUse,
-      Optional<TargetTree> tree) {
+      Optional<TargetTree> tree,
+      boolean byExistingTests) {
     /** An item that is not about data flow, and has no tree. */
     public Item(
         String id,
@@ -171,7 +173,8 @@ public record Report(
           notInSuite,
           criteria,
           Optional.empty(),
-          Optional.empty());
+          Optional.empty(),
+          false);
     }
 
     public Item {
@@ -501,7 +504,7 @@ public record Report(
             found -> {
               long all = paths.orElseThrow().feasible();
               return new Totals(
-                  all, found.confirmed(), 0, all - found.confirmed(), ofItems.notInSuite());
+                  all, found.confirmed(), 0, all - found.confirmed(), ofItems.notInSuite(), 0);
             })
         .orElse(ofItems);
   }

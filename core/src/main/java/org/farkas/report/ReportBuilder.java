@@ -28,6 +28,7 @@ import org.farkas.criteria.Verdict;
 import org.farkas.model.Condition;
 import org.farkas.model.Decision;
 import org.farkas.model.Probe;
+import org.farkas.model.RunEnd;
 import org.farkas.trace.DecisionRow;
 
 /**
@@ -57,6 +58,8 @@ public final class ReportBuilder {
     this.plan = plan;
     this.remarks = remarks;
     this.missingRows = missingRows;
+    ledger.existingTests().forEach((test, name) -> names.put(test, "existing: " + name));
+    ledger.existingTests().keySet().forEach(test -> positions.put(test, positions.size()));
     plan.tests().forEach(test -> names.put(test.test(), test.name()));
     plan.tests().forEach(test -> positions.put(test.test(), positions.size()));
     found.tests().forEach(candidate -> candidates.put(candidate.number(), candidate));
@@ -117,6 +120,8 @@ public final class ReportBuilder {
             .collect(Collectors.toSet());
     Set<Integer> suite = new HashSet<>(names.keySet());
     suite.removeIf(test -> !delivered.contains(names.get(test)));
+    Set<Integer> existing = ledger.existingTests().keySet();
+    suite.addAll(existing);
     List<Report.Item> items = new ArrayList<>();
     TargetKeys keys = new TargetKeys(ledger.source());
     for (Target target : ledger.items()) {
@@ -136,10 +141,13 @@ public final class ReportBuilder {
                   && Collections.disjoint(covered.tests(), suite),
               ledger.criteriaOf(target.id()),
               ProbeCriterion.probeOf(ledger.source(), target).flatMap(Probe::defUse),
-              ledger.tree(target)));
+              ledger.tree(target),
+              verdict instanceof Verdict.Covered covered
+                  && !Collections.disjoint(covered.tests(), existing)));
     }
     for (PairTarget pair : ledger.pairs()) {
-      Verdict verdict = PairVerdicts.verdict(ledger, pair, names.keySet());
+      boolean byExisting = PairVerdicts.shownBy(ledger, pair, existing);
+      Verdict verdict = PairVerdicts.verdict(ledger, pair, byExisting ? existing : names.keySet());
       items.add(
           new Report.Item(
               pair.id(),
@@ -152,7 +160,10 @@ public final class ReportBuilder {
               verdict,
               testsOf(verdict),
               verdict instanceof Verdict.Covered && !PairVerdicts.shownBy(ledger, pair, suite),
-              ledger.criteriaOf(pair.id())));
+              ledger.criteriaOf(pair.id()),
+              Optional.empty(),
+              Optional.empty(),
+              byExisting));
     }
     items.sort(Comparator.comparing(Report.Item::where)); // stable
     return items;
@@ -270,7 +281,20 @@ public final class ReportBuilder {
               Optional.empty(),
               remark(plan.findings().get(i), finding.run())));
     }
+    ledger.existingTests().keySet().forEach(test -> result.add(existing(test)));
     return result;
+  }
+
+  private Report.TestEntry existing(int test) {
+    return new Report.TestEntry(
+        names.get(test),
+        1,
+        new LinkedHashMap<>(),
+        RunEnd.Kind.RETURNED,
+        ledger.coveredBy(test).stream().map(Target::id).toList(),
+        true,
+        Optional.empty(),
+        Optional.of(new Remark.Existing()));
   }
 
   private Optional<Remark> remark(String test, SearchResult.Run run) {

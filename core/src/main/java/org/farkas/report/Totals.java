@@ -11,16 +11,19 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param notInSuite covered targets that no test of the delivered suite shows; part of {@code
  *     covered}
+ * @param byExistingTests the targets that the project's own tests cover; part of {@code covered}
  */
 @NullMarked
-public record Totals(long all, long covered, long infeasible, long open, long notInSuite) {
+public record Totals(
+    long all, long covered, long infeasible, long open, long notInSuite, long byExistingTests) {
   public static Totals of(Collection<Report.Item> items) {
     return new Totals(
         items.size(),
         count(items, Verdict.Covered.class),
         count(items, Verdict.Infeasible.class),
         count(items, Verdict.Open.class),
-        items.stream().filter(Report.Item::notInSuite).count());
+        items.stream().filter(Report.Item::notInSuite).count(),
+        items.stream().filter(Report.Item::byExistingTests).count());
   }
 
   private static long count(Collection<Report.Item> items, Class<? extends Verdict> verdict) {
@@ -29,17 +32,23 @@ public record Totals(long all, long covered, long infeasible, long open, long no
 
   public static Totals sum(Stream<Totals> parts) {
     return parts.reduce(
-        new Totals(0, 0, 0, 0, 0),
+        new Totals(0, 0, 0, 0, 0, 0),
         (a, b) ->
             new Totals(
                 a.all + b.all,
                 a.covered + b.covered,
                 a.infeasible + b.infeasible,
                 a.open + b.open,
-                a.notInSuite + b.notInSuite));
+                a.notInSuite + b.notInSuite,
+                a.byExistingTests + b.byExistingTests));
   }
 
-  /** The targets that a test of the delivered suite covers. */
+  /** The targets that the delivered suite adds to the existing tests. */
+  public long byGeneratedTests() {
+    return inSuite() - byExistingTests;
+  }
+
+  /** The targets that a test of the delivered suite, or an existing test, covers. */
   public long inSuite() {
     return covered - notInSuite;
   }

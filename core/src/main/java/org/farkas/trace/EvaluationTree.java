@@ -94,12 +94,25 @@ public final class EvaluationTree {
 
   /** Number of rows that short circuit allows, at most {@link Long#MAX_VALUE}. */
   public long rowCount() {
+    return rowsByPosition()[0];
+  }
+
+  /**
+   * By position, what a false condition adds to the index of its row in {@link #rows}. A true one
+   * adds nothing (the path numbering of Ball and Larus).
+   */
+  public long[] increments() {
+    long[] rows = rowsByPosition();
+    return Arrays.stream(whenTrue).mapToLong(next -> rowsFrom(next, rows)).toArray();
+  }
+
+  private long[] rowsByPosition() {
     long[] rows = new long[whenTrue.length];
     for (int i = rows.length - 1; i >= 0; i--) {
       long sum = rowsFrom(whenTrue[i], rows) + rowsFrom(whenFalse[i], rows);
       rows[i] = sum < 0 ? Long.MAX_VALUE : sum;
     }
-    return rows[0];
+    return rows;
   }
 
   private static long rowsFrom(int next, long[] rows) {
@@ -123,6 +136,31 @@ public final class EvaluationTree {
       }
     }
     return Optional.of(Collections.unmodifiableList(rows));
+  }
+
+  /** The row at an index of {@link #rows}. */
+  public DecisionRow row(long index) {
+    long[] increments = increments();
+    long rest = index;
+    Node node = start;
+    while (!node.complete()) {
+      boolean value = rest < increments[node.position];
+      rest -= value ? 0 : increments[node.position];
+      node = node.next(value);
+    }
+    return node.row();
+  }
+
+  /** The row with this {@link DecisionRow#pattern}, if short circuit allows it. */
+  public Optional<DecisionRow> row(String pattern) {
+    if (pattern.length() != whenTrue.length) {
+      return Optional.empty();
+    }
+    Node node = start;
+    while (!node.complete()) {
+      node = node.next(pattern.charAt(node.position) == ConditionValue.TRUE.symbol());
+    }
+    return Optional.of(node.row()).filter(row -> row.pattern().equals(pattern));
   }
 
   /** A partial or complete evaluation. */

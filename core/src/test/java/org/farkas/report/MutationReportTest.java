@@ -122,11 +122,11 @@ class MutationReportTest {
   @Test
   void aKillWithdrawsTheProofAndIsReported() {
     assertThat(report(PROOF, new MutantRun.Survived()).totals())
-        .isEqualTo(new Totals(1, 0, 1, 0, 0));
+        .isEqualTo(new Totals(1, 0, 1, 0, 0, 0));
 
     Report report = report(PROOF, new MutantRun.Killed(Set.of("kept")));
 
-    assertThat(report.totals()).isEqualTo(new Totals(1, 1, 0, 0, 0));
+    assertThat(report.totals()).isEqualTo(new Totals(1, 1, 0, 0, 0, 0));
     assertThat(report.replayMismatches()).singleElement().asString().contains("proof is withdrawn");
     assertThat(report.hints()).hasSize(1);
   }

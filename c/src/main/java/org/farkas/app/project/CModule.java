@@ -239,6 +239,7 @@ final class CModule implements Project.Source {
     hash.add(options.general().format().map(SuiteFormat::name).orElse(""));
     new TreeMap<>(options.settings())
         .forEach((function, settings) -> hash.add(function).add(settings));
+    options.existing().ifPresent(each -> hash.add(each.fingerprint()));
     if (!project.linked.candidates().isEmpty()) {
       hash.add(project.linked.candidates().toString());
     }
@@ -249,6 +250,7 @@ final class CModule implements Project.Source {
     return stored.filter(
         state ->
             !options.hasSeeds()
+                && !project.options.onlyMeasures()
                 && state.holds(settings, layout.root())
                 && state.outputs().stream().allMatch(project.files::isCurrent));
   }
@@ -390,9 +392,30 @@ final class CModule implements Project.Source {
     return done;
   }
 
+  /** Generated tests stay as they are. The next run that generates writes their result again. */
+  private Project.Done storeMeasured(ModuleRun.Result result) {
+    String folder = ProjectLayout.module(source.name()) + "/";
+    layout.store(folder + ResultJson.FILE_NAME, result.result());
+    layout.store(folder + Outline.FILE_NAME, result.outline());
+    ModuleState state =
+        new ModuleState(
+            ModuleState.FORMAT,
+            "",
+            Map.of(),
+            Map.of(),
+            stored.map(ModuleState::outputs).orElse(List.of()),
+            build,
+            result.report());
+    layout.store(folder + ModuleState.FILE_NAME, RecordJson.write(state));
+    return done(result.report(), result.status());
+  }
+
   private Project.Done store(ModuleRun.Result result, Claim claim) {
     if (result.files().isEmpty()) {
       return done(result.report(), result.status());
+    }
+    if (project.options.onlyMeasures()) {
+      return storeMeasured(result);
     }
     List<OutputFile> files = result.files().get();
     List<String> outputs = files.stream().map(OutputFile::path).toList();

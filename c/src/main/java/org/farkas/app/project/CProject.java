@@ -15,24 +15,30 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.farkas.app.delivery.SuiteBuild;
+import org.farkas.app.existing.ExistingTests;
 import org.farkas.app.project.build.CMakeLists;
 import org.farkas.app.project.build.Makefile;
 import org.farkas.app.project.callees.Callees;
 import org.farkas.app.project.callees.ProjectCode;
+import org.farkas.app.project.existing.NativeMeter;
+import org.farkas.app.project.existing.TestFiles;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.scope.ModuleScope;
 import org.farkas.app.project.scope.UnreachedHeaders;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.sources.ProjectSources;
+import org.farkas.app.project.sources.RecordedFlags;
 import org.farkas.app.project.store.ModuleState;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.base.Budget;
 import org.farkas.base.Category;
 import org.farkas.base.DiagnosticException;
+import org.farkas.criteria.Criterion;
 import org.farkas.emit.SharedRuntimeStyle;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.Suggestions;
 import org.farkas.job.UserInterface;
+import org.farkas.job.existing.Measurement;
 import org.farkas.job.output.EditableFiles;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.output.OutputFolder;
@@ -69,6 +75,7 @@ public final class CProject implements Project, AutoCloseable {
   final Set<String> headerFunctions = new HashSet<>();
 
   private final FileFilter filter;
+  private final Optional<Measurement> measurement;
   private final List<CModule> modules;
   private final Set<Path> sources;
 
@@ -97,7 +104,7 @@ public final class CProject implements Project, AutoCloseable {
   }
 
   /**
-   * Finds the project's files.
+   * Finds the project's files, and measures its own tests if the options ask for that.
    *
    * @throws DiagnosticException if there are none, or the output folder cannot be written
    */
@@ -105,9 +112,15 @@ public final class CProject implements Project, AutoCloseable {
       Selection selection,
       ProjectOptions options,
       Function<Path, ModuleOptions> optionsOf,
-      UserInterface user) {
+      UserInterface user,
+      Budget whole) {
     OutputFolder out = new OutputFolder(options.out(), "", true);
-    this.filter = new FileFilter(selection.includes(), selection.excludes());
+    this.filter =
+        new FileFilter(
+            selection.includes(),
+            selection.excludes(),
+            options.existing().isPresent() ? TestFiles::isTest : _ -> false);
+    options.existing().ifPresent(_ -> ExistingTests.requireMeasurable(criterion(options)));
     ProjectSources found = ProjectSources.of(selection.path(), filter, out, user::note);
     List<ModuleSource> chosen = found.chosen(filter);
     if (chosen.isEmpty()) {
@@ -127,8 +140,10 @@ public final class CProject implements Project, AutoCloseable {
         .forEach(user::note);
     this.layout = new ProjectLayout(found.root(), out);
     this.options = options;
-    this.optionsOf = optionsOf;
     this.user = user;
+    RecordedFlags recorded = new RecordedFlags(selection.path(), out);
+    this.measurement = options.existing().map(_ -> measure(selection, found, recorded, whole));
+    this.optionsOf = optionsOf.andThen(each -> each.withExisting(measurement));
     this.excludes = selection.excludes();
     this.names = found.files().stream().map(ModuleSource::name).collect(Collectors.toSet());
     this.files = new EditableFiles(options.out(), options.force());
@@ -141,11 +156,15 @@ public final class CProject implements Project, AutoCloseable {
                 found.files().stream()
                     .filter(each -> !filter.excludes(each.file()))
                     .filter(each -> Language.of(each.file()).has(Language.Trait.LINKED_FILES))
+                    .map(each -> recorded.appliedTo(each, found.root()))
                     .toList(),
                 options.cores()),
             selection.callees(),
             user);
-    this.modules = chosen.stream().map(each -> new CModule(this, each)).toList();
+    this.modules =
+        chosen.stream()
+            .map(each -> new CModule(this, recorded.appliedTo(each, found.root())))
+            .toList();
     this.headerOwners =
         chosen.stream()
             .map(ModuleSource::file)
@@ -154,6 +173,37 @@ public final class CProject implements Project, AutoCloseable {
             .collect(Collectors.toSet());
     this.tree = tree(selection.path());
     noteRenamed(chosen);
+  }
+
+  private static Criterion criterion(ProjectOptions options) {
+    return Criterion.named(options.criterion()).orElseThrow();
+  }
+
+  private Measurement measure(
+      Selection selection, ProjectSources found, RecordedFlags recorded, Budget whole) {
+    List<String> tests =
+        found.chosen(new FileFilter(selection.includes(), selection.excludes())).stream()
+            .map(ModuleSource::file)
+            .filter(file -> filter.excludes(file) && !TestFiles.isInTestFolder(file))
+            .map(Path::toString)
+            .toList();
+    if (!tests.isEmpty()) {
+      user.note(
+          "these files count as tests, unless --include names them: " + Suggestions.listing(tests));
+    }
+    Path home = ProjectSources.home(selection.path());
+    Predicate<Path> inScope =
+        file ->
+            selection.isOneFile()
+                ? found.root().resolve(found.files().getFirst().file()).equals(home.resolve(file))
+                : filter.takes(found.root().relativize(home.resolve(file)));
+    NativeMeter meter = new NativeMeter(inScope, criterion(options), recorded);
+    return ExistingTests.measure(home, options, criterion(options), meter, user, whole);
+  }
+
+  @Override
+  public Optional<Measurement> measurement() {
+    return measurement;
   }
 
   /** Sources outside the project's own folder move the root up, but bring no other headers in. */
@@ -184,6 +234,9 @@ public final class CProject implements Project, AutoCloseable {
 
   /** Runs the project. */
   public ProjectJob.Outcome run(Budget whole) {
+    if (options.onlyMeasures()) {
+      return new ProjectJob(this, options, user, whole).run();
+    }
     // Suites are tried in the tests folder, so the header must be there first.
     ExitStatus header =
         write(List.of(text(SharedRuntimeStyle.HEADER, SharedRuntimeStyle.header())));
@@ -237,7 +290,7 @@ public final class CProject implements Project, AutoCloseable {
   public Optional<String> advice() {
     List<String> stubs =
         modules.stream().flatMap(each -> each.obstructingStubs().stream()).distinct().toList();
-    return stubs.isEmpty() || linked.callees() != Callees.STUB
+    return stubs.isEmpty() || options.onlyMeasures() || linked.callees() != Callees.STUB
         ? Optional.empty()
         : Optional.of(
             "Try --callees auto: uncovered code calls stubs that it would replace (%s)."
@@ -298,6 +351,9 @@ public final class CProject implements Project, AutoCloseable {
   @Override
   public ExitStatus finish(ProjectReport report) {
     removeModulesWithoutSource();
+    if (options.onlyMeasures()) {
+      return ExitStatus.DECIDED;
+    }
     List<SuiteBuild> builds = modules.stream().flatMap(each -> each.build().stream()).toList();
     return write(
         List.of(

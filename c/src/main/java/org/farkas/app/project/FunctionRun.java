@@ -58,7 +58,7 @@ public final class FunctionRun {
       if (selection.isOneFile()) {
         choose(open(engines, given, given.general().source()), given.general().functions());
       } else {
-        project = Optional.of(new CProject(selection, options, optionsOf, user));
+        project = Optional.of(new CProject(selection, options, optionsOf, user, whole));
         chooseIn(project.get(), given.general().functions());
       }
       if (whole.cancelled()) {

@@ -121,7 +121,8 @@ public record ModuleTask(
         throw TaskPlace.differs("reads %s differently than before".formatted(program.file()));
       }
       ModuleOptions options =
-          new ModuleOptions(given.general(), given.sections(), settings, given.fixedBudgets());
+          new ModuleOptions(
+              given.general(), given.sections(), settings, given.fixedBudgets(), given.existing());
       OpenModule module = checked(opened, options, functions, layout, place.user());
       SearchTime time = place.time(project);
       ModuleRun.Result first =

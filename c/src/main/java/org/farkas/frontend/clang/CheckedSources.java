@@ -90,6 +90,19 @@ final class CheckedSources {
     return sources;
   }
 
+  /** Only finds the headers of a file; it is not yet known to compile. */
+  static CheckedSources scanned(Path file, ClangDriver driver, ClangFlags flags, Path scratch)
+      throws IOException {
+    CheckedSources sources = new CheckedSources(driver, flags, scratch);
+    sources.scan(file);
+    return sources;
+  }
+
+  /** The files that are no system headers. */
+  Set<Path> userFiles() {
+    return seen;
+  }
+
   /** The user's flags, with those for the target, its dialect and old-style C. */
   ClangFlags flags() {
     return flags.with(dialect.layoutFlags()).around(targetMacros, dialect.flags());
@@ -162,7 +175,7 @@ final class CheckedSources {
         : Optional.of("it calls a void function before declaring it");
   }
 
-  private void check(Path file) throws IOException {
+  void check(Path file) throws IOException {
     List<String> warnings = new ArrayList<>();
     List<Path> found = new ArrayList<>();
     Optional<Diagnostic> errors;

@@ -169,6 +169,19 @@ final class SourceReader {
             CppSource.read(unit, places(unit, original), text, macros, onRequest, flags));
   }
 
+  /** Makes something of a preprocessed text, its tree, and the way back to the original. */
+  interface PlacedReading<T> {
+    T of(String text, TranslationUnit unit, OriginalText original);
+  }
+
+  /** Parses a file for another reader. */
+  <T> T readWith(Path file, Path preprocessed, PlacedReading<T> reading) throws IOException {
+    return parsed(
+        file,
+        preprocessed,
+        (text, unit, original) -> reading.of(text, unit, places(unit, original)));
+  }
+
   private OriginalText places(TranslationUnit preprocessed, TranslationUnit original) {
     return new OriginalText(preprocessed, original, sources.overlay()::text);
   }

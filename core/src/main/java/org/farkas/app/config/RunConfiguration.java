@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.ProjectFiles;
+import org.farkas.job.existing.ExistingOptions;
 import org.farkas.job.options.Option;
 import org.farkas.job.options.Options;
 import org.farkas.job.options.RunOptions;
@@ -128,8 +129,14 @@ public record RunConfiguration(Settings given, Settings top, Optional<Configurat
             "name a folder, without --function, --all or --class");
       }
     }
+    if (given.get(Options.EXISTING)) {
+      throw Values.bad(
+          "existing tests are measured for a project, not for single functions or classes",
+          "name the project's folder, and choose files with --include");
+    }
     boolean required = settings().has(Options.REQUIRE);
-    return options(criterion, 1, required ? justifications() : List.of(), Optional.empty());
+    return ignoring(List.of(Options.EXISTING))
+        .options(criterion, 1, required ? justifications() : List.of(), Optional.empty());
   }
 
   private List<Justification> justifications() {
@@ -156,6 +163,7 @@ public record RunConfiguration(Settings given, Settings top, Optional<Configurat
                     all.get(Options.FORCE),
                     RunOptions.requirements(all),
                     justifications,
-                    cluster));
+                    cluster,
+                    ExistingOptions.of(all)));
   }
 }

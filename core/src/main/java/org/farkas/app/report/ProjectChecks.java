@@ -57,12 +57,22 @@ final class ProjectChecks {
         entry.path("justification").asText());
   }
 
+  private static void addProblems(JsonNode problems, String what, List<Coverage.Check> checks) {
+    for (JsonNode each : problems) {
+      checks.add(
+          new Coverage.Check(
+              each.path("name").asText(), false, what + each.path("reason").asText()));
+    }
+  }
+
   static List<Coverage.Check> of(JsonNode project) {
     List<Coverage.Check> checks = new ArrayList<>();
     for (JsonNode each : project.path("requirements")) {
       checks.add(
           new Coverage.Check(
-              "requirement " + each.path("criterion").asText(),
+              "requirement "
+                  + each.path("criterion").asText()
+                  + (each.path("existingOnly").asBoolean() ? " by existing tests" : ""),
               each.path("met").asBoolean(),
               "%s; %s %% required, %s %% reached%s"
                   .formatted(
@@ -70,6 +80,17 @@ final class ProjectChecks {
                       each.path("required").asText(),
                       each.path("reached").asText(),
                       each.has("reason") ? "; " + each.path("reason").asText() : "")));
+    }
+    JsonNode existing = project.path("existingTests");
+    if (!existing.isMissingNode()) {
+      int failed = existing.path("failed").size();
+      checks.add(
+          new Coverage.Check(
+              "existing tests",
+              failed == 0,
+              "%d passed, %d failed".formatted(existing.path("passed").asInt(), failed)));
+      addProblems(existing.path("failed"), "this test earns no coverage: ", checks);
+      addProblems(existing.path("unmeasured"), "not measured: ", checks);
     }
     // Older results have no list of untested code, which holds the failures too.
     if (!project.has("untested")) {

@@ -78,10 +78,11 @@ final class StoredUnit {
             .map(each -> new TestCase.Input(each.getKey(), each.getValue().asText()))
             .toList();
     String program = test.path("program").asText();
+    boolean existing = program.equals("existing");
     String note =
         test.hasNonNull("fault")
             ? "faults: " + test.path("fault").asText()
-            : test.hasNonNull("reason")
+            : test.hasNonNull("reason") && !existing
                 ? program + ": " + test.path("reason").asText()
                 : program.equals("finding") ? "shows a finding" : "";
     return new TestCase(
@@ -90,10 +91,12 @@ final class StoredUnit {
         name(),
         InputDisplay.of(values),
         source.orElse(""),
-        test.path("faultsInSuite").asBoolean()
+        existing
+            || test.path("faultsInSuite").asBoolean()
             || (!test.hasNonNull("fault") && program.endsWith("compared")),
         note,
-        RecordJson.read(test.path("faultKind"), RunFault.Kind.class).orElse(RunFault.Kind.FAULT));
+        RecordJson.read(test.path("faultKind"), RunFault.Kind.class).orElse(RunFault.Kind.FAULT),
+        existing);
   }
 
   Path folder() {
@@ -187,7 +190,7 @@ final class StoredUnit {
         flags.isArray()
             ? flags.valueStream().map(JsonNode::asText).collect(Collectors.joining(" "))
             : "not recorded",
-        (int) tests().stream().filter(TestCase::inSuite).count());
+        (int) tests().stream().filter(each -> each.inSuite() && !each.existing()).count());
   }
 
   private static void option(List<String> options, String name, JsonNode value) {

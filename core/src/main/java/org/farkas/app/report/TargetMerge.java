@@ -128,7 +128,8 @@ final class TargetMerge {
         explanation,
         entries.stream()
             .flatMap(each -> RecordJson.read(each.item().path("tree"), TargetTree.class).stream())
-            .findFirst());
+            .findFirst(),
+        entries.stream().anyMatch(each -> each.item().path("byExistingTests").asBoolean()));
   }
 
   private Status status(String function) {

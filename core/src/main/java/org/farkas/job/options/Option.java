@@ -25,6 +25,7 @@ public record Option<T>(
     COMMON("Common options"),
     CODE("Code under test"),
     RUN("The whole run"),
+    OWN_TESTS("The project's own tests"),
     INPUTS("Inputs (C)"),
     SEARCH("Search"),
     ENUMERATION("With --criterion paths or k-paths (C)"),

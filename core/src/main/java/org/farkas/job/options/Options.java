@@ -12,6 +12,7 @@ import static org.farkas.job.options.Option.Group.COMMON;
 import static org.farkas.job.options.Option.Group.ENUMERATION;
 import static org.farkas.job.options.Option.Group.INPUTS;
 import static org.farkas.job.options.Option.Group.OTHER;
+import static org.farkas.job.options.Option.Group.OWN_TESTS;
 import static org.farkas.job.options.Option.Group.RUN;
 import static org.farkas.job.options.Option.Group.SEARCH;
 import static org.farkas.job.options.Option.Group.TUNING;
@@ -143,6 +144,44 @@ public final class Options {
   public static final Option<String> SPARK_CONF =
       text("spark-conf", "KEY=VALUE", RUN, BY_NAME, PROJECT, SAME_RESULTS)
           .help("Set a property of Spark, such as spark.cores.max=100 (repeatable).");
+
+  public static final Option<Boolean> EXISTING =
+      toggle("existing", OWN_TESTS, PROJECT, SAME_RESULTS)
+          .help("Measure the project's own tests first, and cover or prove only what they miss.");
+
+  public static final Option<String> TEST_COMMAND =
+      text("run", "COMMAND|none", OWN_TESTS, WHOLE_LIST, PROJECT, SAME_RESULTS)
+          .help(
+              "The shell command that builds and runs the tests (repeatable; default: ctest, meson"
+                  + " test, make check or make test, mvn test or gradle test). It runs in a copy of"
+                  + " the project, outside the container, with your rights.");
+
+  public static final Option<Long> RUN_TIMEOUT =
+      declare(
+              "run-timeout",
+              "TIME",
+              Values::millis,
+              OWN_TESTS,
+              PROJECT,
+              SAME_RESULTS,
+              new Default("60m"))
+          .help("Time limit for that command (default: 60m).");
+
+  public static final Option<Path> MERGE =
+      declare("merge", "FOLDER", Values::path, OWN_TESTS, PATHS, PROJECT, SAME_RESULTS)
+          .help("Add the measurement in the output folder of another run (repeatable).");
+
+  public static final Option<String> REQUIRE_EXISTING =
+      text("require-existing", "CRITERION=PERCENT[,...]", OWN_TESTS, PAIRS, PROJECT, SAME_RESULTS)
+          .help("Like --require, but only the project's own tests count.");
+
+  /** The options that mean something only with {@link #EXISTING}. */
+  public static final List<Option<?>> OF_EXISTING_TESTS =
+      List.of(TEST_COMMAND, RUN_TIMEOUT, MERGE, REQUIRE_EXISTING);
+
+  /** Set by {@code farkas measure}; users cannot give it. */
+  public static final Option<Boolean> ONLY_MEASURE =
+      new Option<>("only-measure", "", Boolean::valueOf, List.of(OWN_TESTS, SAME_RESULTS), "");
 
   public static final Option<String> RANGE =
       text("range", "X=LOW..HIGH", INPUTS, BY_NAME, C)

@@ -90,13 +90,17 @@ public final class RunOptions {
   }
 
   public static List<Requirement> requirements(Settings settings) {
-    return settings.all(Options.REQUIRE).stream()
-        .flatMap(each -> Stream.of(each.split(",", -1)))
-        .map(RunOptions::requirement)
+    return Stream.of(Options.REQUIRE, Options.REQUIRE_EXISTING)
+        .filter(option -> option.equals(Options.REQUIRE) || settings.get(Options.EXISTING))
+        .flatMap(
+            option ->
+                settings.all(option).stream()
+                    .flatMap(each -> Stream.of(each.split(",", -1)))
+                    .map(each -> requirement(option, each)))
         .toList();
   }
 
-  private static Requirement requirement(String text) {
+  private static Requirement requirement(Option<String> option, String text) {
     Matcher parts = REQUIREMENT.matcher(text);
     List<String> known =
         Stream.concat(criterionNames(), Stream.of(ExceptionsCriterion.NAME)).toList();
@@ -104,10 +108,11 @@ public final class RunOptions {
         || !known.contains(parts.group(1))
         || Double.parseDouble(parts.group(2)) > 100) {
       throw bad(
-          "--require '%s' is not a criterion with a percentage from 0 to 100".formatted(text),
+          "%s '%s' is not a criterion with a percentage from 0 to 100".formatted(option, text),
           "write it like mcdc=100,branch=95; the criteria are " + String.join(", ", known));
     }
-    return new Requirement(parts.group(1), new BigDecimal(parts.group(2)));
+    return new Requirement(
+        parts.group(1), new BigDecimal(parts.group(2)), option.equals(Options.REQUIRE_EXISTING));
   }
 
   /** The options of {@code --strategy evolve}. */

@@ -4,6 +4,8 @@ import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
 import java.util.List;
+import java.util.Locale;
+import java.util.function.Predicate;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 import org.farkas.base.DiagnosticException;
@@ -19,7 +21,24 @@ public final class FileFilter {
   private final List<PathMatcher> includes;
   private final List<PathMatcher> excludes;
 
+  private final Predicate<Path> tests;
+
   public FileFilter(List<String> includes, List<String> excludes) {
+    this(includes, excludes, _ -> false);
+  }
+
+  /**
+   * A filter that also excludes test code.
+   *
+   * @param tests a file for which it holds is kept only by an include with the word "test"
+   */
+  public FileFilter(List<String> includes, List<String> excludes, Predicate<Path> tests) {
+    List<PathMatcher> wanted =
+        includes.stream()
+            .filter(glob -> glob.toLowerCase(Locale.ROOT).contains("test"))
+            .flatMap(FileFilter::matchers)
+            .toList();
+    this.tests = tests.and(file -> wanted.stream().noneMatch(each -> each.matches(file)));
     this.includeGlobs = List.copyOf(includes);
     this.includes = includes.stream().flatMap(FileFilter::matchers).toList();
     this.excludes = excludes.stream().flatMap(FileFilter::matchers).toList();
@@ -57,6 +76,6 @@ public final class FileFilter {
 
   /** Whether a file is neither tested, nor linked, nor counted as a header of the project. */
   public boolean excludes(Path file) {
-    return excludes.stream().anyMatch(each -> each.matches(file));
+    return tests.test(file) || excludes.stream().anyMatch(each -> each.matches(file));
   }
 }

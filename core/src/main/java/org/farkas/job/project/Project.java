@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.farkas.base.Budget;
 import org.farkas.job.ExitStatus;
+import org.farkas.job.existing.Measurement;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.ProjectReport;
 import org.farkas.report.Untested;
@@ -36,6 +37,11 @@ public interface Project {
    */
   default List<Untested> untested() {
     return List.of();
+  }
+
+  /** What the project's own tests cover, if the options ask for that. */
+  default Optional<Measurement> measurement() {
+    return Optional.empty();
   }
 
   /** Writes what belongs to all modules together, such as build files. */

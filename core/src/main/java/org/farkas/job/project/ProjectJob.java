@@ -84,7 +84,8 @@ public final class ProjectJob {
             scope.excused(),
             scope.justified(),
             options.requirements(),
-            whole.cancelled());
+            whole.cancelled(),
+            project.measurement().map(each -> each.run(options.onlyMeasures())));
     ExitStatus status =
         done.stream().map(Project.Done::status).reduce(verdict(report), ExitStatus::and);
     try {
@@ -254,12 +255,15 @@ public final class ProjectJob {
   private static ExitStatus verdict(ProjectReport report) {
     boolean enough =
         report.requirements().isEmpty()
-            ? report.missing().isEmpty()
-                && report
-                    .gaps()
-                    .allMatch(
-                        gap -> gap.kind() != ModuleReport.GapKind.OPEN || report.isJustified(gap))
+            ? report.onlyMeasured()
+                || (report.missing().isEmpty()
+                    && report
+                        .gaps()
+                        .allMatch(
+                            gap ->
+                                gap.kind() != ModuleReport.GapKind.OPEN || report.isJustified(gap)))
             : report.requirements().stream().allMatch(report::meets);
-    return enough && report.changes().isEmpty() ? ExitStatus.DECIDED : ExitStatus.OPEN;
+    boolean passing = report.existing().stream().allMatch(each -> each.failed().isEmpty());
+    return enough && passing && report.changes().isEmpty() ? ExitStatus.DECIDED : ExitStatus.OPEN;
   }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
+import org.farkas.job.existing.ExistingOptions;
 import org.farkas.report.ProjectReport;
 import org.jspecify.annotations.NullMarked;
 
@@ -17,6 +18,7 @@ import org.jspecify.annotations.NullMarked;
  * @param accept whether the expectations of stored tests may be rewritten
  * @param force whether edited files may be overwritten
  * @param cluster opens the machines that run the modules; empty for a run on this machine
+ * @param existing present if the project's own tests are measured first
  */
 @NullMarked
 public record ProjectOptions(
@@ -29,7 +31,14 @@ public record ProjectOptions(
     boolean force,
     List<ProjectReport.Requirement> requirements,
     List<Justification> justifications,
-    Optional<Supplier<Cluster>> cluster) {
+    Optional<Supplier<Cluster>> cluster,
+    Optional<ExistingOptions> existing) {
+
+  /** Whether the run measures the existing tests, and generates none. */
+  public boolean onlyMeasures() {
+    return existing.filter(ExistingOptions::onlyMeasures).isPresent();
+  }
+
   /** The same with another total budget. */
   public ProjectOptions withTotalMillis(long millis) {
     return new ProjectOptions(
@@ -42,6 +51,7 @@ public record ProjectOptions(
         force,
         requirements,
         justifications,
-        cluster);
+        cluster,
+        existing);
   }
 }

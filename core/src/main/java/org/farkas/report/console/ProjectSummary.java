@@ -10,6 +10,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.criteria.MutationCriterion;
+import org.farkas.report.ExistingTestRun;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.ProjectReport;
 import org.farkas.report.Totals;
@@ -28,8 +29,6 @@ public final class ProjectSummary {
 
   /** The characters of a condition that are shown. */
   private static final int MAX_TEXT = 50;
-
-  private static final String NOT_TESTED = "not tested";
 
   private final ProjectReport report;
   private final boolean java;
@@ -61,82 +60,26 @@ public final class ProjectSummary {
   }
 
   private String write(long millis) {
-    table();
+    ProjectTable.lines(report, java, hasProofs(), style).forEach(this::line);
     total(millis);
     lists();
     requirements();
     return out.toString();
   }
 
-  private void table() {
-    int width =
-        Stream.concat(
-                report.modules().stream().map(ModuleReport::file),
-                report.failures().stream().map(ProjectReport.Failure::file))
-            .mapToInt(String::length)
-            .reduce((report.untested().isEmpty() ? "total" : NOT_TESTED).length(), Math::max);
-    String name = "%-" + width + "s";
-    String row = name + " %9s %7s %8s %12s" + (hasProofs() ? " %10s" : "") + " %7$5s %8$6s";
-    line(
-        style.bold(
-            row.formatted(
-                "file",
-                java ? "methods" : "functions",
-                "targets",
-                "in suite",
-                "not in suite",
-                "infeasible",
-                "open",
-                "tests")));
-    report
-        .modules()
-        .forEach(
-            each -> row(row, each.file(), each.functions().size(), each.totals(), each.tests()));
-    report
-        .failures()
-        .forEach(
-            each -> line(name.formatted(each.file()) + " " + style.bad("failed: " + each.code())));
-    int outside =
-        (int)
-            report.untested().stream()
-                .filter(each -> !each.estimated() && each.targets() > 0)
-                .count();
-    if (report.outsideModules().all() > 0) {
-      row(row, NOT_TESTED, outside, report.outsideModules(), 0);
-    }
-    row(
-        row,
-        "total",
-        (int) functions().count() + outside,
-        report.totals(),
-        report.modules().stream().mapToInt(ModuleReport::tests).sum());
-  }
-
   /** For Java, feasibility is shown only if a branch is dead. */
   private boolean hasProofs() {
-    return !java || report.totals().infeasible() > 0;
+    return !report.onlyMeasured() && (!java || report.totals().infeasible() > 0);
   }
 
   private Stream<ModuleReport.FunctionEntry> functions() {
     return report.modules().stream().flatMap(each -> each.functions().stream());
   }
 
-  private void row(String format, String name, int functions, Totals totals, int tests) {
-    line(
-        format.formatted(
-            name,
-            functions,
-            totals.all(),
-            totals.inSuite(),
-            totals.notInSuite(),
-            totals.infeasible(),
-            totals.open(),
-            tests));
-  }
-
   private void total(long millis) {
     line("");
     line(Summary.criterion(report.criterion()) + ": " + figure());
+    report.existing().ifPresent(this::shares);
     mutants();
     List<String> notes = new ArrayList<>(List.of(Style.duration(millis)));
     count(
@@ -160,6 +103,27 @@ public final class ProjectSummary {
     line(String.join("; ", notes));
     directCalls();
     dataModels();
+  }
+
+  private void shares(ExistingTestRun run) {
+    Totals totals = report.totals();
+    if (!run.onlyMeasured() && totals.all() > 0) {
+      line(
+          "Existing tests %s %%, generated tests %s %%, infeasible %s %%, open %s %%"
+              .formatted(
+                  totals.percentOfAll(totals.byExistingTests()),
+                  totals.percentOfAll(totals.byGeneratedTests()),
+                  totals.percentOfAll(totals.infeasible()),
+                  totals.percentOfAll(totals.open() + totals.notInSuite())));
+    }
+    line(
+        Phrases.count(run.passed(), "existing test")
+            + " passed"
+            + (run.failed().isEmpty() ? "" : ", " + style.bad(run.failed().size() + " failed")));
+  }
+
+  private static List<String> problems(List<ExistingTestRun.Problem> all) {
+    return all.stream().map(each -> Printable.line(each.name() + ": " + each.reason())).toList();
   }
 
   private void mutants() {
@@ -223,6 +187,11 @@ public final class ProjectSummary {
   }
 
   private void lists() {
+    if (report.existing().isPresent()) {
+      ExistingTestRun run = report.existing().get();
+      list(style.bad("Failing tests") + " (they earn no coverage)", problems(run.failed()));
+      list(style.attention("Not measured"), problems(run.unmeasured()));
+    }
     list(
         style.attention("Not tested") + " (exclude it, or justify it in farkas.yaml)",
         untested(report.missing(), this::reason));
@@ -347,10 +316,11 @@ public final class ProjectSummary {
     }
     for (ProjectReport.Requirement each : report.requirements()) {
       line(
-          "Required %s %s %%, reached %s %%: %s"
+          "Required %s %s %%%s, reached %s %%: %s"
               .formatted(
                   each.criterion(),
                   each.percent().toPlainString(),
+                  each.existingOnly() ? " by existing tests" : "",
                   report.reached(each).toPlainString(),
                   report.meets(each)
                       ? style.good("met")

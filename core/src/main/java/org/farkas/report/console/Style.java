@@ -46,7 +46,7 @@ public record Style(boolean ansi, int columns) {
   }
 
   /** {@code 850 ms}, {@code 1.8 s}, {@code 2 min 05 s}. */
-  static String duration(long millis) {
+  public static String duration(long millis) {
     if (millis < 1000) {
       return millis + " ms";
     }

@@ -12,19 +12,22 @@ import org.jspecify.annotations.NullMarked;
  * Numbers of targets.
  *
  * @param parts one for each of {@link Status#OF_TARGETS}
+ * @param byExistingTests the covered targets that the project's own tests cover
  */
 @NullMarked
-public record Counts(List<Part> parts) {
+public record Counts(List<Part> parts, long byExistingTests) {
   /** How many targets have a status. */
   public record Part(Status status, long count) {}
 
   public static Counts of(Stream<TargetResult> targets) {
     long[] counts = new long[Status.values().length];
-    targets.forEach(each -> counts[Status.OF_TARGETS.indexOf(each.status())]++);
+    List<TargetResult> all = targets.toList();
+    all.forEach(each -> counts[Status.OF_TARGETS.indexOf(each.status())]++);
     return new Counts(
         IntStream.range(0, Status.OF_TARGETS.size())
             .mapToObj(i -> new Part(Status.OF_TARGETS.get(i), counts[i]))
-            .toList());
+            .toList(),
+        all.stream().filter(TargetResult::byExistingTests).count());
   }
 
   private long sum(Predicate<Status> which) {
@@ -37,6 +40,10 @@ public record Counts(List<Part> parts) {
 
   public long covered() {
     return sum(Status.COVERED::equals);
+  }
+
+  public long byGeneratedTests() {
+    return covered() - byExistingTests;
   }
 
   /** The targets that are neither infeasible nor justified. */

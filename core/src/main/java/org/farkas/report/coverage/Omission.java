@@ -53,6 +53,7 @@ public record Omission(Untested code, List<String> criteria, String justificatio
         status(),
         new TestList(List.of()),
         new Explanation("not tested: " + code.reason(), "", justification, List.of(), List.of()),
-        Optional.empty());
+        Optional.empty(),
+        false);
   }
 }

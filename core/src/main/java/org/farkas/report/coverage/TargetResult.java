@@ -28,7 +28,8 @@ public record TargetResult(
     Status status,
     TestList tests,
     Explanation explanation,
-    Optional<TargetTree> tree) {
+    Optional<TargetTree> tree,
+    boolean byExistingTests) {
 
   /** What a test must show, such as {@code true and decides}. */
   public String goal() {
@@ -42,7 +43,8 @@ public record TargetResult(
   /** Its status in the words for its kind. */
   public String verdict() {
     return switch (status) {
-      case COVERED -> mutant() ? "killed" : status.label();
+      case COVERED ->
+          byExistingTests ? "covered by existing tests" : mutant() ? "killed" : status.label();
       case INFEASIBLE -> mutant() ? "equivalent" : status.label();
       case OPEN -> mutant() ? "not killed" : status.label();
       case JUSTIFIED, NOT_IN_SUITE, NOT_REQUIRED -> status.label();

@@ -5,7 +5,7 @@ import org.farkas.model.RunFault;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * A generated test.
+ * A generated test, or one of the project's own.
  *
  * @param number unique within the report
  * @param unit the function, file or class for which it was generated
@@ -22,7 +22,8 @@ public record TestCase(
     String source,
     boolean inSuite,
     String note,
-    RunFault.Kind fault) {
+    RunFault.Kind fault,
+    boolean existing) {
   /** The value of a parameter, of a variable, or of what a stub returns. */
   public record Input(String path, String value) {}
 }

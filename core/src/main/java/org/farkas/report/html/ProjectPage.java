@@ -84,6 +84,11 @@ record ProjectPage(
         gaps);
   }
 
+  /** Whether the tables tell existing tests from generated ones. */
+  boolean measured() {
+    return counts.byExistingTests() > 0;
+  }
+
   /** Whether the percentage is only an upper bound. */
   boolean estimated() {
     return coverage.untested().stream()

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.farkas.base.json.JsonText;
+import org.farkas.base.json.RecordJson;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.ProjectReport;
 import org.farkas.report.Totals;
@@ -36,6 +37,9 @@ public final class ProjectJson {
     json.writeStringField("criterion", report.criterion());
     json.writeBooleanField("interrupted", report.interrupted());
     targets(report.totals(), report.justifiedTargets());
+    if (report.existing().isPresent()) {
+      RecordJson.write(json, "existingTests", report.existing().get());
+    }
     JsonText.objects(json, "requirements", report.requirements(), this::requirement);
     JsonText.objects(json, "files", report.modules(), this::module);
     JsonText.objects(json, "failures", report.failures(), this::failure);
@@ -56,11 +60,17 @@ public final class ProjectJson {
     json.writeNumberField("open", totals.open());
     json.writeNumberField("notInSuite", totals.notInSuite());
     json.writeNumberField("justified", justified);
+    if (report.existing().isPresent()) {
+      json.writeNumberField("byExistingTests", totals.byExistingTests());
+    }
     json.writeEndObject();
   }
 
   private void requirement(ProjectReport.Requirement requirement) throws IOException {
     json.writeStringField("criterion", requirement.criterion());
+    if (requirement.existingOnly()) {
+      json.writeBooleanField("existingOnly", true);
+    }
     json.writeNumberField("required", requirement.percent());
     json.writeNumberField("reached", report.reached(requirement));
     json.writeBooleanField("met", report.meets(requirement));

@@ -111,6 +111,9 @@ public final class ResultJson {
     json.writeNumberField("infeasible", totals.infeasible());
     json.writeNumberField("open", totals.open());
     json.writeNumberField("notInSuite", totals.notInSuite());
+    if (totals.byExistingTests() > 0) {
+      json.writeNumberField("byExistingTests", totals.byExistingTests());
+    }
     json.writeEndObject();
     json.writeObjectFieldStart("percentCovered");
     json.writeNumberField("ofAll", totals.percentOfAll(totals.covered()));
@@ -148,6 +151,9 @@ public final class ResultJson {
     strings("tests", item.tests());
     if (item.notInSuite()) {
       json.writeBooleanField("notInSuite", true);
+    }
+    if (item.byExistingTests()) {
+      json.writeBooleanField("byExistingTests", true);
     }
     json.writeStringField("certificate", infeasible == null ? null : infeasible.certificate());
     assumptions(infeasible == null ? List.of() : infeasible.assumptions());
@@ -244,6 +250,7 @@ public final class ResultJson {
             case Remark.NotCompared _ -> "not compared";
             case Remark.Instrumented _ -> "instrumented";
             case Remark.Faulting _ -> "finding";
+            case Remark.Existing _ -> "existing";
           };
     } else if (!test.clean()) {
       program = "finding";

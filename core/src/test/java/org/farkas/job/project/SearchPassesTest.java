@@ -50,6 +50,7 @@ class SearchPassesTest {
             false,
             List.of(),
             List.of(),
+            Optional.empty(),
             Optional.empty());
     SearchTime time = new SearchTime(options, CountedWork.budget(1_000_000), modules);
     Greedy unit = new Greedy(targets, progresses, new ArrayList<>());

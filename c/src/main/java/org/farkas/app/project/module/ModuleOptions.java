@@ -2,11 +2,13 @@ package org.farkas.app.project.module;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.farkas.app.FunctionSections;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.SourceRequest;
 import org.farkas.criteria.Scope;
+import org.farkas.job.existing.Measurement;
 import org.farkas.model.DecisionModel;
 import org.jspecify.annotations.NullMarked;
 
@@ -16,13 +18,19 @@ import org.jspecify.annotations.NullMarked;
  * @param general for the file and for functions without options of their own
  * @param settings by function, all options that change its results, as text; the file's under ""
  * @param fixedBudgets with the same keys, whether the user gave a {@code --budget}
+ * @param existing what the project's own tests cover; only the rest is searched
  */
 @NullMarked
 public record ModuleOptions(
     GenerateOptions general,
     FunctionSections sections,
     Map<String, List<String>> settings,
-    Map<String, Boolean> fixedBudgets) {
+    Map<String, Boolean> fixedBudgets,
+    Optional<Measurement> existing) {
+
+  public ModuleOptions withExisting(Optional<Measurement> measurement) {
+    return new ModuleOptions(general, sections, settings, fixedBudgets, measurement);
+  }
 
   /** A function has the criterion and the program of its module. */
   GenerateOptions of(String function) {
@@ -57,6 +65,7 @@ public record ModuleOptions(
         general.withSource(request),
         sections.in(source),
         FunctionSections.byUniqueName(source, settings),
-        FunctionSections.byUniqueName(source, fixedBudgets));
+        FunctionSections.byUniqueName(source, fixedBudgets),
+        existing);
   }
 }

@@ -67,7 +67,10 @@ public final class ModuleRun {
     this.module = module;
     this.options = options;
     this.time = time;
-    this.verdicts = new ModuleVerdicts(module, searches, time.whole());
+    this.verdicts = new ModuleVerdicts(module, searches, time.whole(), options.onlyMeasures());
+    if (options.onlyMeasures()) {
+      return;
+    }
     for (String name : module.functions.stream().filter(module::isCallable).toList()) {
       searches.put(
           name,
@@ -101,6 +104,9 @@ public final class ModuleRun {
    * @param weight its share of a total budget
    */
   public Optional<Result> run(long weight) {
+    if (options.onlyMeasures()) {
+      return Optional.of(result(suite(), false));
+    }
     List<FunctionSearch> all = List.copyOf(searches.values());
     time.forEach(List.of(module.engine), ClangEngine::prepare);
     module.engine.uncontainedNote().ifPresent(module.user::note);
@@ -138,15 +144,18 @@ public final class ModuleRun {
     }
     module.user.status(
         module.paths.file().toString(), module.paths.file() + ": checking the suite");
-    UnitJob.Suite suite =
-        time.onCore(
-            () ->
-                UnitJob.run(
-                    new ModuleSuite(module, verdicts, Set.of(), this::replace, time.whole()),
-                    UnaryOperator.identity()));
+    UnitJob.Suite suite = suite();
     boolean complete = all.stream().noneMatch(FunctionSearch::untried);
     time.forEach(all, each -> each.finish(complete));
     return time.whole().cancelled() ? Optional.empty() : Optional.of(result(suite, complete));
+  }
+
+  private UnitJob.Suite suite() {
+    return time.onCore(
+        () ->
+            UnitJob.run(
+                new ModuleSuite(module, verdicts, Set.of(), this::replace, time.whole()),
+                UnaryOperator.identity()));
   }
 
   /** Returns the time that the checks with real callees took. */
@@ -225,6 +234,9 @@ public final class ModuleRun {
 
   /** A helper that is proved infeasible from its callers depends on them. */
   private boolean reused(String function) {
+    if (options.onlyMeasures()) {
+      return false;
+    }
     if (!module.isCallable(function)) {
       Set<String> callers = module.helpers.callers(function);
       return searches.values().stream()

@@ -3,6 +3,7 @@ package org.farkas.app.project.module;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -68,7 +69,7 @@ final class ModuleSuite implements UnitOutcome {
         new Subject.Unit(
             module.paths.file().toString(),
             ledger,
-            SuiteSelection.decisions(ledger),
+            SuiteSelection.decisions(ledger.withExistingTests()),
             module.layout.out(),
             whole,
             Long.MAX_VALUE);
@@ -117,6 +118,11 @@ final class ModuleSuite implements UnitOutcome {
 
   @Override
   public Delivered deliver(SuitePlan plan) {
+    if (module.options.existing().isPresent()
+        && plan.tests().isEmpty()
+        && plan.findings().isEmpty()) {
+      return new Delivered(List.of(), Map.of(), Optional.empty());
+    }
     Path folder = module.layout.resolve(ProjectLayout.TESTS);
     SuiteOrder order =
         SuiteOrder.ofModule(

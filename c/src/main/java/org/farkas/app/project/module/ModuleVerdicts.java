@@ -31,8 +31,14 @@ final class ModuleVerdicts {
   private final SequencedMap<String, FunctionSearch> searches;
 
   private final FindingRanks ranks;
+  private final boolean onlyMeasures;
 
-  ModuleVerdicts(OpenModule module, SequencedMap<String, FunctionSearch> searches, Budget whole) {
+  ModuleVerdicts(
+      OpenModule module,
+      SequencedMap<String, FunctionSearch> searches,
+      Budget whole,
+      boolean onlyMeasures) {
+    this.onlyMeasures = onlyMeasures;
     this.module = module;
     this.searches = searches;
     this.ranks = new FindingRanks(module.engine, new RealCalleeCheck(module, whole)::confirms);
@@ -107,6 +113,9 @@ final class ModuleVerdicts {
   }
 
   private OpenReason unsearched(String function) {
+    if (onlyMeasures) {
+      return new OpenReason.NotTried("no existing test covers it");
+    }
     return module
         .engine
         .source()

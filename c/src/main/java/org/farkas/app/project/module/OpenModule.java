@@ -3,6 +3,7 @@ package org.farkas.app.project.module;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -23,6 +24,7 @@ import org.farkas.report.TargetKeys;
 import org.farkas.search.Candidate;
 import org.farkas.source.Language;
 import org.farkas.testcase.InputVector;
+import org.farkas.trace.ExistingCoverage;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +59,7 @@ public final class OpenModule {
   /** The targets of the helpers, credited with the clean tests of all functions. */
   private final Ledger helperLedger;
 
+  private final Optional<ExistingCoverage> existing;
   private final TargetKeys keys;
   private final AtomicInteger credited = new AtomicInteger();
   private @Nullable String programHash;
@@ -83,6 +86,7 @@ public final class OpenModule {
     this.functions = List.copyOf(functions);
     this.layout = layout;
     this.user = user;
+    this.existing = options.existing().map(each -> each.of(engine.source()));
     this.helpers = new StaticHelpers(engine.program());
     this.helperLedger =
         ledger(
@@ -121,8 +125,10 @@ public final class OpenModule {
     return searched;
   }
 
+  /** The targets of some functions, without those that existing tests cover. */
   Ledger ledger(Set<String> scope) {
-    return Ledger.of(engine.source(), options.general().criterion(), scope);
+    Ledger all = Ledger.of(engine.source(), options.general().criterion(), scope);
+    return existing.map(all::without).orElse(all);
   }
 
   /** A target's name in stored states. */

@@ -10,7 +10,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** What the text of a file shows without a compiler, whose flags for it are unknown. */
 @NullMarked
-record HeaderText(String text) {
+public record HeaderText(String text) {
   private static final Pattern INCLUDE =
       Pattern.compile(
           "^[ \\t]*+#[ \\t]*+include[ \\t]*+[<\"](?:\\.\\.?/)*+([^>\"\\n]++)", Pattern.MULTILINE);
@@ -36,7 +36,7 @@ record HeaderText(String text) {
           "\\)\\s*+(?:(?:const|noexcept|override|final|mutable|requires|try|->|&|:)[^(){};]*+)?\\{");
 
   /** A file that cannot be read is empty. */
-  static HeaderText of(Path file) {
+  public static HeaderText of(Path file) {
     try {
       return new HeaderText(Files.readString(file, StandardCharsets.ISO_8859_1));
     } catch (IOException _) {
@@ -49,7 +49,7 @@ record HeaderText(String text) {
     return INCLUDE.matcher(text).results().map(each -> each.group(1)).toList();
   }
 
-  boolean hasFunctionBody() {
+  public boolean hasFunctionBody() {
     String code = text.replaceAll("\\\\\\r?\\n", "");
     for (Pattern each : List.of(PROSE, DIRECTIVE, ATTRIBUTE)) {
       code = each.matcher(code).replaceAll(" ");

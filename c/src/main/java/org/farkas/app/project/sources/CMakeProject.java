@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -41,7 +42,7 @@ final class CMakeProject {
     try (ScratchFolder scratch = ScratchFolder.create()) {
       Path build = ProjectFiles.real(scratch.path()).resolve("build");
       configure(folder, build, scratch.path().resolve("cmake.txt"));
-      keepHeaders(build, out);
+      keepHeaders(build, _ -> true, GENERATED, out);
       String kept = ProjectFiles.real(out.path()).resolve(GENERATED).toString();
       return CompilationDatabase.read(build.resolve(CompilationDatabase.FILE_NAME), notes).stream()
           .filter(each -> !each.file().startsWith(build))
@@ -91,12 +92,13 @@ final class CMakeProject {
     }
   }
 
-  private static void keepHeaders(Path build, OutputFolder out) {
+  /** Copies some headers of a build, chosen by their paths in it, into a folder of the output. */
+  static void keepHeaders(Path build, Predicate<String> wanted, String folder, OutputFolder out) {
     try (Stream<Path> all = Files.walk(build)) {
       for (Path file : all.filter(Files::isRegularFile).toList()) {
         String path = build.relativize(file).toString();
-        if (HEADER.matcher(path).matches() && !path.contains("CMakeFiles/")) {
-          out.store(new OutputFile(GENERATED + "/" + path, Files.readAllBytes(file), false));
+        if (HEADER.matcher(path).matches() && !path.contains("CMakeFiles/") && wanted.test(path)) {
+          out.store(new OutputFile(folder + "/" + path, Files.readAllBytes(file), false));
         }
       }
     } catch (IOException e) {

@@ -99,6 +99,14 @@ public record ProjectSources(Path root, List<ModuleSource> files) {
     return file.toString().matches("(?s).*\\.(?i:c|cc|cpp|cxx|c\\+\\+)");
   }
 
+  /** Whether a database or CMake gives the flags of the files, so that none are guessed. */
+  static boolean statesFlags(Path given) {
+    return isDatabase(given)
+        || (Files.isDirectory(given)
+            && (database(given).isPresent()
+                || Files.exists(given.resolve(CMakeProject.FILE_NAME))));
+  }
+
   public static boolean isDatabase(Path given) {
     return !Files.isDirectory(given) && given.toString().matches("(?is).*\\.json");
   }

@@ -72,9 +72,6 @@ import org.jspecify.annotations.NullMarked;
 /** A C++ file that has been read: its model, and its instrumented text with the entries. */
 @NullMarked
 public final class CppSource {
-  /** The apostrophes in {@code 1'000'000}, which would look like the start of a character. */
-  private static final Pattern DIGIT_SEPARATOR =
-      Pattern.compile("'(?<=\\b\\d[\\w.']{0,80}')(?=\\w)");
 
   /** Where an error starts; its notes follow it. */
   private static final Pattern ERROR = Pattern.compile("(?m)^(?=.*: (fatal )?error: )");
@@ -123,9 +120,7 @@ public final class CppSource {
                     .or(flags::proofObstacle));
     PlainTypes types = new PlainTypes(unit, dataModel);
     ThrownTypes thrown = new ThrownTypes(types);
-    finder =
-        DecisionFinder.ofCpp(
-            original, DIGIT_SEPARATOR.matcher(text).replaceAll("0"), onRequest.kinds());
+    finder = CppDefinitions.finder(original, text, onRequest.kinds());
     MutantFinder mutantFinder = new MutantFinder(original, text, onRequest.mutants());
     Probes probes = new Probes(original, text, onRequest.kinds(), Optional.empty(), Set.of());
     MemberUses uses = new MemberUses();

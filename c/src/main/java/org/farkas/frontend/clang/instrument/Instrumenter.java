@@ -136,6 +136,15 @@ public final class Instrumenter {
     return new Instrumented(instrumented, new Columns(text, instrumented, instrumenter.origins));
   }
 
+  /** Wraps the sites and changes nothing else. The declarations must define the marks. */
+  static String wrapped(String text, List<Site> sites, boolean cpp, String declared) {
+    Instrumenter instrumenter = new Instrumenter(text, 0);
+    for (int i = 0; i < sites.size(); i++) {
+      instrumenter.wrap(cpp ? forCpp(sites.get(i)) : sites.get(i), i + 1);
+    }
+    return instrumenter.apply(declared);
+  }
+
   /** Instruments a stretch of a C text with those of the sites that lie in it. */
   public static String excerpt(String text, int start, int end, List<Site> sites, int reads) {
     Instrumenter instrumenter = new Instrumenter(text, reads);

@@ -1,0 +1,86 @@
+package org.farkas.app.project.existing;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.farkas.base.DiagnosticException;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The shell commands that build and run a project's tests.
+ *
+ * @param build what runs first; programs that it starts are no tests
+ */
+@NullMarked
+record TestCommands(List<String> build, String test) {
+  private static final String FOLDER = "farkas-build";
+
+  /** An option of CMake that switches tests on. */
+  private static final Pattern TEST_OPTION =
+      Pattern.compile(
+          "(?im)^\\s*(?:cmake_dependent_)?option\\s*\\(\\s*"
+              + "((?!\\w*(?:WITHOUT|DISABLE|SKIP|NO_|FUZZ|PERF|SYSTEM|EXTERNAL|INSTALL))"
+              + "(?:\\w+_)?(?:BUILD_?|ENABLE_?)?(?:UNIT_?)?TEST(?:S|ING)?)\\s");
+
+  private static final Pattern CHECK_RULE =
+      Pattern.compile("(?m)^(?![#.\\t])(?:[^:=\\n]*\\s)?check(?:\\s[^:=\\n]*)?:(?!=)");
+
+  /** The usual commands of the build system that a folder has files for. */
+  static TestCommands usual(Path folder) {
+    Predicate<String> has = name -> Files.isRegularFile(folder.resolve(name));
+    int jobs = Runtime.getRuntime().availableProcessors();
+    if (has.test("CMakeLists.txt")) {
+      return new TestCommands(
+          List.of(
+              "cmake -S . -B " + FOLDER + testOptions(text(folder.resolve("CMakeLists.txt"))),
+              "cmake --build %s -j %d".formatted(FOLDER, jobs)),
+          "cd %s && ctest --output-on-failure".formatted(FOLDER));
+    }
+    if (has.test("meson.build")) {
+      return new TestCommands(
+          List.of("meson setup " + FOLDER, "meson compile -C " + FOLDER),
+          "meson test --print-errorlogs -C " + FOLDER);
+    }
+    Optional<String> makefile =
+        Stream.of("GNUmakefile", "makefile", "Makefile").filter(has).findFirst();
+    if (has.test("configure.ac") || (has.test("configure") && makefile.isEmpty())) {
+      List<String> steps = List.of("autoreconf -i", "./configure", "make -j " + jobs);
+      int first = makefile.isPresent() ? 2 : has.test("configure") ? 1 : 0;
+      return new TestCommands(steps.subList(first, steps.size()), "make -k check");
+    }
+    String rules = text(folder.resolve(makefile.orElseThrow(TestCommands::unknown)));
+    return new TestCommands(
+        List.of(), CHECK_RULE.matcher(rules).find() ? "make -k check" : "make -k test");
+  }
+
+  private static DiagnosticException unknown() {
+    return DiagnosticException.user(
+        "test-command-missing",
+        "the project has no CMakeLists.txt, meson.build, configure script or Makefile at its root",
+        "give the command that builds and runs its tests with --run");
+  }
+
+  private static String testOptions(String lists) {
+    return Stream.concat(
+            Stream.of("BUILD_TESTING"),
+            TEST_OPTION.matcher(lists).results().map(each -> each.group(1)))
+        .distinct()
+        .map(" -D%s=ON"::formatted)
+        .collect(Collectors.joining());
+  }
+
+  private static String text(Path file) {
+    try {
+      return Files.readString(file, StandardCharsets.ISO_8859_1);
+    } catch (IOException _) {
+      return ""; // the build reports it
+    }
+  }
+}

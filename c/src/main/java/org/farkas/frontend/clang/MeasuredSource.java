@@ -1,0 +1,152 @@
+package org.farkas.frontend.clang;
+
+import static org.bytedeco.llvm.global.clang.CXCursor_FunctionDecl;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.farkas.base.SourceSpan;
+import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.OriginalText;
+import org.farkas.frontend.clang.ast.TranslationUnit;
+import org.farkas.frontend.clang.cpp.CppDefinitions;
+import org.farkas.frontend.clang.declarations.DeclarationDescriber;
+import org.farkas.frontend.clang.driver.ClangDriver;
+import org.farkas.frontend.clang.driver.ClangFlags;
+import org.farkas.frontend.clang.driver.ClangTools;
+import org.farkas.frontend.clang.instrument.DecisionFinder;
+import org.farkas.frontend.clang.instrument.Site;
+import org.farkas.model.Condition;
+import org.farkas.model.Decision;
+import org.farkas.model.DecisionModel;
+import org.farkas.model.SourceFunction;
+import org.farkas.model.SwitchInfo;
+import org.farkas.source.EntryRequest;
+import org.farkas.source.Language;
+import org.farkas.source.MarkRequest;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * A file of the project's own build, read only as far as its decisions.
+ *
+ * @param text preprocessed, with one byte a char
+ * @param flags with which clang compiles that text
+ */
+@NullMarked
+public record MeasuredSource(
+    Model model, String text, List<Site> sites, Language language, List<String> flags) {
+
+  /** The decisions of the functions that are measured. */
+  public record Model(
+      Path file,
+      List<Definition> functions,
+      List<Decision> decisions,
+      List<Condition> conditions,
+      List<SwitchInfo> switches)
+      implements DecisionModel {
+    @Override
+    public Optional<Definition> function(String name) {
+      return functions.stream().filter(each -> each.name().equals(name)).findFirst();
+    }
+  }
+
+  /** A function with a body. */
+  public record Definition(String name, String qualifiedName, SourceSpan where)
+      implements SourceFunction {
+    @Override
+    public boolean fileLocal() {
+      return false;
+    }
+
+    @Override
+    public boolean defined() {
+      return true;
+    }
+
+    @Override
+    public boolean fromSystemHeader() {
+      return false;
+    }
+  }
+
+  /**
+   * What to read.
+   *
+   * @param marks what is marked besides decisions
+   * @param measured whether the functions of a file are measured
+   */
+  public record Request(
+      Path file,
+      Language language,
+      List<String> flags,
+      Set<Decision.Kind> marks,
+      Predicate<Path> measured) {}
+
+  /**
+   * Reads a file; empty if nothing in it is measured.
+   *
+   * @param scratch a folder for this file alone
+   * @throws DiagnosticException if clang cannot read it
+   */
+  public static Optional<MeasuredSource> read(Request request, Path scratch) throws IOException {
+    ClangTools tools = ClangTools.unpacked();
+    ClangDriver driver = ClangFrontEnd.driver(request.language(), tools.clang(), scratch);
+    ClangFlags given = ClangFlags.of(request.language(), request.flags());
+    CheckedSources sources = CheckedSources.scanned(request.file(), driver, given, scratch);
+    if (sources.userFiles().stream().noneMatch(request.measured())) {
+      return Optional.empty();
+    }
+    // Only C is adapted after an error, and a C++ file takes long to compile.
+    if (request.language() == Language.C) {
+      sources.check(request.file());
+    }
+    List<String> flags = sources.flags().preprocessed();
+    MeasuredSource source =
+        SourceReader.ofUnit(tools, driver, sources, MarkRequest.NONE, true, EntryRequest.DIRECT)
+            .readWith(
+                request.file(),
+                scratch.resolve("preprocessed"),
+                (text, unit, original) -> of(request, text, unit, original, flags));
+    return Optional.of(source).filter(each -> !each.sites().isEmpty());
+  }
+
+  private static MeasuredSource of(
+      Request request,
+      String text,
+      TranslationUnit unit,
+      OriginalText original,
+      List<String> flags) {
+    boolean cpp = request.language() == Language.CPP;
+    DecisionFinder finder =
+        cpp
+            ? CppDefinitions.finder(original, text, request.marks())
+            : new DecisionFinder(original, text, request.marks(), false);
+    List<Definition> functions = new ArrayList<>();
+    for (AstNode node : cpp ? CppDefinitions.of(unit) : definitions(unit)) {
+      SourceSpan where = original.whereNamed(node);
+      if (request.measured().test(Path.of(where.file()))) {
+        String qualified =
+            cpp ? CppDefinitions.qualifiedName(node) : DeclarationDescriber.irName(node);
+        String name = cpp ? qualified + " " + functions.size() : qualified;
+        functions.add(new Definition(name, qualified, where));
+        finder.function(name, node);
+      }
+    }
+    finder.finish();
+    Model model =
+        new Model(
+            request.file(), functions, finder.decisions(), finder.conditions(), finder.switches());
+    return new MeasuredSource(model, text, finder.sites(), request.language(), flags);
+  }
+
+  private static List<AstNode> definitions(TranslationUnit unit) {
+    return unit.topLevel().stream()
+        .filter(node -> node.usersText() && node.kind() == CXCursor_FunctionDecl)
+        .filter(DeclarationDescriber::definition)
+        .toList();
+  }
+}

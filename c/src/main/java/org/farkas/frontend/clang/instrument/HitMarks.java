@@ -1,0 +1,148 @@
+package org.farkas.frontend.clang.instrument;
+
+import java.util.BitSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.stream.Stream;
+import org.farkas.base.Resources;
+import org.farkas.model.Decision;
+import org.farkas.model.DecisionModel;
+import org.farkas.model.SwitchInfo;
+import org.farkas.trace.EvaluationTree;
+import org.farkas.trace.Observations;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Marks for a program that runs by itself, with threads, forks and crashes. Each row of a decision
+ * and each label of a switch sets a flag, its <em>slot</em>, in an array that the run time maps to
+ * a file. A compound decision sums up the index of its row in a local variable.
+ */
+@NullMarked
+public final class HitMarks {
+  /** A decision with more rows has no slots. */
+  private static final int MAX_ROWS = 1 << 16;
+
+  private static final int PAGE_BYTES = 4096;
+  private static final int NO_SLOT = -1;
+
+  private final DecisionModel model;
+  private final int[] decisionSlots;
+  private final int[] switchSlots;
+  private final List<EvaluationTree> trees;
+  private int slots;
+
+  public HitMarks(DecisionModel model) {
+    this.model = model;
+    this.trees = model.decisions().stream().map(EvaluationTree::of).toList();
+    this.decisionSlots = trees.stream().mapToInt(this::slotOf).toArray();
+    this.switchSlots =
+        model.switches().stream().mapToInt(each -> take(each.cases().size())).toArray();
+  }
+
+  /** The local variable would not survive a {@code longjmp} into its decision. */
+  private int slotOf(EvaluationTree tree) {
+    boolean reentered = tree.rowCount() > 2 && tree.decision().text().contains("setjmp");
+    return tree.rowCount() > MAX_ROWS || reentered ? NO_SLOT : take((int) tree.rowCount());
+  }
+
+  private int take(int count) {
+    slots += count;
+    return slots - count;
+  }
+
+  /** The size of the array: whole pages, whose last byte is no slot. */
+  public int sizeBytes() {
+    return (slots / PAGE_BYTES + 1) * PAGE_BYTES;
+  }
+
+  /**
+   * Instruments a text, whose flags will lie at an offset in the file.
+   *
+   * @param sites those of a {@link DecisionFinder}
+   */
+  public String instrument(String text, List<Site> sites, boolean cpp, long offsetBytes) {
+    StringBuilder declared =
+        new StringBuilder(
+            Resources.text(HitMarks.class, "hits.h")
+                .replace("SIZE_BYTES", String.valueOf(sizeBytes()))
+                .replace("OFFSET_BYTES", String.valueOf(offsetBytes)));
+    trees.forEach(tree -> conditions(tree, declared));
+    model.switches().forEach(each -> labels(each, declared));
+    List<Site> marked = sites.stream().flatMap(this::marked).toList();
+    return Instrumenter.wrapped(text, marked, cpp, declared.toString());
+  }
+
+  private Stream<Site> marked(Site site) {
+    return switch (site) {
+      case Site.Operand _ -> Stream.empty();
+      case Site.Decision(int id, int _, int _) when decisionSlots[id] == NO_SLOT -> Stream.empty();
+      case Site.Decision(int id, int start, int end) ->
+          Stream.of(
+              new Site.Text(
+                  start,
+                  end,
+                  "({ unsigned __farkas_row%1$d = 0; __farkas_truth __farkas_outcome%1$d = ("
+                      .formatted(id),
+                  "); __farkas_now(__farkas_hit(%2$d + __farkas_row%1$d)); __farkas_outcome%1$d; })"
+                      .formatted(id, decisionSlots[id])));
+      default -> Stream.of(site);
+    };
+  }
+
+  /** Defines what {@code __farkas_condition} does for each value of each condition. */
+  private void conditions(EvaluationTree tree, StringBuilder out) {
+    Decision decision = tree.decision();
+    int slot = decisionSlots[decision.id()];
+    long[] increments = tree.increments();
+    for (int i = 0; i < increments.length; i++) {
+      String whenTrue = "1";
+      String whenFalse = "0";
+      if (increments.length == 1) {
+        whenTrue = "(__farkas_hit(%d), 1)".formatted(slot);
+        whenFalse = "(__farkas_hit(%d), 0)".formatted(slot + 1);
+      } else if (slot != NO_SLOT) {
+        whenFalse = "(__farkas_row%d += %d, 0)".formatted(decision.id(), increments[i]);
+      }
+      int condition = decision.conditions().get(i);
+      out.append("#define __farkas_mark%d %s\n".formatted(2 * condition + 1, whenTrue));
+      out.append("#define __farkas_mark%d %s\n".formatted(2 * condition, whenFalse));
+    }
+  }
+
+  private void labels(SwitchInfo choice, StringBuilder out) {
+    String type =
+        (choice.signed() ? "" : "unsigned ")
+            + (choice.widthBits() > Integer.SIZE ? "long long" : "int");
+    out.append(
+        "static __inline__ int __farkas_labels%d(long long value) { switch ((%s)value) {\n"
+            .formatted(choice.id(), type));
+    for (int i = 0; i < choice.cases().size(); i++) {
+      SwitchInfo.CaseLabel label = choice.cases().get(i);
+      String head =
+          label.isDefault()
+              ? "default"
+              : "case (%1$s)0x%2$xULL ... (%1$s)0x%3$xULL"
+                  .formatted(type, label.low(), label.high());
+      out.append("%s: __farkas_hit(%d); break;\n".formatted(head, switchSlots[choice.id()] + i));
+    }
+    out.append("} return 0; }\n");
+  }
+
+  /** What some slots stand for. Not for several threads. */
+  public Observations read(BitSet hits) {
+    Observations shown = new Observations(new LinkedHashSet<>(), new LinkedHashSet<>());
+    for (EvaluationTree tree : trees) {
+      int slot = decisionSlots[tree.decision().id()];
+      if (slot != NO_SLOT) {
+        hits.get(slot, slot + (int) tree.rowCount()).stream()
+            .forEach(index -> shown.rows().add(tree.row(index)));
+      }
+    }
+    for (SwitchInfo choice : model.switches()) {
+      int slot = switchSlots[choice.id()];
+      hits.get(slot, slot + choice.cases().size()).stream()
+          .forEach(i -> shown.selections().add(new Observations.SwitchSelection(choice.id(), i)));
+    }
+    return shown;
+  }
+}

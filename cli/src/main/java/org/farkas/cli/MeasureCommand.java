@@ -1,0 +1,77 @@
+package org.farkas.cli;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.farkas.job.ExitStatus;
+import org.farkas.job.options.Options;
+import org.farkas.job.options.Setting;
+import org.farkas.job.options.Settings;
+import org.jspecify.annotations.NullMarked;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** {@code farkas measure}. */
+@Command(
+    name = "measure",
+    description = {
+      "Runs the project's own tests on an instrumented copy, and reports what they cover.",
+      "The test command is your own code. It runs outside the container, with your rights."
+    },
+    customSynopsis = "farkas measure [OPTION]... PATH [-- CLANG-FLAG...]",
+    sortOptions = false,
+    mixinStandardHelpOptions = true,
+    versionProvider = VersionText.class)
+@NullMarked
+final class MeasureCommand implements Callable<ExitStatus> {
+  private static final Settings MEASURING =
+      new Settings(
+          List.of(
+              new Setting(Options.EXISTING, "true"),
+              new Setting(Options.ONLY_MEASURE, "true"),
+              new Setting(Options.STRENGTHEN, "off")));
+
+  private final Session session;
+
+  @Mixin FileArguments file = new FileArguments();
+
+  @Mixin
+  CommandSpec options =
+      OptionSpecs.of(
+          List.of(
+              Options.TEST_COMMAND,
+              Options.RUN_TIMEOUT,
+              Options.MERGE,
+              Options.CRITERION,
+              Options.INCLUDE,
+              Options.EXCLUDE,
+              Options.REQUIRE,
+              Options.REQUIRE_EXISTING,
+              Options.OUT,
+              Options.FORMAT,
+              Options.CONFIG,
+              Options.JOBS),
+          Map.of(
+              Options.CRITERION,
+              "What to measure; separate several with commas. C and C++: mcdc (default),"
+                  + " mcdc-unique-cause, statement, branch, condition, condition-decision,"
+                  + " multiple-condition, values, unconstrained-edges. Java: branch.",
+              Options.REQUIRE,
+              "Exit with 1 unless the tests cover this percentage of the targets, such as"
+                  + " mcdc=100,branch=95.",
+              Options.REQUIRE_EXISTING,
+              "The same as --require.",
+              Options.JOBS,
+              "The number of files to read in parallel (default: all processors)."));
+
+  MeasureCommand(Session session) {
+    this.session = session;
+  }
+
+  @Override
+  public ExitStatus call() {
+    return new GenerateCommand.Line(file, OptionSpecs.given(options).overriddenBy(MEASURING))
+        .run(session);
+  }
+}

@@ -1,0 +1,202 @@
+package org.farkas.job.existing;
+
+import java.nio.file.Path;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SequencedMap;
+import java.util.SequencedSet;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.farkas.base.ContentHash;
+import org.farkas.base.ProjectFiles;
+import org.farkas.model.Decision;
+import org.farkas.model.DecisionModel;
+import org.farkas.model.SwitchInfo;
+import org.farkas.report.ExistingTestRun;
+import org.farkas.trace.DecisionRow;
+import org.farkas.trace.EvaluationTree;
+import org.farkas.trace.ExistingCoverage;
+import org.farkas.trace.Observations;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The rows and switch labels that each of the project's own passing tests showed. It is filled by
+ * one thread, and may then be read by many.
+ */
+@NullMarked
+public final class Measurement {
+  /** A result names at most this many tests for a row or label. */
+  private static final int NAMED_TESTS = 10;
+
+  private final Path root;
+
+  /** The numbers of the passing tests by their names. */
+  final SequencedMap<String, Integer> passed = new LinkedHashMap<>();
+
+  final SequencedSet<ExistingTestRun.Problem> failed = new LinkedHashSet<>();
+  final SortedMap<String, String> unmeasured = new TreeMap<>();
+  final SortedMap<String, MeasuredFile> files = new TreeMap<>();
+
+  /**
+   * One source file.
+   *
+   * @param hash of the text that was built
+   * @param sites by {@linkplain SiteNames site} and then by row or label, the tests
+   */
+  record MeasuredFile(String hash, SortedMap<String, SortedMap<String, BitSet>> sites) {
+    BitSet tests(String site, String outcome) {
+      return sites
+          .computeIfAbsent(site, _ -> new TreeMap<>())
+          .computeIfAbsent(outcome, _ -> new BitSet());
+    }
+  }
+
+  /** Starts an empty measurement of the project in a folder. */
+  public Measurement(Path root) {
+    this.root = ProjectFiles.real(root);
+  }
+
+  public Path root() {
+    return root;
+  }
+
+  /** Notes a test that passed. Tests of one name count as one. */
+  public void pass(String test) {
+    passed.putIfAbsent(test, passed.size());
+  }
+
+  public void fail(String test, String reason) {
+    failed.add(new ExistingTestRun.Problem(test, reason));
+  }
+
+  /** Notes a file, named from the root, that was built without instrumentation. */
+  public void skip(String file, String reason) {
+    unmeasured.putIfAbsent(file, reason);
+  }
+
+  /**
+   * Returns a function that adds what a passing test showed in one built file.
+   *
+   * @param builtRoot the copy of the project that the model's files lie in
+   */
+  public BiConsumer<String, Observations> recorder(DecisionModel model, Path builtRoot) {
+    SiteNames names = SiteNames.of(model, file -> name(file, builtRoot));
+    return (test, shown) -> {
+      pass(test);
+      int number = passed.getOrDefault(test, 0);
+      for (DecisionRow row : shown.rows()) {
+        tests(names.decisions().get(row.decision()), row.pattern(), builtRoot).set(number);
+      }
+      for (Observations.SwitchSelection each : shown.selections()) {
+        String label = String.valueOf(each.caseIndex());
+        tests(names.switches().get(each.switchId()), label, builtRoot).set(number);
+      }
+    };
+  }
+
+  private BitSet tests(SiteNames.Site site, String outcome, Path builtRoot) {
+    return files
+        .computeIfAbsent(
+            site.file(),
+            file -> new MeasuredFile(ContentHash.ofFile(builtRoot.resolve(file)), new TreeMap<>()))
+        .tests(site.name(), outcome);
+  }
+
+  private String name(String file, Path folder) {
+    Path real = ProjectFiles.real(folder.resolve(file));
+    return (real.startsWith(folder) ? folder : root).relativize(real).toString();
+  }
+
+  /** Forgets the files whose text in the project is not the measured one. */
+  public void dropOutdated() {
+    for (String file : List.copyOf(files.keySet())) {
+      if (!isCurrent(file, Objects.requireNonNull(files.get(file)).hash())) {
+        files.remove(file);
+        skip(file, "the tests ran on another version of it");
+      }
+    }
+  }
+
+  boolean isCurrent(String file, String hash) {
+    return ContentHash.ofFile(root.resolve(file)).equals(hash);
+  }
+
+  /** What the tests showed in a model of the project. Its relative paths start at the root. */
+  public ExistingCoverage of(DecisionModel model) {
+    SiteNames names = SiteNames.of(model, file -> name(file, root));
+    Map<DecisionRow, BitSet> rows = new LinkedHashMap<>();
+    for (Decision decision : model.decisions()) {
+      EvaluationTree tree = EvaluationTree.of(decision);
+      outcomes(names.decisions().get(decision.id()))
+          .forEach((pattern, tests) -> tree.row(pattern).ifPresent(row -> rows.put(row, tests)));
+    }
+    Map<Observations.SwitchSelection, BitSet> labels = new LinkedHashMap<>();
+    for (SwitchInfo choice : model.switches()) {
+      Map<String, BitSet> taken = outcomes(names.switches().get(choice.id()));
+      for (int i = 0; i < choice.cases().size(); i++) {
+        BitSet tests = taken.get(String.valueOf(i));
+        if (tests != null) {
+          labels.put(new Observations.SwitchSelection(choice.id(), i), tests);
+        }
+      }
+    }
+    return named(rows, labels);
+  }
+
+  private Map<String, BitSet> outcomes(SiteNames.Site site) {
+    MeasuredFile file = files.get(site.file());
+    return file == null ? Map.of() : file.sites().getOrDefault(site.name(), new TreeMap<>());
+  }
+
+  /** The tests that cover least are named first, because they are most likely about the target. */
+  private ExistingCoverage named(
+      Map<DecisionRow, BitSet> rows, Map<Observations.SwitchSelection, BitSet> labels) {
+    int[] sizes = new int[passed.size()];
+    rows.values().forEach(tests -> tests.stream().forEach(test -> sizes[test]++));
+    Comparator<Integer> order =
+        Comparator.<Integer>comparingInt(test -> sizes[test]).thenComparingInt(test -> test);
+    SortedMap<Integer, Observations> shown = new TreeMap<>(order);
+    Function<BitSet, Stream<Observations>> chosen =
+        tests ->
+            tests.stream()
+                .boxed()
+                .sorted(order)
+                .limit(NAMED_TESTS)
+                .map(
+                    test ->
+                        shown.computeIfAbsent(
+                            test,
+                            _ -> new Observations(new LinkedHashSet<>(), new LinkedHashSet<>())));
+    rows.forEach((row, tests) -> chosen.apply(tests).forEach(each -> each.rows().add(row)));
+    labels.forEach(
+        (label, tests) -> chosen.apply(tests).forEach(each -> each.selections().add(label)));
+    List<String> names = List.copyOf(passed.keySet());
+    return new ExistingCoverage(
+        shown.entrySet().stream()
+            .map(each -> new ExistingCoverage.Test(names.get(each.getKey()), each.getValue()))
+            .toList());
+  }
+
+  /** Changes whenever a result that was made from the measurement would. */
+  public String fingerprint() {
+    return new ContentHash().add(List.copyOf(passed.keySet())).add(files.toString()).toString();
+  }
+
+  public ExistingTestRun run(boolean onlyMeasured) {
+    return new ExistingTestRun(
+        passed.size(),
+        List.copyOf(failed),
+        unmeasured.entrySet().stream()
+            .map(each -> new ExistingTestRun.Problem(each.getKey(), each.getValue()))
+            .toList(),
+        onlyMeasured);
+  }
+}

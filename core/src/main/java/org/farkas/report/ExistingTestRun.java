@@ -1,0 +1,18 @@
+package org.farkas.report;
+
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * How the project's own tests ended.
+ *
+ * @param passed the number of tests that passed; only these earn coverage
+ * @param unmeasured the files whose tests ran without instrumentation
+ * @param onlyMeasured whether the run has generated no tests, as {@code farkas measure} does
+ */
+@NullMarked
+public record ExistingTestRun(
+    int passed, List<Problem> failed, List<Problem> unmeasured, boolean onlyMeasured) {
+  /** A test or a file, and what went wrong with it. */
+  public record Problem(String name, String reason) {}
+}

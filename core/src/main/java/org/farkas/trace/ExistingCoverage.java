@@ -1,0 +1,32 @@
+package org.farkas.trace;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.farkas.model.DecisionModel;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * What the project's own passing tests showed of one source file.
+ *
+ * @param tests together they show every row and selection that any test showed
+ */
+@NullMarked
+public record ExistingCoverage(List<Test> tests) {
+  /** A test, by the name that its runner gives it. */
+  public record Test(String name, Observations observations) {}
+
+  /** What all tests showed in some functions. */
+  public Observations in(DecisionModel model, Set<String> functions) {
+    Observations all = new Observations(new LinkedHashSet<>(), new LinkedHashSet<>());
+    for (Test test : tests) {
+      test.observations().rows().stream()
+          .filter(row -> functions.contains(model.decisions().get(row.decision()).function()))
+          .forEach(all.rows()::add);
+      test.observations().selections().stream()
+          .filter(each -> functions.contains(model.switches().get(each.switchId()).function()))
+          .forEach(all.selections()::add);
+    }
+    return all;
+  }
+}
