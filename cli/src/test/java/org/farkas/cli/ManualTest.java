@@ -108,7 +108,7 @@ class ManualTest extends CommandLineFixture {
     }
     List<String> arguments = new ArrayList<>(List.of(command.split(" ", -1)));
     arguments.removeFirst();
-    if (arguments.getFirst().equals("generate") && !arguments.contains("--out")) {
+    if (arguments.getFirst().matches("generate|measure") && !arguments.contains("--out")) {
       arguments.addAll(1, List.of("--out", "farkas-out"));
     }
     arguments.replaceAll(

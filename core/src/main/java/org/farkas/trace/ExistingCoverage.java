@@ -1,5 +1,6 @@
 package org.farkas.trace;
 
+import java.util.stream.Collectors;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -15,6 +16,14 @@ import org.jspecify.annotations.NullMarked;
 public record ExistingCoverage(List<Test> tests) {
   /** A test, by the name that its runner gives it. */
   public record Test(String name, Observations observations) {}
+
+  /** The functions in which the tests showed a row. */
+  public Set<String> functions(DecisionModel model) {
+    return tests.stream()
+        .flatMap(test -> test.observations().rows().stream())
+        .map(row -> model.decisions().get(row.decision()).function())
+        .collect(Collectors.toSet());
+  }
 
   /** What all tests showed in some functions. */
   public Observations in(DecisionModel model, Set<String> functions) {

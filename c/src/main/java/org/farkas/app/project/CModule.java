@@ -1,5 +1,6 @@
 package org.farkas.app.project;
 
+import org.farkas.model.DecisionModel;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -271,7 +272,10 @@ final class CModule implements Project.Source {
     try {
       ModuleSurvey survey =
           ModuleSurvey.of(linked, options.general(), layout.root(), UnaryOperator.identity());
-      Claim claim = claim(survey, before, settings);
+      DecisionModel model = linked.engine().source();
+      Set<String> executed =
+          options.existing().map(each -> each.of(model).functions(model)).orElse(Set.of());
+      Claim claim = claim(survey, before, settings, executed);
       OpenModule module =
           ModuleTask.checked(linked, options, claim.seen().names, layout, project.user);
       return time -> {
@@ -311,7 +315,7 @@ final class CModule implements Project.Source {
 
       @Override
       public Parcel pack() {
-        Claim claim = claim(read.survey(), Map.of(), settings);
+        Claim claim = claim(read.survey(), Map.of(), settings, Set.of());
         return new ModuleTask(
                 read.program(),
                 project.shared(),
@@ -366,13 +370,13 @@ final class CModule implements Project.Source {
     }
   }
 
-  private Claim claim(ModuleSurvey survey, Map<String, String> earlierHashes, String settings) {
+  private Claim claim(ModuleSurvey survey, Map<String, String> earlierHashes, String settings, Set<String> executed) {
     List<String> linkable =
         project.linked.candidates().stream().map(each -> each.file().toString()).toList();
     Map<String, String> inputs = new HashMap<>(ModuleState.hashes(linkable, layout.root()));
     inputs.putAll(survey.hashes());
     inputs.putAll(earlierHashes);
-    ModuleFunctions seen = new ModuleFunctions(project, source, survey);
+    ModuleFunctions seen = new ModuleFunctions(project, source, survey, executed);
     scope = seen.unfinishedScope();
     return new Claim(seen, settings, inputs, survey.helpedByAuto());
   }

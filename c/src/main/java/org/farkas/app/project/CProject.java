@@ -1,5 +1,6 @@
 package org.farkas.app.project;
 
+import java.util.stream.Stream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -115,37 +116,34 @@ public final class CProject implements Project, AutoCloseable {
       UserInterface user,
       Budget whole) {
     OutputFolder out = new OutputFolder(options.out(), "", true);
+    boolean measures = options.existing().isPresent();
     this.filter =
         new FileFilter(
-            selection.includes(),
-            selection.excludes(),
-            options.existing().isPresent() ? TestFiles::isTest : _ -> false);
-    options.existing().ifPresent(_ -> ExistingTests.requireMeasurable(criterion(options)));
-    ProjectSources found = ProjectSources.of(selection.path(), filter, out, user::note);
-    List<ModuleSource> chosen = found.chosen(filter);
-    if (chosen.isEmpty()) {
-      throw DiagnosticException.user(
-          "no-sources",
-          found.files().isEmpty()
-              ? selection.path() + " has no C or C++ files"
-              : "--include and --exclude leave none of the source files of " + selection.path(),
-          found.files().isEmpty()
-              ? "give a compile_commands.json, a folder with C or C++ files, or such a file"
-              : "globs match paths from the project's root, such as "
-                  + found.files().getFirst().file());
+            selection.includes(), selection.excludes(), measures ? TestFiles::isTest : _ -> false);
+    ProjectSources listed = ProjectSources.of(selection.path(), filter, measures, out, user::note);
+    if (!measures || !OwnTests.hasHeaders(listed, filter)) {
+      requireSources(listed.chosen(filter), listed, selection);
     }
     out.check();
-    filter
-        .unusedIncludes(found.files().stream().map(ModuleSource::file).toList())
-        .forEach(user::note);
+    Optional<OwnTests> own =
+        options
+            .existing()
+            .map(_ -> OwnTests.measure(selection, listed, filter, options, user, whole));
+    ProjectSources found = own.map(OwnTests::sources).orElse(listed);
+    List<ModuleSource> chosen = own.map(OwnTests::modules).orElseGet(() -> found.chosen(filter));
+    requireSources(chosen, found, selection);
+    if (own.stream().allMatch(each -> each.hosts().isEmpty())) {
+      filter
+          .unusedIncludes(found.files().stream().map(ModuleSource::file).toList())
+          .forEach(user::note);
+    }
     this.layout = new ProjectLayout(found.root(), out);
     this.options = options;
     this.user = user;
-    RecordedFlags recorded = new RecordedFlags(selection.path(), out);
-    this.measurement = options.existing().map(_ -> measure(selection, found, recorded, whole));
+    this.measurement = own.map(OwnTests::measurement);
     this.optionsOf = optionsOf.andThen(each -> each.withExisting(measurement));
     this.excludes = selection.excludes();
-    this.names = found.files().stream().map(ModuleSource::name).collect(Collectors.toSet());
+    this.names = Stream.concat(found.files().stream(), chosen.stream()).map(ModuleSource::name).collect(Collectors.toSet());
     this.files = new EditableFiles(options.out(), options.force());
     this.sources = found.files().stream().map(ModuleSource::file).collect(Collectors.toSet());
     this.linked =
@@ -156,14 +154,13 @@ public final class CProject implements Project, AutoCloseable {
                 found.files().stream()
                     .filter(each -> !filter.excludes(each.file()))
                     .filter(each -> Language.of(each.file()).has(Language.Trait.LINKED_FILES))
-                    .map(each -> recorded.appliedTo(each, found.root()))
                     .toList(),
                 options.cores()),
             selection.callees(),
             user);
     this.modules =
         chosen.stream()
-            .map(each -> new CModule(this, recorded.appliedTo(each, found.root())))
+            .map(each -> new CModule(this, each))
             .toList();
     this.headerOwners =
         chosen.stream()
@@ -175,30 +172,19 @@ public final class CProject implements Project, AutoCloseable {
     noteRenamed(chosen);
   }
 
-  private static Criterion criterion(ProjectOptions options) {
-    return Criterion.named(options.criterion()).orElseThrow();
-  }
-
-  private Measurement measure(
-      Selection selection, ProjectSources found, RecordedFlags recorded, Budget whole) {
-    List<String> tests =
-        found.chosen(new FileFilter(selection.includes(), selection.excludes())).stream()
-            .map(ModuleSource::file)
-            .filter(file -> filter.excludes(file) && !TestFiles.isInTestFolder(file))
-            .map(Path::toString)
-            .toList();
-    if (!tests.isEmpty()) {
-      user.note(
-          "these files count as tests, unless --include names them: " + Suggestions.listing(tests));
+  private static void requireSources(
+      List<ModuleSource> chosen, ProjectSources found, Selection selection) {
+    if (chosen.isEmpty()) {
+      throw DiagnosticException.user(
+          "no-sources",
+          found.files().isEmpty()
+              ? selection.path() + " has no C or C++ files"
+              : "--include and --exclude leave none of the source files of " + selection.path(),
+          found.files().isEmpty()
+              ? "give a compile_commands.json, a folder with C or C++ files, or such a file"
+              : "globs match paths from the project's root, such as "
+                  + found.files().getFirst().file());
     }
-    Path home = ProjectSources.home(selection.path());
-    Predicate<Path> inScope =
-        file ->
-            selection.isOneFile()
-                ? found.root().resolve(found.files().getFirst().file()).equals(home.resolve(file))
-                : filter.takes(found.root().relativize(home.resolve(file)));
-    NativeMeter meter = new NativeMeter(inScope, criterion(options), recorded);
-    return ExistingTests.measure(home, options, criterion(options), meter, user, whole);
   }
 
   @Override

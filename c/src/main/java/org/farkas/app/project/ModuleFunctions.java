@@ -1,5 +1,6 @@
 package org.farkas.app.project;
 
+import java.util.Set;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,8 +34,15 @@ final class ModuleFunctions {
   private final List<Untested> untested = new ArrayList<>();
   private final List<Definition> claimed = new ArrayList<>();
 
-  /** Claims the functions of headers in the project. */
-  ModuleFunctions(CProject project, ModuleSource source, ModuleSurvey survey) {
+  private final Set<String> executed;
+
+  /**
+   * Claims the functions of headers in the project.
+   *
+   * @param executed the functions that existing tests run, whether or not Farkas could
+   */
+  ModuleFunctions(CProject project, ModuleSource source, ModuleSurvey survey, Set<String> executed) {
+    this.executed = executed;
     this.project = project;
     this.source = source;
     this.read = survey.read();
@@ -93,7 +101,7 @@ final class ModuleFunctions {
   private boolean canTest(Definition function) {
     return !Language.of(source.file()).has(Language.Trait.OWNED_HEADERS)
         || (function.helper()
-            ? function.reached()
+            ? function.reached() || executed.contains(function.name())
             : !project.belongsToOther(Path.of(function.where().file()), source.file()));
   }
 

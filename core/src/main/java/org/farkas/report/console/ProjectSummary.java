@@ -200,7 +200,7 @@ public final class ProjectSummary {
         untested(
             report.untested().stream().filter(report.excused()::containsKey).toList(),
             each -> report.excused().getOrDefault(each, "")));
-    gaps("Open", ModuleReport.GapKind.OPEN);
+    gaps(report.onlyMeasured() ? "Not covered" : "Open", ModuleReport.GapKind.OPEN);
     gaps("Covered, but not in the suite", ModuleReport.GapKind.NOT_IN_SUITE);
     Map<Boolean, List<String>> findings =
         report.findings().stream()
@@ -284,18 +284,19 @@ public final class ProjectSummary {
                     LinkedHashMap::new,
                     Collectors.toList()))
             .values();
-    list(title, groups.stream().map(ProjectSummary::group).toList());
+    list(title, groups.stream().map(this::group).toList());
   }
 
-  private static String group(List<ModuleReport.Gap> gaps) {
+  private String group(List<ModuleReport.Gap> gaps) {
     ModuleReport.Gap first = gaps.getFirst();
     String more = gaps.size() == 1 ? "" : " and " + (gaps.size() - 1) + " more";
     String text =
         first.text().length() > MAX_TEXT
             ? first.text().substring(0, MAX_TEXT - 3) + "..."
             : first.text();
-    return "%s: `%s` %s%s in %s: %s"
-        .formatted(first.where(), text, first.outcome(), more, first.function(), first.detail());
+    return "%s: `%s` %s%s in %s"
+            .formatted(first.where(), text, first.outcome(), more, first.function())
+        + (report.onlyMeasured() ? "" : ": " + first.detail());
   }
 
   private void list(String title, List<String> lines) {

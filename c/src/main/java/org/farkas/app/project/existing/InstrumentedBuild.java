@@ -1,5 +1,6 @@
 package org.farkas.app.project.existing;
 
+import java.util.HashSet;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -64,6 +65,9 @@ final class InstrumentedBuild {
   /** By file from the root, the flags with which it was first compiled; paths are absolute. */
   final Map<Path, List<String>> flags = new ConcurrentHashMap<>();
 
+  /** By compiled file, the files of its measured functions; all are named from the root. */
+  final Map<Path, Set<Path>> definitions = new ConcurrentHashMap<>();
+
   /** Measures the files that {@code inScope} accepts, by their paths from the root. */
   InstrumentedBuild(
       Path root,
@@ -106,12 +110,16 @@ final class InstrumentedBuild {
 
   /** The path from the root, if the file is the project's and in scope. */
   private Optional<Path> own(Path file) {
+    return inProject(file).filter(inScope);
+  }
+
+  private Optional<Path> inProject(Path file) {
     Path real = ProjectFiles.real(file);
     return Stream.of(workspace.copy(), root)
         .filter(real::startsWith)
         .map(folder -> folder.relativize(real))
         .findFirst()
-        .filter(each -> inScope.test(each) && Files.isRegularFile(root.resolve(each)));
+        .filter(each -> Files.isRegularFile(root.resolve(each)));
   }
 
   private boolean isMeasured(Path file) {
@@ -125,8 +133,8 @@ final class InstrumentedBuild {
 
   private Optional<Path> compile(CompilerCall call, String source) throws IOException {
     Path file = call.directory().resolve(source);
-    List<String> own = RecordedFlags.of(call.words(), call.directory());
-    own(file).ifPresent(each -> flags.putIfAbsent(each, own));
+    List<String> own = RecordedFlags.ofCommand(call.words(), call.directory());
+    inProject(file).ifPresent(each -> flags.putIfAbsent(each, own));
     List<String> all = new ArrayList<>(own);
     if (!source.startsWith("/")) {
       all.add("-fmacro-prefix-map=" + call.directory() + "/=");
@@ -165,6 +173,9 @@ final class InstrumentedBuild {
               + run.output().lines().filter(line -> line.contains("error")).findFirst().orElse(""));
     }
     units.add(unit);
+    Set<Path> files = new HashSet<>();
+    source.model().functions().forEach(each -> own(Path.of(each.where().file())).ifPresent(files::add));
+    inProject(source.model().file()).ifPresent(each -> definitions.putIfAbsent(each, files));
     return object;
   }
 

@@ -32,14 +32,17 @@ public final class NativeMeter implements ExistingTests.Meter {
   private final Predicate<Path> inScope;
   private final Set<Decision.Kind> marks;
   private final RecordedFlags flags;
+  private final HeaderHosts headers;
 
   /**
    * Prepares a measurement.
    *
    * @param inScope whether a file, named from the root, is measured
    * @param flags gets the flags with which the build compiles each file
+   * @param headers is told which files each of them includes
    */
-  public NativeMeter(Predicate<Path> inScope, Criterion criterion, RecordedFlags flags) {
+  public NativeMeter(Predicate<Path> inScope, Criterion criterion, RecordedFlags flags, HeaderHosts headers) {
+ this.headers = headers;
     this.inScope = inScope;
     this.marks = criterion.onRequest();
     this.flags = flags;
@@ -95,6 +98,7 @@ public final class NativeMeter implements ExistingTests.Meter {
     build.skipped.forEach((file, reason) -> into.skip(file.toString(), reason));
     credit(results, build.units, workspace.copy(), into);
     flags.add(build.flags, workspace.copy());
+    headers.add(build.definitions);
   }
 
   /** Objects that the user has built already must be built again. */

@@ -32,7 +32,7 @@ final class CMakeProject {
 
   private CMakeProject() {}
 
-  static List<SourceFile> read(Path folder, OutputFolder out, Consumer<String> notes) {
+  static List<SourceFile> read(Path folder, boolean mayBeEmpty, OutputFolder out, Consumer<String> notes) {
     if (Executables.find("cmake").isEmpty()) {
       throw DiagnosticException.resources(
           "cmake-missing",
@@ -41,7 +41,10 @@ final class CMakeProject {
     }
     try (ScratchFolder scratch = ScratchFolder.create()) {
       Path build = ProjectFiles.real(scratch.path()).resolve("build");
-      configure(folder, build, scratch.path().resolve("cmake.txt"));
+      configure(folder, build, mayBeEmpty, scratch.path().resolve("cmake.txt"));
+      if (!Files.exists(build.resolve(CompilationDatabase.FILE_NAME))) {
+        return List.of();
+      }
       keepHeaders(build, _ -> true, GENERATED, out);
       String kept = ProjectFiles.real(out.path()).resolve(GENERATED).toString();
       return CompilationDatabase.read(build.resolve(CompilationDatabase.FILE_NAME), notes).stream()
@@ -58,7 +61,7 @@ final class CMakeProject {
     }
   }
 
-  private static void configure(Path folder, Path build, Path log) {
+  private static void configure(Path folder, Path build, boolean mayBeEmpty, Path log) {
     ToolRun cmake =
         ToolRun.run(
             List.of(
@@ -73,7 +76,7 @@ final class CMakeProject {
                 "-DBUILD_TESTING=OFF"),
             log,
             TIMEOUT_MILLIS);
-    if (!cmake.succeeded() || !Files.exists(build.resolve(CompilationDatabase.FILE_NAME))) {
+    if (!cmake.succeeded() || !(mayBeEmpty || Files.exists(build.resolve(CompilationDatabase.FILE_NAME)))) {
       String said =
           cmake
               .output()

@@ -35,15 +35,16 @@ public record ProjectSources(Path root, List<ModuleSource> files) {
    * Reads a compilation database, a folder or a single file.
    *
    * @param filter the user's choice; files that it leaves out do not move the root
+   * @param mayBeEmpty whether a CMake project that compiles nothing is accepted
    * @param out takes the headers that a build system generates
    */
   public static ProjectSources of(
-      Path given, FileFilter filter, OutputFolder out, Consumer<String> notes) {
+      Path given, FileFilter filter, boolean mayBeEmpty, OutputFolder out, Consumer<String> notes) {
     if (!Files.exists(given)) {
       throw DiagnosticException.user("file-missing", "there is no file " + given, "");
     }
     Path home = home(given);
-    List<SourceFile> files = read(given, out, notes);
+    List<SourceFile> files = read(given, mayBeEmpty, out, notes);
     List<Path> existing = files.stream().map(SourceFile::file).filter(Files::exists).toList();
     List<Path> chosen =
         existing.stream().filter(file -> filter.takes(home.relativize(file))).toList();
@@ -95,12 +96,12 @@ public record ProjectSources(Path root, List<ModuleSource> files) {
   }
 
   /** Whether a file is compiled by itself, as C or as C++. */
-  static boolean isSource(Path file) {
+  public static boolean isSource(Path file) {
     return file.toString().matches("(?s).*\\.(?i:c|cc|cpp|cxx|c\\+\\+)");
   }
 
   /** Whether a database or CMake gives the flags of the files, so that none are guessed. */
-  static boolean statesFlags(Path given) {
+  public static boolean statesFlags(Path given) {
     return isDatabase(given)
         || (Files.isDirectory(given)
             && (database(given).isPresent()
@@ -115,7 +116,7 @@ public record ProjectSources(Path root, List<ModuleSource> files) {
     return Objects.requireNonNullElse(path.getParent(), path);
   }
 
-  private static List<SourceFile> read(Path given, OutputFolder out, Consumer<String> notes) {
+  private static List<SourceFile> read(Path given, boolean mayBeEmpty, OutputFolder out, Consumer<String> notes) {
     if (isDatabase(given)) {
       return CompilationDatabase.read(given, notes);
     }
@@ -130,7 +131,7 @@ public record ProjectSources(Path root, List<ModuleSource> files) {
     }
     Path folder = ProjectFiles.real(given);
     return Files.exists(folder.resolve(CMakeProject.FILE_NAME))
-        ? CMakeProject.read(folder, out, notes)
+        ? CMakeProject.read(folder, mayBeEmpty, out, notes)
         : PlainFolder.read(folder, ProjectFiles.real(out.path()));
   }
 

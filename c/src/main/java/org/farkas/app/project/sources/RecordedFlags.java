@@ -23,27 +23,22 @@ public final class RecordedFlags {
 
   private final Path home;
   private final OutputFolder out;
-  private final boolean wanted;
   private final Map<Path, List<String>> byFile = new HashMap<>();
 
-  /** Starts without flags for the project that a path names. */
-  public RecordedFlags(Path given, OutputFolder out) {
-    this.home = ProjectSources.home(given);
+  /** Starts without flags for the project in a folder. */
+  public RecordedFlags(Path home, OutputFolder out) {
+    this.home = home;
     this.out = out;
-    this.wanted = !ProjectSources.statesFlags(given);
   }
 
   /** The flags of a compiler's command line that say what the source means, with absolute paths. */
-  public static List<String> of(List<String> words, Path directory) {
+  public static List<String> ofCommand(List<String> words, Path directory) {
     return FlagPaths.beneath(
         new CompileCommand(words, directory).flags(new PrecompiledHeaders()), directory);
   }
 
   /** Takes the flags of files, named from the root of a copy that is about to be deleted. */
   public void add(Map<Path, List<String>> flags, Path copy) {
-    if (!wanted) {
-      return;
-    }
     CMakeProject.keepHeaders(copy, file -> !Files.exists(home.resolve(file)), GENERATED, out);
     Path kept = ProjectFiles.real(out.path()).resolve(GENERATED);
     flags.forEach(
@@ -63,12 +58,23 @@ public final class RecordedFlags {
         });
   }
 
-  /** A module of the project at a root, with its recorded flags if there are any. */
-  public ModuleSource appliedTo(ModuleSource module, Path root) {
-    List<String> flags = byFile.get(root.resolve(module.file()));
-    return flags == null
-        ? module
-        : new ModuleSource(
-            module.name(), module.file(), ProjectSources.portable(flags, root, root));
+  /** The flags of a file, with absolute paths; empty if it was not compiled. */
+  public List<String> of(Path file) {
+    return byFile.getOrDefault(file, List.of());
+  }
+
+  /** The same files, each with its recorded flags if it has any. */
+  public ProjectSources appliedTo(ProjectSources sources) {
+    Path root = sources.root();
+    List<ModuleSource> files = new ArrayList<>();
+    for (ModuleSource each : sources.files()) {
+      List<String> flags = byFile.get(root.resolve(each.file()));
+      files.add(
+          flags == null
+              ? each
+              : new ModuleSource(
+                  each.name(), each.file(), ProjectSources.portable(flags, root, root)));
+    }
+    return new ProjectSources(root, files);
   }
 }

@@ -1,0 +1,87 @@
+package org.farkas.app.project;
+
+import org.farkas.base.ProjectFiles;
+import org.farkas.app.existing.ExistingTests;
+import java.util.List;
+import org.farkas.job.Suggestions;
+import org.farkas.job.output.OutputFolder;
+import org.farkas.base.Budget;
+import org.farkas.app.project.existing.TestFiles;
+import org.farkas.app.project.sources.ModuleSource;
+import org.farkas.app.project.existing.NativeMeter;
+import org.farkas.job.project.ProjectOptions;
+import java.util.function.Predicate;
+import org.farkas.app.project.sources.RecordedFlags;
+import org.farkas.job.existing.Measurement;
+import java.nio.file.Path;
+import org.farkas.app.project.existing.HeaderHosts;
+import java.util.stream.Stream;
+import org.farkas.criteria.Criterion;
+import org.farkas.app.project.sources.ProjectSources;
+import org.farkas.job.UserInterface;
+import org.farkas.job.project.FileFilter;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * A project after its own tests have been measured.
+ *
+ * @param sources with the flags of the tests' build, where they were only guessed before
+ * @param modules the chosen sources, and then the hosts
+ * @param hosts see {@link HeaderHosts}
+ */
+@NullMarked
+record OwnTests(
+    Measurement measurement,
+    ProjectSources sources,
+    List<ModuleSource> modules,
+    List<ModuleSource> hosts) {
+
+  /** Whether there is something to measure even without a source file. */
+  static boolean hasHeaders(ProjectSources found, FileFilter filter) {
+    return ProjectFiles.below(found.root(), "").stream()
+        .anyMatch(file -> HeaderHosts.isHeader(file) && filter.takes(found.root().relativize(file)));
+  }
+
+  static OwnTests measure(
+      CProject.Selection selection,
+      ProjectSources found,
+      FileFilter filter,
+      ProjectOptions options,
+      UserInterface user,
+      Budget whole) {
+    noteTests(selection, found, filter, user);
+    Path home = ProjectSources.home(selection.path());
+    Predicate<Path> inScope =
+        file ->
+            selection.isOneFile()
+                ? found.root().resolve(found.files().getFirst().file()).equals(home.resolve(file))
+                : filter.takes(found.root().relativize(home.resolve(file)));
+    OutputFolder out = new OutputFolder(options.out(), "", true);
+    RecordedFlags flags = new RecordedFlags(home, out);
+    HeaderHosts headers = new HeaderHosts(home);
+    Criterion criterion = Criterion.named(options.criterion()).orElseThrow();
+    NativeMeter meter = new NativeMeter(inScope, criterion, flags, headers);
+    Measurement measurement = ExistingTests.measure(home, options, criterion, meter, user, whole);
+    ProjectSources sources =
+        ProjectSources.statesFlags(selection.path()) ? found : flags.appliedTo(found);
+    List<ModuleSource> chosen = sources.chosen(filter);
+    List<ModuleSource> hosts = headers.write(sources, chosen, flags, out);
+    return new OwnTests(
+        measurement, sources, Stream.concat(chosen.stream(), hosts.stream()).toList(), hosts);
+  }
+
+  /** Outside a folder of tests, a name such as {@code self_test.c} may mislead. */
+  private static void noteTests(
+      CProject.Selection selection, ProjectSources found, FileFilter filter, UserInterface user) {
+    List<String> tests =
+        found.chosen(new FileFilter(selection.includes(), selection.excludes())).stream()
+            .map(ModuleSource::file)
+            .filter(file -> filter.excludes(file) && !TestFiles.isInTestFolder(file))
+            .map(Path::toString)
+            .toList();
+    if (!tests.isEmpty()) {
+      user.note(
+          "these files count as tests, unless --include names them: " + Suggestions.listing(tests));
+    }
+  }
+}
