@@ -1,11 +1,11 @@
 package org.farkas.cli;
 
-import org.farkas.base.ProjectFiles;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import org.farkas.base.ProjectFiles;
 import org.junit.jupiter.api.Test;
 
 class MeasureTest extends OwnTestsFixture {
@@ -73,7 +73,8 @@ class MeasureTest extends OwnTestsFixture {
     assertThat(gaps())
         .containsExactly(
             "depth(n - 1, 0) >= 0 false", "x false", "p true", "case -1 taken", "case 9 taken");
-    assertThat(project().at("/targets/byExistingTests")).isEqualTo(project().at("/targets/covered"));
+    assertThat(project().at("/targets/byExistingTests"))
+        .isEqualTo(project().at("/targets/covered"));
     assertThat(testsOf("lib", "go", "true")).containsExactly("existing: unit_tests");
     assertThat(ProjectFiles.below(root(), "")).isEqualTo(before);
     assertThat(results().resolve("tests")).doesNotExist();

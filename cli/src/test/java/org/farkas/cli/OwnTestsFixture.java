@@ -1,15 +1,15 @@
 package org.farkas.cli;
 
-import java.util.ArrayList;
-import org.farkas.report.json.JsonSchema;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.farkas.base.json.RecordJson;
+import org.farkas.report.json.JsonSchema;
 
 /** A project with tests of its own. */
 abstract class OwnTestsFixture extends CommandLineFixture {

@@ -1,9 +1,9 @@
 package org.farkas.trace;
 
-import java.util.stream.Collectors;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.farkas.model.DecisionModel;
 import org.jspecify.annotations.NullMarked;
 

@@ -1,6 +1,5 @@
 package org.farkas.app.project;
 
-import org.farkas.model.DecisionModel;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -40,6 +39,7 @@ import org.farkas.job.output.OutputFile;
 import org.farkas.job.project.Parcel;
 import org.farkas.job.project.Project;
 import org.farkas.job.project.SearchTime;
+import org.farkas.model.DecisionModel;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.Outline;
 import org.farkas.report.json.ResultJson;
@@ -370,7 +370,11 @@ final class CModule implements Project.Source {
     }
   }
 
-  private Claim claim(ModuleSurvey survey, Map<String, String> earlierHashes, String settings, Set<String> executed) {
+  private Claim claim(
+      ModuleSurvey survey,
+      Map<String, String> earlierHashes,
+      String settings,
+      Set<String> executed) {
     List<String> linkable =
         project.linked.candidates().stream().map(each -> each.file().toString()).toList();
     Map<String, String> inputs = new HashMap<>(ModuleState.hashes(linkable, layout.root()));

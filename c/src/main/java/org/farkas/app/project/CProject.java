@@ -1,6 +1,5 @@
 package org.farkas.app.project;
 
-import java.util.stream.Stream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,26 +14,23 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.farkas.app.delivery.SuiteBuild;
-import org.farkas.app.existing.ExistingTests;
 import org.farkas.app.project.build.CMakeLists;
 import org.farkas.app.project.build.Makefile;
 import org.farkas.app.project.callees.Callees;
 import org.farkas.app.project.callees.ProjectCode;
-import org.farkas.app.project.existing.NativeMeter;
 import org.farkas.app.project.existing.TestFiles;
 import org.farkas.app.project.module.ModuleOptions;
 import org.farkas.app.project.scope.ModuleScope;
 import org.farkas.app.project.scope.UnreachedHeaders;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.sources.ProjectSources;
-import org.farkas.app.project.sources.RecordedFlags;
 import org.farkas.app.project.store.ModuleState;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.base.Budget;
 import org.farkas.base.Category;
 import org.farkas.base.DiagnosticException;
-import org.farkas.criteria.Criterion;
 import org.farkas.emit.SharedRuntimeStyle;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.Suggestions;
@@ -143,7 +139,10 @@ public final class CProject implements Project, AutoCloseable {
     this.measurement = own.map(OwnTests::measurement);
     this.optionsOf = optionsOf.andThen(each -> each.withExisting(measurement));
     this.excludes = selection.excludes();
-    this.names = Stream.concat(found.files().stream(), chosen.stream()).map(ModuleSource::name).collect(Collectors.toSet());
+    this.names =
+        Stream.concat(found.files().stream(), chosen.stream())
+            .map(ModuleSource::name)
+            .collect(Collectors.toSet());
     this.files = new EditableFiles(options.out(), options.force());
     this.sources = found.files().stream().map(ModuleSource::file).collect(Collectors.toSet());
     this.linked =
@@ -158,10 +157,7 @@ public final class CProject implements Project, AutoCloseable {
                 options.cores()),
             selection.callees(),
             user);
-    this.modules =
-        chosen.stream()
-            .map(each -> new CModule(this, each))
-            .toList();
+    this.modules = chosen.stream().map(each -> new CModule(this, each)).toList();
     this.headerOwners =
         chosen.stream()
             .map(ModuleSource::file)

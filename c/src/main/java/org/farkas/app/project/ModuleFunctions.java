@@ -1,12 +1,12 @@
 package org.farkas.app.project;
 
-import java.util.Set;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.farkas.app.project.ModuleSurvey.Definition;
 import org.farkas.app.project.scope.ModuleScope;
@@ -41,7 +41,8 @@ final class ModuleFunctions {
    *
    * @param executed the functions that existing tests run, whether or not Farkas could
    */
-  ModuleFunctions(CProject project, ModuleSource source, ModuleSurvey survey, Set<String> executed) {
+  ModuleFunctions(
+      CProject project, ModuleSource source, ModuleSurvey survey, Set<String> executed) {
     this.executed = executed;
     this.project = project;
     this.source = source;

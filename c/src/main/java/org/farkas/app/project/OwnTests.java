@@ -1,25 +1,25 @@
 package org.farkas.app.project;
 
-import org.farkas.base.ProjectFiles;
-import org.farkas.app.existing.ExistingTests;
+import java.nio.file.Path;
 import java.util.List;
-import org.farkas.job.Suggestions;
-import org.farkas.job.output.OutputFolder;
-import org.farkas.base.Budget;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.farkas.app.existing.ExistingTests;
+import org.farkas.app.project.existing.HeaderHosts;
+import org.farkas.app.project.existing.NativeMeter;
 import org.farkas.app.project.existing.TestFiles;
 import org.farkas.app.project.sources.ModuleSource;
-import org.farkas.app.project.existing.NativeMeter;
-import org.farkas.job.project.ProjectOptions;
-import java.util.function.Predicate;
-import org.farkas.app.project.sources.RecordedFlags;
-import org.farkas.job.existing.Measurement;
-import java.nio.file.Path;
-import org.farkas.app.project.existing.HeaderHosts;
-import java.util.stream.Stream;
-import org.farkas.criteria.Criterion;
 import org.farkas.app.project.sources.ProjectSources;
+import org.farkas.app.project.sources.RecordedFlags;
+import org.farkas.base.Budget;
+import org.farkas.base.ProjectFiles;
+import org.farkas.criteria.Criterion;
+import org.farkas.job.Suggestions;
 import org.farkas.job.UserInterface;
+import org.farkas.job.existing.Measurement;
+import org.farkas.job.output.OutputFolder;
 import org.farkas.job.project.FileFilter;
+import org.farkas.job.project.ProjectOptions;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -39,7 +39,8 @@ record OwnTests(
   /** Whether there is something to measure even without a source file. */
   static boolean hasHeaders(ProjectSources found, FileFilter filter) {
     return ProjectFiles.below(found.root(), "").stream()
-        .anyMatch(file -> HeaderHosts.isHeader(file) && filter.takes(found.root().relativize(file)));
+        .anyMatch(
+            file -> HeaderHosts.isHeader(file) && filter.takes(found.root().relativize(file)));
   }
 
   static OwnTests measure(

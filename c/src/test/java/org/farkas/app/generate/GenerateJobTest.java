@@ -75,7 +75,8 @@ class GenerateJobTest {
   }
 
   private ExitStatus generate(GenerateOptions options) {
-    ModuleOptions module = new ModuleOptions(options, FunctionSections.NONE, Map.of(), Map.of(), Optional.empty());
+    ModuleOptions module =
+        new ModuleOptions(options, FunctionSections.NONE, Map.of(), Map.of(), Optional.empty());
     return new FunctionRun(
             new CProject.Selection(options.file(), List.of(), List.of(), Callees.STUB),
             UnitRuns.options(options.out(), options.work().jobs()),

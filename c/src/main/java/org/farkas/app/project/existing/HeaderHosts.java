@@ -1,28 +1,27 @@
 package org.farkas.app.project.existing;
 
-import org.farkas.app.project.sources.ProjectSources;
-import org.farkas.base.ProjectFiles;
-import java.util.regex.Pattern;
-import org.farkas.source.Language;
-import java.util.List;
-import java.util.HashSet;
-import org.farkas.job.output.OutputFolder;
-import org.farkas.app.project.scope.HeaderText;
-import org.farkas.job.output.OutputFile;
 import java.nio.charset.StandardCharsets;
-import java.util.Comparator;
-import java.util.Map;
-import java.util.Collections;
-import java.util.Set;
-import java.util.ArrayList;
-import java.util.TreeMap;
-import org.farkas.app.project.sources.ModuleSource;
-import java.util.SortedMap;
-import org.farkas.app.project.sources.RecordedFlags;
 import java.nio.file.Path;
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.farkas.app.project.scope.HeaderText;
+import org.farkas.app.project.sources.ModuleSource;
+import org.farkas.app.project.sources.ProjectSources;
+import org.farkas.app.project.sources.RecordedFlags;
+import org.farkas.base.ProjectFiles;
+import org.farkas.job.output.OutputFile;
+import org.farkas.job.output.OutputFolder;
+import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -44,7 +43,7 @@ public final class HeaderHosts {
   private final Path home;
 
   /** By compiled file, the files of its measured functions; all are named from the root. */
-  private final SortedMap<Path, Set<Path>> measured = new TreeMap<>();
+  private final Map<Path, Set<Path>> measured = new TreeMap<>();
 
   public HeaderHosts(Path home) {
     this.home = home;
@@ -62,7 +61,9 @@ public final class HeaderHosts {
   public List<ModuleSource> write(
       ProjectSources sources, List<ModuleSource> chosen, RecordedFlags flags, OutputFolder out) {
     Set<Path> left = new TreeSet<>();
-    measured.values().forEach(files -> files.stream().filter(HeaderHosts::isHeader).forEach(left::add));
+    measured
+        .values()
+        .forEach(files -> files.stream().filter(HeaderHosts::isHeader).forEach(left::add));
     for (ModuleSource each : chosen) {
       Path file = home.relativize(sources.root().resolve(each.file()));
       left.removeAll(measured.getOrDefault(file, Set.of()));
@@ -74,7 +75,8 @@ public final class HeaderHosts {
       Map.Entry<Path, Set<Path>> best =
           Collections.max(
               measured.entrySet(),
-              Comparator.comparingLong(each -> each.getValue().stream().filter(left::contains).count()));
+              Comparator.comparingLong(
+                  each -> each.getValue().stream().filter(left::contains).count()));
       Path test = best.getKey();
       Path header = left.stream().filter(best.getValue()::contains).findFirst().orElseThrow();
       left.removeAll(best.getValue());

@@ -1,6 +1,5 @@
 package org.farkas.app.project.existing;
 
-import java.util.HashSet;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -8,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -174,7 +174,10 @@ final class InstrumentedBuild {
     }
     units.add(unit);
     Set<Path> files = new HashSet<>();
-    source.model().functions().forEach(each -> own(Path.of(each.where().file())).ifPresent(files::add));
+    source
+        .model()
+        .functions()
+        .forEach(each -> own(Path.of(each.where().file())).ifPresent(files::add));
     inProject(source.model().file()).ifPresent(each -> definitions.putIfAbsent(each, files));
     return object;
   }

@@ -41,8 +41,9 @@ public final class NativeMeter implements ExistingTests.Meter {
    * @param flags gets the flags with which the build compiles each file
    * @param headers is told which files each of them includes
    */
-  public NativeMeter(Predicate<Path> inScope, Criterion criterion, RecordedFlags flags, HeaderHosts headers) {
- this.headers = headers;
+  public NativeMeter(
+      Predicate<Path> inScope, Criterion criterion, RecordedFlags flags, HeaderHosts headers) {
+    this.headers = headers;
     this.inScope = inScope;
     this.marks = criterion.onRequest();
     this.flags = flags;

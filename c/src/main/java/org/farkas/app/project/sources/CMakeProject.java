@@ -32,7 +32,8 @@ final class CMakeProject {
 
   private CMakeProject() {}
 
-  static List<SourceFile> read(Path folder, boolean mayBeEmpty, OutputFolder out, Consumer<String> notes) {
+  static List<SourceFile> read(
+      Path folder, boolean mayBeEmpty, OutputFolder out, Consumer<String> notes) {
     if (Executables.find("cmake").isEmpty()) {
       throw DiagnosticException.resources(
           "cmake-missing",
@@ -76,7 +77,8 @@ final class CMakeProject {
                 "-DBUILD_TESTING=OFF"),
             log,
             TIMEOUT_MILLIS);
-    if (!cmake.succeeded() || !(mayBeEmpty || Files.exists(build.resolve(CompilationDatabase.FILE_NAME)))) {
+    if (!cmake.succeeded()
+        || !(mayBeEmpty || Files.exists(build.resolve(CompilationDatabase.FILE_NAME)))) {
       String said =
           cmake
               .output()

@@ -116,7 +116,8 @@ public record ProjectSources(Path root, List<ModuleSource> files) {
     return Objects.requireNonNullElse(path.getParent(), path);
   }
 
-  private static List<SourceFile> read(Path given, boolean mayBeEmpty, OutputFolder out, Consumer<String> notes) {
+  private static List<SourceFile> read(
+      Path given, boolean mayBeEmpty, OutputFolder out, Consumer<String> notes) {
     if (isDatabase(given)) {
       return CompilationDatabase.read(given, notes);
     }

@@ -42,7 +42,8 @@ class ProjectSourcesTest {
   private ProjectSources read(Path given, String... excludes) {
     return ProjectSources.of(
         given,
-        new FileFilter(List.of(), List.of(excludes)), false,
+        new FileFilter(List.of(), List.of(excludes)),
+        false,
         new OutputFolder(folder.resolve("out"), "", true),
         notes::add);
   }
