@@ -61,7 +61,8 @@ record InProcess(Ledger ledger, double seconds, double longestWait, double lastC
               true,
               Optional.empty(),
               Optional.empty(),
-              new GenerateOptions.Contract(precondition, Optional.empty(), 1, List.of()));
+              new GenerateOptions.Contract(
+                  precondition, Optional.empty(), Optional.empty(), 1, List.of()));
       Budget budget = Budget.ofMillis(BUDGET_MILLIS);
       long start = System.nanoTime();
       SortedMap<Integer, Double> times = new TreeMap<>(Map.of(0, 0.0));

@@ -117,7 +117,7 @@ final class NestSearch implements AutoCloseable {
             true,
             Optional.empty(),
             Optional.empty(),
-            new GenerateOptions.Contract(Optional.empty(), Optional.empty(), 1, List.of()));
+            GenerateOptions.Contract.NONE);
     engine.search(new UnitEngine.Task(name(target), ledger, all, budget, Progress.NONE));
     return ledger.undecided().isEmpty() && count.get() <= limit
         ? OptionalLong.of(count.get())

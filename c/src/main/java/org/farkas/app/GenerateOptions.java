@@ -10,6 +10,7 @@ import org.farkas.exec.observe.AssertedCalls;
 import org.farkas.ir.Module;
 import org.farkas.job.JobOptions;
 import org.farkas.job.Work;
+import org.farkas.job.options.Samples;
 import org.farkas.search.portfolio.Strategy;
 import org.farkas.source.SourceModel;
 import org.farkas.strategy.allpaths.AllPathsOptions;
@@ -94,14 +95,19 @@ public record GenerateOptions(
    *
    * @param precondition name of a function that says which inputs are meant
    * @param seeds a folder with tests that are kept
+   * @param samples example contents for buffers, strings and streams
    * @param calls how often a test may call the function
    * @param variadic types of what it gets behind its parameters, if it is variadic
    */
   public record Contract(
-      Optional<String> precondition, Optional<Path> seeds, int calls, List<String> variadic) {
+      Optional<String> precondition,
+      Optional<Path> seeds,
+      Optional<Samples> samples,
+      int calls,
+      List<String> variadic) {
     /** Nothing: one call of any inputs. */
     public static final Contract NONE =
-        new Contract(Optional.empty(), Optional.empty(), 1, List.of());
+        new Contract(Optional.empty(), Optional.empty(), Optional.empty(), 1, List.of());
 
     public Contract {
       variadic = List.copyOf(variadic);

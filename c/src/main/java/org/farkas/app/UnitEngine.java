@@ -23,6 +23,7 @@ import org.farkas.model.OracleVerdict;
 import org.farkas.proof.query.Unit;
 import org.farkas.report.Report;
 import org.farkas.schedule.Progress;
+import org.farkas.search.Examples;
 import org.farkas.search.StrategyResult;
 import org.farkas.search.UnitTask.KnownInputs;
 import org.farkas.source.SourceModel;
@@ -187,12 +188,17 @@ public interface UnitEngine extends AutoCloseable {
 
     /** The same with tests that there are already. */
     public Task with(List<InputVector> tests) {
-      return with(new KnownInputs(tests, known.refused()));
+      return with(known.withSeeds(tests));
     }
 
     /** The same with inputs that must not become tests. */
     public Task refusing(Set<InputVector> inputs) {
-      return with(new KnownInputs(known.seeds(), inputs));
+      return with(known.refusing(inputs));
+    }
+
+    /** The same with one more source of examples. */
+    public Task withExamples(Examples more) {
+      return with(known.plus(more));
     }
 
     private Task with(KnownInputs other) {

@@ -3,6 +3,7 @@ package org.farkas.search;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.farkas.base.Budget;
 import org.farkas.criteria.Ledger;
 import org.farkas.exec.machine.Machine;
@@ -34,9 +35,24 @@ public record UnitTask(
    *
    * @param seeds tests that there are already: kept, whatever else is found
    * @param refused inputs that must not become tests, because no suite could keep them
+   * @param examples tried first, and kept only for what they add
    */
-  public record KnownInputs(List<InputVector> seeds, Set<InputVector> refused) {
-    public static final KnownInputs NONE = new KnownInputs(List.of(), Set.of());
+  public record KnownInputs(
+      List<InputVector> seeds, Set<InputVector> refused, List<Examples> examples) {
+    public static final KnownInputs NONE = new KnownInputs(List.of(), Set.of(), List.of());
+
+    public KnownInputs withSeeds(List<InputVector> others) {
+      return new KnownInputs(others, refused, examples);
+    }
+
+    public KnownInputs refusing(Set<InputVector> inputs) {
+      return new KnownInputs(seeds, inputs, examples);
+    }
+
+    public KnownInputs plus(Examples more) {
+      return new KnownInputs(
+          seeds, refused, Stream.concat(examples.stream(), Stream.of(more)).toList());
+    }
   }
 
   /**
@@ -67,7 +83,7 @@ public record UnitTask(
 
   /** The same with another ledger, budget and seeds. */
   public UnitTask with(Ledger own, Budget time, List<InputVector> seeds) {
-    return new UnitTask(code, own, time, new KnownInputs(seeds, refused()), settings, tools);
+    return new UnitTask(code, own, time, known.withSeeds(seeds), settings, tools);
   }
 
   /** The same with other tools. */

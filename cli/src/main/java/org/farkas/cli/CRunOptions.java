@@ -145,6 +145,10 @@ record CRunOptions(
         GenerateArguments.parse(settings.general(), request).withFunctions(functions());
     Map<String, GenerateOptions> options = new HashMap<>();
     own.forEach((function, each) -> options.put(function, GenerateArguments.parse(each, request)));
+    Stream.concat(Stream.of(general), options.values().stream())
+        .flatMap(each -> each.contract().samples().stream())
+        .flatMap(samples -> samples.warnings().stream())
+        .forEach(warning -> notes.accept("warning: " + warning));
     if (!choosesFunctions()) {
       options.forEach(
           (function, each) -> {

@@ -1,5 +1,6 @@
 package org.farkas.cli;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,8 +18,10 @@ import org.farkas.criteria.Criterion;
 import org.farkas.job.Version;
 import org.farkas.job.options.Option;
 import org.farkas.job.options.Options;
+import org.farkas.job.options.Samples;
 import org.farkas.job.options.Setting;
 import org.farkas.job.options.Settings;
+import org.farkas.job.options.Values;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -99,7 +102,8 @@ record FileSettings(
     List<String> general = new ArrayList<>(List.of(Version.text(), criterion.name()));
     for (Option<?> option : Options.declared()) {
       if (option.changesResults() && given.has(option)) {
-        general.add(option.flag() + "=" + given.of(option).stream().map(Setting::text).toList());
+        general.add(
+            option.flag() + "=" + given.of(option).stream().map(FileSettings::value).toList());
       }
     }
     texts(ofFile).forEach(general::add);
@@ -117,11 +121,23 @@ record FileSettings(
         .map(FileSettings::text);
   }
 
+  /** Samples count by their contents. A folder that another layer overrides may be missing. */
+  private static String value(Setting setting) {
+    boolean samples =
+        setting.option().equals(Options.SAMPLES)
+            && !setting.text().isEmpty()
+            && Files.exists(Values.path(setting.text()));
+    return samples ? Samples.in(Values.path(setting.text())).hash() : setting.text();
+  }
+
   /** The folders of linked files are left out: their contents are part of a fingerprint anyway. */
   private static String text(Setting setting) {
     Option<?> option = setting.option();
     if (option.equals(Options.WITH)) {
       return option.flag() + "=" + Path.of(setting.text()).getFileName();
+    }
+    if (option.equals(Options.SAMPLES)) {
+      return option.flag() + "=" + value(setting);
     }
     String value = option.form() == Option.Form.SWITCH ? "" : "=" + setting.text();
     return option.flag() + value + " " + setting.text();

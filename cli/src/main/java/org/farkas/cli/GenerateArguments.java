@@ -20,6 +20,7 @@ import org.farkas.emit.frameworks.SuiteFormat;
 import org.farkas.emit.frameworks.TestComp;
 import org.farkas.job.options.Options;
 import org.farkas.job.options.RunOptions;
+import org.farkas.job.options.Samples;
 import org.farkas.job.options.Settings;
 import org.farkas.job.options.Values;
 import org.farkas.model.Decision;
@@ -61,6 +62,7 @@ final class GenerateArguments {
         new GenerateOptions.Contract(
             CallArguments.precondition(settings),
             seeds(settings),
+            samples(settings),
             settings.get(Options.CALLS),
             CallArguments.variadic(settings)),
         assertsAllCalls(settings.get(Options.ASSERT_CALLS)));
@@ -121,6 +123,13 @@ final class GenerateArguments {
       throw bad("--seeds cannot be used with a path criterion", "remove the option");
     }
     return seeds.isEmpty() ? Optional.empty() : Optional.of(Values.path(seeds));
+  }
+
+  private static Optional<Samples> samples(Settings settings) {
+    if (!settings.get(Options.SAMPLES).isEmpty() && CriterionArgument.ofPaths(settings)) {
+      throw bad("--samples cannot be used with a path criterion", "remove the option");
+    }
+    return Samples.of(settings);
   }
 
   /** C++ suites are plain only on request. */

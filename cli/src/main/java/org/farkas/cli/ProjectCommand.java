@@ -81,6 +81,8 @@ final class ProjectCommand {
       refused = "test-comp suites are written";
     } else if (settings.has(Options.SEEDS) && settings.has(Options.SPARK)) {
       throw bad("--seeds cannot be used with --spark", "take the seeds over in a local run first");
+    } else if (settings.has(Options.SAMPLES) && settings.has(Options.SPARK)) {
+      throw bad("--samples cannot be used with --spark", "remove one of the options");
     } else if (settings.has(Options.EXPORT_LP)) {
       // Functions of the same name would share a folder, and reused ones would write nothing.
       refused = "--export-lp is written";

@@ -24,7 +24,9 @@ import org.farkas.search.StrategyResult;
 import org.farkas.search.UnitTask;
 import org.farkas.search.confirm.Confirmer;
 import org.farkas.search.confirm.Faults;
+import org.farkas.search.examples.ExampleSearch;
 import org.farkas.search.portfolio.Strategy;
+import org.farkas.solve.chain.SolverStatistics;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.Preparation;
 import org.farkas.source.PreparedEntry;
@@ -233,6 +235,10 @@ final class PreparedRounds {
     UnitTask sparse =
         dense.with(dense.code().with(dense.options().withSparseArrays())).withoutProgress();
     Confirmer confirmer = Confirmer.of(dense.withoutProgress());
+    ExampleSearch examples =
+        new ExampleSearch(dense.withoutProgress(), confirmer, new SolverStatistics());
+    OptionalStep.run(
+        "the examples", task.progress(), () -> examples.advance(Route.share(part, 1, 2)));
     OptionalStep.run(
         "the search for call sequences",
         task.progress(),
@@ -248,6 +254,8 @@ final class PreparedRounds {
                         .toList(),
                     assigned.stream().map(Finding::where).collect(Collectors.toSet()),
                     patience));
+    OptionalStep.run(
+        "the examples", task.progress(), () -> examples.advance(Route.share(budget, 1, 2)));
     FaultProbes.run(dense.with(budget), confirmer);
     gathered.add(withoutFaultsOfPreparation(Gathered.resultOf(confirmer)));
   }

@@ -22,6 +22,7 @@ import org.farkas.search.StrategyResult;
 import org.farkas.search.UnitCode;
 import org.farkas.search.UnitTask;
 import org.farkas.search.confirm.Confirmer;
+import org.farkas.search.examples.SampleInputs;
 import org.farkas.solve.chain.SolverStatistics;
 import org.farkas.strategy.allpaths.AllPathsSearch;
 import org.farkas.strategy.boundary.ObservableBoundaries;
@@ -71,7 +72,11 @@ public final class UnitSearches {
             entries.calls(1, false),
             task.ledger(),
             task.budget(),
-            task.known(),
+            options
+                .contract()
+                .samples()
+                .map(each -> task.known().plus(new SampleInputs(each::read)))
+                .orElse(task.known()),
             new UnitTask.Settings(options.work().seed(), options.countPaths(), request.wrap()),
             new UnitTask.Tools(runner, TEST_TIMEOUT_MILLIS, solvers, task.progress()));
   }

@@ -20,6 +20,7 @@ import org.farkas.search.Candidate;
 import org.farkas.search.Effort;
 import org.farkas.search.Precondition;
 import org.farkas.search.ReplayMismatch;
+import org.farkas.search.StartingPoint;
 import org.farkas.search.UnitTask;
 import org.farkas.search.UnknownBytes;
 import org.farkas.source.stubs.StubSummaries;
@@ -46,6 +47,8 @@ public final class Confirmer {
    */
   private static final long FIRST_MILLIS = 100;
 
+  private static final long PROBE_MILLIS = 250;
+
   private static final long INSTRUCTIONS_BEFORE_SPINNING = 100_000;
 
   /** So many runs that don't end the machine follows too, although they add nothing. */
@@ -60,6 +63,7 @@ public final class Confirmer {
   private final boolean crediting;
   private final boolean neverReturns;
   private final List<Candidate> candidates = new ArrayList<>();
+  private final List<StartingPoint> startingPoints = new ArrayList<>();
   private final Reserve reserve;
   private final Faults faults;
   private final RoomierInputs rooms;
@@ -139,6 +143,11 @@ public final class Confirmer {
                     pair ->
                         credit.newRows().stream()
                             .anyMatch(row -> row.decision() == pair.decision()));
+  }
+
+  /** Runs inputs natively, and credits nothing. */
+  public synchronized NativeRun probe(InputVector inputs) {
+    return runNatively(inputs, Math.min(PROBE_MILLIS, task.testTimeoutMillis()));
   }
 
   /** Runs inputs only for their fault. They become no test, whatever they cover. */
@@ -471,6 +480,15 @@ public final class Confirmer {
 
   public synchronized List<Candidate> candidates() {
     return List.copyOf(candidates);
+  }
+
+  public synchronized void add(StartingPoint point) {
+    startingPoints.add(point);
+  }
+
+  /** The examples from which searches should go on, in the order in which they were added. */
+  public synchronized List<StartingPoint> startingPoints() {
+    return List.copyOf(startingPoints);
   }
 
   public synchronized List<ReplayMismatch> mismatches() {

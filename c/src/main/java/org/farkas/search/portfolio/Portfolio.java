@@ -22,6 +22,7 @@ import org.farkas.search.StrategyResult;
 import org.farkas.search.UnitTask;
 import org.farkas.search.confirm.Confirmer;
 import org.farkas.search.entry.MeantInputs;
+import org.farkas.search.examples.ExampleSearch;
 import org.farkas.search.random.RandomInputs;
 import org.farkas.search.spi.Search;
 import org.farkas.solve.chain.SolverStatistics;
@@ -84,6 +85,11 @@ public final class Portfolio {
         MeantInputs.confirmFirst(task, confirmer, statistics);
       }
       UnitTask own = task.with(scheduler.budget());
+      if (!task.known().examples().isEmpty() && !factories.isEmpty()) {
+        optional(
+            "the examples",
+            () -> ExampleSearch.begin(own, confirmer, statistics).forEach(scheduler::add));
+      }
       RandomInputs random = new RandomInputs(own, confirmer);
       if (use == Strategy.RandomUse.FIRST) {
         optional("a search", random::begin);

@@ -8,6 +8,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.farkas.criteria.Label;
 import org.farkas.search.Candidate;
+import org.farkas.search.StartingPoint;
 import org.farkas.search.UnitTask;
 import org.farkas.search.confirm.Confirmer;
 import org.farkas.search.entry.FirstGuess;
@@ -44,20 +45,26 @@ final class StartingTests {
       return unfinished;
     }
     List<Candidate> tests = confirmer.candidates();
-    List<Candidate> near =
-        tests.stream()
-            .filter(test -> reaches(task.ledger().observations(test.number()), goal))
+    List<InputVector> near =
+        Stream.concat(
+                tests.stream()
+                    .filter(test -> reaches(task.ledger().observations(test.number()), goal))
+                    .map(Candidate::inputs),
+                confirmer.startingPoints().stream()
+                    .filter(each -> reaches(each.seen(), goal))
+                    .map(StartingPoint::inputs))
             .toList();
-    List<Candidate> choices = near.isEmpty() ? tests : near;
+    List<InputVector> choices =
+        near.isEmpty() ? tests.stream().map(Candidate::inputs).toList() : near;
     // The solvers have tried short strings already, so long ones come first.
     boolean strings =
         choices.stream()
             .limit(1)
-            .flatMap(test -> test.inputs().layout().objects().stream())
+            .flatMap(test -> test.layout().objects().stream())
             .anyMatch(InputObject::terminated);
     int attempt = number + (strings ? 1 : 0);
     if (attempt % 2 == 0 && !choices.isEmpty()) {
-      return choices.get(random.nextInt(choices.size())).inputs();
+      return choices.get(random.nextInt(choices.size()));
     }
     ShapeGuess guess = attempt % 4 == 1 ? ShapeGuess.ROOMY.withSharing(false) : ShapeGuess.FIRST;
     SeedVectors vectors =

@@ -18,6 +18,7 @@ import org.farkas.expr.simplify.Simplifications;
 import org.farkas.search.Candidate;
 import org.farkas.search.OpenLabels;
 import org.farkas.search.Precondition;
+import org.farkas.search.StartingPoint;
 import org.farkas.search.UnitTask;
 import org.farkas.search.concolic.BranchFlipper;
 import org.farkas.search.confirm.Confirmer;
@@ -81,6 +82,7 @@ public final class FuzzSearch implements Search {
   private @Nullable Boolean essential;
   private boolean unavailable;
   private int sharedTests;
+  private int sharedExamples;
   private int futileLongRuns;
   private int flips;
   private long batches;
@@ -143,7 +145,8 @@ public final class FuzzSearch implements Search {
   @Override
   public boolean onlyAssists() {
     if (essential == null) {
-      essential = isLarge() || SeedVectors.readsLines(task);
+      essential =
+          isLarge() || !confirmer.startingPoints().isEmpty() || SeedVectors.readsLines(task);
     }
     return tools == null ? !essential : isStale(1);
   }
@@ -260,6 +263,9 @@ public final class FuzzSearch implements Search {
       seeds.add(test.inputs());
     }
     sharedTests = tests.size();
+    List<StartingPoint> examples = confirmer.startingPoints();
+    examples.subList(sharedExamples, examples.size()).forEach(each -> seeds.add(each.inputs()));
+    sharedExamples = examples.size();
   }
 
   private void confirm(Tools ready, ImageDecoder find) {

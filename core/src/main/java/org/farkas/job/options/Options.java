@@ -271,6 +271,11 @@ public final class Options {
               "Keep the tests of an earlier run and add tests only for the gaps. FOLDER is its"
                   + " --out folder, the folder of one function, or any folder with inputs.json"
                   + " files.");
+  public static final Option<String> SAMPLES =
+      text("samples", "FOLDER", SEARCH, PATH, C)
+          .help(
+              "Try the files in FOLDER first as the contents of buffers, strings and streams."
+                  + " Tests keep only the bytes that they need.");
   public static final Option<Long> SEED =
       declare("seed", "N", Values::longValue, SEARCH, new Default("1"))
           .help("Seed for random choices (default: 1).");

@@ -1,0 +1,132 @@
+package org.farkas.search.examples;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+import org.farkas.testcase.InputVector;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Removes parts of a test's buffers, strings and streams while a predicate holds, long parts first
+ * (A. Zeller and R. Hildebrandt, "Simplifying and Isolating Failure-Inducing Input", 2002).
+ */
+@NullMarked
+final class ByteShrinker {
+  private static final int MAX_INPUTS = 6;
+  private static final int MAX_PASSES = 3;
+
+  /** Parts of this size and more end where the bytes at their start recur. */
+  private static final int ALIGNED_BYTES = 8;
+
+  private static final int MAX_CONTEXT_BYTES = 32;
+
+  private final List<ByteInput> parts;
+  private InputVector best;
+
+  ByteShrinker(InputVector inputs) {
+    this.best = inputs;
+    this.parts =
+        ByteInputs.of(inputs).stream()
+            .sorted(Comparator.comparingInt(each -> -weight(each.bytes(inputs))))
+            .limit(MAX_INPUTS)
+            .toList();
+  }
+
+  /** The bytes that a test has to spell out: zeros at the end need no text. */
+  private static int weight(byte[] bytes) {
+    int length = bytes.length;
+    while (length > 0 && bytes[length - 1] == 0) {
+      length--;
+    }
+    return length;
+  }
+
+  InputVector best() {
+    return best;
+  }
+
+  /** The size of the largest input. */
+  int sizeBytes() {
+    return parts.isEmpty() ? 0 : weight(parts.getFirst().bytes(best));
+  }
+
+  /**
+   * Shrinks further.
+   *
+   * @param goesOn whether parts of a size are worth trying now
+   */
+  void shrink(Predicate<InputVector> holds, IntPredicate goesOn) {
+    for (int pass = 0; pass < MAX_PASSES; pass++) {
+      InputVector before = best;
+      parts.forEach(each -> shrink(each, holds, goesOn));
+      if (best.equals(before)) {
+        return;
+      }
+    }
+  }
+
+  private void shrink(ByteInput input, Predicate<InputVector> holds, IntPredicate goesOn) {
+    byte[] bytes = input.bytes(best);
+    Set<ByteBuffer> tried = new HashSet<>();
+    for (int part = (bytes.length + 1) / 2;
+        part > 0;
+        part = Math.min(part / 2, (bytes.length + 1) / 2)) {
+      int from = 0;
+      while (from < bytes.length && goesOn.test(part)) {
+        InputVector shorter = input.without(best, from, endOfPart(bytes, from, part));
+        byte[] rest = input.bytes(shorter);
+        if (rest.length < bytes.length && tried.add(ByteBuffer.wrap(rest)) && holds.test(shorter)) {
+          best = shorter;
+          bytes = rest;
+        } else {
+          // In a run of equal bytes, all parts are alike.
+          do {
+            from += part;
+          } while (from + part <= bytes.length
+              && Arrays.equals(bytes, from - part, from, bytes, from, from + part));
+        }
+      }
+    }
+  }
+
+  /**
+   * The end of a part of about this size. If the same bytes follow its start and its end, it is
+   * probably made of whole lines, elements or records.
+   */
+  private static int endOfPart(byte[] bytes, int from, int part) {
+    int end = Math.min(bytes.length, from + part);
+    if (part < ALIGNED_BYTES || end == bytes.length) {
+      return end;
+    }
+    int longest = context(bytes, from, end);
+    for (int to = from + part / 2; to < Math.min(bytes.length, from + part + part / 2); to++) {
+      int same = context(bytes, from, to);
+      if (same > longest) {
+        longest = same;
+        end = to;
+      }
+    }
+    return end;
+  }
+
+  /** How many bytes around two places are the same. */
+  private static int context(byte[] bytes, int one, int other) {
+    int after = 0;
+    while (after < MAX_CONTEXT_BYTES
+        && other + after < bytes.length
+        && bytes[one + after] == bytes[other + after]) {
+      after++;
+    }
+    int before = 0;
+    while (before < Math.min(one, MAX_CONTEXT_BYTES)
+        && bytes[one - before - 1] == bytes[other - before - 1]) {
+      before++;
+    }
+    return before + after;
+  }
+}
