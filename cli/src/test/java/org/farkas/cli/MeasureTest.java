@@ -81,6 +81,22 @@ class MeasureTest extends OwnTestsFixture {
   }
 
   @Test
+  void macrosThatOnlyClangCanCompileAreMeasured() throws IOException {
+    signProject();
+    write(
+        "sign.c",
+        """
+        #include <stdatomic.h>
+        atomic_int calls;
+        int sign(int x) { atomic_fetch_add(&calls, 1); return x > 0 ? 1 : 0; }
+        """);
+
+    assertThat(run("measure", "--run", signTests("./test_sign 5 1"))).as(said()).isZero();
+
+    assertThat(gaps()).containsExactly("x > 0 false");
+  }
+
+  @Test
   void aFailingProgramEarnsNoCoverageEvenIfTheCommandHidesIt() throws IOException {
     signProject();
 

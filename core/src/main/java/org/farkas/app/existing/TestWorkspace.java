@@ -25,7 +25,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class TestWorkspace implements AutoCloseable {
   /** The output of all commands, from the output folder. */
-  static final String LOG = "existing/tests.log";
+  public static final String LOG = "existing/tests.log";
 
   private static final long POLL_MILLIS = 100;
   private static final int NOT_EXECUTABLE = 126;

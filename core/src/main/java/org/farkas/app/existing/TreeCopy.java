@@ -19,7 +19,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Copies a project without anything through which a build could write into the original. */
 @NullMarked
-final class TreeCopy {
+public final class TreeCopy {
   private static final int MAX_FILES = 500_000;
   private static final long MAX_GIBIBYTES = 8;
   private static final Set<String> HISTORIES = Set.of(".git", ".hg", ".svn");
@@ -47,7 +47,7 @@ final class TreeCopy {
    *
    * @throws DiagnosticException if it is too large, or the disk is full
    */
-  static void copy(Path root, Path to, Set<Path> skipped) {
+  public static void copy(Path root, Path to, Set<Path> skipped) {
     TreeCopy tree = new TreeCopy(root, skipped);
     try {
       tree.list(root);

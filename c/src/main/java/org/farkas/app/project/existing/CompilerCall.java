@@ -27,7 +27,7 @@ record CompilerCall(Path compiler, Path directory, List<List<String>> arguments)
   /** These have been applied to the instrumented text, or would object to its extensions. */
   private static final Pattern ONLY_FOR_ORIGINAL =
       Pattern.compile(
-          "(?s)-include.*|-imacros.*|-Xclang -include.*|-W(?![alp],|no-).*|-?-pedantic.*");
+          "(?s)-include.*|-imacros.*|-Xclang -include.*|-W(?![alp],|no-).*|-w|-?-pedantic.*");
 
   static CompilerCall of(Path compiler, Path directory, List<String> words) {
     List<List<String>> arguments = new ArrayList<>();
@@ -91,12 +91,14 @@ record CompilerCall(Path compiler, Path directory, List<List<String>> arguments)
         .filter(each -> !ONLY_FOR_ORIGINAL.matcher(text(each)).matches())
         .filter(each -> has("-c") || !each.getFirst().startsWith("-o"))
         .forEach(command::addAll);
+    // Otherwise gcc would take a built-in of clang for a function, and fail only when it links.
+    command.add("-Werror=implicit-function-declaration");
     return completed(command, instrumented, object);
   }
 
   /** The same with another compiler and its flags; only the outputs are those of this call. */
   List<String> compiling(Path instrumented, Path object, Path other, List<String> flags) {
-    List<String> command = new ArrayList<>(List.of(other.toString(), "-fPIC"));
+    List<String> command = new ArrayList<>(List.of(other.toString(), "-fPIC", "-w"));
     command.addAll(flags);
     arguments.stream()
         .filter(each -> text(each).matches(has("-c") ? "(?s)-[oM].*" : "(?s)-M.*"))
@@ -108,7 +110,7 @@ record CompilerCall(Path compiler, Path directory, List<List<String>> arguments)
     if (has("-fsanitize=.*thread.*")) {
       command.add("-DFARKAS_ATOMIC_HITS");
     }
-    command.addAll(List.of("-w", "-c", instrumented.toString()));
+    command.addAll(List.of("-c", instrumented.toString()));
     if (!has("-c")) {
       command.addAll(List.of("-o", object.toString()));
     }

@@ -79,7 +79,7 @@ final class NamedTests {
 
   /** The tests that a process may belong to; several if they have the same command. */
   List<Test> of(ProcessRecord record) {
-    for (ProcessRecord.Process each : record.lineage().reversed()) {
+    for (ProcessRecord.Entry each : record.lineage().reversed()) {
       Optional<Test> ofDriver = automake(each);
       if (ofDriver.isPresent()) {
         all.add(ofDriver.get());
@@ -97,7 +97,7 @@ final class NamedTests {
   }
 
   /** Automake's test driver gets the name, and the file for the result, as options. */
-  private static Optional<Test> automake(ProcessRecord.Process process) {
+  private static Optional<Test> automake(ProcessRecord.Entry process) {
     List<String> words = process.words();
     int name = words.indexOf("--test-name") + 1;
     int result = words.indexOf("--trs-file") + 1;

@@ -20,25 +20,25 @@ import org.jspecify.annotations.NullMarked;
  * @param lineage the process, and then its ancestors
  */
 @NullMarked
-record ProcessRecord(List<Process> lineage, Path hits) {
+record ProcessRecord(List<Entry> lineage, Path hits) {
   /** The part of the hits that belongs to no unit. */
   static final int HEAD_BYTES = 4096;
 
   private static final String SUFFIX = ".process";
 
   /** A process with its working folder and its command line. */
-  record Process(String id, String folder, List<String> words) {}
+  record Entry(String id, String folder, List<String> words) {}
 
   /** Reads all records in a folder. One that a kill has cut short is left out. */
   static List<ProcessRecord> readAll(Path folder) throws IOException {
     List<ProcessRecord> all = new ArrayList<>();
     for (Path file : ProjectFiles.below(folder, SUFFIX)) {
       String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
-      List<Process> lineage =
+      List<Entry> lineage =
           Stream.of(text.split("\1\0"))
               .map(each -> List.of(each.split("\0")))
               .filter(each -> each.size() > 2)
-              .map(each -> new Process(each.get(0), each.get(1), each.subList(2, each.size())))
+              .map(each -> new Entry(each.get(0), each.get(1), each.subList(2, each.size())))
               .toList();
       Path hits = Path.of(file.toString().replaceFirst("\\.process$", ".hits"));
       if (!lineage.isEmpty() && Files.exists(hits)) {
@@ -48,7 +48,7 @@ record ProcessRecord(List<Process> lineage, Path hits) {
     return all;
   }
 
-  Process process() {
+  Entry process() {
     return lineage.getFirst();
   }
 
