@@ -43,12 +43,12 @@ class SamplesTest extends ProjectFixture {
   }
 
   private static String large() {
-    return "lorem ipsum dolor ".repeat(600) + KEY + " sit amet\n".repeat(1_000);
+    return "lorem ipsum dolor ".repeat(600) + KEY + " sit magna\n".repeat(1_000);
   }
 
   private void assertShrunk(Path suite) throws IOException {
     String characters = Files.readString(suite).replaceAll("[',\\s]", "");
-    assertThat(characters).contains(KEY).doesNotContain("lorem", "amet");
+    assertThat(characters).contains(KEY).doesNotContain("lorem", "magna");
   }
 
   private Path suiteOf(String function) {
@@ -93,7 +93,7 @@ class SamplesTest extends ProjectFixture {
                   FILE *in = fopen(name, "r");
                   if (in && drain(in)) return 1; return 0; }
                 """);
-    file("samples/short.txt", "lorem " + KEY + " amet");
+    file("samples/short.txt", "lorem " + KEY + " magna");
     run(source, "--all", "--scope=function", "--budget=4s", samples("lorem ipsum"));
     for (String each :
         List.of(

@@ -17,6 +17,7 @@ import org.jspecify.annotations.NullMarked;
  * @param untested all code in scope that was not tested, including those files
  * @param excused the user's reasons for leaving such code untested
  * @param justified by the key of a target, the user's reason for leaving it uncovered
+ * @param justifications all that apply to something
  * @param existing present if the project's own tests were measured
  */
 @NullMarked
@@ -26,8 +27,9 @@ public record ProjectReport(
     List<ModuleReport> modules,
     List<Failure> failures,
     List<Untested> untested,
-    Map<Untested, String> excused,
-    Map<String, String> justified,
+    Map<Untested, AppliedJustification> excused,
+    Map<String, AppliedJustification> justified,
+    List<AppliedJustification> justifications,
     List<Requirement> requirements,
     boolean interrupted,
     Optional<ExistingTestRun> existing) {

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.farkas.base.DiagnosticException;
 import org.farkas.job.output.Manifest;
 import org.farkas.job.output.ResultFolders;
+import org.farkas.job.project.JustificationHistory;
 import org.farkas.replay.store.StoredSuite;
 import org.farkas.replay.store.StoredTest;
 import org.farkas.replay.store.SuiteStore;
@@ -130,6 +131,7 @@ public record StoredSeeds(List<Seed> tests, List<String> messages) {
                 || file.endsWith(ResultJson.FILE_NAME)
                 || file.endsWith(Outline.FILE_NAME)
                 || file.endsWith(ProjectJson.FILE_NAME)
+                || file.endsWith(JustificationHistory.FILE_NAME)
                 || file.endsWith(Manifest.FILE_NAME));
     return files;
   }

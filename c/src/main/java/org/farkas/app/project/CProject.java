@@ -284,6 +284,11 @@ public final class CProject implements Project, AutoCloseable {
   }
 
   @Override
+  public Path root() {
+    return layout.root();
+  }
+
+  @Override
   public List<Source> modules() {
     return List.copyOf(modules);
   }

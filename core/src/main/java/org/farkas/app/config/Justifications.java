@@ -9,7 +9,8 @@ import org.jspecify.annotations.NullMarked;
 /** Reads the {@code justify} list of a {@code farkas.yaml}. */
 @NullMarked
 final class Justifications {
-  private static final List<String> KEYS = List.of("function", "file", "text", "outcome", "reason");
+  private static final List<String> KEYS =
+      List.of("function", "file", "text", "outcome", "reason", "reviewed");
 
   private Justifications() {}
 
@@ -32,9 +33,11 @@ final class Justifications {
     return new Justification(
         text(entry, "function"),
         text(entry, "file"),
+        Optional.empty(),
         text(entry, "text"),
         text(entry, "outcome"),
         text(entry, "reason").orElseThrow(() -> lacks(entry, "reason")).strip(),
+        text(entry, "reviewed"),
         entry.where());
   }
 

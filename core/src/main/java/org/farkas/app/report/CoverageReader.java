@@ -207,6 +207,7 @@ final class CoverageReader {
     if (project.path("interrupted").asBoolean()) {
       warnings.add("The run was interrupted, so files may be missing.");
     }
+    warnings.addAll(ProjectChecks.reviews(project));
     Set<String> tested =
         files.entrySet().stream()
             .filter(each -> each.getValue().isTested())

@@ -21,11 +21,35 @@ final class ProjectChecks {
     for (JsonNode file : project.path("files")) {
       for (JsonNode gap : file.path("gaps")) {
         if (gap.has("justification")) {
-          reasons.put(gap.path("key").asText(), gap.path("justification").asText());
+          reasons.put(gap.path("key").asText(), reason(gap));
         }
       }
     }
     return reasons;
+  }
+
+  private static String reason(JsonNode justified) {
+    return (justified.path("needsReview").asBoolean()
+            ? "[needs review: the code has changed] "
+            : "")
+        + justified.path("justification").asText();
+  }
+
+  /** A warning for each justification whose code has changed. */
+  static List<String> reviews(JsonNode project) {
+    return project
+        .path("justifications")
+        .valueStream()
+        .filter(each -> each.path("needsReview").asBoolean())
+        .map(
+            each ->
+                "%s:%d: this justification needs a review, because %s has changed (its hash is now %s)."
+                    .formatted(
+                        each.path("file").asText(),
+                        each.path("line").asInt(),
+                        each.path("subject").asText(),
+                        each.path("hash").asText()))
+        .toList();
   }
 
   /** Whether the run found changed behaviour that was not accepted. */
@@ -54,7 +78,7 @@ final class ProjectChecks {
             byCriterion,
             entry.path("estimated").asBoolean()),
         criteria,
-        entry.path("justification").asText());
+        reason(entry));
   }
 
   private static void addProblems(JsonNode problems, String what, List<Coverage.Check> checks) {

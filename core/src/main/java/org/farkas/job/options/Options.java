@@ -272,7 +272,15 @@ public final class Options {
                   + " --out folder, the folder of one function, or any folder with inputs.json"
                   + " files.");
   public static final Option<String> SAMPLES =
-      text("samples", "FOLDER", SEARCH, PATH, C)
+      text(
+              "samples",
+              "FOLDER",
+              SEARCH,
+              PATH,
+              C,
+              new Option.Refusal(
+                  "is for C and C++, not for Java",
+                  "use --existing, which reuses the literals of the project's own tests"))
           .help(
               "Try the files in FOLDER first as the contents of buffers, strings and streams."
                   + " Tests keep only the bytes that they need.");

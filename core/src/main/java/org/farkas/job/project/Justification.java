@@ -13,19 +13,30 @@ import org.jspecify.annotations.NullMarked;
  * <p>Each part that is present narrows what it applies to. A function or a file is always present.
  *
  * @param file the end of a file's path, or a folder from the project's root
- * @param where it stands in the configuration
+ * @param lines present for a comment: those of {@code file} that it applies to
+ * @param reviewed the hash of the code that the reason was checked against
+ * @param where it stands in the configuration or the source
  */
 @NullMarked
 public record Justification(
     Optional<String> function,
     Optional<String> file,
+    Optional<Lines> lines,
     Optional<String> text,
     Optional<String> outcome,
     String reason,
+    Optional<String> reviewed,
     SourceSpan where) {
+  /** A range of lines, inclusive. */
+  public record Lines(int first, int last) {
+    boolean contains(int line) {
+      return first <= line && line <= last;
+    }
+  }
+
   boolean matches(ModuleReport.Gap gap) {
     return gap.kind().needsJustification()
-        && names(gap.where().file(), gap.function())
+        && appliesAt(gap.where().file(), gap.where().line(), gap.function())
         && text.stream().allMatch(each -> quotes(compact(each), gap))
         && outcome.stream().allMatch(gap.outcome()::equalsIgnoreCase);
   }
@@ -40,20 +51,36 @@ public record Justification(
 
   /** The justification of single targets does not excuse a whole function or file. */
   boolean matches(Untested code) {
-    return text.isEmpty() && outcome.isEmpty() && names(code.file(), code.function());
+    return text.isEmpty()
+        && outcome.isEmpty()
+        && appliesAt(code.file(), code.line(), code.function());
+  }
+
+  private boolean appliesAt(String path, int line, String name) {
+    return lines
+        .map(each -> each.contains(line) && path.equals(where.file()))
+        .orElseGet(() -> names(path, name));
   }
 
   /** A name without parameters stands for all its overloads. */
-  private boolean names(String path, String name) {
+  boolean names(String path, String name) {
     return function.stream().allMatch(each -> name.equals(each) || name.startsWith(each + "("))
         && file.stream()
             .map(each -> Path.of(each).normalize())
             .allMatch(each -> Path.of(path).endsWith(each) || Path.of(path).startsWith(each));
   }
 
-  /** The function, else the file. */
+  /** The lines of a comment; else the function, or the file. */
   String subject() {
-    return function.or(() -> file).orElseThrow();
+    return lines
+        .map(
+            each ->
+                each.first() == each.last()
+                    ? "line " + each.first()
+                    : "lines %d to %d".formatted(each.first(), each.last()))
+        .or(() -> function)
+        .or(() -> file)
+        .orElseThrow();
   }
 
   private static String compact(String code) {

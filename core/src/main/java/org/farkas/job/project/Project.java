@@ -1,5 +1,6 @@
 package org.farkas.job.project;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.farkas.base.Budget;
@@ -24,6 +25,9 @@ public interface Project {
   default Layout layout() {
     return Layout.MODULES;
   }
+
+  /** The folder from which the reports of its modules name source files. */
+  Path root();
 
   /** The modules in a fixed order. */
   List<Source> modules();

@@ -13,6 +13,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.farkas.base.Budget;
 import org.farkas.base.DebugLog;
 import org.farkas.base.Diagnostic;
@@ -66,7 +67,11 @@ public final class ProjectJob {
     List<Project.Done> done = options.cluster().map(this::modulesOn).orElseGet(this::modules);
     List<ModuleReport> modules = done.stream().flatMap(each -> each.report().stream()).toList();
     failures.sort(Comparator.comparing(ProjectReport.Failure::file));
-    ProjectScope scope = new ProjectScope(modules, untested(done), options.justifications());
+    List<Untested> untested = untested(done);
+    JustifiedCode code = new JustifiedCode(project.root(), modules, untested);
+    JustificationHistory history =
+        isComplete() ? JustificationHistory.in(options.out()) : JustificationHistory.empty();
+    ProjectScope scope = new ProjectScope(modules, untested, justifications(code), code, history);
     if (isComplete() && !whole.cancelled()) {
       for (Justification each : scope.unused()) {
         user.note(
@@ -83,6 +88,7 @@ public final class ProjectJob {
             scope.untested(),
             scope.excused(),
             scope.justified(),
+            scope.applied(),
             options.requirements(),
             whole.cancelled(),
             project.measurement().map(each -> each.run(options.onlyMeasures())));
@@ -90,14 +96,23 @@ public final class ProjectJob {
         done.stream().map(Project.Done::status).reduce(verdict(report), ExitStatus::and);
     try {
       if (isComplete()) {
-        new OutputFolder(options.out(), "", true)
-            .store(OutputFile.text(ProjectJson.FILE_NAME, ProjectJson.write(report), true));
+        OutputFolder out = new OutputFolder(options.out(), "", true);
+        out.store(OutputFile.text(ProjectJson.FILE_NAME, ProjectJson.write(report), true));
+        history.store(out);
       }
       status = status.and(project.finish(report));
     } catch (DiagnosticException e) {
       status = status.and(told("", e));
     }
     return new Outcome(report, whole.cancelled() ? ExitStatus.INTERRUPTED : status);
+  }
+
+  /** Comments are nearer to the code, so their reasons win. For units, only requirements count. */
+  private List<Justification> justifications(JustifiedCode code) {
+    return isComplete() || !options.requirements().isEmpty()
+        ? Stream.concat(code.comments(user::note).stream(), options.justifications().stream())
+            .toList()
+        : List.of();
   }
 
   /** Whether the run tests all code in scope, and not only the units that the user names. */

@@ -5,7 +5,11 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.farkas.base.SourceSpan;
+import org.farkas.report.AppliedJustification;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.Untested;
 import org.jspecify.annotations.NullMarked;
@@ -13,11 +17,11 @@ import org.jspecify.annotations.NullMarked;
 /** Lists what a run has not tested, and applies the user's justifications to it and to the gaps. */
 @NullMarked
 final class ProjectScope {
-  private final List<Justification> justifications;
-  private final List<ModuleReport.Gap> gaps;
+  private final List<Justification> unused = new ArrayList<>();
+  private final List<AppliedJustification> applied = new ArrayList<>();
   private final List<Untested> untested;
-  private final Map<String, String> justified = new HashMap<>();
-  private final Map<Untested, String> excused = new HashMap<>();
+  private final Map<String, AppliedJustification> justified = new HashMap<>();
+  private final Map<Untested, AppliedJustification> excused = new HashMap<>();
 
   /**
    * Adds the functions that the modules have refused.
@@ -25,16 +29,20 @@ final class ProjectScope {
    * @param outside the untested code that the modules' reports do not show
    */
   ProjectScope(
-      List<ModuleReport> modules, List<Untested> outside, List<Justification> justifications) {
-    this.justifications = justifications;
-    this.gaps = modules.stream().flatMap(module -> module.gaps().stream()).toList();
+      List<ModuleReport> modules,
+      List<Untested> outside,
+      List<Justification> justifications,
+      JustifiedCode code,
+      JustificationHistory history) {
+    List<ModuleReport.Gap> gaps =
+        modules.stream().flatMap(module -> module.gaps().stream()).toList();
     for (Justification each : justifications) {
-      gaps.stream()
-          .filter(each::matches)
-          .forEach(gap -> justified.putIfAbsent(gap.key(), each.reason()));
-      outside.stream()
-          .filter(each::matches)
-          .forEach(code -> excused.putIfAbsent(code, each.reason()));
+      apply(
+          each,
+          gaps.stream().filter(each::matches).toList(),
+          outside.stream().filter(each::matches).toList(),
+          code,
+          history);
     }
     List<Untested> all = new ArrayList<>(outside);
     modules.forEach(module -> addRefused(module, all));
@@ -46,6 +54,41 @@ final class ProjectScope {
                     .thenComparingInt(Untested::line)
                     .thenComparing(Untested::function))
             .toList();
+  }
+
+  private void apply(
+      Justification justification,
+      List<ModuleReport.Gap> gaps,
+      List<Untested> outside,
+      JustifiedCode code,
+      JustificationHistory history) {
+    List<SourceSpan> places =
+        Stream.concat(
+                gaps.stream().map(ModuleReport.Gap::where),
+                outside.stream().map(each -> new SourceSpan(each.file(), each.line(), 0)))
+            .toList();
+    String function = code.functionOf(justification);
+    String hash = places.isEmpty() ? "" : code.hash(justification, places);
+    String reviewed = history.reviewed(justification, function, hash);
+    if (places.isEmpty()) {
+      unused.add(justification);
+      return;
+    }
+    boolean comment = justification.lines().isPresent();
+    AppliedJustification use =
+        new AppliedJustification(
+            comment ? justification.where() : code.fromRoot(justification.where()),
+            comment
+                ? gaps.stream().map(ModuleReport.Gap::function).findFirst().orElse(function)
+                : justification.subject(),
+            justification.reason(),
+            hash,
+            reviewed,
+            comment,
+            justification.reviewed().isPresent());
+    applied.add(use);
+    gaps.forEach(gap -> justified.putIfAbsent(gap.key(), use));
+    outside.forEach(each -> excused.putIfAbsent(each, use));
   }
 
   /** A function is refused if all its targets are open because something is unsupported. */
@@ -64,7 +107,7 @@ final class ProjectScope {
           Untested.inModule(function.file(), first.where().line(), function.name(), first.detail());
       all.add(code);
       if (own.stream().allMatch(gap -> justified.containsKey(gap.key()))) {
-        excused.put(code, justified.getOrDefault(first.key(), ""));
+        excused.put(code, Objects.requireNonNull(justified.get(first.key())));
       }
     }
   }
@@ -75,20 +118,21 @@ final class ProjectScope {
   }
 
   /** The user's reasons for untested code. */
-  Map<Untested, String> excused() {
+  Map<Untested, AppliedJustification> excused() {
     return excused;
   }
 
   /** The user's reasons by the keys of targets. */
-  Map<String, String> justified() {
+  Map<String, AppliedJustification> justified() {
     return justified;
   }
 
   /** The justifications that match nothing. */
   List<Justification> unused() {
-    return justifications.stream()
-        .filter(each -> gaps.stream().noneMatch(each::matches))
-        .filter(each -> untested.stream().noneMatch(each::matches))
-        .toList();
+    return unused;
+  }
+
+  List<AppliedJustification> applied() {
+    return applied;
   }
 }

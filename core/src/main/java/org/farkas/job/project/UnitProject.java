@@ -1,5 +1,6 @@
 package org.farkas.job.project;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.farkas.base.Budget;
@@ -63,6 +64,11 @@ public final class UnitProject implements Project {
   @Override
   public Layout layout() {
     return Layout.UNITS;
+  }
+
+  @Override
+  public Path root() {
+    return units.isEmpty() ? Path.of("") : units.getFirst().subject().root();
   }
 
   @Override

@@ -5,11 +5,13 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.criteria.MutationCriterion;
+import org.farkas.report.AppliedJustification;
 import org.farkas.report.ExistingTestRun;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.ProjectReport;
@@ -52,9 +54,10 @@ public final class ProjectSummary {
     return new ProjectSummary(report, true, allFindings, style).write(millis);
   }
 
-  /** Only the lines that say whether the requirements are met. */
+  /** Only the lines about justifications, and whether the requirements are met. */
   public static String ofRequirements(ProjectReport report, Style style) {
     ProjectSummary summary = new ProjectSummary(report, false, false, style);
+    summary.reviews();
     summary.requirements();
     return summary.out.toString();
   }
@@ -63,6 +66,7 @@ public final class ProjectSummary {
     ProjectTable.lines(report, java, hasProofs(), style).forEach(this::line);
     total(millis);
     lists();
+    reviews();
     requirements();
     return out.toString();
   }
@@ -199,7 +203,7 @@ public final class ProjectSummary {
         "Not tested, but justified",
         untested(
             report.untested().stream().filter(report.excused()::containsKey).toList(),
-            each -> report.excused().getOrDefault(each, "")));
+            each -> Objects.requireNonNull(report.excused().get(each)).reason()));
     gaps(report.onlyMeasured() ? "Not covered" : "Open", ModuleReport.GapKind.OPEN);
     gaps("Covered, but not in the suite", ModuleReport.GapKind.NOT_IN_SUITE);
     Map<Boolean, List<String>> findings =
@@ -309,6 +313,28 @@ public final class ProjectSummary {
     if (lines.size() > MAX_LISTED) {
       line("  ... and %d more in project.json".formatted(lines.size() - MAX_LISTED));
     }
+  }
+
+  private void reviews() {
+    List<AppliedJustification> all = report.justifications();
+    list(
+        style.attention("Justifications to review") + " (their code has changed)",
+        all.stream()
+            .filter(AppliedJustification::needsReview)
+            .map(each -> review(each, "if it still holds, write"))
+            .toList());
+    list(
+        "Justifications without a hash (a new output folder does not show that their code has"
+            + " changed)",
+        all.stream()
+            .filter(each -> !each.needsReview() && !each.statesHash() && !each.hash().isEmpty())
+            .map(each -> review(each, "add"))
+            .toList());
+  }
+
+  private static String review(AppliedJustification each, String action) {
+    return Printable.line(
+        "%s: %s: %s `%s`".formatted(each.where(), each.subject(), action, each.mark()));
   }
 
   private void requirements() {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.NullMarked;
 public enum Status {
   OPEN("open", "✗", "no test was found, and no proof"),
   NOT_IN_SUITE("not in suite", "◐", "reached only by tests that the suite does not run"),
-  JUSTIFIED("justified", "§", "not covered, with a reason in farkas.yaml"),
+  JUSTIFIED("justified", "§", "not covered, with a reason in a comment or in farkas.yaml"),
   INFEASIBLE(
       "infeasible",
       "∅",

@@ -6,11 +6,13 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.farkas.base.json.JsonText;
 import org.farkas.base.json.RecordJson;
+import org.farkas.report.AppliedJustification;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.ProjectReport;
 import org.farkas.report.Totals;
 import org.farkas.report.Untested;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Writes {@code project.json}; see {@code docs/formats/project.md}. */
 @NullMarked
@@ -44,6 +46,7 @@ public final class ProjectJson {
     JsonText.objects(json, "files", report.modules(), this::module);
     JsonText.objects(json, "failures", report.failures(), this::failure);
     JsonText.objects(json, "untested", report.untested(), this::untested);
+    JsonText.objects(json, "justifications", report.justifications(), this::justification);
     JsonText.objects(json, "findings", report.findings(), this::finding);
     json.writeEndObject();
   }
@@ -130,7 +133,7 @@ public final class ProjectJson {
       json.writeStringField("certificate", gap.detail());
     }
     if (report.isJustified(gap)) {
-      json.writeStringField("justification", report.justified().get(gap.key()));
+      justifiedBy(report.justified().get(gap.key()));
     }
   }
 
@@ -154,9 +157,26 @@ public final class ProjectJson {
       json.writeNumberField(criterion, code.targetsOf(criterion));
     }
     json.writeEndObject();
-    if (report.excused().containsKey(code)) {
-      json.writeStringField("justification", report.excused().get(code));
+    justifiedBy(report.excused().get(code));
+  }
+
+  private void justifiedBy(@Nullable AppliedJustification justification) throws IOException {
+    if (justification != null) {
+      json.writeStringField("justification", justification.reason());
+      json.writeBooleanField("needsReview", justification.needsReview());
     }
+  }
+
+  private void justification(AppliedJustification justification) throws IOException {
+    json.writeStringField("file", justification.where().file());
+    json.writeNumberField("line", justification.where().line());
+    json.writeStringField("subject", justification.subject());
+    json.writeStringField("reason", justification.reason());
+    if (!justification.hash().isEmpty()) {
+      json.writeStringField("hash", justification.hash());
+      json.writeStringField("reviewedHash", justification.reviewedHash());
+    }
+    json.writeBooleanField("needsReview", justification.needsReview());
   }
 
   private void finding(ModuleReport.RankedFinding finding) throws IOException {

@@ -16,9 +16,11 @@ class JustificationTest {
     return new Justification(
             Optional.of("Ratio.of"),
             Optional.empty(),
+            Optional.empty(),
             Optional.of(quoted),
             Optional.empty(),
             "",
+            Optional.empty(),
             where)
         .matches(
             new ModuleReport.Gap(

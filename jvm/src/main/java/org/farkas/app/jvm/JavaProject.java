@@ -126,6 +126,11 @@ final class JavaProject implements Project {
   }
 
   @Override
+  public Path root() {
+    return code.root();
+  }
+
+  @Override
   public String portable(String message) {
     return message.replace(code.root().toAbsolutePath().normalize() + "/", "");
   }

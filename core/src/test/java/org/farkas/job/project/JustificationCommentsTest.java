@@ -1,0 +1,165 @@
+package org.farkas.job.project;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.farkas.report.Untested;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class JustificationCommentsTest {
+  private static final String C =
+      """
+      // farkas: justify: only the target
+      //   runs this
+      struct ring *start(void)
+      {
+        const char *s = "/* farkas: justify: no comment */ }";
+        if (s[0] == '"') return 0; /* farkas: justify true: at the line */
+        /*
+         * farkas: justify `b > 1` false reviewed=00ff00ff: two
+         * lines
+         */
+        if (a &&
+            b > 1)
+          return c ? 0 : 1;
+      #ifdef A
+        if (a) {
+      #else
+        if (b) {
+      #endif
+        }
+      }
+      int next(int a) { // farkas: justify: in the head
+        return a;
+      }
+      """;
+
+  @TempDir Path folder;
+  private final List<String> warnings = new ArrayList<>();
+
+  private JustifiedCode code(String name, byte[] text) throws IOException {
+    Files.write(folder.resolve(name), text);
+    return new JustifiedCode(folder, List.of(), List.of(Untested.ofFile(name, "")));
+  }
+
+  private List<String> read(String name, String text) throws IOException {
+    return code(name, text.getBytes(StandardCharsets.UTF_8)).comments(warnings::add).stream()
+        .map(
+            each ->
+                String.join(
+                    "|",
+                    each.subject(),
+                    each.text().orElse(""),
+                    each.outcome().orElse(""),
+                    each.reviewed().orElse(""),
+                    each.reason()))
+        .toList();
+  }
+
+  private String hash(String text) throws IOException {
+    JustifiedCode code = code("a.c", text.getBytes(StandardCharsets.UTF_8));
+    return code.hash(code.comments(warnings::add).get(1), List.of());
+  }
+
+  @Test
+  void aCommentAppliesToItsLineTheNextOrAFunctionHoweverTheFileIsSaved() throws IOException {
+    for (UnaryOperator<String> saved :
+        List.<UnaryOperator<String>>of(
+            text -> text,
+            text -> "\uFEFF" + text.replace("\n", "\r\n"),
+            text ->
+                text.replace("\n", " \t\n")
+                    .replace("  ", "\t")
+                    .replace(": justify t", ":\tjustify\tt"),
+            text -> text.replace("// farkas: ", "// farkas:\u00a0").strip())) {
+      assertThat(read("a.c", saved.apply(C)))
+          .containsExactly(
+              "lines 3 to 20||||only the target runs this",
+              "line 6||true||at the line",
+              "lines 11 to 12|b > 1|false|00ff00ff|two lines",
+              "lines 21 to 23||||in the head");
+      assertThat(hash(saved.apply(C))).isEqualTo(hash(C));
+    }
+    assertThat(warnings).isEmpty();
+  }
+
+  @Test
+  void onlyTheTokensOfItsFunctionChangeTheHash() throws IOException {
+    assertThat(
+            hash("int x;\n" + C.replace("return a;", "return 0;").replace("c ? 0", "c/* ! */?\n0")))
+        .isEqualTo(hash(C));
+    assertThat(hash(C.replace("c ? 0", "c ? 2"))).isNotEqualTo(hash(C));
+    assertThat(hash(C.replace("no comment", "no  comment"))).isNotEqualTo(hash(C));
+  }
+
+  @Test
+  void methodsAreFoundInClassesAndNamespaces() throws IOException {
+    assertThat(
+            read(
+                "a.cpp",
+                """
+                namespace app { extern "C" {
+                template <class T> class API(1) Ring : public Base<T> {
+                 public:
+                  // farkas: justify: constructor
+                  Ring() : size{1'000}, text(R"x(" // farkas: justify: raw )x") {
+                  }
+                  // farkas: justify: template
+                  template <class U>
+                  auto get(U u = {}) const -> int { return [&] { return 1; }();
+                  }
+                };
+                }}
+                """))
+        .containsExactly("lines 5 to 6||||constructor", "lines 8 to 10||||template");
+    assertThat(
+            read(
+                "A.java",
+                """
+                @Uses({String.class}) record A(int x) {
+                  /**
+                   * farkas: justify raises: method
+                   * @param o anything
+                   */
+                  @SuppressWarnings({"a", "b"})
+                  void record(Object o) throws Exception {
+                    String s = \"""
+                      // farkas: justify: text } \""";
+                  }
+                }
+                """))
+        .containsExactly("lines 6 to 10||raises||method");
+  }
+
+  @Test
+  void malformedOnesGiveWarnings() throws IOException {
+    assertThat(
+            read(
+                "a.c",
+                """
+                /* Farkas: a tool. Tested with farkas, just once. */
+                /* farkas: justify: */
+                /* farkas: justify because it is so */
+                /* farkas: justfy: typing */
+                /* farkas justify: no colon */
+                """))
+        .isEmpty();
+    assertThat(warnings)
+        .map(each -> each.replaceFirst(": warning.*", ""))
+        .containsExactly("a.c:2", "a.c:3", "a.c:4", "a.c:5");
+  }
+
+  @Test
+  void aReasonMayBeInLatin1() throws IOException {
+    byte[] text = "int x; // farkas: justify: \u00dcberlauf".getBytes(StandardCharsets.ISO_8859_1);
+    assertThat(code("a.c", text).comments(warnings::add).getFirst().reason())
+        .isEqualTo("\u00dcberlauf");
+  }
+}
