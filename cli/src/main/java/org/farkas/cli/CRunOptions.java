@@ -34,6 +34,7 @@ import org.farkas.source.EntryRequest;
 import org.farkas.source.FurtherArguments;
 import org.farkas.source.MarkRequest;
 import org.farkas.source.Preparations;
+import org.farkas.testcase.recorded.RecordedCalls;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -162,7 +163,8 @@ record CRunOptions(
         settings.sections(options),
         settings.fingerprints(general.criterion()),
         settings.fixedBudgets(),
-        Optional.empty());
+        Optional.empty(),
+        new RecordedCalls());
   }
 
   /** One program serves all functions of a file, so it has what the options of any need. */

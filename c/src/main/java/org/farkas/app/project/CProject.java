@@ -48,6 +48,7 @@ import org.farkas.job.project.ProjectOptions;
 import org.farkas.report.ProjectReport;
 import org.farkas.report.Untested;
 import org.farkas.source.Language;
+import org.farkas.testcase.recorded.RecordedCalls;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -137,7 +138,8 @@ public final class CProject implements Project, AutoCloseable {
     this.options = options;
     this.user = user;
     this.measurement = own.map(OwnTests::measurement);
-    this.optionsOf = optionsOf.andThen(each -> each.withExisting(measurement));
+    RecordedCalls calls = own.map(OwnTests::calls).orElseGet(RecordedCalls::new);
+    this.optionsOf = optionsOf.andThen(each -> each.withExisting(measurement, calls));
     this.excludes = selection.excludes();
     this.names =
         Stream.concat(found.files().stream(), chosen.stream())

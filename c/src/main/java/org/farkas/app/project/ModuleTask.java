@@ -122,7 +122,12 @@ public record ModuleTask(
       }
       ModuleOptions options =
           new ModuleOptions(
-              given.general(), given.sections(), settings, given.fixedBudgets(), given.existing());
+              given.general(),
+              given.sections(),
+              settings,
+              given.fixedBudgets(),
+              given.existing(),
+              given.recorded());
       OpenModule module = checked(opened, options, functions, layout, place.user());
       SearchTime time = place.time(project);
       ModuleRun.Result first =

@@ -20,6 +20,7 @@ import org.farkas.job.existing.Measurement;
 import org.farkas.job.output.OutputFolder;
 import org.farkas.job.project.FileFilter;
 import org.farkas.job.project.ProjectOptions;
+import org.farkas.testcase.recorded.RecordedCalls;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -32,6 +33,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 record OwnTests(
     Measurement measurement,
+    RecordedCalls calls,
     ProjectSources sources,
     List<ModuleSource> modules,
     List<ModuleSource> hosts) {
@@ -62,13 +64,20 @@ record OwnTests(
     HeaderHosts headers = new HeaderHosts(home);
     Criterion criterion = Criterion.named(options.criterion()).orElseThrow();
     NativeMeter meter = new NativeMeter(inScope, criterion, flags, headers);
+    if (options.existing().orElseThrow().recordsCalls()) {
+      meter.recordCalls(options.deterministic());
+    }
     Measurement measurement = ExistingTests.measure(home, options, criterion, meter, user, whole);
     ProjectSources sources =
         ProjectSources.statesFlags(selection.path()) ? found : flags.appliedTo(found);
     List<ModuleSource> chosen = sources.chosen(filter);
     List<ModuleSource> hosts = headers.write(sources, chosen, flags, out);
     return new OwnTests(
-        measurement, sources, Stream.concat(chosen.stream(), hosts.stream()).toList(), hosts);
+        measurement,
+        meter.calls(),
+        sources,
+        Stream.concat(chosen.stream(), hosts.stream()).toList(),
+        hosts);
   }
 
   /** Outside a folder of tests, a name such as {@code self_test.c} may mislead. */

@@ -5,6 +5,7 @@ import static org.bytedeco.llvm.global.clang.CXCursor_FunctionDecl;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -18,6 +19,8 @@ import org.farkas.frontend.clang.declarations.DeclarationDescriber;
 import org.farkas.frontend.clang.driver.ClangDriver;
 import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.frontend.clang.driver.ClangTools;
+import org.farkas.frontend.clang.instrument.CallMarker;
+import org.farkas.frontend.clang.instrument.CallMarks;
 import org.farkas.frontend.clang.instrument.DecisionFinder;
 import org.farkas.frontend.clang.instrument.Site;
 import org.farkas.model.Condition;
@@ -28,6 +31,7 @@ import org.farkas.model.SwitchInfo;
 import org.farkas.source.EntryRequest;
 import org.farkas.source.Language;
 import org.farkas.source.MarkRequest;
+import org.farkas.testcase.recorded.RecordedCalls;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -35,10 +39,16 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param text preprocessed, with one byte a char
  * @param flags with which clang compiles that text
+ * @param calls the marks that record calls, if they are wanted
  */
 @NullMarked
 public record MeasuredSource(
-    Model model, String text, List<Site> sites, Language language, List<String> flags) {
+    Model model,
+    String text,
+    List<Site> sites,
+    Language language,
+    List<String> flags,
+    Optional<CallMarks> calls) {
 
   /** The decisions of the functions that are measured. */
   public record Model(
@@ -78,13 +88,19 @@ public record MeasuredSource(
    *
    * @param marks what is marked besides decisions
    * @param measured whether the functions of a file are measured
+   * @param recordsCalls whether their calls are recorded
    */
   public record Request(
       Path file,
       Language language,
       List<String> flags,
       Set<Decision.Kind> marks,
-      Predicate<Path> measured) {}
+      Predicate<Path> measured,
+      boolean recordsCalls) {}
+
+  public MeasuredSource withoutCalls() {
+    return new MeasuredSource(model, text, sites, language, flags, Optional.empty());
+  }
 
   /**
    * Reads a file; empty if nothing in it is measured.
@@ -126,7 +142,9 @@ public record MeasuredSource(
             ? CppDefinitions.finder(original, text, request.marks())
             : new DecisionFinder(original, text, request.marks(), false);
     List<Definition> functions = new ArrayList<>();
-    for (AstNode node : cpp ? CppDefinitions.of(unit) : definitions(unit)) {
+    List<AstNode> all = cpp ? CppDefinitions.of(unit) : definitions(unit);
+    List<AstNode> measured = new ArrayList<>();
+    for (AstNode node : all) {
       SourceSpan where = original.whereNamed(node);
       if (request.measured().test(Path.of(where.file()))) {
         String qualified =
@@ -134,13 +152,32 @@ public record MeasuredSource(
         String name = cpp ? qualified + " " + functions.size() : qualified;
         functions.add(new Definition(name, qualified, where));
         finder.function(name, node);
+        measured.add(node);
       }
     }
     finder.finish();
     Model model =
         new Model(
             request.file(), functions, finder.decisions(), finder.conditions(), finder.switches());
-    return new MeasuredSource(model, text, finder.sites(), request.language(), flags);
+    Optional<CallMarks> calls =
+        request.recordsCalls()
+            ? callMarks(new CallMarker(unit, text, cpp, all), model, measured)
+            : Optional.empty();
+    return new MeasuredSource(model, text, finder.sites(), request.language(), flags, calls);
+  }
+
+  private static Optional<CallMarks> callMarks(
+      CallMarker marker, Model model, List<AstNode> nodes) {
+    Set<String> deciding = new HashSet<>();
+    model.decisions().stream()
+        .filter(each -> each.kind() != Decision.Kind.ENTRY)
+        .forEach(each -> deciding.add(each.function()));
+    model.switches().forEach(each -> deciding.add(each.function()));
+    for (int i = 0; i < nodes.size(); i++) {
+      Definition function = model.functions().get(i);
+      marker.add(nodes.get(i), RecordedCalls.Key.of(function), deciding.contains(function.name()));
+    }
+    return marker.finish();
   }
 
   private static List<AstNode> definitions(TranslationUnit unit) {

@@ -3,12 +3,17 @@ package org.farkas.replay.run;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.farkas.base.DiagnosticException;
 
 /**
@@ -16,11 +21,13 @@ import org.farkas.base.DiagnosticException;
  * "Symbol Table"). Static locals are in it under their IR names. The executable is linked to fixed
  * addresses, so that values are addresses.
  */
-final class SymbolTable {
+public final class SymbolTable {
   /** A function or variable; a thread-local one's address is negative, see below. */
-  record Symbol(String name, long address, long sizeBytes, boolean function) {}
+  public record Symbol(String name, long address, long sizeBytes, boolean function) {}
 
   private static final int SECTION_SYMBOLS = 2;
+  private static final int SECTION_DYNAMIC_SYMBOLS = 11;
+  private static final int FILE_RELOCATABLE = 3;
   private static final int TYPE_OBJECT = 1;
   private static final int TYPE_FUNCTION = 2;
   private static final int TYPE_FILE = 4;
@@ -31,10 +38,53 @@ final class SymbolTable {
   private static final int MACHINE_386 = 3;
   private static final int CLASS_64 = 2;
 
-  private final Map<String, Symbol> symbols;
+  private final Map<String, Symbol> symbols = new HashMap<>();
 
-  private SymbolTable(Map<String, Symbol> symbols) {
-    this.symbols = symbols;
+  private final NavigableMap<Long, Symbol> byAddress = new TreeMap<>();
+  private final boolean relocatable;
+
+  private SymbolTable(List<Symbol> all, boolean relocatable) {
+    this.relocatable = relocatable;
+    for (Symbol each : all) {
+      symbols.putIfAbsent(each.name(), each);
+      // Of several names, such as malloc and __libc_malloc, programs use the shortest.
+      byAddress.merge(
+          each.address(),
+          each,
+          (one, other) -> one.name().length() <= other.name().length() ? one : other);
+    }
+  }
+
+  /** The table of any program or library; empty if it is none, or cannot be read. */
+  public static Optional<SymbolTable> ofAnyFile(Path file) {
+    if (!Files.isRegularFile(file)) {
+      return Optional.empty();
+    }
+    try (FileChannel channel = FileChannel.open(file)) {
+      ByteBuffer elf =
+          channel
+              .map(FileChannel.MapMode.READ_ONLY, 0, channel.size())
+              .order(ByteOrder.LITTLE_ENDIAN);
+      if (!text(elf, 0).startsWith("\177ELF")) {
+        return Optional.empty();
+      }
+      SymbolTable full = parse(elf, "", SECTION_SYMBOLS);
+      return Optional.of(full.symbols.isEmpty() ? parse(elf, "", SECTION_DYNAMIC_SYMBOLS) : full);
+    } catch (IOException | RuntimeException _) {
+      return Optional.empty();
+    }
+  }
+
+  /** Whether its addresses count from the place at which the file is loaded. */
+  public boolean relocatable() {
+    return relocatable;
+  }
+
+  /** The function or variable that an address lies in. */
+  public Optional<Symbol> at(long address) {
+    return Optional.ofNullable(byAddress.floorEntry(address))
+        .map(Map.Entry::getValue)
+        .filter(each -> address - each.address() < Math.max(1, each.sizeBytes()));
   }
 
   Optional<Symbol> find(String name) {
@@ -49,7 +99,8 @@ final class SymbolTable {
   static SymbolTable read(Path executable, String runtimeFile) {
     try {
       byte[] bytes = Files.readAllBytes(executable);
-      return parse(ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN), runtimeFile);
+      return parse(
+          ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN), runtimeFile, SECTION_SYMBOLS);
     } catch (IOException | IndexOutOfBoundsException e) {
       throw DiagnosticException.resources(
           "replay-executable-unreadable",
@@ -58,15 +109,15 @@ final class SymbolTable {
     }
   }
 
-  private static SymbolTable parse(ByteBuffer elf, String runtimeFile) {
+  private static SymbolTable parse(ByteBuffer elf, String runtimeFile, int section) {
     long sectionTable = word(elf, 0, 0x28, 0x20);
     int sectionBytes = elf.getShort(wide(elf) ? 0x3a : 0x2e) & 0xffff;
     int sectionCount = elf.getShort(wide(elf) ? 0x3c : 0x30) & 0xffff;
-    Map<String, Symbol> symbols = new HashMap<>();
+    List<Symbol> symbols = new ArrayList<>();
     long threadBlock = threadBlockBytes(elf);
     for (int i = 0; i < sectionCount; i++) {
       int header = Math.toIntExact(sectionTable + (long) i * sectionBytes);
-      if (elf.getInt(header + 4) == SECTION_SYMBOLS) {
+      if (elf.getInt(header + 4) == section) {
         long link = elf.getInt(header + (wide(elf) ? 0x28 : 0x18));
         int names = Math.toIntExact(sectionTable + link * sectionBytes);
         int start = Math.toIntExact(word(elf, header, 0x18, 0x10));
@@ -81,7 +132,7 @@ final class SymbolTable {
             symbols);
       }
     }
-    return new SymbolTable(symbols);
+    return new SymbolTable(symbols, elf.getShort(0x10) == FILE_RELOCATABLE);
   }
 
   /** Size of the thread-local variables, which end at the thread pointer; 0 if there are none. */
@@ -108,7 +159,7 @@ final class SymbolTable {
       int names,
       String runtimeFile,
       long threadBlock,
-      Map<String, Symbol> symbols) {
+      List<Symbol> symbols) {
     boolean ours = false;
     for (int i = 0; i < count; i++) {
       int entry = start + i * symbolBytes(elf);
@@ -117,7 +168,7 @@ final class SymbolTable {
       boolean local = info >>> 4 == 0;
       String name = text(elf, names + elf.getInt(entry));
       if (type == TYPE_FILE) {
-        ours = name.equals(runtimeFile);
+        ours = !name.isEmpty() && name.equals(runtimeFile);
       }
       boolean function = type == TYPE_FUNCTION;
       long address = word(elf, entry, 8, 4);
@@ -130,7 +181,7 @@ final class SymbolTable {
         // the C library's versioned names: the part before the @ is what C sees
         int version = name.indexOf('@');
         String plain = version > 0 ? name.substring(0, version) : name;
-        symbols.putIfAbsent(plain, new Symbol(plain, address, word(elf, entry, 16, 8), function));
+        symbols.add(new Symbol(plain, address, word(elf, entry, 16, 8), function));
       }
     }
   }

@@ -4,10 +4,13 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.farkas.base.Budget;
 import org.farkas.criteria.Label;
 import org.farkas.expr.Term;
@@ -17,6 +20,8 @@ import org.farkas.search.UnitTask;
 import org.farkas.search.confirm.Confirmer;
 import org.farkas.solve.chain.SolverStatistics;
 import org.farkas.testcase.InputVector;
+import org.farkas.trace.Trace;
+import org.farkas.trace.TraceWord;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -30,11 +35,18 @@ public final class BranchFlipper {
 
   private static final long TEST_MILLIS = 150;
 
+  private static final int STEPS_BACK = 4;
+
   private final UnitTask task;
   private final Confirmer confirmer;
   private final SolverStatistics statistics;
   private final Deque<InputVector> tests = new ArrayDeque<>();
   private final Map<CodePoint, Integer> attempts = new HashMap<>();
+
+  /** By the trace word of an open decision and an earlier branch, how often that was negated. */
+  private final Map<Map.Entry<Integer, CodePoint>, Integer> earlierAttempts = new HashMap<>();
+
+  private int stepsBack;
 
   public BranchFlipper(UnitTask task, Confirmer confirmer, SolverStatistics statistics) {
     this.task = task;
@@ -48,6 +60,17 @@ public final class BranchFlipper {
 
   public boolean hasTests() {
     return !tests.isEmpty();
+  }
+
+  /**
+   * A flipper that also negates the steps before a decision that stays open. They may have set a
+   * flag, chosen a helper's result, or let an allocation succeed.
+   */
+  public static BranchFlipper lookingBack(
+      UnitTask task, Confirmer confirmer, SolverStatistics statistics) {
+    BranchFlipper flipper = new BranchFlipper(task, confirmer, statistics);
+    flipper.stepsBack = STEPS_BACK;
+    return flipper;
   }
 
   /** Works on the latest test; returns whether that covered a target. */
@@ -72,8 +95,71 @@ public final class BranchFlipper {
           }
         }
       }
+      gained |= stepsBack > 0 && flipEarlier(machine, path, task.budget().slice(TEST_MILLIS));
     }
     return gained;
+  }
+
+  /** The nearest steps of all open decisions come first. */
+  private boolean flipEarlier(ConcolicMachine machine, ConcolicPath path, Budget budget) {
+    Map<Integer, Integer> places = openPlaces(path.trace());
+    List<Integer> forks =
+        IntStream.range(0, path.steps().size())
+            .filter(i -> !path.steps().get(i).others().isEmpty())
+            .boxed()
+            .toList()
+            .reversed();
+    Set<Integer> flipped = new HashSet<>();
+    boolean gained = false;
+    for (int back = 0; back < stepsBack; back++) {
+      for (Map.Entry<Integer, Integer> place : places.entrySet()) {
+        Optional<Integer> step =
+            forks.stream()
+                .filter(i -> isBefore(path.steps().get(i), place.getValue()))
+                .skip(back)
+                .findFirst();
+        if (step.isPresent() && !budget.exhausted() && flipped.add(step.get())) {
+          Step.Way way = path.steps().get(step.get()).others().getFirst();
+          gained |=
+              earlierAttempts.merge(Map.entry(place.getKey(), way.target()), 1, Integer::sum)
+                      <= MAX_ATTEMPTS / 2
+                  && flip(machine, path, step.get(), way, budget);
+        }
+      }
+    }
+    return gained;
+  }
+
+  /** The step of a condition stands at the place of its own word. */
+  private static boolean isBefore(Step step, int place) {
+    return step.tracePosition() < place
+        || (step.tracePosition() == place && step.condition().isEmpty());
+  }
+
+  /** By their words, where the open conditions and switches first stand in a trace. */
+  private Map<Integer, Integer> openPlaces(Trace trace) {
+    Set<Integer> words = new HashSet<>();
+    for (Label label : OpenLabels.of(task.ledger())) {
+      if (label instanceof Label.SwitchCase each) {
+        words.add(TraceWord.switchOn(each.switchId()));
+      }
+      OpenLabels.decision(task.source(), label).stream()
+          .boxed()
+          .flatMap(id -> task.source().decisions().get(id).conditions().stream())
+          .forEach(
+              id ->
+                  words.addAll(
+                      List.of(TraceWord.condition(id, true), TraceWord.condition(id, false))));
+    }
+    Map<Integer, Integer> places = new LinkedHashMap<>();
+    for (int i = 0;
+        i < trace.size();
+        i += TraceWord.kind(trace.word(i)) == TraceWord.SWITCH ? 3 : 1) {
+      if (words.contains(trace.word(i))) {
+        places.putIfAbsent(trace.word(i), i);
+      }
+    }
+    return places;
   }
 
   private boolean flip(

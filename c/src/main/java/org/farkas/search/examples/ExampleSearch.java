@@ -53,7 +53,7 @@ public final class ExampleSearch implements Search {
     this.task = task;
     this.confirmer = confirmer;
     this.goals = new ExampleGoals(task.ledger());
-    this.flipper = new BranchFlipper(task, confirmer, statistics);
+    this.flipper = BranchFlipper.lookingBack(task, confirmer, statistics);
     this.sources = new ArrayDeque<>(task.known().examples());
   }
 

@@ -31,6 +31,7 @@ import org.farkas.job.Work;
 import org.farkas.model.Decision;
 import org.farkas.report.Report;
 import org.farkas.testcase.ShapeOptions;
+import org.farkas.testcase.recorded.RecordedCalls;
 import org.farkas.trace.SourceSketch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,7 +77,13 @@ class GenerateJobTest {
 
   private ExitStatus generate(GenerateOptions options) {
     ModuleOptions module =
-        new ModuleOptions(options, FunctionSections.NONE, Map.of(), Map.of(), Optional.empty());
+        new ModuleOptions(
+            options,
+            FunctionSections.NONE,
+            Map.of(),
+            Map.of(),
+            Optional.empty(),
+            new RecordedCalls());
     return new FunctionRun(
             new CProject.Selection(options.file(), List.of(), List.of(), Callees.STUB),
             UnitRuns.options(options.out(), options.work().jobs()),

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.farkas.job.options.Option;
 import org.farkas.job.options.Options;
+import org.farkas.job.options.RunOptions;
 import org.farkas.job.options.Settings;
 import org.farkas.job.options.Values;
 import org.jspecify.annotations.NullMarked;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.NullMarked;
  * @param merged the output folders of earlier measurements
  * @param timeoutMillis for building and running the tests of one command
  * @param onlyMeasures whether no tests are generated
+ * @param recordsCalls whether calls of C and C++ functions are recorded, to guide the searches
  */
 @NullMarked
 public record ExistingOptions(
@@ -24,7 +26,8 @@ public record ExistingOptions(
     boolean runs,
     List<Path> merged,
     long timeoutMillis,
-    boolean onlyMeasures) {
+    boolean onlyMeasures,
+    boolean recordsCalls) {
 
   /**
    * Empty unless the settings ask for a measurement.
@@ -59,6 +62,8 @@ public record ExistingOptions(
             !none,
             settings.all(Options.MERGE),
             settings.get(Options.RUN_TIMEOUT),
-            settings.get(Options.ONLY_MEASURE)));
+            settings.get(Options.ONLY_MEASURE),
+            RunOptions.isOn(settings, Options.RECORD_CALLS)
+                && !settings.get(Options.ONLY_MEASURE)));
   }
 }

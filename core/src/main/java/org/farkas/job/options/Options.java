@@ -167,6 +167,12 @@ public final class Options {
               new Default("60m"))
           .help("Time limit for that command (default: 60m).");
 
+  public static final Option<String> RECORD_CALLS =
+      text("record-calls", "on|off", OWN_TESTS, PROJECT, C, new Default("on"))
+          .help(
+              "on (default): with --existing, record some calls that those tests make, and start"
+                  + " the searches from them. off: only measure the tests.");
+
   public static final Option<Path> MERGE =
       declare("merge", "FOLDER", Values::path, OWN_TESTS, PATHS, PROJECT, SAME_RESULTS)
           .help("Add the measurement in the output folder of another run (repeatable).");
@@ -177,7 +183,7 @@ public final class Options {
 
   /** The options that mean something only with {@link #EXISTING}. */
   public static final List<Option<?>> OF_EXISTING_TESTS =
-      List.of(TEST_COMMAND, RUN_TIMEOUT, MERGE, REQUIRE_EXISTING);
+      List.of(TEST_COMMAND, RUN_TIMEOUT, RECORD_CALLS, MERGE, REQUIRE_EXISTING);
 
   /** Set by {@code farkas measure}; users cannot give it. */
   public static final Option<Boolean> ONLY_MEASURE =

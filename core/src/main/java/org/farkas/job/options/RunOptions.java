@@ -51,14 +51,16 @@ public final class RunOptions {
         jobs,
         workers,
         minimisation(settings.get(Options.MINIMISE), budgetMillis),
-        strengthen(settings.get(Options.STRENGTHEN)));
+        isOn(settings, Options.STRENGTHEN));
   }
 
-  private static boolean strengthen(String name) {
+  /** Reads an option whose value is on or off. */
+  public static boolean isOn(Settings settings, Option<String> option) {
+    String name = settings.get(option);
     return switch (name) {
       case "on" -> true;
       case "off" -> false;
-      default -> throw bad("there is no --strengthen '" + name + "'", "use on or off");
+      default -> throw bad("there is no " + option + " '" + name + "'", "use on or off");
     };
   }
 

@@ -26,6 +26,7 @@ import org.farkas.base.ProjectFiles;
 import org.farkas.base.ToolRun;
 import org.farkas.frontend.clang.MeasuredSource;
 import org.farkas.frontend.clang.driver.ClangTools;
+import org.farkas.frontend.clang.instrument.CallMarks;
 import org.farkas.frontend.clang.instrument.HitMarks;
 import org.farkas.model.Decision;
 import org.farkas.model.DecisionModel;
@@ -45,8 +46,10 @@ final class InstrumentedBuild {
    * An instrumented file.
    *
    * @param offsetBytes of its flags in the record of a process
+   * @param calls empty unless it records calls
    */
-  record Unit(DecisionModel model, HitMarks marks, int offsetBytes) {}
+  record Unit(
+      DecisionModel model, HitMarks marks, int offsetBytes, Optional<CallMarks.Legend> calls) {}
 
   private final Path root;
   private final TestWorkspace workspace;
@@ -142,24 +145,34 @@ final class InstrumentedBuild {
     Path folder = workspace.scratch().resolve("units/" + folders.getAndIncrement());
     Optional<MeasuredSource> read =
         MeasuredSource.read(
-            new MeasuredSource.Request(file, call.language(source), all, marks, this::isMeasured),
+            new MeasuredSource.Request(
+                file, call.language(source), all, marks, this::isMeasured, support.recordsCalls()),
             Files.createDirectories(folder));
     return read.isEmpty() ? Optional.empty() : Optional.of(compile(call, read.get(), folder));
   }
 
   private Path compile(CompilerCall call, MeasuredSource source, Path folder) throws IOException {
     HitMarks hits = new HitMarks(source.model());
-    Unit unit = new Unit(source.model(), hits, nextOffset.getAndAdd(hits.sizeBytes()));
+    Unit unit =
+        new Unit(
+            source.model(),
+            hits,
+            nextOffset.getAndAdd(hits.sizeBytes()),
+            source.calls().map(CallMarks::legend));
     boolean cpp = source.language() == Language.CPP;
     // The compiler names the object after the file, unless the call names it.
     String stem = String.valueOf(source.model().file().getFileName()).replaceFirst("[^.]*$", "");
-    Path text = Files.createDirectory(folder.resolve("text")).resolve(stem + (cpp ? "cpp" : "c"));
+    Path text = Files.createDirectories(folder.resolve("text")).resolve(stem + (cpp ? "cpp" : "c"));
     Files.writeString(
         text,
-        hits.instrument(source.text(), source.sites(), cpp, unit.offsetBytes()),
+        hits.instrument(source.text(), source.sites(), source.calls(), cpp, unit.offsetBytes()),
         StandardCharsets.ISO_8859_1);
     Path object = folder.resolve("unit.o");
     ToolRun run = run(call, call.compiling(text, object), folder);
+    if (!run.succeeded() && source.calls().isPresent()) {
+      DebugLog.log("cannot record the calls of %s: %s", source.model().file(), run.output());
+      return compile(call, source.withoutCalls(), folder);
+    }
     if (!run.succeeded()) {
       // Clang has expanded the macros, so the text may use what only clang knows.
       Path clang = ClangTools.unpacked().clang();

@@ -21,6 +21,7 @@ import org.farkas.job.existing.Measurement;
 import org.farkas.model.Decision;
 import org.farkas.replay.build.NativeBuild;
 import org.farkas.report.coverage.Printable;
+import org.farkas.testcase.recorded.RecordedCalls;
 import org.farkas.trace.Observations;
 import org.jspecify.annotations.NullMarked;
 
@@ -33,6 +34,8 @@ public final class NativeMeter implements ExistingTests.Meter {
   private final Set<Decision.Kind> marks;
   private final RecordedFlags flags;
   private final HeaderHosts headers;
+  private final RecordedCalls calls = new RecordedCalls();
+  private SupportCode.Recording recording = SupportCode.Recording.OFF;
 
   /**
    * Prepares a measurement.
@@ -47,6 +50,20 @@ public final class NativeMeter implements ExistingTests.Meter {
     this.inScope = inScope;
     this.marks = criterion.onRequest();
     this.flags = flags;
+  }
+
+  /**
+   * Lets the runs from now on record calls.
+   *
+   * @param deterministic whether the choice of calls must not depend on time
+   */
+  public void recordCalls(boolean deterministic) {
+    recording = deterministic ? SupportCode.Recording.COUNTED : SupportCode.Recording.TIMED;
+  }
+
+  /** The calls that passing tests have made. */
+  public RecordedCalls calls() {
+    return calls;
   }
 
   @Override
@@ -66,7 +83,7 @@ public final class NativeMeter implements ExistingTests.Meter {
       throws IOException {
     Path scratch = workspace.scratch();
     Path records = scratch.resolve("records");
-    SupportCode support = new SupportCode(scratch.resolve("support"), records);
+    SupportCode support = new SupportCode(scratch.resolve("support"), records, recording);
     InstrumentedBuild build =
         new InstrumentedBuild(into.root(), workspace, support, inScope, marks);
     outdateObjects(workspace.copy());
@@ -98,6 +115,7 @@ public final class NativeMeter implements ExistingTests.Meter {
     }
     build.skipped.forEach((file, reason) -> into.skip(file.toString(), reason));
     credit(results, build.units, workspace.copy(), into);
+    RecordedCallFile.read(records, results, build.units, calls);
     flags.add(build.flags, workspace.copy());
     headers.add(build.definitions);
   }

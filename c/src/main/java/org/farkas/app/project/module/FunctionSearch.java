@@ -27,8 +27,10 @@ import org.farkas.model.OpenReason;
 import org.farkas.schedule.Progress;
 import org.farkas.search.Candidate;
 import org.farkas.search.StrategyResult;
+import org.farkas.search.examples.RecordedInputs;
 import org.farkas.search.portfolio.Strategy;
 import org.farkas.testcase.InputVector;
+import org.farkas.testcase.recorded.RecordedCall;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -246,6 +248,11 @@ final class FunctionSearch implements SearchPasses.Unit {
                     : time.whole().slice(budget.remainingMillis() + simplifying)),
             module.user.warningOfFailures(name, Progress.NONE));
     List<InputVector> known = sequences ? before.asStrategyResult().inputs().toList() : List.of();
+    List<RecordedCall> calls =
+        module.options.recorded().of(module.engine.source().function(name).orElseThrow());
+    if (!calls.isEmpty()) {
+      task = task.withExamples(new RecordedInputs(name, calls));
+    }
     StrategyResult found =
         module.engine.search(task.with(known)).result().withoutDoubtfulProofs(ledger);
     found.mismatches().stream()

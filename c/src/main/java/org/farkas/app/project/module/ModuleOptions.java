@@ -10,6 +10,7 @@ import org.farkas.app.SourceRequest;
 import org.farkas.criteria.Scope;
 import org.farkas.job.existing.Measurement;
 import org.farkas.model.DecisionModel;
+import org.farkas.testcase.recorded.RecordedCalls;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -19,6 +20,7 @@ import org.jspecify.annotations.NullMarked;
  * @param settings by function, all options that change its results, as text; the file's under ""
  * @param fixedBudgets with the same keys, whether the user gave a {@code --budget}
  * @param existing what the project's own tests cover; only the rest is searched
+ * @param recorded the calls that those tests made
  */
 @NullMarked
 public record ModuleOptions(
@@ -26,10 +28,11 @@ public record ModuleOptions(
     FunctionSections sections,
     Map<String, List<String>> settings,
     Map<String, Boolean> fixedBudgets,
-    Optional<Measurement> existing) {
+    Optional<Measurement> existing,
+    RecordedCalls recorded) {
 
-  public ModuleOptions withExisting(Optional<Measurement> measurement) {
-    return new ModuleOptions(general, sections, settings, fixedBudgets, measurement);
+  public ModuleOptions withExisting(Optional<Measurement> measurement, RecordedCalls calls) {
+    return new ModuleOptions(general, sections, settings, fixedBudgets, measurement, calls);
   }
 
   /** A function has the criterion and the program of its module. */
@@ -66,6 +69,7 @@ public record ModuleOptions(
         sections.in(source),
         FunctionSections.byUniqueName(source, settings),
         FunctionSections.byUniqueName(source, fixedBudgets),
-        existing);
+        existing,
+        recorded);
   }
 }

@@ -1,6 +1,15 @@
 package org.farkas.frontend.clang.declarations;
 
-import static org.bytedeco.llvm.global.clang.*;
+import static org.bytedeco.llvm.global.clang.CXCursor_CallExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_DeclRefExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_FunctionDecl;
+import static org.bytedeco.llvm.global.clang.CXCursor_ParenExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_VarDecl;
+import static org.bytedeco.llvm.global.clang.CXLinkage_Internal;
+import static org.bytedeco.llvm.global.clang.CXUnaryOperator_AddrOf;
+import static org.bytedeco.llvm.global.clang.CXUnaryOperator_Deref;
+import static org.bytedeco.llvm.global.clang.clang_Cursor_hasVarDeclGlobalStorage;
+import static org.bytedeco.llvm.global.clang.clang_getCursorLinkage;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -13,7 +22,7 @@ import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.Expressions;
 
 /** Which functions and variables a declaration and its body name, and how. */
-final class References {
+public final class References {
   private final Map<String, CXCursor> functions = new LinkedHashMap<>();
   private final Set<String> variables = new LinkedHashSet<>();
   private final Set<String> addressTaken = new LinkedHashSet<>();
@@ -22,19 +31,19 @@ final class References {
 
   private References() {}
 
-  static References of(AstNode node) {
+  public static References of(AstNode node) {
     References references = new References();
     references.add(node);
     return references;
   }
 
   /** Functions that are called or whose address is taken, by name, with a declaration. */
-  Map<String, CXCursor> functions() {
+  public Map<String, CXCursor> functions() {
     return functions;
   }
 
   /** Variables with linkage. */
-  Set<String> variables() {
+  public Set<String> variables() {
     return variables;
   }
 

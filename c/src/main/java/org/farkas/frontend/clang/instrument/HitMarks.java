@@ -1,10 +1,14 @@
 package org.farkas.frontend.clang.instrument;
 
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.farkas.base.Resources;
+import org.farkas.base.SourceSpan;
 import org.farkas.model.Decision;
 import org.farkas.model.DecisionModel;
 import org.farkas.model.SwitchInfo;
@@ -59,17 +63,25 @@ public final class HitMarks {
    * Instruments a text, whose flags will lie at an offset in the file.
    *
    * @param sites those of a {@link DecisionFinder}
+   * @param calls empty unless calls are recorded
    */
-  public String instrument(String text, List<Site> sites, boolean cpp, long offsetBytes) {
+  public String instrument(
+      String text, List<Site> sites, Optional<CallMarks> calls, boolean cpp, long offsetBytes) {
     StringBuilder declared =
         new StringBuilder(
             Resources.text(HitMarks.class, "hits.h")
                 .replace("SIZE_BYTES", String.valueOf(sizeBytes()))
+                .replace("SLOTS", String.valueOf(slots))
                 .replace("OFFSET_BYTES", String.valueOf(offsetBytes)));
     trees.forEach(tree -> conditions(tree, declared));
     model.switches().forEach(each -> labels(each, declared));
     List<Site> marked = sites.stream().flatMap(this::marked).toList();
-    return Instrumenter.wrapped(text, marked, cpp, declared.toString());
+    return calls
+        .map(
+            each ->
+                Instrumenter.wrapped(text, each.with(marked), cpp, declared + each.declarations())
+                    + each.definitions())
+        .orElseGet(() -> Instrumenter.wrapped(text, marked, cpp, declared.toString()));
   }
 
   private Stream<Site> marked(Site site) {
@@ -126,6 +138,33 @@ public final class HitMarks {
       out.append("%s: __farkas_hit(%d); break;\n".formatted(head, switchSlots[choice.id()] + i));
     }
     out.append("} return 0; }\n");
+  }
+
+  /**
+   * The lines of the decisions and switches that have a slot without a hit, by their other slots.
+   */
+  public Map<Integer, Integer> frontier(BitSet hits) {
+    Map<Integer, Integer> lines = new HashMap<>();
+    for (EvaluationTree tree : trees) {
+      int slot = decisionSlots[tree.decision().id()];
+      if (slot != NO_SLOT) {
+        addFrontier(hits, slot, (int) tree.rowCount(), tree.decision().where(), lines);
+      }
+    }
+    model
+        .switches()
+        .forEach(
+            each ->
+                addFrontier(
+                    hits, switchSlots[each.id()], each.cases().size(), each.where(), lines));
+    return lines;
+  }
+
+  private static void addFrontier(
+      BitSet hits, int first, int count, SourceSpan where, Map<Integer, Integer> lines) {
+    if (hits.nextClearBit(first) < first + count) {
+      hits.get(first, first + count).stream().forEach(i -> lines.put(first + i, where.line()));
+    }
   }
 
   /** What some slots stand for. Not for several threads. */

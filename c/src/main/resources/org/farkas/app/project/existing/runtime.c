@@ -58,14 +58,23 @@ static void write_process(long file, const struct process *process) {
   call(sys_write, file, (long)text, end - text);
 }
 
+/* In a forked child this is still the parent, unless the child has loaded a library. */
+static struct process self;
+
+#ifdef RECORD_CALLS
+#include "recorder.c"
+#endif
+
 /* Describes this process and its ancestors once, and opens its flags. */
 static long open_hits(void) {
-  static struct process self;
   static long described_by;
   long number = call(sys_getpid, 0, 0, 0);
   if (described_by != number) {
     if (!describe("self", &self)) return -1;
     described_by = number;
+#ifdef RECORD_CALLS
+    start_clock();
+#endif
     long file = open_record(&self, ".process", exclusive);
     struct process each;
     int known = file >= 0 && describe(self.number, &each);

@@ -15,8 +15,10 @@ void __farkas_attach(void *, unsigned long, unsigned long) __attribute__((weak, 
 /* Not an array of char, so that the compiler need not assume that a mark changes other objects. */
 static __farkas_flag __farkas_hits[SIZE_BYTES] __attribute__((aligned(4096)));
 
+enum { __farkas_offset = OFFSET_BYTES, __farkas_slots = SLOTS };
+
 __attribute__((constructor(101))) static void __farkas_start(void) {
-  if (__farkas_attach) __farkas_attach(__farkas_hits, OFFSET_BYTES, SIZE_BYTES);
+  if (__farkas_attach) __farkas_attach(__farkas_hits, __farkas_offset, SIZE_BYTES);
 }
 
 #ifdef FARKAS_ATOMIC_HITS

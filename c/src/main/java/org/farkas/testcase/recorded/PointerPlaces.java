@@ -1,0 +1,131 @@
+package org.farkas.testcase.recorded;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import org.farkas.source.CType;
+import org.farkas.source.PointeeGuesses;
+import org.farkas.source.PointeeTypes.Container;
+import org.farkas.source.SourceModel;
+import org.farkas.source.TypeBytes;
+import org.farkas.testcase.InputObject;
+import org.farkas.testcase.ScalarCell;
+import org.farkas.testcase.UnionSlots;
+import org.farkas.testcase.UsedMembers;
+import org.jspecify.annotations.NullMarked;
+
+/** Lists the pointers in objects, with the types of what they may point to. */
+@NullMarked
+record PointerPlaces(SourceModel source, UsedMembers members) {
+  private static final int MAX_PLACES = 512;
+
+  /**
+   * A pointer in an object.
+   *
+   * @param pointees what the file takes it for, if that is not its declared type
+   * @param used whether the unit names its member
+   * @param mayBeNumber whether a union may hold a number there
+   */
+  record Place(
+      long offset,
+      String path,
+      CType.Pointer type,
+      List<Container> pointees,
+      boolean used,
+      boolean mayBeNumber) {}
+
+  /**
+   * The pointers in some elements.
+   *
+   * @param pointees what the elements point to, if they are untyped pointers
+   */
+  List<Place> of(String name, InputObject.Contents contents, List<Container> pointees) {
+    List<Place> places = new ArrayList<>();
+    CType element = contents.element();
+    for (long i = 0; element.containsPointer() && i < contents.count(); i++) {
+      String path = contents.count() == 1 ? name : ScalarCell.elementName(name, i);
+      add(element, i * element.sizeBytes(), path, pointees, true, places);
+    }
+    return places;
+  }
+
+  /** What an untyped parameter or variable points to. */
+  List<Container> pointees(String function, InputObject root) {
+    return root.origin() instanceof InputObject.Parameter(int index)
+        ? pointees(
+            source.pointees().parameter(function, index), PointeeGuesses.parameter(function, index))
+        : pointees(root.variable().flatMap(source.pointees()::variable), root.name());
+  }
+
+  private List<Container> pointees(CType.Record owner, String member) {
+    return pointees(
+        source.pointees().member(owner.declared(), member),
+        PointeeGuesses.member(owner.declared(), member));
+  }
+
+  private List<Container> pointees(Optional<CType> known, String pointer) {
+    return known
+        .map(type -> List.of(new Container(type, 0)))
+        .orElseGet(
+            () ->
+                source.pointees().guesses().of(pointer).stream()
+                    .filter(each -> members.casts(each.type()))
+                    .toList());
+  }
+
+  private void add(
+      CType type,
+      long offset,
+      String path,
+      List<Container> pointees,
+      boolean used,
+      List<Place> places) {
+    if (places.size() >= MAX_PLACES) {
+      return;
+    }
+    switch (type) {
+      case CType.Pointer pointer ->
+          places.add(new Place(offset, path, pointer, pointees, used, false));
+      case CType.Array(CType element, long count) when element.containsPointer() -> {
+        for (long i = 0; i < count; i++) {
+          add(
+              element,
+              offset + i * element.sizeBytes(),
+              path + "[" + i + "]",
+              pointees,
+              used,
+              places);
+        }
+      }
+      case CType.Record union when union.union() -> {
+        BitSet numbers = TypeBytes.values(union);
+        for (UnionSlots.Leaf leaf : UnionSlots.of(union, path).slots()) {
+          int start = Math.toIntExact(leaf.offset());
+          places.add(
+              new Place(
+                  offset + start,
+                  leaf.path(),
+                  leaf.type(),
+                  pointees(leaf.owner(), leaf.member()),
+                  used,
+                  !numbers.get(start, start + source.pointerBytes()).isEmpty()));
+        }
+      }
+      case CType.Record record -> {
+        for (CType.Field field : record.fields()) {
+          if (field.type().containsPointer()) {
+            add(
+                field.type(),
+                offset + field.offsetBits() / Byte.SIZE,
+                ScalarCell.memberName(path, field.name()),
+                pointees(record, field.name()),
+                used && members.has(field),
+                places);
+          }
+        }
+      }
+      default -> {}
+    }
+  }
+}
