@@ -97,6 +97,18 @@ class MeasureTest extends OwnTestsFixture {
   }
 
   @Test
+  void theHeadersOfAChosenFileAreMeasuredInOtherFilesToo() throws IOException {
+    write("sign.h", "static inline " + SIGN);
+    write("use.c", "#include \"sign.h\"\nint use(void) { return sign(1); }\n");
+    write("tests/all.c", "int use(void);\nint main(void) { return use() + sign(-1); }\n");
+    String command = "cc -c use.c && cc -include sign.h tests/all.c use.o -o test && ./test";
+
+    assertThat(run("measure", "--include", "use.c", "--run", command)).as(said()).isZero();
+
+    assertThat(gaps()).containsExactly("x > 0 false");
+  }
+
+  @Test
   void aFailingProgramEarnsNoCoverageEvenIfTheCommandHidesIt() throws IOException {
     signProject();
 

@@ -2,12 +2,14 @@ package org.farkas.app.project;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.farkas.app.existing.ExistingTests;
 import org.farkas.app.project.existing.HeaderHosts;
 import org.farkas.app.project.existing.NativeMeter;
 import org.farkas.app.project.existing.TestFiles;
+import org.farkas.app.project.scope.HeaderText;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.sources.ProjectSources;
 import org.farkas.app.project.sources.RecordedFlags;
@@ -40,9 +42,12 @@ record OwnTests(
 
   /** Whether there is something to measure even without a source file. */
   static boolean hasHeaders(ProjectSources found, FileFilter filter) {
-    return ProjectFiles.below(found.root(), "").stream()
-        .anyMatch(
-            file -> HeaderHosts.isHeader(file) && filter.takes(found.root().relativize(file)));
+    return files(found.root()).stream()
+        .anyMatch(file -> HeaderHosts.isHeader(file) && filter.takes(file));
+  }
+
+  private static List<Path> files(Path root) {
+    return ProjectFiles.below(root, "").stream().map(root::relativize).toList();
   }
 
   static OwnTests measure(
@@ -54,14 +59,25 @@ record OwnTests(
       Budget whole) {
     noteTests(selection, found, filter, user);
     Path home = ProjectSources.home(selection.path());
-    Predicate<Path> inScope =
+    Path root = found.root();
+    Predicate<Path> wanted =
         file ->
             selection.isOneFile()
-                ? found.root().resolve(found.files().getFirst().file()).equals(home.resolve(file))
-                : filter.takes(found.root().relativize(home.resolve(file)));
+                ? file.equals(found.files().getFirst().file())
+                : filter.takes(file);
+    // The functions of a chosen file's headers are targets too, whatever the globs say.
+    Set<Path> included =
+        HeaderText.includedBy(
+            found.chosen(filter).stream().map(ModuleSource::file).toList(), files(root), root);
+    Predicate<Path> inScope =
+        file -> {
+          Path own = root.relativize(home.resolve(file));
+          return wanted.test(own) || (included.contains(own) && !filter.excludes(own));
+        };
     OutputFolder out = new OutputFolder(options.out(), "", true);
     RecordedFlags flags = new RecordedFlags(home, out);
-    HeaderHosts headers = new HeaderHosts(home);
+    HeaderHosts headers =
+        new HeaderHosts(home, file -> wanted.test(root.relativize(home.resolve(file))));
     Criterion criterion = Criterion.named(options.criterion()).orElseThrow();
     NativeMeter meter = new NativeMeter(inScope, criterion, flags, headers);
     if (options.existing().orElseThrow().recordsCalls()) {

@@ -22,7 +22,6 @@ record CompilerCall(Path compiler, Path directory, List<List<String>> arguments)
   private static final Pattern OUTPUT = Pattern.compile("-o|-M[FTQJ]");
   private static final Pattern NO_OBJECT = Pattern.compile("-[ESM]|-MM|-fsyntax-only|-###");
   private static final Pattern SOURCE = Pattern.compile("(?s).*\\.(c|C|cc|cpp|cxx|c\\+\\+)");
-  private static final Pattern HEADER = Pattern.compile("(?s).*\\.(h|hh|hpp|hxx)|-x ?.*-header");
 
   /** These have been applied to the instrumented text, or would object to its extensions. */
   private static final Pattern ONLY_FOR_ORIGINAL =
@@ -54,7 +53,9 @@ record CompilerCall(Path compiler, Path directory, List<List<String>> arguments)
   }
 
   private boolean makesCode() {
-    return !has(NO_OBJECT.pattern()) && !has(HEADER.pattern()) && inputs().findAny().isPresent();
+    return !has(NO_OBJECT.pattern())
+        && !has("-x ?.*-header")
+        && inputs().anyMatch(each -> !HeaderHosts.isHeader(Path.of(each)));
   }
 
   boolean links() {

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -41,11 +42,14 @@ public final class HeaderHosts {
   private static final Pattern INCLUDE = Pattern.compile("#\\s*include\\s*[<\"]([\\w./+-]+)[>\"]");
 
   private final Path home;
+  private final Predicate<Path> wanted;
 
   /** By compiled file, the files of its measured functions; all are named from the root. */
   private final Map<Path, Set<Path>> measured = new TreeMap<>();
 
-  public HeaderHosts(Path home) {
+  /** Only the headers that {@code wanted} accepts, by their paths from the root, get a host. */
+  public HeaderHosts(Path home, Predicate<Path> wanted) {
+    this.wanted = wanted.and(HeaderHosts::isHeader);
     this.home = home;
   }
 
@@ -61,9 +65,7 @@ public final class HeaderHosts {
   public List<ModuleSource> write(
       ProjectSources sources, List<ModuleSource> chosen, RecordedFlags flags, OutputFolder out) {
     Set<Path> left = new TreeSet<>();
-    measured
-        .values()
-        .forEach(files -> files.stream().filter(HeaderHosts::isHeader).forEach(left::add));
+    measured.values().forEach(files -> files.stream().filter(wanted).forEach(left::add));
     for (ModuleSource each : chosen) {
       Path file = home.relativize(sources.root().resolve(each.file()));
       left.removeAll(measured.getOrDefault(file, Set.of()));

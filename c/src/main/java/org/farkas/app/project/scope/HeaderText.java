@@ -4,8 +4,15 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /** What the text of a file shows without a compiler, whose flags for it are unknown. */
@@ -42,6 +49,27 @@ public record HeaderText(String text) {
     } catch (IOException _) {
       return new HeaderText("");
     }
+  }
+
+  /**
+   * The files that some files may include, directly or not. All paths start at the root.
+   *
+   * @param candidates the project's files
+   */
+  public static Set<Path> includedBy(
+      Collection<Path> files, Collection<Path> candidates, Path root) {
+    Map<Path, List<Path>> byName =
+        candidates.stream().collect(Collectors.groupingBy(Path::getFileName));
+    Set<Path> found = new HashSet<>();
+    Deque<Path> pending = new ArrayDeque<>(files);
+    while (!pending.isEmpty()) {
+      for (String include : of(root.resolve(pending.remove())).includes()) {
+        byName.getOrDefault(Path.of(include.replaceAll(".*/|\\x00", "")), List.of()).stream()
+            .filter(each -> ("/" + each).endsWith("/" + include) && found.add(each))
+            .forEach(pending::add);
+      }
+    }
+    return found;
   }
 
   /** The names in its {@code #include} lines, whatever conditions stand around them. */
