@@ -129,11 +129,12 @@ public final class CProject implements Project, AutoCloseable {
     ProjectSources found = own.map(OwnTests::sources).orElse(listed);
     List<ModuleSource> chosen = own.map(OwnTests::modules).orElseGet(() -> found.chosen(filter));
     requireSources(chosen, found, selection);
-    if (own.stream().allMatch(each -> each.hosts().isEmpty())) {
-      filter
-          .unusedIncludes(found.files().stream().map(ModuleSource::file).toList())
-          .forEach(user::note);
-    }
+    filter
+        .unusedIncludes(
+            measures
+                ? OwnTests.files(found.root())
+                : found.files().stream().map(ModuleSource::file).toList())
+        .forEach(user::note);
     this.layout = new ProjectLayout(found.root(), out);
     this.options = options;
     this.user = user;

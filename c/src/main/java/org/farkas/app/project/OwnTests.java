@@ -29,16 +29,14 @@ import org.jspecify.annotations.NullMarked;
  * A project after its own tests have been measured.
  *
  * @param sources with the flags of the tests' build, where they were only guessed before
- * @param modules the chosen sources, and then the hosts
- * @param hosts see {@link HeaderHosts}
+ * @param modules the chosen sources, and then the {@link HeaderHosts}
  */
 @NullMarked
 record OwnTests(
     Measurement measurement,
     RecordedCalls calls,
     ProjectSources sources,
-    List<ModuleSource> modules,
-    List<ModuleSource> hosts) {
+    List<ModuleSource> modules) {
 
   /** Whether there is something to measure even without a source file. */
   static boolean hasHeaders(ProjectSources found, FileFilter filter) {
@@ -46,7 +44,7 @@ record OwnTests(
         .anyMatch(file -> HeaderHosts.isHeader(file) && filter.takes(file));
   }
 
-  private static List<Path> files(Path root) {
+  static List<Path> files(Path root) {
     return ProjectFiles.below(root, "").stream().map(root::relativize).toList();
   }
 
@@ -60,6 +58,7 @@ record OwnTests(
     noteTests(selection, found, filter, user);
     Path home = ProjectSources.home(selection.path());
     Path root = found.root();
+    List<Path> files = files(root);
     Predicate<Path> wanted =
         file ->
             selection.isOneFile()
@@ -68,7 +67,7 @@ record OwnTests(
     // The functions of a chosen file's headers are targets too, whatever the globs say.
     Set<Path> included =
         HeaderText.includedBy(
-            found.chosen(filter).stream().map(ModuleSource::file).toList(), files(root), root);
+            found.chosen(filter).stream().map(ModuleSource::file).toList(), files, root);
     Predicate<Path> inScope =
         file -> {
           Path own = root.relativize(home.resolve(file));
@@ -87,13 +86,12 @@ record OwnTests(
     ProjectSources sources =
         ProjectSources.statesFlags(selection.path()) ? found : flags.appliedTo(found);
     List<ModuleSource> chosen = sources.chosen(filter);
-    List<ModuleSource> hosts = headers.write(sources, chosen, flags, out);
+    List<ModuleSource> hosts = headers.write(sources, chosen, files, flags, out);
     return new OwnTests(
         measurement,
         meter.calls(),
         sources,
-        Stream.concat(chosen.stream(), hosts.stream()).toList(),
-        hosts);
+        Stream.concat(chosen.stream(), hosts.stream()).toList());
   }
 
   /** Outside a folder of tests, a name such as {@code self_test.c} may mislead. */

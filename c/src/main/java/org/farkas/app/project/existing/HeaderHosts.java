@@ -8,10 +8,12 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -61,15 +63,28 @@ public final class HeaderHosts {
     files.forEach(measured::putIfAbsent);
   }
 
-  /** Writes hosts for the measured headers that none of the chosen sources includes. */
+  /**
+   * Writes hosts for the measured headers that none of the chosen sources includes.
+   *
+   * @param files all files of the project, from the root of the sources
+   */
   public List<ModuleSource> write(
-      ProjectSources sources, List<ModuleSource> chosen, RecordedFlags flags, OutputFolder out) {
+      ProjectSources sources,
+      List<ModuleSource> chosen,
+      List<Path> files,
+      RecordedFlags flags,
+      OutputFolder out) {
     Set<Path> left = new TreeSet<>();
-    measured.values().forEach(files -> files.stream().filter(wanted).forEach(left::add));
+    measured.values().forEach(each -> each.stream().filter(wanted).forEach(left::add));
+    UnaryOperator<Path> fromHome = file -> home.relativize(sources.root().resolve(file));
+    List<Path> uncompiled = new ArrayList<>();
     for (ModuleSource each : chosen) {
-      Path file = home.relativize(sources.root().resolve(each.file()));
-      left.removeAll(measured.getOrDefault(file, Set.of()));
+      Optional.ofNullable(measured.get(fromHome.apply(each.file())))
+          .ifPresentOrElse(left::removeAll, () -> uncompiled.add(each.file()));
     }
+    HeaderText.includedBy(uncompiled, files, sources.root()).stream()
+        .map(fromHome)
+        .forEach(left::remove);
     Set<String> names = new HashSet<>();
     sources.files().forEach(each -> names.add(each.name()));
     List<ModuleSource> hosts = new ArrayList<>();
