@@ -60,8 +60,8 @@ final class JavaCommand {
             (System.nanoTime() - startNanos) / 1_000_000,
             configuration.settings().get(Options.ALL_FINDINGS),
             console.style()));
-    console.print(
-        "\nSuites: %s\nAll results: %s\n"
-            .formatted(out.resolve("*/tests"), out.resolve(ProjectJson.FILE_NAME)));
+    String suites =
+        outcome.report().onlyMeasured() ? "" : "Suites: %s\n".formatted(out.resolve("*/tests"));
+    console.print("\n%sAll results: %s\n".formatted(suites, out.resolve(ProjectJson.FILE_NAME)));
   }
 }

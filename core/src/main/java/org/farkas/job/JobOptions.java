@@ -30,4 +30,9 @@ public interface JobOptions {
 
   /** Whether files that the user edited may be overwritten. */
   boolean force();
+
+  /** Whether the run generates nothing, and so leaves the suite in a unit's folder as it is. */
+  default boolean onlyMeasures() {
+    return false;
+  }
 }

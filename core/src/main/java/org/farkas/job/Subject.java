@@ -12,6 +12,7 @@ import org.farkas.model.DecisionModel;
 import org.farkas.report.Gaps;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.Report;
+import org.farkas.trace.ExistingCoverage;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -32,6 +33,11 @@ public interface Subject {
 
   /** The options of a function, which may differ from those of the job. */
   JobOptions options(String function);
+
+  /** What the project's own tests cover. Only the other targets are then searched. */
+  default Optional<ExistingCoverage> existing() {
+    return Optional.empty();
+  }
 
   /** What the user should know about a function's suite before the search starts. */
   default Optional<String> remark(String function) {

@@ -79,7 +79,9 @@ public final class UnitFolder {
    * @param mostMillis its share of a total budget
    */
   public Written run(UnitPipeline.Passage passage, Budget whole, long mostMillis) {
-    check();
+    if (!options.onlyMeasures()) {
+      check();
+    }
     startNanos = System.nanoTime();
     DecisionModel model = subject.model();
     Set<String> scope = options.scope().functions(model, function, subject::callees);
@@ -87,11 +89,12 @@ public final class UnitFolder {
     if (enumeratesPaths()) {
       waitFor(passage::awaitDelivery); // an enumeration writes while it searches
     }
+    Ledger all = Ledger.of(model, options.criterion(), withTargets);
     UnitOutcome searched =
         search(
             new Subject.Unit(
                 function,
-                Ledger.of(model, options.criterion(), withTargets),
+                subject.existing().map(all::without).orElse(all),
                 ReportBuilder.decisionsIn(model.decisions(), withTargets),
                 folder,
                 whole,
@@ -131,7 +134,11 @@ public final class UnitFolder {
     files.addAll(suite.outcome().certificates());
     files.add(OutputFile.text(ResultJson.FILE_NAME, ResultJson.write(suite.report()), true));
     files.add(OutputFile.text(Outline.FILE_NAME, RecordJson.write(outline), false));
-    folder.write(files);
+    if (options.onlyMeasures()) {
+      folder.update(files);
+    } else {
+      folder.write(files);
+    }
     return Stream.concat(
             files.stream()
                 .filter(OutputFile::forUser)

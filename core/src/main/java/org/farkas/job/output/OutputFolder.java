@@ -123,6 +123,16 @@ public final class OutputFolder {
     }
   }
 
+  /** Writes some files, and keeps the others of the run before. */
+  public void update(List<OutputFile> files) {
+    SequencedMap<String, byte[]> contents = new LinkedHashMap<>();
+    files.forEach(file -> contents.put(file.path(), file.content()));
+    Manifest before = manifest();
+    contents.keySet().forEach(path -> requireUnedited(path, before));
+    store(OutputFile.text(Manifest.FILE_NAME, before.with(unit, contents).write(), false));
+    files.forEach(this::store);
+  }
+
   Manifest manifest() {
     Path file = folder.resolve(Manifest.FILE_NAME);
     try {

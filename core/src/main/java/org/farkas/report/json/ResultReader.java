@@ -88,6 +88,7 @@ public final class ResultReader {
         item.path("outcome").asText(),
         item.path("verdict").asText().equals("infeasible"),
         item.path("tests").valueStream().map(JsonNode::asText).toList(),
+        item.path("byExistingTests").asBoolean(),
         item.path("assumptions").valueStream().map(JsonNode::asText).toList(),
         OpenReason.Kind.labelled(item.path("reasonKind").asText()));
   }

@@ -39,6 +39,7 @@ public record StoredResult(
       String outcome,
       boolean infeasible,
       List<String> tests,
+      boolean byExistingTests,
       List<String> assumptions,
       Optional<OpenReason.Kind> reasonKind) {
     public Item {

@@ -71,7 +71,7 @@ public final class ClassReplay implements AutoCloseable {
         .flatMap(each -> each.items().stream())
         .forEach(
             item ->
-                (item.tests().isEmpty() ? openBefore : known)
+                (item.tests().isEmpty() || item.byExistingTests() ? openBefore : known)
                     .add(List.of(item.function().orElse(""), item.text(), item.outcome())));
     open.retainAll(known);
     open.removeAll(openBefore);

@@ -4,6 +4,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.farkas.app.jvm.builds.BuiltModule;
+import org.farkas.app.jvm.existing.ClassGap;
+import org.farkas.app.jvm.existing.ProjectTests;
 import org.farkas.app.jvm.install.TestFolder;
 import org.farkas.base.ContentHash;
 import org.farkas.base.json.RecordJson;
@@ -15,10 +18,13 @@ import org.farkas.job.output.OutputFolder;
 import org.farkas.job.project.Project;
 import org.farkas.job.project.ProjectOptions;
 import org.farkas.job.project.SearchTime;
+import org.farkas.jvm.generate.TestSeeds;
 import org.farkas.jvm.suite.Suite;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.Report;
 import org.farkas.report.json.LegacyResults;
+import org.farkas.schedule.OptionalStep;
+import org.farkas.schedule.Progress;
 import org.jspecify.annotations.NullMarked;
 
 /** Searches one class of a project run, and writes its folder. */
@@ -42,7 +48,7 @@ final class ClassRun {
    * A finished class.
    *
    * @param fingerprint of its settings and of the code that it reaches, without line numbers
-   * @param hash of its own class files and of its tests
+   * @param hash of its own class files, of its tests, and of what existing tests cover
    */
   record State(String fingerprint, String hash, ModuleReport report) {}
 
@@ -68,11 +74,41 @@ final class ClassRun {
     return OpenClass.of(code, entry, options);
   }
 
+  /** The class with only the targets that the project's own tests miss. */
+  OpenClass open(ProjectTests tests) {
+    OpenClass whole = open();
+    return whole.with(
+        ClassGap.of(
+            whole.model(),
+            tests.coverageOf(whole.unit()),
+            () -> seeds(whole, tests),
+            project.onlyMeasures()));
+  }
+
+  private TestSeeds seeds(OpenClass subject, ProjectTests tests) {
+    BuiltModule module = code.moduleOf(entry).orElseThrow();
+    return OptionalStep.get(
+            "reading the existing tests",
+            user.warningOfFailures(entry.name(), Progress.NONE),
+            () -> TestSeeds.of(subject.catalog(), tests.codeOf(module, entry.classPath())))
+        .orElse(TestSeeds.NONE);
+  }
+
   String hash(OpenClass subject) {
-    return new ContentHash()
-        .add(subject.unit().hash())
-        .add(List.copyOf(StoredClass.tests(folder).values()))
-        .toString();
+    ContentHash hash =
+        new ContentHash()
+            .add(subject.unit().hash())
+            .add(List.copyOf(StoredClass.tests(folder).values()));
+    subject.gap().ifPresent(each -> hash.add(each.coverage().toString()));
+    return hash.toString();
+  }
+
+  /** A stored suite stays as it is. The next run that generates writes its result again. */
+  Project.Done measure(OpenClass subject, SearchTime time) {
+    ClassSubject measured = new ClassSubject(code, subject, options, user, Optional.empty());
+    ModuleReport module = measured.summary(write(measured, time, 0));
+    store(new State(stored().map(State::fingerprint).orElse(""), "", module));
+    return new Project.Done(Optional.of(module), ExitStatus.DECIDED);
   }
 
   /** In a fresh clone, the installed suite is the only record of the earlier behaviour. */
@@ -106,13 +142,7 @@ final class ClassRun {
     }
     ClassSubject searched =
         new ClassSubject(code, subject, options, user, Optional.of(stored).filter(_ -> keep));
-    Report report;
-    try (UnitPipeline.Passage alone = new UnitPipeline(1).enter()) {
-      report =
-          searched.folder().run(alone, time.whole(), Math.max(MIN_SEARCH_MILLIS, share)).report();
-    } finally {
-      user.finished(entry.name());
-    }
+    Report report = write(searched, time, Math.max(MIN_SEARCH_MILLIS, share));
     String suite =
         StoredClass.tests(folder).keySet().stream()
             .filter(each -> !each.endsWith(Suite.FINDINGS_SUFFIX + ".java"))
@@ -121,13 +151,21 @@ final class ClassRun {
             .orElse("");
     ModuleReport module = searched.summary(report, suite, keep ? changes : List.of());
     if (module.changes().isEmpty() && !time.whole().cancelled()) {
-      new OutputFolder(folder, "", true)
-          .store(
-              OutputFile.text(
-                  STATE_FILE,
-                  RecordJson.write(new State(fingerprint, hash(subject), module)),
-                  false));
+      store(new State(fingerprint, hash(subject), module));
     }
     return new Project.Done(Optional.of(module), ExitStatus.DECIDED);
+  }
+
+  private Report write(ClassSubject subject, SearchTime time, long searchMillis) {
+    try (UnitPipeline.Passage alone = new UnitPipeline(1).enter()) {
+      return subject.folder().run(alone, time.whole(), searchMillis).report();
+    } finally {
+      user.finished(entry.name());
+    }
+  }
+
+  private void store(State state) {
+    new OutputFolder(folder, "", true)
+        .store(OutputFile.text(STATE_FILE, RecordJson.write(state), false));
   }
 }

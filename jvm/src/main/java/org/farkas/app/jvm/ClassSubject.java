@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import org.farkas.app.jvm.existing.ClassGap;
 import org.farkas.base.Budget;
 import org.farkas.base.SourceSpan;
 import org.farkas.base.json.RecordJson;
@@ -22,6 +23,7 @@ import org.farkas.job.UserInterface;
 import org.farkas.job.Version;
 import org.farkas.job.Work;
 import org.farkas.job.output.OutputFile;
+import org.farkas.jvm.generate.TestSeeds;
 import org.farkas.jvm.mutants.ClassMutants;
 import org.farkas.jvm.mutants.Strengthening;
 import org.farkas.jvm.relaxed.DeadBranches;
@@ -39,6 +41,7 @@ import org.farkas.model.SourceFunction;
 import org.farkas.report.ModuleReport;
 import org.farkas.report.Report;
 import org.farkas.schedule.Progress;
+import org.farkas.trace.ExistingCoverage;
 import org.jspecify.annotations.NullMarked;
 
 /** A Java class in the shared pipeline. The whole class is one unit. */
@@ -104,14 +107,16 @@ final class ClassSubject implements Subject, JobOptions {
 
   @Override
   public UnitOutcome search(Unit unit) {
-    if (kept.isPresent()) {
+    if (kept.isPresent() || subject.gap().filter(each -> !each.needsSearch()).isPresent()) {
       return outcome(
           unit,
-          kept.get(),
+          kept.orElse(Suite.EMPTY),
           new DeadBranches(subject.unit(), user.warningOfFailures(unit.function(), Progress.NONE)),
           _ ->
-              new OpenReason.NotTried("the stored suite is kept; --accept searches again")
-                  .withRemedy(Remedy.Kind.ACCEPT),
+              onlyMeasures()
+                  ? new OpenReason.NotTried("no existing test covers it")
+                  : new OpenReason.NotTried("the stored suite is kept; --accept searches again")
+                      .withRemedy(Remedy.Kind.ACCEPT),
           List.of());
     }
     Launcher launcher = subject.launcher();
@@ -126,7 +131,8 @@ final class ClassSubject implements Subject, JobOptions {
           user.warningOfFailures(unit.function(), user.progress(unit.function(), budget));
       ClassSearch search =
           new ClassSearch(subject.catalog(), subject.goals(), jvm, budget, work().seed(), progress);
-      Map<Integer, Evaluation<Candidate>> archive = search.run(options.strategy());
+      Map<Integer, Evaluation<Candidate>> archive =
+          search.run(options.strategy(), subject.gap().map(ClassGap::seeds).orElse(TestSeeds.NONE));
       user.status(
           unit.function(), "%s: minimising and checking the suite".formatted(unit.function()));
       SuiteBuilder builder =
@@ -200,14 +206,18 @@ final class ClassSubject implements Subject, JobOptions {
             1,
             0,
             missing);
+    Path storedFile = unit.folder().path().resolve(StoredClass.FILE_NAME);
+    // It describes the suite that stays.
     String stored =
-        RecordJson.write(
-            StoredClass.of(
-                code.input(),
-                unit.function(),
-                criterion(),
-                subject.launcher().platform().junit(),
-                unit.folder().path()));
+        onlyMeasures() && Files.exists(storedFile)
+            ? SourceBuild.read(storedFile)
+            : RecordJson.write(
+                StoredClass.of(
+                    code.input(),
+                    unit.function(),
+                    criterion(),
+                    subject.launcher().platform().junit(),
+                    unit.folder().path()));
     Work proofs =
         work()
             .withBudget(
@@ -224,7 +234,10 @@ final class ClassSubject implements Subject, JobOptions {
                 work()
                     .withBudget(Math.max(MIN_MUTANT_TRIAL_MILLIS, work().budgetMillis()))
                     .budget(unit.whole()),
-            () -> new ClassProofs(subject, unit, dead).conclude(proofs.budget(unit.whole())));
+            () ->
+                onlyMeasures()
+                    ? List.of()
+                    : new ClassProofs(subject, unit, dead).conclude(proofs.budget(unit.whole())));
     unit.ledger()
         .undecided()
         .forEach(
@@ -238,6 +251,16 @@ final class ClassSubject implements Subject, JobOptions {
   @Override
   public DecisionModel model() {
     return subject.model();
+  }
+
+  @Override
+  public Optional<ExistingCoverage> existing() {
+    return subject.gap().map(ClassGap::coverage);
+  }
+
+  @Override
+  public boolean onlyMeasures() {
+    return subject.gap().filter(ClassGap::onlyMeasured).isPresent();
   }
 
   @Override

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -46,7 +45,14 @@ final class JavaCode implements AutoCloseable {
     REQUIRED
   }
 
+  /** Runs the build tool of a module. */
+  @FunctionalInterface
+  interface Builder {
+    JavaBuild build(ModuleFolder module, Path scratch);
+  }
+
   private final JavaInput input;
+
   private final ScratchFolder scratch = ScratchFolder.create();
   private final List<ClassPath> classPaths = new ArrayList<>();
   private final List<Entry> classes = new ArrayList<>();
@@ -75,15 +81,25 @@ final class JavaCode implements AutoCloseable {
    * @throws DiagnosticException if that fails, or there is none to test
    */
   JavaCode(JavaInput input, BuildUse use, Consumer<String> notes) {
+    this(
+        input,
+        use,
+        (module, scratch) -> module.build(scratch, scratch.resolve("build.log"), notes),
+        notes);
+  }
+
+  /** The same with another builder. */
+  JavaCode(JavaInput input, BuildUse use, Builder builder, Consumer<String> notes) {
     this.input = input;
     try {
       input
           .path()
-          .ifPresentOrElse(path -> open(path, use, notes), () -> addNamed(classPath(List.of())));
+          .ifPresentOrElse(
+              path -> open(path, use, builder, notes), () -> addNamed(classPath(List.of())));
       if (classes.isEmpty()) {
         throw input
             .className()
-            .map(this::notFound)
+            .map(name -> ClassNames.notFound(name, classPaths))
             .orElseGet(
                 () ->
                     DiagnosticException.user(
@@ -141,7 +157,11 @@ final class JavaCode implements AutoCloseable {
     Path root = root().toAbsolutePath().normalize();
     Path source = given.toAbsolutePath().normalize();
     boolean own = source.startsWith(root) || build.isPresent();
-    return own && Files.exists(source) ? root.relativize(source) : given;
+    // Sources that a build in a copy has generated do not exist here.
+    boolean known =
+        Files.exists(source)
+            || modules.values().stream().anyMatch(it -> it.sources().contains(given));
+    return own && known ? root.relativize(source) : given;
   }
 
   /** Empty unless Maven or Gradle has compiled the classes. */
@@ -157,7 +177,7 @@ final class JavaCode implements AutoCloseable {
     return scratch.path();
   }
 
-  private void open(Path path, BuildUse use, Consumer<String> notes) {
+  private void open(Path path, BuildUse use, Builder builder, Consumer<String> notes) {
     if (!Files.exists(path)) {
       throw DiagnosticException.user("file-missing", "there is no file " + path, "");
     }
@@ -178,7 +198,7 @@ final class JavaCode implements AutoCloseable {
     } else {
       boolean required =
           use == BuildUse.REQUIRED || named.filter(it -> it.tool() == BuildTool.MAVEN).isPresent();
-      build(module.get(), place, required, notes);
+      build(module.get(), place, required, builder, notes);
     }
   }
 
@@ -189,10 +209,11 @@ final class JavaCode implements AutoCloseable {
     return ModuleFolder.around(path).filter(_ -> wanted && !sourcesIn(path).isEmpty());
   }
 
-  private void build(ModuleFolder module, Path path, boolean required, Consumer<String> notes) {
+  private void build(
+      ModuleFolder module, Path path, boolean required, Builder builder, Consumer<String> notes) {
     JavaBuild built;
     try {
-      built = module.build(scratch.path(), notes);
+      built = builder.build(module, scratch.path());
     } catch (DiagnosticException e) {
       if (required
           || !e.diagnostic().code().matches("(maven|gradle)-.*")
@@ -280,30 +301,13 @@ final class JavaCode implements AutoCloseable {
   private void addNamed(ClassPath classPath) {
     input
         .className()
-        .flatMap(name -> topLevel(name, classPath))
+        .flatMap(name -> ClassNames.topLevel(name, classPath))
         .ifPresent(name -> add(name, classPath, List.of()));
   }
 
-  /** A nested class is tested with the class around it. */
-  private static Optional<String> topLevel(String name, ClassPath classPath) {
-    String found = null;
-    for (String each = name;
-        !each.isEmpty();
-        each =
-            each.substring(
-                0, Math.max(0, Math.max(each.lastIndexOf('.'), each.lastIndexOf('$'))))) {
-      if (classPath.entryOf(each).isPresent()
-          && classPath
-              .entryOf(each + name.substring(each.length()).replace('.', '$'))
-              .isPresent()) {
-        found = each;
-      }
-    }
-    return Optional.ofNullable(found);
-  }
-
   private void addAll(ClassPath classPath, Path folder, List<Path> sources) {
-    Optional<String> only = input.className().map(name -> topLevel(name, classPath).orElse(name));
+    Optional<String> only =
+        input.className().map(name -> ClassNames.topLevel(name, classPath).orElse(name));
     for (String name : classPath.classesIn(folder)) {
       if (only.map(name::equals).orElse(true)) {
         add(name, classPath, sources);
@@ -365,28 +369,6 @@ final class JavaCode implements AutoCloseable {
                       .filter(each -> each.release() >= release)
                       .orElseGet(() -> Jdk.find(release)));
         });
-  }
-
-  private DiagnosticException notFound(String name) {
-    String simple = name.substring(name.lastIndexOf('.') + 1);
-    List<String> all =
-        classPaths.stream()
-            .flatMap(
-                path -> path.entries().stream().flatMap(entry -> path.classesIn(entry).stream()))
-            .toList();
-    Optional<String> near =
-        all.stream()
-            .filter(
-                each ->
-                    ("." + each)
-                        .toLowerCase(Locale.ROOT)
-                        .endsWith("." + simple.toLowerCase(Locale.ROOT)))
-            .findFirst();
-    return DiagnosticException.user(
-        "class-not-found",
-        "there is no class %s on the class path".formatted(name),
-        near.map(each -> "did you mean " + each + "?")
-            .orElse("give its full name, and its jar or class folder with --class-path"));
   }
 
   @Override

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.farkas.app.config.RunConfiguration;
+import org.farkas.app.existing.ExistingTests;
+import org.farkas.app.jvm.existing.MeasuredBuild;
 import org.farkas.base.Budget;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.UnitFolder;
@@ -55,17 +57,16 @@ public final class JavaJob {
             : configuration.unitOptions(criterion);
     FileFilter filter =
         new FileFilter(settings.all(Options.INCLUDE), settings.all(Options.EXCLUDE));
+    project.existing().ifPresent(_ -> ExistingTests.requireMeasurable(options.criterion()));
     if (input.isProject()) {
       new OutputFolder(options.out(), "", true).check();
     }
     input.path().ifPresent(path -> user.status("", "building " + path));
-    JavaCode.BuildUse use =
-        options.install() ? JavaCode.BuildUse.REQUIRED : JavaCode.BuildUse.PREFERRED;
-    try (JavaCode code = new JavaCode(input, use, user::note)) {
+    try (JavaCode code = build(input, options, project, user)) {
       user.finished("");
       JavaProject classes = new JavaProject(code, filter, options, project, user);
       Optional<Installation> installation =
-          options.install()
+          options.install() && !project.onlyMeasures()
               ? Optional.of(new Installation(code, classes.chosen, options))
               : Optional.empty();
       ProjectJob.Outcome outcome =
@@ -76,6 +77,20 @@ public final class JavaJob {
           .map(each -> each.after(outcome, user))
           .orElse(new Result(outcome, "", outcome.status()));
     }
+  }
+
+  private static JavaCode build(
+      JavaInput input, JavaOptions options, ProjectOptions project, UserInterface user) {
+    return project.existing().isPresent()
+        ? new JavaCode(
+            input,
+            JavaCode.BuildUse.REQUIRED,
+            (module, scratch) -> MeasuredBuild.of(module, scratch, project, user::note),
+            user::note)
+        : new JavaCode(
+            input,
+            options.install() ? JavaCode.BuildUse.REQUIRED : JavaCode.BuildUse.PREFERRED,
+            user::note);
   }
 
   /** Each class that the user names gets a folder of its own, and there is no project report. */

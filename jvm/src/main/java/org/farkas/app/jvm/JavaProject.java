@@ -4,12 +4,19 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.farkas.app.jvm.builds.JavaBuild;
+import org.farkas.app.jvm.existing.ClassGap;
+import org.farkas.app.jvm.existing.MeasuredClass;
+import org.farkas.app.jvm.existing.ProjectTests;
 import org.farkas.base.Budget;
 import org.farkas.base.DiagnosticException;
+import org.farkas.base.ProjectFiles;
 import org.farkas.criteria.ExceptionsCriterion;
 import org.farkas.job.ExitStatus;
 import org.farkas.job.UserInterface;
 import org.farkas.job.Version;
+import org.farkas.job.existing.Measurement;
+import org.farkas.job.options.Values;
 import org.farkas.job.project.FileFilter;
 import org.farkas.job.project.Parcel;
 import org.farkas.job.project.Project;
@@ -34,6 +41,7 @@ final class JavaProject implements Project {
   final List<JavaCode.Entry> chosen;
 
   private final ClassFingerprint fingerprints = new ClassFingerprint();
+  private Optional<ProjectTests> tests = Optional.empty();
 
   JavaProject(
       JavaCode code,
@@ -50,15 +58,41 @@ final class JavaProject implements Project {
   }
 
   ProjectJob.Outcome run(Budget whole) {
+    tests = project.existing().map(_ -> measure(whole));
     long least =
         chosen.stream().mapToLong(each -> each.platform().deliveryMillis(each.classPath())).sum()
             / project.cores();
-    if (project.totalMillis().orElse(least) < least) {
+    if (project.totalMillis().orElse(least) < least && !project.onlyMeasures()) {
       user.note(
           "--total-budget will be exceeded: compiling and trying the suites alone takes about %d s"
               .formatted(least / 1000));
     }
     return new ProjectJob(this, project, user, whole).run();
+  }
+
+  private ProjectTests measure(Budget whole) {
+    JavaBuild build =
+        code.build()
+            .orElseThrow(
+                () ->
+                    Values.bad(
+                        "existing Java tests are measured only in a Maven or Gradle project",
+                        "name the folder with pom.xml or build.gradle"));
+    List<MeasuredClass> classes =
+        chosen.stream()
+            .map(
+                it ->
+                    new MeasuredClass(
+                        it.name(),
+                        it.classPath(),
+                        ProjectFiles.real(code.root().resolve(code.fromRoot(it.source())))))
+            .toList();
+    return new ProjectTests(build, classes, project, options.criterion(), user, whole);
+  }
+
+  @Override
+  public Optional<Measurement> measurement() {
+    return tests.map(ProjectTests::measurement);
   }
 
   private List<JavaCode.Entry> choose() {
@@ -156,24 +190,33 @@ final class JavaProject implements Project {
 
     @Override
     public Opened open() {
+      Optional<OpenClass> measured = tests.map(run::open);
+      if (project.onlyMeasures()) {
+        return time -> time.onCore(() -> run.measure(measured.orElseThrow(), time));
+      }
       TestPlatform platform = entry.platform(options.framework());
       String settings =
           List.of(
-                  Version.text(),
-                  // Results with one exceptional exit for each method cannot be reused.
-                  options.criterion().name().replace(ExceptionsCriterion.NAME, "exceptions/branch"),
-                  options.strategy().toString(),
-                  options.work() + (options.assertsAllCalls() ? " all calls" : ""),
-                  project.totalMillis(),
-                  platform.junit(),
-                  platform.jdk().release())
-              .toString();
+                      Version.text(),
+                      // Results with one exceptional exit for each method cannot be reused.
+                      options
+                          .criterion()
+                          .name()
+                          .replace(ExceptionsCriterion.NAME, "exceptions/branch"),
+                      options.strategy().toString(),
+                      options.work() + (options.assertsAllCalls() ? " all calls" : ""),
+                      project.totalMillis(),
+                      platform.junit(),
+                      platform.jdk().release())
+                  .toString()
+              + measured.flatMap(OpenClass::gap).map(ClassGap::fingerprint).orElse("");
       String fingerprint = fingerprints.of(entry, settings);
       Optional<ClassRun.State> before = run.stored();
       boolean sameCode = before.filter(each -> each.fingerprint().equals(fingerprint)).isPresent();
       // Any other class is first read where it runs, which may be another machine.
-      Optional<OpenClass> subject = sameCode ? Optional.of(run.open()) : Optional.empty();
-      if (subject.isPresent() && before.orElseThrow().hash().equals(run.hash(subject.get()))) {
+      Optional<OpenClass> subject =
+          measured.or(() -> sameCode ? Optional.of(run.open()) : Optional.empty());
+      if (sameCode && before.orElseThrow().hash().equals(run.hash(subject.orElseThrow()))) {
         return _ ->
             new Done(Optional.of(before.orElseThrow().report().reused()), ExitStatus.DECIDED);
       }

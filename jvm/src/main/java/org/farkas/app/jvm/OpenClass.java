@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.farkas.app.jvm.existing.ClassGap;
 import org.farkas.base.Budget;
 import org.farkas.criteria.Criterion;
 import org.farkas.criteria.ExceptionsCriterion;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.NullMarked;
  * A class that is analysed and ready to run.
  *
  * @param mutants present if they are targets
+ * @param gap present if the project's own tests were measured
  */
 @NullMarked
 record OpenClass(
@@ -33,7 +35,8 @@ record OpenClass(
     Catalog catalog,
     Goals goals,
     Launcher launcher,
-    Optional<ClassMutants> mutants) {
+    Optional<ClassMutants> mutants,
+    Optional<ClassGap> gap) {
   static OpenClass of(JavaCode code, JavaCode.Entry entry, JavaOptions options) {
     return of(code, entry, options.criterion(), options.framework(), options.allowUncontained());
   }
@@ -57,7 +60,20 @@ record OpenClass(
         catalog,
         new Goals(catalog, exceptions),
         new Launcher(unit, exceptions, code.scratch(), allowUncontained, entry.platform(framework)),
-        mutants);
+        mutants,
+        Optional.empty());
+  }
+
+  /** The same class with only the targets that existing tests miss. */
+  OpenClass with(ClassGap left) {
+    return new OpenClass(
+        unit,
+        model,
+        catalog,
+        Goals.ofGap(catalog, left.goals()),
+        launcher,
+        mutants,
+        Optional.of(left));
   }
 
   long deliveryMillis() {

@@ -73,7 +73,9 @@ public final class PluginMain {
     log.print(ProjectSummary.ofJava(report, millis, false, Style.PLAIN));
     log.print(result.installation());
     boolean satisfied =
-        report.changes().isEmpty() && report.requirements().stream().allMatch(report::meets);
+        report.changes().isEmpty()
+            && report.existing().stream().allMatch(each -> each.failed().isEmpty())
+            && report.requirements().stream().allMatch(report::meets);
     return result.status() == ExitStatus.OPEN && satisfied ? ExitStatus.DECIDED : result.status();
   }
 }

@@ -48,15 +48,19 @@ record PluginRequest(Properties properties) {
       modules.add(module("modules." + i + "."));
       plugins.addAll(all("modules." + i + ".plugins"));
     }
+    ModuleFolder folder = new ModuleFolder(BuildTool.MAVEN, root);
     Map<Path, String> untested = new LinkedHashMap<>();
     if (first("partial").isEmpty()) {
       untested.putAll(
-          InactiveModules.sources(
-              new ModuleFolder(BuildTool.MAVEN, root),
-              modules.stream().map(BuiltModule::name).toList()));
+          InactiveModules.sources(folder, modules.stream().map(BuiltModule::name).toList()));
     }
     modules.forEach(module -> module.sources().forEach(untested::remove));
-    return new JavaBuild(BuildTool.MAVEN, modules, untested, FormatChecks.ofMaven(plugins));
+    return new JavaBuild(
+        BuildTool.MAVEN,
+        modules,
+        untested,
+        FormatChecks.ofMaven(plugins),
+        MavenProject.tests(folder, Map.of()));
   }
 
   private BuiltModule module(String prefix) {

@@ -216,6 +216,11 @@ public final class ClassUnit {
     return parts.sequencedKeySet();
   }
 
+  /** The number in the unit of the first probe of one of its classes. */
+  public int firstProbe(String className) {
+    return Objects.requireNonNull(parts.get(className)).firstProbe();
+  }
+
   /** The path of its source from the source root, such as {@code com/acme/Account.java}. */
   public static String sourceFile(ClassNode top) {
     int slash = top.name.lastIndexOf('/') + 1;

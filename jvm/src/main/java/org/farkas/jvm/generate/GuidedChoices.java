@@ -61,6 +61,7 @@ public final class GuidedChoices implements Choices {
   private final Map<Operation, int[]> successesAndRuns = new HashMap<>();
   private final Map<Class<?>, List<Map.Entry<Integer, Sequence>>> known = new LinkedHashMap<>();
   private final List<Class<?>> knownClasses = new ArrayList<>();
+  private final List<Map.Entry<Integer, Sequence>> ofTests = new ArrayList<>();
   private final Set<Member> needed = new HashSet<>();
   private final Map<Method, List<AnswerKey>> keys = new HashMap<>();
   private final Set<String> slowSetters = new HashSet<>();
@@ -170,32 +171,56 @@ public final class GuidedChoices implements Choices {
       counts[1]++;
       if (i < result.completed() && (result.present().get(i) || step.type().raw() == void.class)) {
         counts[0]++;
-        if (step.operation().member() != null
-            && !JdkTypes.isAtomic(step.type().raw())
-            && result.present().get(i)
-            && (counts[0] < 4 || chance(0.02))) {
+        if (isObject(step) && result.present().get(i) && (counts[0] < 4 || chance(0.02))) {
           remember(test.prefix(result.completed()), step);
         }
       }
     }
   }
 
-  /** Keeps how an object was made, with the later calls on it. */
-  private void remember(Sequence test, Step made) {
-    Sequence steps =
-        test.retaining(
+  /** Also chooses among the literals of existing tests. */
+  public void adopt(List<Object> values) {
+    literals.adopt(values);
+  }
+
+  /** Keeps for the whole search how a sequence from an existing test has made its objects. */
+  public void adopt(Sequence test, Messages.Result result) {
+    Sequence done = test.prefix(result.completed());
+    for (int i = 0; i < done.size(); i++) {
+      Step step = done.steps().get(i);
+      Sequence steps = construction(done, step);
+      if (isObject(step) && result.present().get(i) && isReusable(steps)) {
+        ofTests.add(Map.entry(step.id(), steps));
+      }
+    }
+  }
+
+  private static boolean isObject(Step step) {
+    return step.operation().member() != null && !JdkTypes.isAtomic(step.type().raw());
+  }
+
+  /** How an object was made, with the later calls on it. */
+  private static Sequence construction(Sequence test, Step made) {
+    return test.retaining(
+        each ->
+            each.id() == made.id()
+                || (each.operation().hasReceiver()
+                    && each.arguments().getFirst().equals(made.result())
+                    && isModifier(each)));
+  }
+
+  /** The answers of a collaborator suit one method only. */
+  private boolean isReusable(Sequence construction) {
+    return construction.steps().stream()
+        .noneMatch(
             each ->
-                each.id() == made.id()
-                    || (each.operation().hasReceiver()
-                        && each.arguments().getFirst().equals(made.result())
-                        && isModifier(each)));
-    // The answers of a collaborator suit one method only.
-    if (steps.size() <= MAX_KNOWN_STEPS
-        && steps.steps().stream()
-            .noneMatch(
-                each ->
-                    catalog.fakesData(each.operation())
-                        || catalog.collaborators().includes(each.type().raw()))) {
+                catalog.fakesData(each.operation())
+                    || catalog.collaborators().includes(each.type().raw()));
+  }
+
+  private void remember(Sequence test, Step made) {
+    Sequence steps = construction(test, made);
+    if (steps.size() <= MAX_KNOWN_STEPS && isReusable(steps)) {
       List<Map.Entry<Integer, Sequence>> all =
           known.computeIfAbsent(
               made.type().raw(),
@@ -216,6 +241,13 @@ public final class GuidedChoices implements Choices {
 
   @Override
   public Optional<Map.Entry<Integer, Sequence>> known(JavaType type) {
+    List<Map.Entry<Integer, Sequence>> adopted =
+        !ofTests.isEmpty() && chance(0.3)
+            ? ofTests.stream().filter(each -> fits(each, type)).toList()
+            : List.of();
+    if (!adopted.isEmpty()) {
+      return Optional.of(any(adopted));
+    }
     List<Class<?>> classes =
         chance(0.4)
             ? knownClasses.stream().filter(type.raw()::isAssignableFrom).toList()
@@ -224,8 +256,11 @@ public final class GuidedChoices implements Choices {
       return Optional.empty();
     }
     Map.Entry<Integer, Sequence> entry = any(known.getOrDefault(any(classes), List.of()));
-    return Optional.of(entry)
-        .filter(_ -> entry.getValue().step(new Value.Reference(entry.getKey())).type().fits(type));
+    return Optional.of(entry).filter(_ -> fits(entry, type));
+  }
+
+  private static boolean fits(Map.Entry<Integer, Sequence> made, JavaType type) {
+    return made.getValue().step(new Value.Reference(made.getKey())).type().fits(type);
   }
 
   @Override

@@ -66,6 +66,7 @@ final class Literals {
   private final Seeds ofClass = new Seeds();
   private final Seeds observed = new Seeds();
   private final List<String> patterns = new ArrayList<>();
+  private final List<Object> ofTests = new ArrayList<>();
   private Seeds ofMethod = ofClass;
 
   /** The literals of the test in the making, since equal values often matter. */
@@ -96,6 +97,12 @@ final class Literals {
                         }));
   }
 
+  /** Adds literals of existing tests, which are also used whole, however long they are. */
+  void adopt(List<Object> values) {
+    ofTests.addAll(values);
+    values.forEach(ofClass::add);
+  }
+
   void observe(Object value) {
     if (value instanceof Messages.Snapshot(Messages.Snapshot.Form _, String pattern)) {
       if (!patterns.contains(pattern)) {
@@ -111,8 +118,11 @@ final class Literals {
     if (box == Boolean.class) {
       return random.nextBoolean();
     }
-    List<Object> same =
-        choices.chance(0.15) ? recent.stream().filter(box::isInstance).toList() : List.of();
+    List<Object> pool =
+        choices.chance(0.15)
+            ? recent
+            : !ofTests.isEmpty() && choices.chance(0.2) ? ofTests : List.of();
+    List<Object> same = pool.stream().filter(box::isInstance).toList();
     Object value =
         !same.isEmpty()
             ? choices.any(same)

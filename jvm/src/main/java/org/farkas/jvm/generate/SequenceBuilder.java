@@ -140,7 +140,10 @@ public final class SequenceBuilder {
       return new Value.Literal(choices.any(texts));
     }
     if (!texts.isEmpty() && type.raw() == String[].class) {
-      return elements(type, Kind.ARRAY, type.raw(), List.of(), depth).result();
+      return elements(
+              new Layout(catalog.operations().making(Kind.ARRAY, type.raw()), type, List.of()),
+              depth)
+          .result();
     }
     if (operation.kind() == Kind.FAKE
         && !catalog.isUnderTest(operation.owner())
@@ -202,29 +205,40 @@ public final class SequenceBuilder {
     if (depth > MAX_DEPTH || steps.size() > MAX_STEPS) {
       return Optional.empty();
     }
-    if (type instanceof JavaType.ArrayOf array) {
-      return Optional.of(elements(type, Kind.ARRAY, raw, List.of(array.element()), depth));
-    }
     if (raw == Class.class || raw == java.lang.reflect.Type.class) {
       return Optional.of(classLiteral(type));
     }
-    Optional<Class<?>> container = JdkTypes.container(raw);
-    if (container.isPresent()) {
-      JavaType made = signatures.instantiate(container.get(), type);
-      List<JavaType> parts =
-          made.arguments().isEmpty() ? List.of(JavaType.STRING, JavaType.STRING) : made.arguments();
-      return Optional.of(
-          elements(
-              raw == Iterable.class || made.arguments().isEmpty() ? made : made.as(raw),
-              Kind.CONTAINER,
-              container.get(),
-              parts,
-              depth));
-    }
-    return choices
-        .known(type)
-        .map(known -> append(known.getValue()).get(known.getKey()))
+    return layoutOf(type)
+        .map(layout -> elements(layout, depth))
+        .or(() -> choices.known(type).map(known -> append(known.getValue()).get(known.getKey())))
         .or(() -> construct(type, depth));
+  }
+
+  /**
+   * How a test makes an array or a container.
+   *
+   * @param parts the types of the values that make one element
+   */
+  record Layout(Operation operation, JavaType type, List<JavaType> parts) {}
+
+  /** Empty for any other type. */
+  Optional<Layout> layoutOf(JavaType type) {
+    Class<?> raw = type.raw();
+    if (type instanceof JavaType.ArrayOf array) {
+      return Optional.of(
+          new Layout(catalog.operations().making(Kind.ARRAY, raw), type, List.of(array.element())));
+    }
+    return JdkTypes.container(raw)
+        .map(
+            container -> {
+              JavaType made = signatures.instantiate(container, type);
+              return new Layout(
+                  catalog.operations().making(Kind.CONTAINER, container),
+                  raw == Iterable.class || made.arguments().isEmpty() ? made : made.as(raw),
+                  made.arguments().isEmpty()
+                      ? List.of(JavaType.STRING, JavaType.STRING)
+                      : made.arguments());
+            });
   }
 
   private Optional<Step> construct(JavaType type, int depth) {
@@ -246,8 +260,9 @@ public final class SequenceBuilder {
     return Optional.empty();
   }
 
-  private Step elements(JavaType type, Kind kind, Class<?> made, List<JavaType> parts, int depth) {
-    Operation operation = catalog.operations().making(kind, made);
+  private Step elements(Layout layout, int depth) {
+    Operation operation = layout.operation();
+    List<JavaType> parts = layout.parts();
     List<JavaType> types = new ArrayList<>();
     List<Value> values = new ArrayList<>();
     boolean plain = parts.stream().allMatch(each -> JdkTypes.isAtomic(each.raw()));
@@ -259,7 +274,7 @@ public final class SequenceBuilder {
         values.add(argument(operation, -1, part, depth));
       }
     }
-    return insert(operation, type, types, values);
+    return insert(operation, layout.type(), types, values);
   }
 
   private Step classLiteral(JavaType type) {
@@ -273,6 +288,10 @@ public final class SequenceBuilder {
           chosen == Object.class ? choices.anyClass() : choices.any(catalog.subtypesOf(chosen));
       chosen = chosen.isPrimitive() || catalog.visibility().allows(chosen) ? chosen : range.raw();
     }
+    return classLiteral(chosen);
+  }
+
+  Step classLiteral(Class<?> chosen) {
     JavaType literal = new JavaType.Plain(Class.class, List.of(JavaType.of(chosen)));
     return insert(catalog.operations().making(Kind.CLASS, chosen), literal, List.of(), List.of());
   }

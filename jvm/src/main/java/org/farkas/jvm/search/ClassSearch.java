@@ -17,6 +17,7 @@ import org.farkas.evolve.Variation;
 import org.farkas.jvm.agent.Messages;
 import org.farkas.jvm.generate.GuidedChoices;
 import org.farkas.jvm.generate.Mutator;
+import org.farkas.jvm.generate.TestSeeds;
 import org.farkas.jvm.relaxed.DeadBranches;
 import org.farkas.jvm.run.ChildJvm;
 import org.farkas.jvm.sequence.Catalog;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.NullMarked;
 /** The search of one class. It credits no coverage: only the run of the compiled suite does. */
 @NullMarked
 public final class ClassSearch {
+  private static final int SEED_SHARE = 3;
   private static final int JTEXPERT_SHARE = 20;
   private static final int JTEXPERT_ROUNDS = 3;
 
@@ -121,6 +123,11 @@ public final class ClassSearch {
 
   /** By goal, the cheapest test. The test of a goal that the static initialiser covers is empty. */
   public Map<Integer, Evaluation<Candidate>> run(JavaStrategy strategy) {
+    return run(strategy, TestSeeds.NONE);
+  }
+
+  /** The same, starting from what the project's own tests do. */
+  public Map<Integer, Evaluation<Candidate>> run(JavaStrategy strategy, TestSeeds seeds) {
     DebugLog.log("search of %s starts: %s", catalog.unit().name(), strategy);
     Messages.Result initialisation = jvm.initialisation();
     if (initialisation.end() != Messages.End.RETURNED) {
@@ -150,6 +157,7 @@ public final class ClassSearch {
         new HybridVariation(
             variation, strategy.hybrid(), patience, catalog, goals, models, choices, budget);
     DynaMosa<Candidate> evolution = new DynaMosa<>(fitness, hybrid, archive, random);
+    runSeeds(seeds, evolution);
     long millis = budget.remainingMillis();
     if (strategy.startsWithJtExpert()) {
       runJtExpert(strategy, evolution);
@@ -176,6 +184,17 @@ public final class ClassSearch {
     DebugLog.log(
         "search ends after %d runs: %d goals reached", fitness.runs(), archive.tests().size());
     return archive.tests();
+  }
+
+  private void runSeeds(TestSeeds seeds, DynaMosa<Candidate> evolution) {
+    choices.adopt(seeds.literals());
+    Budget phase = budget.slice(budget.remainingMillis() / SEED_SHARE);
+    for (Sequence seed : seeds.sequences()) {
+      if (!phase.exhausted()) {
+        Candidate run = evolution.add(List.of(new Candidate(seed, null))).getFirst().test();
+        Optional.ofNullable(run.result()).ifPresent(each -> choices.adopt(run.sequence(), each));
+      }
+    }
   }
 
   private void runJtExpert(JavaStrategy strategy, DynaMosa<Candidate> evolution) {

@@ -29,6 +29,7 @@ public final class Goals {
   private final boolean exceptions;
   private final List<List<Integer>> parents = new ArrayList<>();
   private final BitSet targets = new BitSet();
+  private boolean gap;
 
   /** The goals of a unit; with {@code exceptions}, its exceptional exits are targets too. */
   public Goals(Catalog catalog, boolean exceptions) {
@@ -53,6 +54,19 @@ public final class Goals {
         goal ->
             parents.add(
                 goal.guards().stream().flatMap(edge -> onEdge(edge).stream()).distinct().toList()));
+  }
+
+  /** The goals of a unit whose other targets are covered by existing tests. */
+  public static Goals ofGap(Catalog catalog, BitSet missed) {
+    Goals goals = new Goals(catalog, false);
+    goals.targets.and(missed);
+    goals.gap = true;
+    return goals;
+  }
+
+  /** Whether the suite adds to existing tests, so that it needs tests only for its targets. */
+  public boolean isGap() {
+    return gap;
   }
 
   /** Whether exceptional exits are targets. */
@@ -84,6 +98,26 @@ public final class Goals {
                           each.isConstant()
                               || each.isDefaultOfFullSwitch(catalog.unit().classPath()))
                   .isEmpty());
+    }
+    if (gap) {
+      BitSet wanted = withParents(targets);
+      // Any call of the class runs its static initialiser.
+      if (targets.stream()
+          .mapToObj(this::method)
+          .anyMatch(catalog.entryPoints()::runsAtInitialisation)) {
+        wanted.set(ofUnit.size(), size());
+      }
+      all.and(wanted);
+    }
+    return all;
+  }
+
+  /** The branches that lead to a goal guide the search for it. */
+  private BitSet withParents(BitSet goals) {
+    BitSet all = (BitSet) goals.clone();
+    for (int before = 0; before < all.cardinality(); ) {
+      before = all.cardinality();
+      all.stream().boxed().toList().forEach(goal -> parents(goal).forEach(all::set));
     }
     return all;
   }

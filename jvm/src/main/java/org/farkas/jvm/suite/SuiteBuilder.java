@@ -98,9 +98,7 @@ public final class SuiteBuilder {
                   budget,
                   new SuitableStrings(parameters),
                   new LibraryObjects(catalog, archive.values()))
-              .choose(archive, goals.targets()).stream()
-                  .map(test -> oracle.assertions(test, jvm))
-                  .toList();
+              .choose(archive, goals).stream().map(test -> oracle.assertions(test, jvm)).toList();
       plain = TellingTests.of(catalog, goals, stable.apply(chosen));
       tests =
           strengthening
@@ -157,7 +155,10 @@ public final class SuiteBuilder {
               .strengthen(
                   regular,
                   archive.values().stream().map(each -> each.test().sequence()).toList(),
-                  how.rounds());
+                  goals.isGap() ? 0 : how.rounds());
+    }
+    if (goals.isGap()) {
+      strong = withoutRedundant(strong);
     }
     return Stream.of(
             strong.stream().filter(plain::contains).toList(),
@@ -165,6 +166,18 @@ public final class SuiteBuilder {
             plain.stream().filter(TestCase::fault).toList())
         .flatMap(List::stream)
         .toList();
+  }
+
+  /** Drops the tests that only kill mutants, which existing tests may do already. */
+  private List<TestCase> withoutRedundant(List<TestCase> tests) {
+    List<TestCase> kept = new ArrayList<>(tests);
+    for (TestCase test : tests) {
+      Stream<BitSet> others = kept.stream().filter(each -> !each.equals(test)).map(this::covered);
+      if (needed(List.of(test), others).isEmpty() && kept.size() > 1) {
+        kept.remove(test);
+      }
+    }
+    return kept;
   }
 
   /**

@@ -13,6 +13,7 @@ import org.farkas.jvm.names.SuitableStrings;
 import org.farkas.jvm.search.Candidate;
 import org.farkas.jvm.search.ClassFitness;
 import org.farkas.jvm.search.Findings;
+import org.farkas.jvm.search.Goals;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -41,7 +42,12 @@ final class TestSelection {
   /**
    * The regular tests, then a test for each finding, then those for targets that only faults reach.
    */
-  List<TestCase> choose(Map<Integer, Evaluation<Candidate>> archive, BitSet targets) {
+  List<TestCase> choose(Map<Integer, Evaluation<Candidate>> archive, Goals goals) {
+    BitSet targets = goals.targets();
+    if (goals.isGap()) {
+      covered.set(0, goals.size());
+      covered.andNot(targets);
+    }
     archive.values().stream()
         .filter(each -> each.test().sequence().size() == 0)
         .forEach(each -> covered.or(each.covered()));
@@ -53,6 +59,13 @@ final class TestSelection {
           }
         });
     dropRedundant(initialised);
+    if (goals.isGap() && chosen.isEmpty() && initialised.intersects(targets)) {
+      // Any test of the class runs its static initialiser.
+      archive.values().stream()
+          .filter(each -> findings.isRegular(each.test()) && each.test().sequence().size() > 0)
+          .min(Comparator.comparingInt(Evaluation::cost))
+          .ifPresent(this::add);
+    }
     findings
         .all()
         .forEach(

@@ -3,6 +3,7 @@ package org.farkas.app.jvm.builds;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.farkas.base.ToolRun;
@@ -12,9 +13,10 @@ import org.jspecify.annotations.NullMarked;
  * Runs a build tool.
  *
  * @param scratch an absolute folder for its output
+ * @param environment gets the variables without which the project does not compile
  */
 @NullMarked
-record BuildRun(Path scratch, Consumer<String> notes) {
+record BuildRun(Path scratch, Path log, Consumer<String> notes, Map<String, String> environment) {
   private static final long TIMEOUT_MILLIS = 30 * 60_000;
   private static final Pattern JDK_TOO_OLD =
       Pattern.compile("invalid (source|target) release|release version \\d+ not supported");
@@ -32,6 +34,7 @@ record BuildRun(Path scratch, Consumer<String> notes) {
     line.addAll(command);
     ToolRun run = run(line, folder);
     if (failedWith(run, JDK_TOO_OLD)) {
+      environment.put("JAVA_HOME", System.getProperty("java.home"));
       line.add(1, "JAVA_HOME=" + System.getProperty("java.home"));
       run = run(line, folder);
     }
@@ -44,9 +47,7 @@ record BuildRun(Path scratch, Consumer<String> notes) {
   }
 
   private ToolRun run(List<String> line, Path folder) {
-    ToolRun run =
-        ToolRun.run(
-            line, folder, Path.of("/dev/null"), scratch.resolve("build.log"), TIMEOUT_MILLIS);
+    ToolRun run = ToolRun.run(line, folder, Path.of("/dev/null"), log, TIMEOUT_MILLIS);
     return new ToolRun(run.exitCode(), run.output().replaceAll("\u001b\\[[0-9;]*m", ""));
   }
 

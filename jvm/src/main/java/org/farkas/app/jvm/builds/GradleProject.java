@@ -3,6 +3,7 @@ package org.farkas.app.jvm.builds;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +47,7 @@ final class GradleProject {
   }
 
   static JavaBuild build(ModuleFolder folder, BuildRun run) {
-    Path root = rootOf(folder.path()).orElse(ProjectFiles.real(folder.path()));
+    Path root = folder.root();
     Path described = run.scratch().resolve("gradle-modules");
     new OutputFolder(run.scratch(), "", true)
         .store(OutputFile.text(SCRIPT, Resources.text(GradleProject.class, SCRIPT), false));
@@ -62,7 +63,7 @@ final class GradleProject {
       ToolRun built = gradle.apply(List.of("sh", "./gradlew"));
       // The script creates its folder as soon as Gradle has started.
       if (Files.exists(described) || !installed) {
-        return read(folder, root, "./gradlew", built, described);
+        return read(folder, run, List.of("sh", "./gradlew"), built, described);
       }
       run.notes().accept("./gradlew does not start, so Farkas uses the gradle on the PATH");
     } else if (!installed) {
@@ -72,7 +73,7 @@ final class GradleProject {
               + " is a Gradle project, but it has no gradlew, and gradle is not on the PATH",
           "install Gradle, or give the class folder with --class-path for its dependencies");
     }
-    return read(folder, root, "gradle", gradle.apply(List.of("gradle")), described);
+    return read(folder, run, List.of("gradle"), gradle.apply(List.of("gradle")), described);
   }
 
   private static Stream<String> arguments(ModuleFolder folder, BuildRun run, Path described) {
@@ -93,7 +94,9 @@ final class GradleProject {
   }
 
   private static JavaBuild read(
-      ModuleFolder folder, Path root, String program, ToolRun built, Path described) {
+      ModuleFolder folder, BuildRun run, List<String> start, ToolRun built, Path described) {
+    Path root = folder.root();
+    String program = start.getLast();
     if (!built.succeeded()) {
       Matcher error = ERROR.matcher(built.output());
       String message =
@@ -122,7 +125,19 @@ final class GradleProject {
         projects.stream().map(each -> module(folder, each)).toList(),
         Map.of(),
         FormatChecks.ofGradle(
-            program, projects.stream().flatMap(each -> texts(each, "formatTasks")).toList()));
+            program, projects.stream().flatMap(each -> texts(each, "formatTasks")).toList()),
+        tests(folder, start, run));
+  }
+
+  private static TestCommand tests(ModuleFolder folder, List<String> start, BuildRun run) {
+    Path root = folder.root();
+    String module = root.relativize(ProjectFiles.real(folder.path())).toString();
+    List<String> words = new ArrayList<>(start);
+    words.addAll(List.of("--continue", "--console=plain", "test"));
+    if (!module.isEmpty()) {
+      words.addAll(List.of("--project-dir", module));
+    }
+    return new TestCommand(root, words, run.environment());
   }
 
   private static BuiltModule module(ModuleFolder folder, JsonNode project) {

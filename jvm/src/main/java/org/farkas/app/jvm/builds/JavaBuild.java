@@ -17,4 +17,5 @@ public record JavaBuild(
     BuildTool tool,
     List<BuiltModule> modules,
     Map<Path, String> untested,
-    List<String> formatAdvice) {}
+    List<String> formatAdvice,
+    TestCommand tests) {}

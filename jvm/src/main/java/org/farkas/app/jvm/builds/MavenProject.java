@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -38,7 +39,7 @@ public final class MavenProject {
     Path root = reactorOf(pom);
     Path effective = run.scratch().resolve("effective-pom.xml");
     Path classPaths = run.scratch().resolve("class-paths");
-    List<String> command = new ArrayList<>(program(root, folder));
+    List<String> command = new ArrayList<>(program(root).orElseThrow(() -> missing(folder)));
     command.addAll(
         List.of(
             "-B",
@@ -52,11 +53,7 @@ public final class MavenProject {
     FormatChecks.mavenSkips().forEach(command::add);
     boolean whole = root.resolve(POM).equals(pom);
     Set<Path> chosen = tree(pom, true);
-    // Only Maven knows which profiles are active, and it refuses a module that it does not build.
-    if (!whole && chosen.equals(tree(pom, false))) {
-      Stream<String> names = chosen.stream().map(each -> root.relativize(each).toString());
-      command.addAll(List.of("-am", "-pl", names.collect(Collectors.joining(","))));
-    }
+    command.addAll(selection(pom, root));
     ToolRun built = run.compile(command, root, TESTS_FAILED, "-Dmaven.test.skip=true");
     if (!built.succeeded()) {
       String error =
@@ -95,17 +92,37 @@ public final class MavenProject {
             poms.stream()
                 .flatMap(each -> each.all("build/plugins/plugin"))
                 .map(each -> each.text("groupId") + ":" + each.text("artifactId"))
-                .toList()));
+                .toList()),
+        tests(folder, run.environment()));
   }
 
-  private static List<String> program(Path root, ModuleFolder folder) {
-    if (Executables.find("mvn").isPresent()) {
-      return List.of("mvn");
-    }
-    if (Files.isRegularFile(root.resolve("mvnw"))) {
-      return List.of("sh", "./mvnw");
-    }
-    throw DiagnosticException.resources(
+  /** The command that tests the module in a folder. */
+  public static TestCommand tests(ModuleFolder folder, Map<String, String> environment) {
+    Path root = folder.root();
+    List<String> words = new ArrayList<>(program(root).orElse(List.of("mvn")));
+    words.addAll(List.of("-B", "--fail-never", "test"));
+    words.addAll(selection(ProjectFiles.real(folder.path()).resolve(POM), root));
+    return new TestCommand(root, words, environment);
+  }
+
+  /** Only Maven knows which profiles are active, and it refuses a module that it does not build. */
+  private static List<String> selection(Path pom, Path root) {
+    Set<Path> chosen = tree(pom, true);
+    Stream<String> names = chosen.stream().map(each -> root.relativize(each).toString());
+    return root.resolve(POM).equals(pom) || !chosen.equals(tree(pom, false))
+        ? List.of()
+        : List.of("-am", "-pl", names.collect(Collectors.joining(",")));
+  }
+
+  private static Optional<List<String>> program(Path root) {
+    return Executables.find("mvn").isPresent()
+        ? Optional.of(List.of("mvn"))
+        : Optional.of(List.of("sh", "./mvnw"))
+            .filter(_ -> Files.isRegularFile(root.resolve("mvnw")));
+  }
+
+  private static DiagnosticException missing(ModuleFolder folder) {
+    return DiagnosticException.resources(
         "maven-missing",
         folder.path() + " is a Maven project, but mvn is not on the PATH",
         "install Maven, or give the class folder with --class-path for its dependencies");
@@ -119,7 +136,7 @@ public final class MavenProject {
   }
 
   /** The outermost folder whose build includes a module. */
-  private static Path reactorOf(Path pom) {
+  static Path reactorOf(Path pom) {
     return ProjectFiles.upwards(pom.resolveSibling(""))
         .filter(each -> tree(each.resolve(POM), false).contains(pom))
         .toList()

@@ -2,6 +2,7 @@ package org.farkas.app.jvm.builds;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.farkas.base.ProjectFiles;
@@ -41,18 +42,29 @@ public record ModuleFolder(BuildTool tool, Path path) {
   /**
    * Builds the module, its submodules, and the modules that they depend on.
    *
+   * @param log gets the tool's output
    * @throws org.farkas.base.DiagnosticException if the tool is missing or fails
    */
-  public JavaBuild build(Path scratch, Consumer<String> notes) {
-    BuildRun run = new BuildRun(scratch.toAbsolutePath(), notes);
+  public JavaBuild build(Path scratch, Path log, Consumer<String> notes) {
+    BuildRun run =
+        new BuildRun(scratch.toAbsolutePath(), log.toAbsolutePath(), notes, new HashMap<>());
     return switch (tool) {
       case MAVEN -> MavenProject.build(this, run);
       case GRADLE -> GradleProject.build(this, run);
     };
   }
 
+  /** The real folder of the whole build that the module belongs to. */
+  public Path root() {
+    Path real = ProjectFiles.real(path);
+    return switch (tool) {
+      case MAVEN -> MavenProject.reactorOf(real.resolve(MavenProject.POM));
+      case GRADLE -> GradleProject.rootOf(real).orElse(real);
+    };
+  }
+
   /** Build tools give absolute paths; results name files from the folder as the user gave it. */
-  Path named(Path file) {
+  public Path named(Path file) {
     return named(path, file);
   }
 

@@ -45,10 +45,21 @@ public record TestFolder(BuiltModule module) {
         .map(each -> each.asGenerated(simpleName(className)));
   }
 
+  /** The suites that Farkas has installed below a folder, edited or not. */
+  public static List<Path> suitesBelow(Path folder) {
+    return ProjectFiles.below(folder, ENDING).stream()
+        .filter(each -> read(each).filter(InstalledSuite::isStamped).isPresent())
+        .toList();
+  }
+
+  /** Whether a class has the name of an installed suite, or lies inside such a class. */
+  public static boolean isSuite(String className) {
+    return (className + "$").contains(InstalledSuite.SUFFIX + "$");
+  }
+
   /** The classes that have an installed suite, but no longer exist. */
   public List<String> deletedClasses() {
-    return ProjectFiles.below(module.testFolder(), ENDING).stream()
-        .filter(each -> read(each).filter(InstalledSuite::isStamped).isPresent())
+    return suitesBelow(module.testFolder()).stream()
         .map(each -> module.testFolder().relativize(each).toString())
         .map(each -> each.substring(0, each.length() - ENDING.length()))
         .filter(

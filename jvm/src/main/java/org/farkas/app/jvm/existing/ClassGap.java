@@ -1,0 +1,49 @@
+package org.farkas.app.jvm.existing;
+
+import java.util.BitSet;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.farkas.criteria.BranchCriterion;
+import org.farkas.criteria.Ledger;
+import org.farkas.jvm.classes.ClassModel;
+import org.farkas.jvm.generate.TestSeeds;
+import org.farkas.model.SourceFunction;
+import org.farkas.trace.ExistingCoverage;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * What the project's own tests leave of a class.
+ *
+ * @param goals the numbers of the targets that they miss
+ * @param onlyMeasured whether the run generates no tests
+ */
+@NullMarked
+public record ClassGap(
+    ExistingCoverage coverage, BitSet goals, TestSeeds seeds, boolean onlyMeasured) {
+  /** Finds the gap, and asks for the seeds if there is something to search for. */
+  public static ClassGap of(
+      ClassModel model,
+      ExistingCoverage coverage,
+      Supplier<TestSeeds> fromTests,
+      boolean onlyMeasured) {
+    Set<String> functions =
+        model.functions().stream().map(SourceFunction::name).collect(Collectors.toSet());
+    BitSet goals = new BitSet();
+    Ledger.of(model, new BranchCriterion(), functions)
+        .without(coverage)
+        .targets()
+        .forEach(target -> goals.set(model.goalOf(target)));
+    TestSeeds seeds = goals.isEmpty() || onlyMeasured ? TestSeeds.NONE : fromTests.get();
+    return new ClassGap(coverage, goals, seeds, onlyMeasured);
+  }
+
+  public boolean needsSearch() {
+    return !goals.isEmpty() && !onlyMeasured;
+  }
+
+  /** All that a suite for the gap depends on. The names of the tests only change the result. */
+  public String fingerprint() {
+    return goals + seeds.fingerprint();
+  }
+}
