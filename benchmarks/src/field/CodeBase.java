@@ -11,7 +11,7 @@ import org.jspecify.annotations.NullMarked;
  * @param files the source files that are measured
  */
 @NullMarked
-record CodeBase(
+public record CodeBase(
     String repository,
     String commit,
     String language,

@@ -20,19 +20,20 @@ import org.jspecify.annotations.NullMarked;
  * @param output its standard output and standard error
  */
 @NullMarked
-record Command(int status, String output, double seconds) {
+public record Command(int status, String output, double seconds) {
   static final int TIMED_OUT = -1;
 
   private static final String SANDBOX =
       "bwrap --unshare-all --die-with-parent --new-session --cap-drop ALL"
           + " --ro-bind / / --dev /dev --proc /proc --tmpfs /tmp";
 
-  static Command run(Path folder, Duration limit, List<String> words) throws IOException {
+  public static Command run(Path folder, Duration limit, List<String> words) throws IOException {
     return run(folder, limit, Map.of(), words);
   }
 
   /** Runs a process without input. At the limit, it is killed with all of its children. */
-  static Command run(Path folder, Duration limit, Map<String, String> variables, List<String> words)
+  public static Command run(
+      Path folder, Duration limit, Map<String, String> variables, List<String> words)
       throws IOException {
     Path log = Files.createTempFile("farkas-field", ".log");
     try {
@@ -79,16 +80,16 @@ record Command(int status, String output, double seconds) {
     return all;
   }
 
-  boolean passed() {
+  public boolean passed() {
     return status == 0;
   }
 
-  String failure() {
+  public String failure() {
     return status == TIMED_OUT ? "timed out" : "exit code " + status;
   }
 
   /** Returns the output of a process that must succeed. */
-  String require(String what) throws IOException {
+  public String require(String what) throws IOException {
     if (!passed()) {
       throw new IOException(what + " failed:\n" + output.strip());
     }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** An entry of a project's compilation database, without its compiler and its output. */
 @NullMarked
-record CompileEntry(Path directory, Path file, List<String> arguments) {
+public record CompileEntry(Path directory, Path file, List<String> arguments) {
   private static final Set<String> OUTPUT_FLAGS = Set.of("-o", "-MF", "-MT");
 
   static List<CompileEntry> read(Path project) throws IOException {

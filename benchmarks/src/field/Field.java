@@ -3,12 +3,15 @@ package field;
 import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import field.existing.ExistingMeasure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -64,6 +67,17 @@ public final class Field implements Callable<Integer> {
   @Option(names = "--own-tests", description = "also run the projects' own tests on the mutants")
   boolean ownTests;
 
+  @Option(names = "--existing", description = "start from the projects' own tests")
+  boolean existing;
+
+  @Option(names = "--skip", split = ",", description = "with --existing: llvm-cov, plain")
+  List<String> skip = new ArrayList<>();
+
+  @Option(
+      names = "--baseline",
+      description = "with --existing: a folder with the runs without it; missing ones are added")
+  @Nullable Path baseline;
+
   @Option(names = "--keep", description = "a folder in which the suites and logs stay")
   @Nullable Path keep;
 
@@ -108,6 +122,7 @@ public final class Field implements Callable<Integer> {
       throw new IOException(
           "--fixes needs the work set of C, without --own-tests, --time-ratio and --choose");
     }
+    checkExisting(selected);
     List<String> options = new ArrayList<>();
     if (strengthen != null) {
       options.add("--strengthen=" + strengthen);
@@ -139,6 +154,10 @@ public final class Field implements Callable<Integer> {
                 Duration.ofMinutes(1),
                 Command.contained(scratch, List.of(), List.of("true")))
             .require("starting bubblewrap");
+        if (existing) {
+          measureExisting(selected, generator, results);
+          return 0;
+        }
         ScoreTable table = new ScoreTable(System.out, blind());
         for (CodeBase base : selected) {
           table.add(base, measure.measure(base, project(base), folderFor(base, results)));
@@ -151,6 +170,37 @@ public final class Field implements Callable<Integer> {
       Command.run(folder, Duration.ofMinutes(1), List.of("rm", "-rf", scratch.toString()));
     }
     return 0;
+  }
+
+  private void checkExisting(List<CodeBase> bases) throws IOException {
+    if (!existing && (baseline != null || !skip.isEmpty())) {
+      throw new IOException("--skip and --baseline need --existing");
+    }
+    if (existing && (language.equals("java") || fixes || ownTests || timeRatio || choose)) {
+      throw new IOException(
+          "--existing needs C or C++, without --fixes, --own-tests, --time-ratio and --choose");
+    }
+    if (!ExistingMeasure.PARTS.containsAll(skip)) {
+      throw new IOException("--skip takes " + String.join(" and ", ExistingMeasure.PARTS));
+    }
+    if (existing && bases.stream().noneMatch(this::runsItsTests)) {
+      throw new IOException("--existing needs a code base with a field-tests.properties");
+    }
+  }
+
+  private boolean runsItsTests(CodeBase base) {
+    return ExistingMeasure.hasTests(folder.resolve(base.repository()));
+  }
+
+  private void measureExisting(List<CodeBase> bases, Generator generator, Path results)
+      throws IOException {
+    ExistingMeasure measure =
+        new ExistingMeasure(
+            generator, Set.copyOf(skip), Optional.ofNullable(baseline), System.out, blind());
+    for (CodeBase base : bases.stream().filter(this::runsItsTests).toList()) {
+      measure.measure(base, project(base), folderFor(base, results));
+    }
+    measure.finish(bases.size());
   }
 
   private void measureFixes(List<CodeBase> bases, Generator generator, Path results)

@@ -39,7 +39,7 @@ final class FixMeasure {
     Command run =
         generator.generate(base, copy, LIMIT_OF_ALL_RUNS.minus(elapsed()), words, results);
     Optional<JsonNode> best =
-        NativeMeasure.json(results.resolve("project.json"))
+        NativeResults.json(results.resolve("project.json"))
             .path("findings")
             .valueStream()
             .filter(each -> fix.kind().matches(each.path("kind").asText()))

@@ -12,7 +12,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Runs {@code farkas generate}, and optionally compares its time with {@code --strengthen off}. */
 @NullMarked
-final class Generator {
+public final class Generator {
   private record Times(String repository, double seconds, double secondsOff) {
     double ratio() {
       return seconds / secondsOff;
@@ -33,15 +33,17 @@ final class Generator {
   }
 
   /** Returns the measured run, which writes {@code out} and {@code generate.txt} beside it. */
-  Command generate(CodeBase base, Path folder, Duration limit, List<String> arguments, Path out)
+  public Command generate(
+      CodeBase base, Path folder, Duration limit, List<String> arguments, Path out)
       throws IOException {
-    Command run = run(folder, limit, arguments, options, out, "generate.txt");
+    Command run = run("generate", folder, limit, arguments, options, out, "generate.txt");
     if (compareTimes) {
       Path second = out.resolveSibling("out-off");
       List<String> optionsOff = new ArrayList<>(options);
       optionsOff.removeIf(option -> option.startsWith("--strengthen="));
       optionsOff.add("--strengthen=off");
-      Command off = run(folder, limit, arguments, optionsOff, second, "generate-off.txt");
+      Command off =
+          run("generate", folder, limit, arguments, optionsOff, second, "generate-off.txt");
       if (finished(run) && finished(off)) {
         times.add(new Times(base.repository(), run.seconds(), off.seconds()));
       } else {
@@ -51,15 +53,27 @@ final class Generator {
     return run;
   }
 
-  static boolean finished(Command run) {
+  public static boolean finished(Command run) {
     return run.status() == 0 || run.status() == 1;
   }
 
+  /** Runs {@code farkas measure}, which writes {@code out} and {@code measure.txt} beside it. */
+  public Command measure(Path folder, Duration limit, List<String> arguments, Path out)
+      throws IOException {
+    return run("measure", folder, limit, arguments, List.of(), out, "measure.txt");
+  }
+
   private Command run(
-      Path folder, Duration limit, List<String> arguments, List<String> more, Path out, String log)
+      String command,
+      Path folder,
+      Duration limit,
+      List<String> arguments,
+      List<String> more,
+      Path out,
+      String log)
       throws IOException {
     List<String> words =
-        Stream.of(List.of(launcher + "", "generate"), arguments, more, List.of("--out=" + out))
+        Stream.of(List.of(launcher + "", command), arguments, more, List.of("--out=" + out))
             .flatMap(List::stream)
             .toList();
     Command run = Command.run(folder, limit, words);

@@ -12,9 +12,9 @@ import org.jspecify.annotations.NullMarked;
 
 /** A C or C++ file with the functions that clang finds in it, whatever Farkas finds. */
 @NullMarked
-record MeasuredFile(Path path, SourceText source, List<Body> bodies) {
+public record MeasuredFile(Path path, SourceText source, List<Body> bodies) {
   /** A target that Farkas reports. */
-  record Target(int line, boolean decided) {}
+  public record Target(int line, boolean decided, boolean byExistingTests) {}
 
   static MeasuredFile of(Path path, LlvmCoverage coverage) throws IOException {
     SourceText source = SourceText.read(path);
@@ -33,7 +33,7 @@ record MeasuredFile(Path path, SourceText source, List<Body> bodies) {
     return outermost;
   }
 
-  boolean isCode(int offset) {
+  public boolean isCode(int offset) {
     return innermost(offset).anyMatch(Region::code);
   }
 
@@ -60,7 +60,7 @@ record MeasuredFile(Path path, SourceText source, List<Body> bodies) {
    * Returns the decided share of the targets. A function of which Farkas decides nothing has at
    * least one target for its entry and one for each branch, even if Farkas does not list it.
    */
-  Share decided(List<Target> targets) {
+  public Share decided(List<Target> targets) {
     long whole = targets.size();
     int previousLine = 0;
     for (Region function : functions()) {

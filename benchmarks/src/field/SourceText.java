@@ -15,7 +15,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** A file with one character per byte, as clang counts columns. Lines and columns start at 1. */
 @NullMarked
-final class SourceText {
+public final class SourceText {
   /** Comments, directives and literals come first, so that nothing inside them is a token. */
   private static final Pattern TOKEN =
       Pattern.compile(
@@ -38,29 +38,29 @@ final class SourceText {
             .toArray();
   }
 
-  static SourceText read(Path file) throws IOException {
+  public static SourceText read(Path file) throws IOException {
     return new SourceText(Files.readString(file, ISO_8859_1));
   }
 
-  String text() {
+  public String text() {
     return text;
   }
 
-  int offset(int line, int column) {
+  public int offset(int line, int column) {
     return Math.min(text.length(), lineStarts[Math.min(line, lineStarts.length) - 1] + column - 1);
   }
 
-  int line(int offset) {
+  public int line(int offset) {
     int index = Arrays.binarySearch(lineStarts, offset);
     return index >= 0 ? index + 1 : -index - 1;
   }
 
-  int column(int offset) {
+  public int column(int offset) {
     return offset - lineStarts[line(offset) - 1] + 1;
   }
 
   /** Returns the tokens of C or C++ text, without comments and directives. */
-  List<MatchResult> tokens() {
+  public List<MatchResult> tokens() {
     return TOKEN
         .matcher(text)
         .results()

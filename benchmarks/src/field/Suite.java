@@ -13,7 +13,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** A C or C++ suite, which the Makefile beside it builds. Its builds may run in parallel. */
 @NullMarked
-record Suite(Path file) {
+public record Suite(Path file) {
   private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final List<String> CLANG = List.of("CC=clang-19", "CXX=clang++-19");
   private static final Map<String, String> ORIGINAL = Map.of(MutantSchema.VARIABLE, "0");
@@ -25,7 +25,7 @@ record Suite(Path file) {
     }
   }
 
-  boolean passes() throws IOException {
+  public boolean passes() throws IOException {
     return buildAndRun("plain", List.of(), Map.of()).outcome().passed();
   }
 

@@ -159,6 +159,86 @@ class FieldBenchmarkTest {
     assertThat(field("work", launcher, "--fixes")).contains("| `get` | yes | 1 |", "1 of 1 faults");
   }
 
+  /** The test covers the entry and two of the four outcomes; one is left and one is infeasible. */
+  @Test
+  void existingTestsLeaveOneTestToGenerate() throws Exception {
+    ownTests("return same(1, 1) != 7;");
+    Path baseline = Files.createDirectories(folder.resolve("baseline/acme/same/out"));
+    Files.writeString(baseline.resolveSibling("generate.txt"), "");
+    Files.writeString(baseline.resolve("project.json"), "{\"files\": [{\"tests\": 4}]}");
+    Path farkas = CHECKOUT.resolve("farkas");
+    assertThat(field("work", farkas, "--existing", "--baseline=baseline", "--strengthen=off"))
+        .containsPattern("acme/same . 3 of 5 . 5 of 5 . 1 of 4 . [\\d.]+ s / [\\d.]+ s")
+        .contains("| acme/same | 2 of 4 | 2 of 4 | 4 | 0 |");
+    assertThat(folder.resolve("acme/same/tests")).doesNotExist();
+  }
+
+  @Test
+  void aCrashWithExistingTestsCountsAsZero() throws Exception {
+    ownTests("return 0;");
+    assertThat(field("blind", Path.of("/bin/false"), "--existing"))
+        .contains("| sum | 0 of 5 | 0 of 5 | – | – |")
+        .doesNotContain("acme");
+  }
+
+  /** The test makes one more call in the build for llvm-cov, which nothing can explain. */
+  @Test
+  void eachDifferenceFromLlvmCovHasACause() throws Exception {
+    Path project = folder.resolve("acme/same");
+    Files.writeString(
+        project.resolve("same.c"),
+        """
+        #include <assert.h>
+        #define BOTH(a, b) ((a) && (b))
+        #define SIGN(name) int name(int a) { return a < 0 ? -1 : 1; }
+        #define EXPECT(a, value) (__builtin_expect((a), (value)))
+        #define LIKELY(a) EXPECT((a) != 0, 1)
+        SIGN(one)
+        SIGN(two)
+        int same(int a, int b) {
+          assert(a >= 0);
+          if (!(a > 1) || (b == 5)) return 1;
+          if (BOTH(a > 2, b > 2)) return 2;
+          if (b > 7 && !(a == 3 && b == 9)) return 3;
+          while (LIKELY(a > 2)) { a--; }
+          switch (b) { case 1: return 4; }
+          return 0;
+        }
+        int extra(int a) { return a ? 3 : 5; }
+        """);
+    Path manifest = folder.resolve("field.json");
+    String tree = run(project, "sh", "-c", "git add . && git write-tree").strip();
+    Files.writeString(manifest, Files.readString(manifest).replaceAll("[0-9a-f]{40}", tree));
+    ownTests(
+        "same(0, 0); same(2, 1); same(3, 0); same(3, 3); one(1); two(-1);"
+            + " if (getenv(\"LLVM_PROFILE_FILE\")) extra(1); return 0;");
+    Path launcher =
+        script(
+            """
+            shift
+            for word; do shift; [ "$word" = --existing ] || set -- "$@" "$word"; done
+            exec '%s/farkas' measure "$@"
+            """
+                .formatted(CHECKOUT));
+    assertThat(field("blind", launcher, "--existing", "--skip=plain"))
+        .contains(
+            "| label not taken | 2 | 0 |",
+            "| system macro |",
+            "| nested | 0 | 3 |",
+            "| unexplained: only llvm-cov covers the outcome | 1 | 0 |")
+        .containsOnlyOnce("unexplained:")
+        .doesNotContain("same.c", "acme");
+  }
+
+  private void ownTests(String body) throws Exception {
+    Path project = folder.resolve("acme/same");
+    Files.writeString(
+        project.resolve("test.c"),
+        "#include <stdlib.h>\n#include \"same.c\"\nint main(void) { " + body + " }\n");
+    Files.writeString(
+        project.resolve("field-tests.properties"), "build=cc test.c -o tests\ntest=./tests\n");
+  }
+
   private Path script(String text) throws Exception {
     Path script = Files.writeString(folder.resolve("launcher"), "#!/bin/sh\n" + text + "\n");
     run(folder, "chmod", "+x", script.toString());
