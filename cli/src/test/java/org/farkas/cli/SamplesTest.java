@@ -121,7 +121,7 @@ class SamplesTest extends ProjectFixture {
 
   @Test
   @InTier(Tier.ALL)
-  void aHandleThatItsConstructorBuildsGetsTheSamples() throws IOException {
+  void constructorsAndOperationsGetTheSamples() throws IOException {
     Path source =
         file(
             "a.c",
@@ -130,10 +130,17 @@ class SamplesTest extends ProjectFixture {
                 struct lexer { const char *text; size_t size; };
                 void lexer_init(struct lexer *l, const char *s) { l->text = s; l->size = strlen(s); }
                 int lexer_next(struct lexer *l) { if (scan(l->text, l->size)) return 1; return 0; }
+                struct reader { char *held; size_t used; };
+                void reader_init(struct reader *r) { r->held = 0; r->used = 0; }
+                void reader_feed(struct reader *r, const char *s, size_t n) {
+                  r->held = strndup(s, n); r->used = r->held ? strlen(r->held) : 0; }
+                int reader_get(struct reader *r) { if (scan(r->held, r->used)) return 1; return 0; }
                 """);
-    assertThat(run(source, "--function=lexer_next", samples(large()))).as(said()).isZero();
+    assertThat(run(source, "--function=lexer_next", "--function=reader_get", samples(large()))).as(said()).isZero();
     assertShrunk(suiteOf("lexer_next"));
     assertThat(suiteOf("lexer_next")).content().doesNotContain(".text =");
+    assertShrunk(suiteOf("reader_get"));
+    assertThat(suiteOf("reader_get")).content().doesNotContain(".held =");
   }
 
   @Test

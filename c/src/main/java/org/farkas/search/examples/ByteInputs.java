@@ -249,7 +249,7 @@ final class ByteInputs {
             last.stream().map(Member::pointer).toList()));
   }
 
-  private static boolean pointsToBytes(CType type) {
+  static boolean pointsToBytes(CType type) {
     return type instanceof CType.Pointer pointer
         && (isByte(pointer.pointee()) || pointer.pointee() instanceof CType.Void);
   }

@@ -42,7 +42,8 @@ final class ExampleReducer {
   private static final long OVERRUN_NANOS = 600_000_000;
 
   private static final long TRACE_WORD_NANOS = 30;
-  private static final long TRIAL_NANOS = 50_000;
+  private static final long TRIAL_NANOS = 100_000;
+  private static final long OBJECT_NANOS = 4_000;
   private static final long MAX_INSTRUCTIONS = 5_000_000;
   private static final int FINE_BYTES = 4;
 
@@ -220,7 +221,7 @@ final class ExampleReducer {
 
   private Machine.Course course(InputVector inputs) {
     Machine.Course run = machine.course(inputs, MAX_INSTRUCTIONS);
-    spend(TRIAL_NANOS + run.instructions() * Effort.CONCRETE_INSTRUCTION_NANOS);
+    spend(TRIAL_NANOS + inputs.objectCount() * OBJECT_NANOS + run.instructions() * Effort.CONCRETE_INSTRUCTION_NANOS);
     return run;
   }
 

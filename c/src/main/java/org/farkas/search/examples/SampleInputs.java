@@ -1,5 +1,7 @@
 package org.farkas.search.examples;
 
+import java.util.Optional;
+import org.farkas.source.Preparation;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -98,12 +100,15 @@ public final class SampleInputs implements Examples {
   @Override
   public Stream<InputVector> of(UnitTask task, Function<InputVector, NativeRun> probe) {
     boolean small = task.layout(ShapeGuess.FIRST).objects().size() <= FEW_OBJECTS;
-    ShapeGuess guess = small ? ShapeGuess.ROOMY.withSharing(false) : ShapeGuess.FIRST;
+    ShapeGuess guess = small ? ShapeGuess.ROOMY.withSharing(false) : ShapeGuess.FIRST.withSingleRecords().withDepth(2);
+    Optional<Preparation> preparation = Preparation.named(task.function().name(), task.source());
     SeedVectors guesses = SeedVectors.of(task, FirstGuess.enlarged(task, guess), task.seed());
     ToIntFunction<Site> score = site -> score(site, task, probe);
     Map<String, Scored> best = new LinkedHashMap<>();
     for (int i = 0; i < GUESSED_VECTORS && (best.isEmpty() || !task.budget().exhausted()); i++) {
-      for (Site site : sites(guesses.next(), true)) {
+      InputVector next = guesses.next();
+      List<InputVector> tests = preparation.map(each -> ShortSequences.of(each, next)).orElse(List.of(next));
+      for (Site site : tests.stream().flatMap(each -> sites(each, true).stream()).toList()) {
         String name = site.others().object(site.input().object()).name() + site.input().start();
         if (best.size() < MAX_INPUTS || best.containsKey(name)) {
           best.merge(name, new Scored(site, score.applyAsInt(site)), SampleInputs::better);
