@@ -94,7 +94,7 @@ class SamplesTest extends ProjectFixture {
                   if (in && drain(in)) return 1; return 0; }
                 """);
     file("samples/short.txt", "lorem " + KEY + " magna");
-    run(source, "--all", "--scope=function", "--budget=4s", samples("lorem ipsum"));
+    run(source, "--all", "--scope=function", "--budget=2s", samples("lorem ipsum"));
     for (String each :
         List.of(
             "string", "range", "member", "array", "copy", "guarded", "stream", "input", "named")) {
@@ -105,18 +105,49 @@ class SamplesTest extends ProjectFixture {
 
   @Test
   @InTier(Tier.ALL)
-  void searchesGoOnFromASample() throws IOException {
+  void aSampleThatStaysLongBecomesNoTest() throws IOException {
+    String sample = "lorem ipsum ".repeat(500);
     Path source =
         file(
             "a.c",
-            SCANNER
-                + """
-                int both(const char *s, int code) {
-                  if (scan(s, strlen(s))) { if (code * 7 == 864199) return 2; return 1; }
-                  return 0; }
-                """);
-    assertThat(run(source, "--function=both", samples(large()))).as(said()).isZero();
-    assertShrunk(suiteOf("both"));
+            """
+            int sum(const char *s) {
+              unsigned hash = 0, length = 0;
+              while (s[length]) hash = hash * 31 + s[length++];
+              if (hash == %du) return 1;
+              return 0;
+            }
+            """
+                .formatted(Integer.toUnsignedLong(sample.hashCode())));
+    assertThat(run(source, "--function=sum", "--budget=300ms", samples(sample)))
+        .as(said())
+        .isLessThan(2);
+    assertThat(suiteOf("sum")).content().doesNotContain("lorem");
+  }
+
+  @Test
+  @InTier(Tier.ALL)
+  void searchesGoOnFromASampleThatAddsNothingToTheExistingTests() throws IOException {
+    file(
+        "a.c",
+        SCANNER.replaceFirst("(?s)static int drain.*", "")
+            + """
+            int both(const char *s, int code) {
+              if (scan(s, strlen(s))) { if (code * 7 == 864199) return 2; return 1; }
+              return 0; }
+            """);
+    file(
+        "tests/main.c",
+        """
+        int both(const char *, int);
+        int main(void) { return both("a b", 0) + both("%s", 0) != 1; }
+        """
+            .formatted(KEY));
+    assertThat(run("--existing", "--run=cc a.c tests/main.c -o t && ./t", samples(large())))
+        .as(said())
+        .isZero();
+    assertShrunk(output().resolve("tests/test_a.c"));
+    assertThat(project().at("/files/0/tests").asInt()).isEqualTo(1);
   }
 
   @Test
@@ -136,7 +167,9 @@ class SamplesTest extends ProjectFixture {
                   r->held = strndup(s, n); r->used = r->held ? strlen(r->held) : 0; }
                 int reader_get(struct reader *r) { if (scan(r->held, r->used)) return 1; return 0; }
                 """);
-    assertThat(run(source, "--function=lexer_next", "--function=reader_get", samples(large()))).as(said()).isZero();
+    assertThat(run(source, "--function=lexer_next", "--function=reader_get", samples(large())))
+        .as(said())
+        .isZero();
     assertShrunk(suiteOf("lexer_next"));
     assertThat(suiteOf("lexer_next")).content().doesNotContain(".text =");
     assertShrunk(suiteOf("reader_get"));

@@ -77,7 +77,8 @@ final class ByteShrinker {
         part > 0;
         part = Math.min(part / 2, (bytes.length + 1) / 2)) {
       int from = 0;
-      while (from < bytes.length && goesOn.test(part)) {
+      // A buffer of zeros needs only a few trials, and would burden every later step.
+      while (from < bytes.length && (weight(bytes) == 0 || goesOn.test(part))) {
         InputVector shorter = input.without(best, from, endOfPart(bytes, from, part));
         byte[] rest = input.bytes(shorter);
         if (rest.length < bytes.length && tried.add(ByteBuffer.wrap(rest)) && holds.test(shorter)) {
@@ -89,6 +90,7 @@ final class ByteShrinker {
             from += part;
           } while (from + part <= bytes.length
               && Arrays.equals(bytes, from - part, from, bytes, from, from + part));
+          from = weight(bytes) == 0 ? bytes.length : from;
         }
       }
     }

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.farkas.base.Budget;
+import org.farkas.base.DebugLog;
 import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.PathEnd;
 import org.farkas.expr.simplify.Simplifications;
@@ -35,6 +36,12 @@ final class ExampleReducer {
   /** A larger example is shrunk even after its time has ended. */
   private static final int LARGE_BYTES = 256;
 
+  /** An example that stays larger is dropped: nobody would review its test. */
+  private static final int MAX_BYTES = 2 << 10;
+
+  /** Before an example is split, it is divided into at most so many parts. */
+  private static final int COARSE_PARTS = 32;
+
   /** A larger example runs faster natively than in the machine. */
   private static final int NATIVE_BYTES = 512;
 
@@ -45,7 +52,6 @@ final class ExampleReducer {
   private static final long TRIAL_NANOS = 100_000;
   private static final long OBJECT_NANOS = 4_000;
   private static final long MAX_INSTRUCTIONS = 5_000_000;
-  private static final int FINE_BYTES = 4;
 
   private final UnitTask task;
   private final Confirmer confirmer;
@@ -56,6 +62,9 @@ final class ExampleReducer {
 
   /** The last words of the native runs that have failed. */
   private final Set<Integer> failures = new HashSet<>();
+
+  /** The goals of dropped examples; large ones are not shrunk for them again. */
+  private final Set<ExampleGoals.Goal> givenUp = new HashSet<>();
 
   private Budget budget;
   private long overrunNanos;
@@ -87,7 +96,7 @@ final class ExampleReducer {
     Trace trace = first.trace();
     boolean failsAnew =
         !ends(first) && trace.size() > 0 && failures.add(trace.word(trace.size() - 1));
-    if (!failsAnew && goals.wanted(met(trace)).isEmpty()) {
+    if (!failsAnew && wanted(example, trace).isEmpty()) {
       return false;
     }
     Machine.Course run = course(example);
@@ -97,11 +106,18 @@ final class ExampleReducer {
         && !confirmer.faults().knowsFinding(fault.kind().label(), fault.where())) {
       report(example, fault);
     }
-    List<ExampleGoals.Goal> wanted = goals.wanted(met(run.trace()));
+    List<ExampleGoals.Goal> wanted = wanted(example, run.trace());
     if (!wanted.isEmpty()) {
       reduce(example, wanted, RunComparison.isClean(run.end()), Integer.MAX_VALUE);
     }
     return !wanted.isEmpty();
+  }
+
+  private List<ExampleGoals.Goal> wanted(InputVector example, Trace trace) {
+    boolean large = !givenUp.isEmpty() && new ByteShrinker(example).sizeBytes() > MAX_BYTES;
+    return goals.wanted(met(trace)).stream()
+        .filter(each -> !large || !givenUp.contains(each))
+        .toList();
   }
 
   private void report(InputVector example, PathEnd.Undefined fault) {
@@ -128,12 +144,14 @@ final class ExampleReducer {
     shrinker.shrink(
         trial,
         part ->
-            hasTime(shrinker) && (part >= FINE_BYTES || shrinker.sizeBytes() <= 2 * SMALL_BYTES));
+            hasTime(shrinker)
+                && (part >= shrinker.sizeBytes() / COARSE_PARTS
+                    || shrinker.sizeBytes() <= 2 * SMALL_BYTES));
     if (clean && !RunComparison.isClean(course(shrinker.best()).end())) {
       // Native runs do not show every fault that a cut can cause.
       ByteShrinker careful = new ByteShrinker(example);
       careful.shrink(new Trial(careful, wanted, true, false), _ -> hasTime(careful));
-      keep(careful.best());
+      keep(careful, wanted);
       return;
     }
     int size = shrinker.sizeBytes();
@@ -143,21 +161,27 @@ final class ExampleReducer {
               wanted.subList(wanted.size() / 2, wanted.size()),
               wanted.subList(0, wanted.size() / 2))) {
         List<ExampleGoals.Goal> left = goals.wanted(half);
-        if (!left.isEmpty() && !budget.exhausted()) {
+        if (!left.isEmpty() && hasTime(shrinker)) {
           reduce(shrinker.best(), left, trial.clean, size - size / 16);
         }
       }
     }
     List<ExampleGoals.Goal> left = goals.wanted(wanted);
     if (!left.isEmpty()) {
-      if (size > SMALL_BYTES) {
+      if (size > SMALL_BYTES && size <= 2 * MAX_BYTES) {
         shrinker.shrink(new Trial(shrinker, left, trial.clean, false), _ -> hasTime(shrinker));
       }
-      keep(shrinker.best());
+      keep(shrinker, left);
     }
   }
 
-  private void keep(InputVector inputs) {
+  private void keep(ByteShrinker shrinker, List<ExampleGoals.Goal> wanted) {
+    if (shrinker.sizeBytes() > MAX_BYTES) {
+      givenUp.addAll(wanted);
+      DebugLog.log("an example is dropped: it still has %d bytes", shrinker.sizeBytes());
+      return;
+    }
+    InputVector inputs = shrinker.best();
     Observations seen = reader.read(course(inputs).trace());
     if (goals.wanted(goals.metBy(seen)).stream().anyMatch(ExampleGoals.Covers.class::isInstance)) {
       confirmer.confirm(inputs);
@@ -165,6 +189,9 @@ final class ExampleReducer {
     goals.note(seen);
     confirmer.add(new StartingPoint(inputs, seen));
     kept.accept(inputs);
+    DebugLog.log(
+        "an example is kept with %d bytes; %d targets are left",
+        shrinker.sizeBytes(), task.ledger().undecided().size());
   }
 
   /** Accepts inputs that meet the goals, and that fault only as long as no clean ones did. */
@@ -221,7 +248,10 @@ final class ExampleReducer {
 
   private Machine.Course course(InputVector inputs) {
     Machine.Course run = machine.course(inputs, MAX_INSTRUCTIONS);
-    spend(TRIAL_NANOS + inputs.objectCount() * OBJECT_NANOS + run.instructions() * Effort.CONCRETE_INSTRUCTION_NANOS);
+    spend(
+        TRIAL_NANOS
+            + inputs.objectCount() * OBJECT_NANOS
+            + run.instructions() * Effort.CONCRETE_INSTRUCTION_NANOS);
     return run;
   }
 

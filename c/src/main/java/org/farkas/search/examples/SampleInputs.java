@@ -1,7 +1,5 @@
 package org.farkas.search.examples;
 
-import java.util.Optional;
-import org.farkas.source.Preparation;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -9,6 +7,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -21,6 +20,7 @@ import org.farkas.search.UnitTask;
 import org.farkas.search.entry.FirstGuess;
 import org.farkas.search.random.SeedVectors;
 import org.farkas.source.CType;
+import org.farkas.source.Preparation;
 import org.farkas.testcase.ContractWalk;
 import org.farkas.testcase.InputObject;
 import org.farkas.testcase.InputVector;
@@ -100,14 +100,18 @@ public final class SampleInputs implements Examples {
   @Override
   public Stream<InputVector> of(UnitTask task, Function<InputVector, NativeRun> probe) {
     boolean small = task.layout(ShapeGuess.FIRST).objects().size() <= FEW_OBJECTS;
-    ShapeGuess guess = small ? ShapeGuess.ROOMY.withSharing(false) : ShapeGuess.FIRST.withSingleRecords().withDepth(2);
+    ShapeGuess guess =
+        small
+            ? ShapeGuess.ROOMY.withSharing(false)
+            : ShapeGuess.FIRST.withSingleRecords().withDepth(2);
     Optional<Preparation> preparation = Preparation.named(task.function().name(), task.source());
     SeedVectors guesses = SeedVectors.of(task, FirstGuess.enlarged(task, guess), task.seed());
     ToIntFunction<Site> score = site -> score(site, task, probe);
     Map<String, Scored> best = new LinkedHashMap<>();
     for (int i = 0; i < GUESSED_VECTORS && (best.isEmpty() || !task.budget().exhausted()); i++) {
       InputVector next = guesses.next();
-      List<InputVector> tests = preparation.map(each -> ShortSequences.of(each, next)).orElse(List.of(next));
+      List<InputVector> tests =
+          preparation.map(each -> ShortSequences.of(each, next)).orElse(List.of(next));
       for (Site site : tests.stream().flatMap(each -> sites(each, true).stream()).toList()) {
         String name = site.others().object(site.input().object()).name() + site.input().start();
         if (best.size() < MAX_INPUTS || best.containsKey(name)) {

@@ -1,12 +1,12 @@
 package org.farkas.search.examples;
 
-import java.util.Set;
 import java.util.ArrayList;
-import org.farkas.source.Preparation;
-import java.util.Optional;
 import java.util.HashSet;
-import org.farkas.testcase.InputVector;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.farkas.source.Preparation;
+import org.farkas.testcase.InputVector;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -19,7 +19,8 @@ final class ShortSequences {
 
   /** Those with the arguments of a vector. */
   static List<InputVector> of(Preparation preparation, InputVector arguments) {
-    List<Preparation.Step> operations = preparation.steps().stream().filter(step -> step.times().isPresent()).toList();
+    List<Preparation.Step> operations =
+        preparation.steps().stream().filter(step -> step.times().isPresent()).toList();
     InputVector none = arguments;
     for (Preparation.Step step : operations) {
       none = with(none, step.times(), 0);
@@ -38,10 +39,18 @@ final class ShortSequences {
   }
 
   private static boolean takesBytes(Preparation.Call call) {
-    return call.function().parameters().stream().anyMatch(each -> ByteInputs.pointsToBytes(each.declaredType()));
+    return call.function().parameters().stream()
+        .anyMatch(each -> ByteInputs.pointsToBytes(each.declaredType()));
   }
 
-  private static InputVector with(InputVector inputs, Optional<Preparation.Input> control, long number) {
-    return control.map(each -> inputs.withValue(each.index(), inputs.values().get(each.index()).withBits(0, Short.SIZE, number))).orElse(inputs);
+  private static InputVector with(
+      InputVector inputs, Optional<Preparation.Input> control, long number) {
+    return control
+        .map(
+            each ->
+                inputs.withValue(
+                    each.index(),
+                    inputs.values().get(each.index()).withBits(0, Short.SIZE, number)))
+        .orElse(inputs);
   }
 }
