@@ -118,7 +118,6 @@ public final class ExampleSearch implements Search {
     int before = confirmer.candidates().size();
     if (flipper.flipNext()) {
       for (Candidate test : testsFrom(before)) {
-        handled.add(test.number());
         flipper.add(test.inputs());
       }
     }
