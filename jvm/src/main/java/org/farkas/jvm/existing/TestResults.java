@@ -15,7 +15,7 @@ public final class TestResults {
   private static final Pattern BUILD_TOOL =
       Pattern.compile(
           "org\\.codehaus\\.plexus\\.|org\\.apache\\.maven\\.wrapper\\.|org\\.gradle\\.launcher\\."
-              + "|(\\S+/)?com\\.sun\\.tools\\.javac\\.");
+              + "|(\\S+/)?com\\.sun\\.tools\\.javac\\.Main");
 
   private final SortedMap<String, Hits> passed = new TreeMap<>();
   private final SortedMap<String, String> failed = new TreeMap<>();
