@@ -56,6 +56,24 @@ abstract class FarkasMojo extends AbstractMojo {
   @Parameter(property = "farkas.require")
   List<String> require = List.of();
 
+  /** Whether to measure the project's own tests first, and to generate only what they miss. */
+  @Parameter(property = "farkas.existing")
+  @Nullable String existing;
+
+  /**
+   * The shell command that runs those tests in a copy of the project; {@code mvn test} by default.
+   */
+  @Parameter(property = "farkas.run")
+  @Nullable String run;
+
+  /** The time limit of that command, such as {@code 10m}. */
+  @Parameter(property = "farkas.runTimeout")
+  @Nullable String runTimeout;
+
+  /** Like {@code require}, but only the project's own tests count. */
+  @Parameter(property = "farkas.requireExisting")
+  List<String> requireExisting = List.of();
+
   /** The longest search for one class, such as {@code 10s}. */
   @Parameter(property = "farkas.budget")
   @Nullable String budget;
@@ -86,7 +104,8 @@ abstract class FarkasMojo extends AbstractMojo {
       if (status != 0) {
         throw new MojoFailureException(
             status == 1
-                ? "Behaviour has changed, or the required coverage is not reached; see above."
+                ? "Behaviour has changed, a test fails, or the required coverage is not reached;"
+                    + " see above."
                 : "Farkas ended with exit code " + status + "; see its message above.");
       }
     } catch (IOException | DependencyResolutionRequiredException e) {
@@ -104,6 +123,10 @@ abstract class FarkasMojo extends AbstractMojo {
     put(request, "--include", include);
     put(request, "--exclude", exclude);
     put(request, "--require", require);
+    putIfSet(request, "--existing", existing);
+    putIfSet(request, "--run", run);
+    putIfSet(request, "--run-timeout", runTimeout);
+    put(request, "--require-existing", requireExisting);
     putIfSet(request, "--budget", budget);
     putIfSet(request, "--total-budget", totalBudget);
     putIfSet(request, "--out", out);

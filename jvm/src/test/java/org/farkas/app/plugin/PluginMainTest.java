@@ -10,8 +10,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Properties;
+import java.util.stream.Collectors;
 import javax.tools.ToolProvider;
 import org.farkas.job.ExitStatus;
+import org.farkas.jvm.run.JUnit;
 import org.farkas.jvm.run.ToolJars;
 import org.farkas.testing.InTier;
 import org.farkas.testing.Tier;
@@ -81,6 +83,29 @@ class PluginMainTest {
 
     assertThat(said()).contains("Changed behaviour", "but was: <-2>");
     assertThat(installed).hasContent(before);
+  }
+
+  @Test
+  void aFailingExistingTestFailsTheGoal() throws IOException {
+    file("Check.java", "class Check { public static void main(String[] a) { t.Sign.of(1); } }");
+    String java = System.getProperty("java.home") + "/bin/java -cp app/classes ";
+    request.setProperty("--existing.0", "true");
+    request.setProperty("--run.0", java + "Check.java");
+    request.setProperty("--require-existing.0", "branch=50");
+    assertThat(run("out", false)).as(said()).isEqualTo(ExitStatus.DECIDED);
+    assertThat(said()).contains("Existing tests 50.0 %, generated tests 50.0 %");
+
+    file(
+        "Check.java",
+        "class Check { public static void main(String[] a) { new"
+            + " org.junit.runner.JUnitCore().run(T.class); } public static class T {"
+            + " @org.junit.Test public void fails() { throw new Error(); } } }");
+    String junit =
+        ToolJars.of(JUnit.JUNIT4).stream().map(Path::toString).collect(Collectors.joining(":"));
+    request.setProperty("--run.0", java.strip() + ":" + junit + " Check.java");
+    request.remove("--require-existing.0");
+    assertThat(run("out", false)).as(said()).isEqualTo(ExitStatus.OPEN);
+    assertThat(said()).contains("0 existing tests passed, 1 failed");
   }
 
   @Test
