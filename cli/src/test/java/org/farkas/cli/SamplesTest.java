@@ -215,6 +215,12 @@ class SamplesTest extends ProjectFixture {
   }
 
   @Test
+  void javaRefusesTheOption() throws IOException {
+    assertThat(run(file("A.java", "class A {}\n"), samples("a"))).isEqualTo(2);
+    assertThat(errors.toString()).contains("--samples is for C and C++, not for Java");
+  }
+
+  @Test
   void aMissingFolderIsAnErrorAndAnEmptyOneAWarning() throws IOException {
     file("a.c", "int one(const char *s) { return 1; }\n");
     assertThat(run("--samples=" + folder.resolve("nowhere"))).isEqualTo(2);

@@ -19,11 +19,11 @@ import org.jspecify.annotations.NullMarked;
 final class JustificationComments {
   /** What is probably meant as a justification, so that a slip gives a warning. */
   private static final Pattern MARKER =
-      Pattern.compile("(?i)farkas\\W{1,3}ju.*|farkas ?: ?\\w+:.*");
+      Pattern.compile("(?is)farkas\\W{1,3}ju.*|farkas ?: ?\\w+:.*");
 
   private static final Pattern FORM =
       Pattern.compile(
-          "(?i)farkas ?: ?justify(?: `(?<text>[^`]+)`)?(?: (?<outcome>[a-z]+))?"
+          "(?is)farkas ?: ?justify(?: `(?<text>[^`]+)`)?(?: (?<outcome>[a-z]+))?"
               + "(?: reviewed ?= ?(?<hash>\\w+))? ?:(?<reason>.*)");
   private static final Set<String> OPERATORS = Set.of("&", "|", "?");
 
