@@ -158,7 +158,8 @@ class JustificationCommentsTest {
 
   @Test
   void aReasonMayBeInLatin1() throws IOException {
-    byte[] text = "int x; // farkas: justify: \u00dcberlauf\u0085".getBytes(StandardCharsets.ISO_8859_1);
+    byte[] text =
+        "int x; // farkas: justify: \u00dcberlauf\u0085".getBytes(StandardCharsets.ISO_8859_1);
     assertThat(code("a.c", text).comments(warnings::add).getFirst().reason())
         .isEqualTo("\u00dcberlauf\u0085");
   }
