@@ -11,7 +11,8 @@ final class FileArguments {
       arity = "0..1",
       paramLabel = "FILE",
       description =
-          "A C or Java file, or a jar; for generate also a folder or a compile_commands.json.")
+          "A C or Java file, or a jar; for generate and measure also a folder or a"
+              + " compile_commands.json.")
   String file;
 
   Path path() {

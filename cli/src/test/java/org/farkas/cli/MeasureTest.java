@@ -78,6 +78,8 @@ class MeasureTest extends OwnTestsFixture {
     assertThat(testsOf("lib", "go", "true")).containsExactly("existing: unit_tests");
     assertThat(ProjectFiles.below(root(), "")).isEqualTo(before);
     assertThat(results().resolve("tests")).doesNotExist();
+    assertThat(farkas("explain", results().toString(), "lib.c:3")).isZero();
+    assertThat(said()).contains("existing: unit_tests", "farkas generate --existing");
   }
 
   @Test

@@ -138,6 +138,11 @@ public sealed interface OpenReason {
   /** No strategy searched for it. */
   record NotTried(String text) implements OpenReason {}
 
+  /** The reason of every open target of {@code farkas measure}. */
+  static OpenReason onlyMeasured() {
+    return new NotTried("no existing test covers it").withRemedy(Remedy.Kind.GENERATE);
+  }
+
   /** All tests of the suite pass on a mutant. */
   record Survived(String text) implements OpenReason {}
 

@@ -24,6 +24,8 @@ public record Remedy(Kind kind, String input, String function) {
     ACCEPT,
     CALLEE,
     STATE,
+    /** Only the existing tests were measured. */
+    GENERATE,
     NONE
   }
 

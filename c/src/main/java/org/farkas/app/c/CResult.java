@@ -130,7 +130,7 @@ public final class CResult implements ResultLanguage {
                   + ", so that a test can call the function several times"
               : JUSTIFY;
       case LARGER_INPUT -> "a longer --budget; else " + JUSTIFY;
-      case GENERAL, TARGET, ACCEPT, CALLEE, STATE, NONE ->
+      case GENERAL, GENERATE, TARGET, ACCEPT, CALLEE, STATE, NONE ->
           ofFunction("--range X=LOW..HIGH or --length P=N", "'range' or 'length'")
               + " to limit loops and inputs, or a longer --budget";
     };

@@ -60,6 +60,9 @@ final class TargetMerge {
     String advice() {
       Remedy remedy =
           RecordJson.read(item.path("remedy"), Remedy.class).orElse(Remedy.of(Remedy.Kind.GENERAL));
+      if (remedy.kind() == Remedy.Kind.GENERATE) {
+        return "farkas generate --existing, to find a test or a proof";
+      }
       return OpenReason.Kind.labelled(item.path("reasonKind").asText())
           .map(kind -> unit.language().advice(kind, remedy))
           .orElse(ResultLanguage.JUSTIFY);

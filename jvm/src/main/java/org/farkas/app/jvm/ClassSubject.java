@@ -114,7 +114,7 @@ final class ClassSubject implements Subject, JobOptions {
           new DeadBranches(subject.unit(), user.warningOfFailures(unit.function(), Progress.NONE)),
           _ ->
               onlyMeasures()
-                  ? new OpenReason.NotTried("no existing test covers it")
+                  ? OpenReason.onlyMeasured()
                   : new OpenReason.NotTried("the stored suite is kept; --accept searches again")
                       .withRemedy(Remedy.Kind.ACCEPT),
           List.of());

@@ -114,7 +114,7 @@ final class ModuleVerdicts {
 
   private OpenReason unsearched(String function) {
     if (onlyMeasures) {
-      return new OpenReason.NotTried("no existing test covers it");
+      return OpenReason.onlyMeasured();
     }
     return module
         .engine
