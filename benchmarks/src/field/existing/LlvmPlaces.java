@@ -36,7 +36,8 @@ final class LlvmPlaces {
   private static final int SKIPPED = 2;
   private static final Pattern LABEL = Pattern.compile("(case|default)\\b");
   private static final Pattern SWITCH = Pattern.compile("\\bswitch[\\s\\\\]*\\(\\s*\\z");
-  private static final int SWITCH_CHARACTERS = 40;
+  private static final Pattern CASE = Pattern.compile("\\bcase\\s+\\z");
+  private static final int KEYWORD_CHARACTERS = 40;
 
   /** What an outcome is made by. */
   enum Origin {
@@ -141,9 +142,11 @@ final class LlvmPlaces {
     int start = file == 0 ? spelled : use(function, file);
     List<Boolean> taken =
         List.of(branch.path(TRUE_COUNT).asLong() > 0, branch.path(FALSE_COUNT).asLong() > 0);
+    // A macro after `case` may hold more labels. An implicit default is the operand of its switch.
     if (isLabel(spelling, spelled)
-        || isOperand(spelling, spelled)
-        || (isOperand(source, start) && isWholeMacro(branch, function))) {
+        || follows(CASE, source, start)
+        || follows(SWITCH, spelling, spelled)
+        || (follows(SWITCH, source, start) && isWholeMacro(branch, function))) {
       Place place = macros.site(Place.at(source, start, Place.Kind.LABEL));
       of(own, Origin.PROJECT).add(place, taken.subList(0, 1));
       of(own, Origin.OTHER_LABEL).add(place, taken.subList(1, 2));
@@ -158,11 +161,10 @@ final class LlvmPlaces {
     return LABEL.matcher(text.text()).region(offset, text.text().length()).lookingAt();
   }
 
-  /** The branch of an implicit {@code default} is the operand of its {@code switch}. */
-  private static boolean isOperand(SourceText text, int offset) {
-    return SWITCH
+  private static boolean follows(Pattern keyword, SourceText text, int offset) {
+    return keyword
         .matcher(text.text())
-        .region(Math.max(0, offset - SWITCH_CHARACTERS), offset)
+        .region(Math.max(0, offset - KEYWORD_CHARACTERS), offset)
         .find();
   }
 
