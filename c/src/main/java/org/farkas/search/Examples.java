@@ -20,6 +20,11 @@ public interface Examples {
    */
   Stream<InputVector> of(UnitTask task, Function<InputVector, NativeRun> probe);
 
+  /** Whether the examples may cover targets as they are. If not, they only start a solver. */
+  default boolean mayCover() {
+    return true;
+  }
+
   /** Inputs that combine the examples with a test that a search has found. */
   default Stream<InputVector> combinedWith(UnitTask task, InputVector test) {
     return Stream.empty();

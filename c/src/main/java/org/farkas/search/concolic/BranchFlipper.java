@@ -75,8 +75,13 @@ public final class BranchFlipper {
 
   /** Works on the latest test; returns whether that covered a target. */
   public boolean flipNext() {
+    return flipNext(task.budget());
+  }
+
+  /** The same within a part of the task's budget. */
+  public boolean flipNext(Budget within) {
     InputVector test = tests.removeLast();
-    Budget budget = task.budget().slice(TEST_MILLIS);
+    Budget budget = within.slice(TEST_MILLIS);
     Set<Integer> open = new HashSet<>();
     SequencedSet<Label> labels = OpenLabels.of(task.ledger());
     labels.forEach(label -> OpenLabels.decision(task.source(), label).ifPresent(open::add));
@@ -95,7 +100,7 @@ public final class BranchFlipper {
           }
         }
       }
-      gained |= stepsBack > 0 && flipEarlier(machine, path, task.budget().slice(TEST_MILLIS));
+      gained |= stepsBack > 0 && flipEarlier(machine, path, within.slice(TEST_MILLIS));
     }
     return gained;
   }

@@ -41,6 +41,9 @@ final class PathRecorder {
   private static final int MAX_STEPS = 2_000;
   private static final long MAX_INSTRUCTIONS = 400_000;
 
+  /** One lookup in a table can make hundreds of terms, so a checksum makes millions. */
+  private static final int MAX_NEW_TERMS = 100_000;
+
   /** Code that runs only because of a step: it ends at a block of the frame at a depth. */
   private record Region(int step, int depth, int endBlock) {
     boolean endsAt(List<CodePoint> stack) {
@@ -77,9 +80,11 @@ final class PathRecorder {
     Optional<PathEnd> end = Optional.empty();
     List<CodePoint> before = state.stack();
     boolean branched = false;
+    int termLimit = terms.size() + MAX_NEW_TERMS;
     while (end.isEmpty()
         && steps.size() < MAX_STEPS
         && state.instructions() < MAX_INSTRUCTIONS
+        && terms.size() < termLimit
         && !budget.exhausted()) {
       switch (machine.runToBlock(state)) {
         case StepResult.Forked forked -> branched = fork(state, forked.alternatives());

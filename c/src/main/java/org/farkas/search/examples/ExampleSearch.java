@@ -40,6 +40,7 @@ public final class ExampleSearch implements Search {
   private final ExampleGoals goals;
   private final BranchFlipper flipper;
   private final Deque<Examples> sources;
+  private final boolean mayCover;
 
   /** The numbers of the tests that come from examples, or were combined with them. */
   private final Set<Integer> handled = new HashSet<>();
@@ -55,14 +56,18 @@ public final class ExampleSearch implements Search {
     this.goals = new ExampleGoals(task.ledger());
     this.flipper = BranchFlipper.lookingBack(task, confirmer, statistics);
     this.sources = new ArrayDeque<>(task.known().examples());
+    this.mayCover = sources.stream().anyMatch(Examples::mayCover);
   }
 
-  /** Tries examples for at most half of the budget; returns the searches that do the rest. */
+  /**
+   * Tries examples for at most half of the budget; returns the searches that do the rest. Examples
+   * that only start a solver get a quarter, so that a short budget leaves the others their turn.
+   */
   public static List<Search> begin(
       UnitTask task, Confirmer confirmer, SolverStatistics statistics) {
     ExampleSearch search = new ExampleSearch(task, confirmer, statistics);
-    Budget half = task.budget().slice(task.budget().remainingMillis() / 2);
-    while (search.isNeeded() && !half.exhausted() && search.tryNext(half)) {}
+    Budget first = task.budget().slice(task.budget().remainingMillis() / (search.mayCover ? 2 : 4));
+    while (search.isNeeded() && !first.exhausted() && search.takeStep(first)) {}
     return List.of(
         search,
         LateSearch.after(AGAIN_AFTER_MILLIS, (_, _, _) -> search)
@@ -72,6 +77,12 @@ public final class ExampleSearch implements Search {
   @Override
   public boolean isCheap() {
     return true;
+  }
+
+  /** After {@link #begin}, the other searches have their first turns. */
+  @Override
+  public long joinsAfterMillis() {
+    return mayCover ? 0 : 1;
   }
 
   @Override
@@ -84,7 +95,7 @@ public final class ExampleSearch implements Search {
       Budget enough =
           task.budget()
               .slice(Math.max(budget.remainingMillis(), task.budget().remainingMillis() / 4));
-      if (!tryNext(enough) && !flipNext() && !combineNext()) {
+      if (!takeStep(enough) && !flipNext(enough) && !combineNext()) {
         break;
       }
     }
@@ -95,9 +106,16 @@ public final class ExampleSearch implements Search {
     return !task.known().examples().isEmpty() && !task.ledger().undecided().isEmpty();
   }
 
+  /** An example that covers nothing goes to the solver before the next one is tried. */
+  private boolean takeStep(Budget budget) {
+    return (!mayCover && flipNext(budget)) || tryNext(budget);
+  }
+
   private boolean tryNext(Budget budget) {
     while (!pending.hasNext() && !sources.isEmpty()) {
-      pending = sources.remove().of(task.with(budget), confirmer::probe).iterator();
+      Examples source = sources.remove();
+      pending =
+          source.of(source.mayCover() ? task.with(budget) : task, confirmer::probe).iterator();
     }
     if (!pending.hasNext() || (combinedTests > 0 && fruitless >= PATIENCE)) {
       return false;
@@ -111,12 +129,12 @@ public final class ExampleSearch implements Search {
     return true;
   }
 
-  private boolean flipNext() {
+  private boolean flipNext(Budget budget) {
     if (!flipper.hasTests()) {
       return false;
     }
     int before = confirmer.candidates().size();
-    if (flipper.flipNext()) {
+    if (flipper.flipNext(budget)) {
       for (Candidate test : testsFrom(before)) {
         flipper.add(test.inputs());
       }

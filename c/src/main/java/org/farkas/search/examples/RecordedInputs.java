@@ -1,6 +1,7 @@
 package org.farkas.search.examples;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,8 +12,10 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
+import org.farkas.base.Budget;
 import org.farkas.base.DebugLog;
 import org.farkas.criteria.Label;
+import org.farkas.exec.machine.ConcreteRun;
 import org.farkas.exec.machine.Machine;
 import org.farkas.exec.machine.MutantRuns;
 import org.farkas.expr.simplify.Simplifications;
@@ -43,8 +46,19 @@ public record RecordedInputs(String function, List<RecordedCall> calls) implemen
   /** Each round follows the recorded path beyond at least one more stub call. */
   private static final int MAX_STUB_ROUNDS = 8;
 
+  private static final long STUB_MILLIS = 100;
+
+  /** A call that needs a longer array makes slow queries, and a test that nobody can read. */
+  private static final int MAX_ELEMENTS = 1_100;
+
   /** An open decision gets so many calls. */
   private static final int MAX_CALLS_PER_LINE = 3;
+
+  /** The project's tests have covered what these calls cover. */
+  @Override
+  public boolean mayCover() {
+    return false;
+  }
 
   @Override
   public Stream<InputVector> of(UnitTask task, Function<InputVector, NativeRun> probe) {
@@ -69,7 +83,13 @@ public record RecordedInputs(String function, List<RecordedCall> calls) implemen
     Map<Integer, Integer> tries = new HashMap<>();
     return Stream.generate(() -> takeNearest(task, left, tries))
         .takeWhile(Optional::isPresent)
-        .map(call -> inputs(task, unit, machine, call.orElseThrow()));
+        .map(call -> inputs(task, unit, machine, call.orElseThrow()))
+        .filter(RecordedInputs::hasShortArrays);
+  }
+
+  private static boolean hasShortArrays(InputVector inputs) {
+    return inputs.layout().objects().stream()
+        .noneMatch(each -> each.guessedCount() && each.count() > MAX_ELEMENTS);
   }
 
   /** Of equally near calls, the first is the smallest. */
@@ -108,45 +128,47 @@ public record RecordedInputs(String function, List<RecordedCall> calls) implemen
     return lines;
   }
 
-  private static InputVector inputs(
-      UnitTask task, RecordedVector.Unit unit, Machine machine, RecordedCall call) {
-    MutantRuns runs = new MutantRuns(machine);
-    RecordedVector vector = new RecordedVector(unit, call, false);
-    InputVector inputs = withResults(task, vector.inputs(), call);
-    MutantRuns.Original run = run(task, runs, inputs);
-    if (!RunComparison.isClean(run.run().result().end())) {
-      RecordedVector joined = new RecordedVector(unit, call, true);
-      if (!joined.inputs().values().equals(vector.inputs().values())) {
-        InputVector other = withResults(task, joined.inputs(), call);
-        MutantRuns.Original again = run(task, runs, other);
-        if (again.run().result().instructions() > run.run().result().instructions()) {
-          vector = joined;
-          inputs = other;
-          run = again;
-        }
-      }
+  /** One reading of a recording, with its stub calls and its run. */
+  private record Attempt(RecordedVector vector, InputVector inputs, MutantRuns.Original run) {
+    ConcreteRun result() {
+      return run.run().result();
     }
-    DebugLog.log(
-        "a recorded call of %s with %d objects ends: %s",
-        task.function().name(), inputs.objectCount(), run.run().result().end());
-    return vector.trimmed(inputs, run.accessed());
   }
 
-  private static MutantRuns.Original run(UnitTask task, MutantRuns runs, InputVector inputs) {
-    MutantRuns.Original run = runs.original(inputs, MAX_INSTRUCTIONS);
-    task.budget().spend(run.run().result().instructions() * Effort.CONCRETE_INSTRUCTION_NANOS);
-    return run;
+  private static InputVector inputs(
+      UnitTask task, RecordedVector.Unit unit, Machine machine, RecordedCall call) {
+    Attempt best = attempt(task, machine, new RecordedVector(unit, call, false), call);
+    if (!RunComparison.isClean(best.result().end())) {
+      Attempt other = attempt(task, machine, new RecordedVector(unit, call, true), call);
+      best = other.result().instructions() > best.result().instructions() ? other : best;
+    }
+    DebugLog.log("a recorded call of %s ends: %s", task.function().name(), best.result().end());
+    return best.vector().trimmed(best.inputs(), best.run().accessed());
+  }
+
+  private static Attempt attempt(
+      UnitTask task, Machine machine, RecordedVector vector, RecordedCall call) {
+    Attempt plain = run(task, machine, vector, vector.inputs());
+    return Collections.disjoint(plain.result().stubCalls().keySet(), call.results().keySet())
+        ? plain
+        : run(task, machine, vector, withResults(task, vector.inputs(), call));
+  }
+
+  private static Attempt run(
+      UnitTask task, Machine machine, RecordedVector vector, InputVector inputs) {
+    Attempt attempt =
+        new Attempt(vector, inputs, new MutantRuns(machine).original(inputs, MAX_INSTRUCTIONS));
+    task.budget().spend(attempt.result().instructions() * Effort.CONCRETE_INSTRUCTION_NANOS);
+    return attempt;
   }
 
   /** A symbolic run makes the objects of the stub calls, so that a solver can later change them. */
   private static InputVector withResults(UnitTask task, InputVector inputs, RecordedCall call) {
-    if (call.results().isEmpty()) {
-      return inputs;
-    }
     InputVector planned = inputs;
     try (ConcolicMachine machine =
         new ConcolicMachine(task, inputs.layout(), true, new SolverStatistics())) {
-      for (int round = 0; round < MAX_STUB_ROUNDS && !task.budget().exhausted(); round++) {
+      Budget budget = task.budget().slice(STUB_MILLIS);
+      for (int round = 0; round < MAX_STUB_ROUNDS && !budget.exhausted(); round++) {
         InputVector made = machine.run(planned, task.budget()).inputs();
         planned = RecordedResults.filled(made, call);
         if (planned.values().equals(made.values())) {

@@ -250,7 +250,7 @@ final class FunctionSearch implements SearchPasses.Unit {
     List<InputVector> known = sequences ? before.asStrategyResult().inputs().toList() : List.of();
     List<RecordedCall> calls =
         module.options.recorded().of(module.engine.source().function(name).orElseThrow());
-    if (!calls.isEmpty()) {
+    if (!calls.isEmpty() && !sequences) {
       task = task.withExamples(new RecordedInputs(name, calls));
     }
     StrategyResult found =
