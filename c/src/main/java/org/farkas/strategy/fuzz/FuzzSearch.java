@@ -116,9 +116,10 @@ public final class FuzzSearch implements Search {
     if (task.ledger().undecided().size() >= VERY_MANY_TARGETS || linksMuchCode) {
       return -LEAD_MILLIS;
     }
-    return isLarge() || (sharesBuild && task.ledger().undecided().size() >= SEVERAL_TARGETS)
-        ? 0
-        : JOINS_AFTER_MILLIS;
+    boolean promising =
+        task.ledger().undecided().size() >= SEVERAL_TARGETS
+            || !confirmer.startingPoints().isEmpty();
+    return isLarge() || (sharesBuild && promising) ? 0 : JOINS_AFTER_MILLIS;
   }
 
   /** Its preparation is one compilation, whatever the size of the unit's formulas. */
