@@ -42,6 +42,18 @@ class FillingTheGapTest extends OwnTestsFixture {
   }
 
   @Test
+  void withoutAGapTheSuitesOfABuildAreEmptyAndPass() throws Exception {
+    project("both(1, 1); both(0, 0); both(1, 0); dead(1); done();");
+    String out = root().resolve("generated").toString();
+    assertThat(run("generate", "--existing", "--out", out)).as(said()).isZero();
+    assertThat(new ProcessBuilder("make", "-sC", out + "/tests", "test").start().waitFor())
+        .isZero();
+
+    String command = "test -f generated/tests/CMakeLists.txt && make test";
+    assertThat(run("measure", "--run", command)).as(said()).isZero();
+  }
+
+  @Test
   void oneGeneratedTestCompletesAPair() throws IOException {
     project("both(1, 1); both(0, 0); dead(1); done();");
 

@@ -111,6 +111,31 @@ class MeasureTest extends OwnTestsFixture {
   }
 
   @Test
+  void theFlagsOfTheTestsApplyUnlessADatabaseHasOthers() throws IOException {
+    signProject();
+    write(
+        "sign.c",
+        """
+        #if __STDC_VERSION__
+        #define SMALL(x) (x < 0)
+        #else
+        #define SMALL(x) (x > -9 && x < 0)
+        #endif
+        int sign(int x) { return SMALL(x) ? -1 : 1; }
+        """);
+    write("CMakeLists.txt", "project(sign C)\nadd_library(sign sign.c)\n");
+    write("Makefile", "test:\n\tcc -std=c89 -o test_sign sign.c tests/*.c && ./test_sign -1 -1\n");
+
+    assertThat(run("measure")).as(said()).isZero();
+    assertThat(gaps()).hasSize(2).allMatch(gap -> gap.endsWith(" false"));
+
+    write("compile_commands.json", "[{\"file\": \"sign.c\", \"command\": \"cc -c sign.c\"}]");
+    assertThat(run("measure")).as(said()).isZero();
+    assertThat(said()).contains("other conditions, so they earn no coverage there: sign.c:6:");
+    assertThat(project().at("/targets/covered").asInt()).isOne();
+  }
+
+  @Test
   void aFailingProgramEarnsNoCoverageEvenIfTheCommandHidesIt() throws IOException {
     signProject();
 

@@ -345,9 +345,11 @@ public final class CProject implements Project, AutoCloseable {
       return ExitStatus.DECIDED;
     }
     List<SuiteBuild> builds = modules.stream().flatMap(each -> each.build().stream()).toList();
+    boolean needed =
+        measurement.isEmpty() || report.totals().open() + report.totals().notInSuite() > 0;
     return write(
         List.of(
-            text(Makefile.FILE_NAME, Makefile.of(builds)),
+            text(Makefile.FILE_NAME, Makefile.of(builds, needed)),
             text(CMakeLists.FILE_NAME, CMakeLists.of(builds))));
   }
 

@@ -21,6 +21,7 @@ import org.farkas.base.Category;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.json.RecordJson;
 import org.farkas.job.ExitStatus;
+import org.farkas.job.Suggestions;
 import org.farkas.job.UserInterface;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.output.OutputFolder;
@@ -167,6 +168,19 @@ public record ModuleTask(
         given.withSource(program.request(layout.root(), given), engine.source());
     new ContractCheck(engine.source(), options.general(), options.sections()).check(functions);
     engine.projectNotes().forEach(user::note);
+    List<String> others =
+        options.existing().stream()
+            .flatMap(each -> each.builtDifferently(engine.source()).stream())
+            .filter(each -> functions.contains(each.function()))
+            .map(each -> layout.portable(each.where()).toString())
+            .distinct()
+            .toList();
+    if (!others.isEmpty()) {
+      user.note(
+          "warning: the tests are built with flags that give these decisions other conditions, so"
+              + " they earn no coverage there: "
+              + Suggestions.listing(others));
+    }
     SetupCheck.problem(
             engine.source(), given.general().source().entries().preparations(), functions)
         .ifPresent(

@@ -28,7 +28,7 @@ import org.jspecify.annotations.NullMarked;
 /**
  * A project after its own tests have been measured.
  *
- * @param sources with the flags of the tests' build, where they were only guessed before
+ * @param sources with the flags of the tests' build, unless the user has a database
  * @param modules the chosen sources, and then the {@link HeaderHosts}
  */
 @NullMarked

@@ -32,9 +32,13 @@ public final class TreeCopy {
   private static final Set<String> OF_CMAKE =
       Set.of("CMakeFiles", "CMakeCache.txt", "Makefile", "build.ninja", "CTestTestfile.cmake");
 
+  /** A build may take in generated suites through this file, which is empty in the copy. */
+  private static final String SUITES = "tests/CMakeLists.txt";
+
   private final Path root;
   private final Set<Path> skipped;
   private final List<Path> entries = new ArrayList<>();
+  private final List<Path> suites = new ArrayList<>();
   private long bytes;
 
   private TreeCopy(Path root, Set<Path> skipped) {
@@ -55,6 +59,10 @@ public final class TreeCopy {
       for (Path each : tree.entries) {
         tree.copy(each, to.resolve(root.relativize(each)));
       }
+      for (Path each : tree.suites) {
+        Files.createDirectories(to.resolve(each).resolveSibling(""));
+        Files.writeString(to.resolve(each), "");
+      }
     } catch (IOException e) {
       throw FullDisk.caused(e, to)
           ? FullDisk.failure(to, FullDisk.SCRATCH_ADVICE, e)
@@ -68,6 +76,9 @@ public final class TreeCopy {
     try (DirectoryStream<Path> all = Files.newDirectoryStream(folder)) {
       for (Path each : all) {
         String name = String.valueOf(each.getFileName());
+        if (Files.exists(each.resolve(Manifest.FILE_NAME)) && Files.exists(each.resolve(SUITES))) {
+          suites.add(root.relativize(each.resolve(SUITES)));
+        }
         if (!HISTORIES.contains(name)
             && !skipped.contains(each)
             && !(configured && OF_CMAKE.contains(name))) {

@@ -3,6 +3,7 @@ package org.farkas.job.existing;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -149,6 +151,26 @@ public final class Measurement {
       }
     }
     return named(rows, labels);
+  }
+
+  /** The decisions of a model that the tests ran only in a form with other conditions. */
+  public List<Decision> builtDifferently(DecisionModel model) {
+    SiteNames names = SiteNames.of(model, file -> name(file, root));
+    Set<SiteNames.Site> own = new HashSet<>(names.decisions());
+    own.addAll(names.switches());
+    return model.decisions().stream()
+        .filter(Decision::counts)
+        .filter(
+            decision -> {
+              SiteNames.Site site = names.decisions().get(decision.id());
+              MeasuredFile file = files.get(site.file());
+              String place = site.withoutHash();
+              return file != null
+                  && outcomes(site).isEmpty()
+                  && file.sites().subMap(place, place + Character.MAX_VALUE).keySet().stream()
+                      .anyMatch(name -> !own.contains(new SiteNames.Site(site.file(), name)));
+            })
+        .toList();
   }
 
   private Map<String, BitSet> outcomes(SiteNames.Site site) {

@@ -31,7 +31,12 @@ record SiteNames(List<Site> decisions, List<Site> switches) {
   private static final int HASH_DIGITS = 10;
 
   /** A decision or switch; the file is named from the project's root. */
-  record Site(String file, String name) {}
+  record Site(String file, String name) {
+    /** The start of the name: the place and the kind. */
+    String withoutHash() {
+      return name.substring(0, name.indexOf(' ', name.indexOf(' ') + 1) + 1);
+    }
+  }
 
   /** Names all sites. The function gives the name of a file from the project's root. */
   static SiteNames of(DecisionModel model, UnaryOperator<String> fileName) {

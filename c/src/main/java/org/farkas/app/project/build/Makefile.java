@@ -38,7 +38,7 @@ public final class Makefile {
       all: $(PROGRAMS)
 
       test: all
-      \t@test -n "$(PROGRAMS)" || { echo "there are no suites: see the errors of farkas generate"; exit 1; }
+      \t@test -n "$(PROGRAMS)" || { NO_SUITES; }
       \t@failed=; for program in $(PROGRAMS); do \\
       \t    echo "== $$program"; ./$$program || failed="$$failed $$program"; \\
       \tdone; \\
@@ -68,7 +68,12 @@ public final class Makefile {
         .formatted(checksums);
   }
 
-  public static String of(List<SuiteBuild> suites) {
+  /** The text; {@code needed} is false if existing tests leave nothing for a suite to cover. */
+  public static String of(List<SuiteBuild> suites, boolean needed) {
+    String none =
+        needed
+            ? "echo \"there are no suites: see the errors of farkas generate\"; exit 1"
+            : "echo \"no suite is needed besides the existing tests\"";
     Optional<String> unity =
         suites.stream()
             .filter(SuiteBuild::needsUnity)
@@ -85,7 +90,7 @@ public final class Makefile {
     StringBuilder out = new StringBuilder(HEAD).append(unityLines);
     out.append(suites.stream().anyMatch(Makefile::isOfCpp) ? FILL : "").append("PROGRAMS =");
     suites.forEach(suite -> out.append(' ').append(suite.program()));
-    out.append('\n').append(RULES);
+    out.append('\n').append(RULES.replace("NO_SUITES", none));
     String checksums =
         suites.stream()
             .flatMap(suite -> suite.checksums().stream())

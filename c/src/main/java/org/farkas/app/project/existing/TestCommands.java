@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.DiagnosticException;
+import org.farkas.base.ProjectFiles;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -29,6 +30,9 @@ record TestCommands(List<String> build, String test) {
               + "((?!\\w*(?:WITHOUT|DISABLE|SKIP|NO_|FUZZ|PERF|SYSTEM|EXTERNAL|INSTALL))"
               + "(?:\\w+_)?(?:BUILD_?|ENABLE_?)?(?:UNIT_?)?TEST(?:S|ING)?)\\s");
 
+  private static final Pattern ENABLES_TESTS =
+      Pattern.compile("(?im)^\\s*(enable_testing\\s*\\(|include\\s*\\(\\s*CTest\\b)");
+
   private static final Pattern CHECK_RULE =
       Pattern.compile("(?m)^(?![#.\\t])(?:[^:=\\n]*\\s)?check(?:\\s[^:=\\n]*)?:(?!=)");
 
@@ -36,7 +40,11 @@ record TestCommands(List<String> build, String test) {
   static TestCommands usual(Path folder) {
     Predicate<String> has = name -> Files.isRegularFile(folder.resolve(name));
     int jobs = Runtime.getRuntime().availableProcessors();
-    if (has.test("CMakeLists.txt")) {
+    Optional<String> makefile =
+        Stream.of("GNUmakefile", "makefile", "Makefile").filter(has).findFirst();
+    boolean others =
+        makefile.isPresent() || Stream.of("meson.build", "configure", "configure.ac").anyMatch(has);
+    if (has.test("CMakeLists.txt") && (!others || usesCtest(folder))) {
       return new TestCommands(
           List.of(
               "cmake -S . -B " + FOLDER + testOptions(text(folder.resolve("CMakeLists.txt"))),
@@ -48,8 +56,6 @@ record TestCommands(List<String> build, String test) {
           List.of("meson setup " + FOLDER, "meson compile -C " + FOLDER),
           "meson test --print-errorlogs -C " + FOLDER);
     }
-    Optional<String> makefile =
-        Stream.of("GNUmakefile", "makefile", "Makefile").filter(has).findFirst();
     if (has.test("configure.ac") || (has.test("configure") && makefile.isEmpty())) {
       List<String> steps = List.of("autoreconf -i", "./configure", "make -j " + jobs);
       int first = makefile.isPresent() ? 2 : has.test("configure") ? 1 : 0;
@@ -58,6 +64,13 @@ record TestCommands(List<String> build, String test) {
     String rules = text(folder.resolve(makefile.orElseThrow(TestCommands::unknown)));
     return new TestCommands(
         List.of(), CHECK_RULE.matcher(rules).find() ? "make -k check" : "make -k test");
+  }
+
+  /** Many projects have CMake only for their users, and test with another build system. */
+  private static boolean usesCtest(Path folder) {
+    return Stream.of("/CMakeLists.txt", ".cmake")
+        .flatMap(ending -> ProjectFiles.below(folder, ending).stream())
+        .anyMatch(file -> ENABLES_TESTS.matcher(text(file)).find());
   }
 
   private static DiagnosticException unknown() {

@@ -71,7 +71,8 @@ public final class ModuleRun {
     if (options.onlyMeasures()) {
       return;
     }
-    for (String name : module.functions.stream().filter(module::isCallable).toList()) {
+    for (String name :
+        module.functions.stream().filter(module::isCallable).filter(module::hasWork).toList()) {
       searches.put(
           name,
           new FunctionSearch(
@@ -104,8 +105,9 @@ public final class ModuleRun {
    * @param weight its share of a total budget
    */
   public Optional<Result> run(long weight) {
-    if (options.onlyMeasures()) {
-      return Optional.of(result(suite(), false));
+    if (searches.isEmpty() && module.options.existing().isPresent()) {
+      time.take(weight, 0);
+      return Optional.of(result(suite(), true));
     }
     List<FunctionSearch> all = List.copyOf(searches.values());
     time.forEach(List.of(module.engine), ClangEngine::prepare);
@@ -234,10 +236,10 @@ public final class ModuleRun {
 
   /** A helper that is proved infeasible from its callers depends on them. */
   private boolean reused(String function) {
-    if (options.onlyMeasures()) {
+    if (searches.isEmpty() && module.options.existing().isPresent()) {
       return false;
     }
-    if (!module.isCallable(function)) {
+    if (!searches.containsKey(function)) {
       Set<String> callers = module.helpers.callers(function);
       return searches.values().stream()
           .filter(

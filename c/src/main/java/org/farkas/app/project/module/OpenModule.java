@@ -1,5 +1,6 @@
 package org.farkas.app.project.module;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -101,6 +102,13 @@ public final class OpenModule {
   /** Whether a function has a search of its own; in C++, only its callers may be able to run it. */
   boolean isCallable(String function) {
     return engine.source().function(function).orElseThrow().callable();
+  }
+
+  /** Whether a function has targets that existing tests leave, or results of an earlier run. */
+  boolean hasWork(String function) {
+    return existing.isEmpty()
+        || !ledger(scopeOf(function)).targets().isEmpty()
+        || Files.exists(layout.resolve(ProjectLayout.function(name, function)));
   }
 
   /** Whether a second native build pays for the module as a whole. In C++ it takes too long. */

@@ -100,12 +100,9 @@ public record ProjectSources(Path root, List<ModuleSource> files) {
     return file.toString().matches("(?s).*\\.(?i:c|cc|cpp|cxx|c\\+\\+)");
   }
 
-  /** Whether a database or CMake gives the flags of the files, so that none are guessed. */
+  /** Whether the user's own compilation database gives the flags of the files. */
   public static boolean statesFlags(Path given) {
-    return isDatabase(given)
-        || (Files.isDirectory(given)
-            && (database(given).isPresent()
-                || Files.exists(given.resolve(CMakeProject.FILE_NAME))));
+    return isDatabase(given) || (Files.isDirectory(given) && database(given).isPresent());
   }
 
   public static boolean isDatabase(Path given) {

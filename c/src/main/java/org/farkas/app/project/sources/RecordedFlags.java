@@ -14,7 +14,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * The flags with which the build of the project's tests has compiled its files, in a copy of the
- * project. They replace guessed flags.
+ * project. They replace those that Farkas would choose itself.
  */
 @NullMarked
 public final class RecordedFlags {
@@ -44,18 +44,26 @@ public final class RecordedFlags {
     flags.forEach(
         (file, own) -> {
           List<String> all = new ArrayList<>();
-          own.forEach(flag -> all.add(flag.replace(copy.toString(), home.toString())));
+          own.forEach(flag -> all.add(moved(flag, copy, kept)));
           Stream<Path> searched =
               new ModuleSource("", file, own)
                   .joinedFlags("-I").stream().map(flag -> Path.of(flag.substring(2)).normalize());
           Stream.concat(Stream.of(copy.resolve(file).resolveSibling("")), searched)
               .filter(folder -> folder.startsWith(copy))
               .map(folder -> kept.resolve(copy.relativize(folder)))
-              .filter(Files::isDirectory)
+              .filter(folder -> Files.isDirectory(folder) && !all.contains("-I" + folder))
               .distinct()
               .forEach(folder -> all.add("-I" + folder));
           byFile.putIfAbsent(home.resolve(file), all);
         });
+  }
+
+  /** A path into the copy becomes the project's, or the kept one if only the build has made it. */
+  private String moved(String flag, Path copy, Path kept) {
+    int at = flag.indexOf(copy + "/");
+    String path = at < 0 ? "" : flag.substring(at + copy.toString().length() + 1);
+    boolean generated = !Files.exists(home.resolve(path)) && Files.exists(kept.resolve(path));
+    return flag.replace(copy.toString(), (generated ? kept : home).toString());
   }
 
   /** The flags of a file, with absolute paths; empty if it was not compiled. */
