@@ -50,6 +50,12 @@ public final class Comparisons implements ValueChecks {
   /** So many equal elements in a row are compared in a loop. */
   private static final long LOOP_ELEMENTS = 6;
 
+  /** The same for bytes without a type, which otherwise stand in a literal. */
+  private static final int LOOP_BYTES = 512;
+
+  private static final CType BYTE =
+      new CType.Int("unsigned char", 8, false, CType.IntKind.OTHER, 1);
+
   /** So many bytes stand on one line in hexadecimal. */
   private static final int LINE_BYTES = 16;
 
@@ -301,6 +307,28 @@ public final class Comparisons implements ValueChecks {
   }
 
   void bytes(String address, int from, int to) {
+    Lvalue all = new Lvalue("((const unsigned char *)(" + address + "))", from);
+    int done = from;
+    for (int start = from, end = from; start < to; start = end) {
+      while (end < to && value.byteAt(end) == value.byteAt(start)) {
+        end++;
+      }
+      if (end - start >= LOOP_BYTES) {
+        if (done < start) {
+          literalBytes(all.text() + " + " + (done - from), done, start);
+        }
+        loop(BYTE, start - from, end - from, start, all);
+        done = end;
+      }
+    }
+    if (done == from) {
+      literalBytes(address, from, to);
+    } else if (done < to) {
+      literalBytes(all.text() + " + " + (done - from), done, to);
+    }
+  }
+
+  private void literalBytes(String address, int from, int to) {
     byte[] expected = Arrays.copyOfRange(value.bytes(), from, to);
     boolean text = isText(expected);
     List<String> pieces = text ? CharacterText.strings(expected) : new ArrayList<>();
