@@ -1,5 +1,5 @@
 /* The team's own tests, one for each requirement. The argument names the test. */
-#include "charger.h"
+#include "../src/charger.h"
 
 #include <string.h>
 
