@@ -23,8 +23,8 @@ class MessageOptionsTest {
   /** Texts that run another program, or give advice about one. */
   private static final Pattern OTHER_PROGRAMS =
       Pattern.compile(
-          "pkg-config|ctest |sha256sum|--gtest_|compile it with --release|--driver-mode|--"
-              + " --target=");
+          "pkg-config|ctest |cmake --build|meson test --|sha256sum|--gtest_|compile it with"
+              + " --release|--driver-mode|-- --target=");
 
   /** The string constants with several words, and the templates of the report. */
   private static final List<String> TEXTS = new ArrayList<>();

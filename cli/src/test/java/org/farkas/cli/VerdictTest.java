@@ -46,7 +46,8 @@ class VerdictTest extends CommandLineFixture {
                 int g, h;
                 int pointed(void) { static int *p = &g; if (p == &g) { p = &h; return 1; } return 0; }
                 """))
-        .containsExactly("counted: c == 3 false open", "pointed: p == &g false open");
+        .as("a second call covers the targets of the static locals")
+        .isEmpty();
   }
 
   @Test

@@ -103,8 +103,7 @@ class WrittenArgumentsTest extends CommandLineFixture {
             "behind: m.packet true open",
             "behind: m.kind > 3 && m.kind < 2 true infeasible",
             "both: n == 4 true open",
-            "both: n[0] == 5 true open",
-            "whole: n[0] == 5 true open");
+            "both: n[0] == 5 true open");
     assertThat(farkas("certify", results().resolve("behind").toString())).as(said()).isZero();
   }
 
