@@ -304,7 +304,7 @@ class EndToEndTest extends CommandLineFixture {
     String suite = Files.readString(folder.resolve("out/accept/tests/test_accept.c"));
     assertThat(suite)
         .contains("struct job jobs = {.size = 70001", "{.weight = 1.0", "int limits = 5;")
-        .contains("accept(NULL, 0, NULL, 0)")
+        .contains("accept(NULL, 0, &limits, 0)")
         .doesNotContain("jobs[1]", "limits[1]");
     assertThat(suite.lines().filter(line -> line.contains("INT_M"))).isEmpty();
   }

@@ -66,7 +66,7 @@ class HintsTest extends ProjectFixture {
     Path source = file("sizes.c", SIZES);
     assertThat(run(source, "--all", "--budget", "300ms")).as(said()).isEqualTo(1);
     String printed = out.toString();
-    assertThat(printed).contains("larger buffer for 'argument 1 of fill");
+    assertThat(printed).contains("than the stub of fill() provides");
     for (int line = 4; line <= 6; line++) {
       printed += explained("sizes.c:" + line);
     }

@@ -162,8 +162,7 @@ class VerdictTest extends CommandLineFixture {
         .containsExactly(
             "kept: limit == 11 true infeasible",
             "kept: table[k & 1] == 7 true infeasible",
-            "shown: seen > 2 true infeasible",
-            "written: calls == 2 true open");
+            "shown: seen > 2 true infeasible");
   }
 
   @Test

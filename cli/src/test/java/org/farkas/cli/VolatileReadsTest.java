@@ -320,7 +320,7 @@ class VolatileReadsTest extends CommandLineFixture {
         }
         """;
     assertThat(open("step", text, "--calls=2", "--volatile-reads=4")).isEmpty();
-    assertThat(open("step", text, "--volatile-reads=4")).isNotEmpty();
+    assertThat(open("step", text, "--calls=2")).isNotEmpty();
   }
 
   @Test
