@@ -44,11 +44,44 @@ static unsigned heap_size(struct block *block) {
   return plausible ? size - word : 0;
 }
 
+/* The pages that the current snapshot has read. Most blocks share theirs with others, and a system
+ * call for each block would take most of the time of a short test. */
+enum { max_pages = 12 };
+static char pages[max_pages][page_bytes];
+static unsigned long page_addresses[max_pages];
+static unsigned pages_read;
+
+/* Returns a copy of the page, or 0 if it is not readable. */
+static const char *page_at(unsigned long address) {
+  for (unsigned i = 0; i < pages_read && i < max_pages; i++)
+    if (page_addresses[i] == address) return pages[i];
+  unsigned next = pages_read % max_pages;
+  if (!read_memory(pages[next], address, page_bytes)) return 0;
+  pages_read++;
+  page_addresses[next] = address;
+  return pages[next];
+}
+
+/* Copies memory as far as it is readable. Returns the number of bytes. */
+static unsigned long copy_readable(void *to, unsigned long address, unsigned long size) {
+  unsigned long done = 0;
+  while (done < size) {
+    unsigned long offset = (address + done) % page_bytes, part = page_bytes - offset;
+    const char *from = page_at(address + done - offset);
+    if (!from) break;
+    from += offset;
+    part = part < size - done ? part : size - done;
+    done += part;
+    __asm__ volatile("rep movsb" : "+D"(to), "+S"(from), "+c"(part) : : "memory");
+  }
+  return done;
+}
+
 static void read_block(struct block *block, unsigned long size, const char *limit) {
   unsigned long room = limit - bytes_of(block);
   size = size < max_block_bytes ? size : max_block_bytes;
   size = block->lead + (size < room ? size : room);
-  size = read_memory(block + 1, block->address - block->lead, size);
+  size = copy_readable(block + 1, block->address - block->lead, size);
   block->size = size > block->lead ? size - block->lead : 0;
 }
 
@@ -94,6 +127,7 @@ static void follow_pointers(struct capture *capture, struct block *block) {
 static unsigned take_snapshot(struct snapshot *snapshot, unsigned room, int blocks,
                               const unsigned *types, unsigned list, const void **roots) {
   struct capture capture;
+  pages_read = 0;
   capture.types = types;
   capture.start = capture.end = (char *)(snapshot + 1);
   capture.limit = (char *)snapshot + room;
