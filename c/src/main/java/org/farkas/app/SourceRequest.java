@@ -44,6 +44,7 @@ public record SourceRequest(
     return other.equals(
             new SourceRequest(
                 file, others, clangFlags, marks, other.entries, wrap, allowUncontained))
+        && entries.cpp().equals(other.entries.cpp())
         && entries.further().equals(other.entries.further())
         && entries.volatileReads() == other.entries.volatileReads()
         && marks.kinds().stream().noneMatch(Decision.Kind::dataFlow);
@@ -52,6 +53,11 @@ public record SourceRequest(
   /** Returns the same request for other files. */
   public SourceRequest withFiles(Path tested, List<Path> linked) {
     return new SourceRequest(tested, linked, clangFlags, marks, entries, wrap, allowUncontained);
+  }
+
+  /** Returns the same request with other entries. */
+  public SourceRequest withEntries(EntryRequest others) {
+    return new SourceRequest(file, this.others, clangFlags, marks, others, wrap, allowUncontained);
   }
 
   /** Returns the same request with other compiler flags. */

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.farkas.model.Decision;
+import org.farkas.source.CppOptions;
 import org.farkas.source.FurtherArguments;
 import org.farkas.testcase.ShapeOptions;
 
@@ -27,6 +28,7 @@ import org.farkas.testcase.ShapeOptions;
  *     function that is named so
  * @param foundWithZ3 whether Z3 refuted something in the search, so that it is no second opinion
  * @param probed the functions to whose reach data-flow probes were limited; empty for no limit
+ * @param cpp what decides the entries of a C++ file
  */
 public record CertificateBasis(
     String version,
@@ -44,7 +46,8 @@ public record CertificateBasis(
     FurtherArguments further,
     int volatileReads,
     boolean foundWithZ3,
-    Set<String> probed) {
+    Set<String> probed,
+    CppOptions cpp) {
   public CertificateBasis {
     others = List.copyOf(others);
     flags = List.copyOf(flags);

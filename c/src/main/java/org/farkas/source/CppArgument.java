@@ -134,6 +134,11 @@ public sealed interface CppArgument {
     }
   }
 
+  /** The arguments from which it may be built, other than those of an object's calls. */
+  default List<CppArgument> parts() {
+    return this instanceof Elements list ? list.elements() : List.of();
+  }
+
   /** The objects that it may build, each after those that it needs. */
   default Stream<Instance> instances() {
     return switch (this) {

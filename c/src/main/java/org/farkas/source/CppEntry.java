@@ -4,6 +4,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.farkas.base.ContentHash;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -110,6 +111,14 @@ public record CppEntry(
     more.add(call);
     return new CppEntry(
         unit, result, earlier, exceptions, Set.copyOf(more), idle, procedures, effects);
+  }
+
+  /**
+   * A hash of what its parameters and results mean. Results store it, so the records of a {@link
+   * CppOptions#firstEdition} entry must keep their text.
+   */
+  public String planHash() {
+    return new ContentHash().add(unit.toString()).add(result.toString()).toString();
   }
 
   /** The objects that it may build, each after those that it needs. */

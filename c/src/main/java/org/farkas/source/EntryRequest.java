@@ -21,7 +21,8 @@ public record EntryRequest(
     FurtherArguments further,
     int volatileReads,
     Preparations preparations,
-    StubSummaries stubs) {
+    StubSummaries stubs,
+    CppOptions cpp) {
   /** One direct call of any function. */
   public static final EntryRequest DIRECT = direct(0);
 
@@ -38,12 +39,25 @@ public record EntryRequest(
       FurtherArguments further,
       int volatileReads,
       Preparations preparations) {
-    this(units, calls, preconditions, further, volatileReads, preparations, StubSummaries.NONE);
+    this(
+        units,
+        calls,
+        preconditions,
+        further,
+        volatileReads,
+        preparations,
+        StubSummaries.NONE,
+        CppOptions.DEFAULT);
   }
 
   public EntryRequest with(StubSummaries others) {
     return new EntryRequest(
-        units, calls, preconditions, further, volatileReads, preparations, others);
+        units, calls, preconditions, further, volatileReads, preparations, others, cpp);
+  }
+
+  public EntryRequest with(CppOptions others) {
+    return new EntryRequest(
+        units, calls, preconditions, further, volatileReads, preparations, stubs, others);
   }
 
   /** One call of any function, with values for so many reads of volatile objects. */
@@ -54,16 +68,24 @@ public record EntryRequest(
 
   public EntryRequest with(CallCounts others) {
     return new EntryRequest(
-        units, others, preconditions, further, volatileReads, preparations, stubs);
+        units, others, preconditions, further, volatileReads, preparations, stubs, cpp);
   }
 
   public EntryRequest with(Preparations others) {
-    return new EntryRequest(units, calls, preconditions, further, volatileReads, others, stubs);
+    return new EntryRequest(
+        units, calls, preconditions, further, volatileReads, others, stubs, cpp);
   }
 
   /** The same for every function of a file, with {@linkplain CallCounts#automatic repetition}. */
   public EntryRequest ofModule() {
     return new EntryRequest(
-        Set.of(), calls.automatic(), preconditions, further, volatileReads, preparations, stubs);
+        Set.of(),
+        calls.automatic(),
+        preconditions,
+        further,
+        volatileReads,
+        preparations,
+        stubs,
+        cpp);
   }
 }

@@ -3,9 +3,8 @@ package org.farkas.source;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The parts of an instrumented C++ text that its hashes leave out. Stored certificates hold a hash
- * of the text with Farkas's own run-time code, so any code that released versions did not add must
- * be marked in one of these ways. Such code must follow from the rest of the text.
+ * The parts of an instrumented C++ text that its hashes leave out: Farkas's run-time code, stubs
+ * and entries. They follow from the rest of the text and from the {@link CppOptions}.
  */
 @NullMarked
 public final class UnhashedText {

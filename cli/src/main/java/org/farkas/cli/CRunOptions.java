@@ -30,6 +30,7 @@ import org.farkas.job.options.Options;
 import org.farkas.job.options.Settings;
 import org.farkas.model.Decision;
 import org.farkas.source.CallCounts;
+import org.farkas.source.CppOptions;
 import org.farkas.source.EntryRequest;
 import org.farkas.source.FurtherArguments;
 import org.farkas.source.MarkRequest;
@@ -120,6 +121,11 @@ record CRunOptions(
     };
   }
 
+  private static CppOptions cpp(Settings settings) {
+    return new CppOptions(
+        false, settings.get(Options.PRIVATE_ACCESS), settings.all(Options.INSTANTIATE));
+  }
+
   /** Refuses bad options of the whole run, which would otherwise fail in every file. */
   void check() {
     Settings settings = configuration.settings();
@@ -208,7 +214,8 @@ record CRunOptions(
             new FurtherArguments(general.convert(CallArguments::variadic), variadic),
             general.get(Options.VOLATILE_READS),
             general.convert(CallArguments::preparations).withOwn(preparations),
-            general.convert(AllocatorArguments::of)),
+            general.convert(AllocatorArguments::of),
+            general.convert(CRunOptions::cpp)),
         general.get(Options.WRAP),
         general.get(Options.ALLOW_UNCONTAINED));
   }

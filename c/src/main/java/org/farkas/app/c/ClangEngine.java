@@ -74,6 +74,7 @@ import org.farkas.solve.smt.BitwuzlaSolver;
 import org.farkas.solve.smt.Z3Solver;
 import org.farkas.source.CallSequence;
 import org.farkas.source.CppFunction;
+import org.farkas.source.CppOptions;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.SourceModel;
 import org.farkas.source.UnhashedText;
@@ -200,6 +201,11 @@ public final class ClangEngine implements UnitEngine {
       close();
       throw e;
     }
+  }
+
+  /** Opens the same C++ file once more, with the entries that older stored tests run. */
+  public ClangEngine openFirstEdition() {
+    return open(request.withEntries(request.entries().with(CppOptions.FIRST_EDITION)), solvers);
   }
 
   @Override

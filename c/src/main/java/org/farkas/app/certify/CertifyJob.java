@@ -268,7 +268,7 @@ public final class CertifyJob {
                 files.subList(1, files.size()),
                 there.flags(basis.flags(), Path.of(basis.file())),
                 new MarkRequest(marked, postcondition),
-                entries(function, basis),
+                entries(function, basis).with(basis.cpp()),
                 basis.wrap(),
                 false)));
   }
@@ -313,7 +313,7 @@ public final class CertifyJob {
   private CertifyResult.Verdict verdict(UnitEngine engine, Stored stored, Path scratch) {
     Certificate certificate = stored.certificate();
     CertificateBasis basis = stored.basis().orElseThrow();
-    if (!engine.programHash(basis.flags()).equals(basis.programHash())) {
+    if (ChangedSource.since(basis, stored.folder(), engine)) {
       return new CertifyResult.Refused("the source, its headers or the flags have changed");
     }
     SourceAgreement agreement = new SourceAgreement(engine, certificate, basis, stored.format());

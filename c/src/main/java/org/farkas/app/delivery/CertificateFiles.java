@@ -39,7 +39,8 @@ public final class CertificateFiles {
         foundWithZ3,
         source.onRequest().stream().anyMatch(Decision.Kind::dataFlow)
             ? source.entries().units()
-            : Set.of());
+            : Set.of(),
+        source.entries().cpp());
   }
 
   /** The path of a certificate within its function's folder. */

@@ -62,6 +62,13 @@ public final class InputsFile {
 
   private InputsFile() {}
 
+  /** Whether the source and its headers are those for which a suite was made. */
+  public static boolean isCurrent(StoredSuite suite, UnitEngine engine) {
+    String others = suite.settings().get(OTHERS_HASH);
+    return suite.sourceHash().equals(engine.sourceHash())
+        && (others == null || others.equals(engine.othersHash()));
+  }
+
   /**
    * The file for a planned suite.
    *
@@ -119,6 +126,7 @@ public final class InputsFile {
     if (options.source().onRequest().contains(Decision.Kind.ENTRY)) {
       settings.put(ENTRIES, "true");
     }
+    settings.putAll(options.source().entries().cpp().settings(paths.file()));
     settings.put(UNCLEAN, String.join(" ", unclean));
     settings.put(VOUCHED, String.join(" ", vouched));
     StoredSuite suite =

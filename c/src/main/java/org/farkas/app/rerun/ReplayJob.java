@@ -89,7 +89,7 @@ public final class ReplayJob {
                 ? origin(suite).flags(suite.flags(), suite.file())
                 : suite.flags(),
             new MarkRequest(marks(suite)),
-            entries(suite),
+            entries(suite).with(suite.cpp()),
             wrap,
             allowUncontained);
     UnitEngine engine = engines.open(request);

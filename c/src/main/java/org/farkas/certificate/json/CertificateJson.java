@@ -2,6 +2,7 @@ package org.farkas.certificate.json;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -140,6 +141,14 @@ public final class CertificateJson {
         json.writeString(function);
       }
       json.writeEndArray();
+    }
+    Map<String, String> cpp = basis.cpp().settings(Path.of(basis.file()));
+    if (!cpp.isEmpty()) {
+      json.writeObjectFieldStart("cpp");
+      for (Map.Entry<String, String> each : cpp.entrySet()) {
+        json.writeStringField(each.getKey(), each.getValue());
+      }
+      json.writeEndObject();
     }
     if (basis.volatileReads() > 0) {
       json.writeNumberField("volatileReads", basis.volatileReads());

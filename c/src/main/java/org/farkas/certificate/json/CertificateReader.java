@@ -4,7 +4,9 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.math.BigDecimal;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -26,6 +28,7 @@ import org.farkas.model.Decision;
 import org.farkas.model.OpenReason;
 import org.farkas.model.RunEnd;
 import org.farkas.source.CallSequence;
+import org.farkas.source.CppOptions;
 import org.farkas.source.FurtherArguments;
 import org.farkas.source.VolatileReads;
 import org.farkas.testcase.Aliases;
@@ -137,7 +140,12 @@ public final class CertificateReader {
         further(node),
         volatileReads(node),
         JsonMembers.flag(node, "foundWithZ3"),
-        node.path("probed").valueStream().map(JsonNode::asText).collect(Collectors.toSet()));
+        node.path("probed").valueStream().map(JsonNode::asText).collect(Collectors.toSet()),
+        CppOptions.stored(
+            Path.of(JsonMembers.string(node, "file")),
+            node.path("cpp")
+                .propertyStream()
+                .collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue().asText()))));
   }
 
   private static Decision.Kind mark(JsonNode name) {

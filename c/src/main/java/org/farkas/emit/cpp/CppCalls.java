@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -27,6 +26,7 @@ final class CppCalls {
   private final CppEntry entry;
   private final String unit;
   private final CppObjects objects;
+  private final CppExpressions expressions;
   private final long lastCall;
   private final int thrown;
   private final BiFunction<CppCall, String, String> statement;
@@ -60,6 +60,8 @@ final class CppCalls {
     this.objects = objects;
     this.lastCall = lastCall;
     this.thrown = thrown;
+    this.expressions =
+        new CppExpressions(objects, new CppExpressions.Scope(lines, variables, selves, doubles));
   }
 
   List<String> lines() {
@@ -117,20 +119,10 @@ final class CppCalls {
   }
 
   private void build(CppArgument argument) {
-    if (argument instanceof CppArgument.Elements list) {
-      present(list).forEach(this::build);
-    } else if (argument instanceof Instance object && !ended()) {
-      recipe(object).ifPresent(recipe -> build(object, recipe));
+    expressions.parts(argument).forEach(this::build);
+    if (argument instanceof Instance object && !ended()) {
+      expressions.recipe(object).ifPresent(recipe -> build(object, recipe));
     }
-  }
-
-  private Optional<Recipe> recipe(Instance object) {
-    return object.chosen(objects.selector(object.selector()));
-  }
-
-  private List<CppArgument> present(CppArgument.Elements list) {
-    long size = list.size() < 0 ? list.elements().size() : objects.selector(list.size());
-    return list.elements().stream().limit(size).toList();
   }
 
   private Optional<CppCall> chosen(Step step) {
@@ -197,7 +189,9 @@ final class CppCalls {
       boolean receiver = values.isEmpty() && call.hasReceiver();
       boolean exact = call.overloaded() || call.form() == CppCall.Form.VALUE;
       int position = values.size() - (call.hasReceiver() ? 1 : 0);
-      values.add(expression(each, exact && !receiver, ValueSlot.parameter(callee(call), position)));
+      values.add(
+          expressions.expression(
+              each, exact && !receiver, ValueSlot.parameter(callee(call), position)));
     }
     return values;
   }
@@ -216,62 +210,5 @@ final class CppCalls {
       case FUNCTION, ACCESSOR -> call.callee().replaceFirst("^::", "");
       case ASSIGNMENT, BRACES, VALUE -> "";
     };
-  }
-
-  /**
-   * The expression for an argument.
-   *
-   * @param exact whether it must have exactly the parameter's type
-   */
-  private String expression(CppArgument argument, boolean exact, ValueSlot slot) {
-    return switch (argument) {
-      case CppArgument.Value it -> objects.value(it, exact, slot);
-      case CppArgument.Reference it -> objects.reference(it, exact);
-      case CppArgument.Text it -> "%s(%s)".formatted(it.type(), objects.text(it.parameter()));
-      case CppArgument.Span it ->
-          "%s(%s, std::size_t{%d})"
-              .formatted(
-                  it.type(),
-                  objects.pointer(it.parameter()),
-                  it.size() < 0
-                      ? it.capacity()
-                      : Math.min(it.capacity(), objects.selector(it.size())));
-      case CppArgument.Elements it ->
-          it.built(present(it).stream().map(each -> expression(each, true, slot)).toList());
-      case CppArgument.Callback it -> callback(it, exact);
-      case CppArgument.Self it -> Objects.requireNonNull(selves.get(it.instance()));
-      case Instance it -> instance(it, exact);
-    };
-  }
-
-  private String callback(CppArgument.Callback callback, boolean exact) {
-    boolean empty = objects.selector(callback.selector()) == 1;
-    if (!empty) {
-      doubles.add(callback.stub().owner());
-    }
-    String text = empty ? "nullptr" : "&" + callback.stub().owner();
-    return exact ? "static_cast<%s>(%s)".formatted(callback.type(), text) : text;
-  }
-
-  private String instance(Instance object, boolean exact) {
-    CppArgument.Passing passing = object.passing();
-    boolean same = object.same() >= 0 && objects.selector(object.selector()) == Instance.SAME;
-    String name = variables.get(same ? object.same() : object.id());
-    if (name == null && !passing.owner().isEmpty()) {
-      name = objects.fresh(object.name());
-      variables.put(object.id(), name);
-      lines.add("%s %s;".formatted(passing.owner(), name));
-    }
-    String text =
-        switch (passing.use()) {
-          case OBJECT -> Objects.requireNonNull(name);
-          case MOVED -> "std::move(%s)".formatted(name);
-          case ADDRESS -> name == null ? "nullptr" : "&" + name;
-        };
-    boolean itself = passing.parameterType().equals(object.type() + " &");
-    return exact
-            && !(itself && recipe(object).filter(it -> it.type().equals(object.type())).isPresent())
-        ? "static_cast<%s>(%s)".formatted(passing.parameterType(), text)
-        : text;
   }
 }

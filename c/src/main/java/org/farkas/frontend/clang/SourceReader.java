@@ -166,7 +166,7 @@ final class SourceReader {
         file,
         preprocessed,
         (text, unit, original) ->
-            CppSource.read(unit, places(unit, original), text, macros, onRequest, flags));
+            CppSource.read(unit, places(unit, original), text, macros, onRequest, flags, entries));
   }
 
   /** Makes something of a preprocessed text, its tree, and the way back to the original. */

@@ -9,6 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.farkas.base.ContentHash;
 import org.farkas.base.DiagnosticException;
+import org.farkas.source.CppOptions;
 
 /**
  * A suite with all that is needed to run it again on its source: no search, no layout of its own.
@@ -30,6 +31,11 @@ public record StoredSuite(
     flags = List.copyOf(flags);
     settings = Collections.unmodifiableSortedMap(new TreeMap<>(settings));
     tests = List.copyOf(tests);
+  }
+
+  /** What decides the entries that the tests of a C++ function run. */
+  public CppOptions cpp() {
+    return CppOptions.stored(file, settings);
   }
 
   /** The SHA-256 of a file's bytes, in hexadecimal digits. */

@@ -19,6 +19,7 @@ import org.farkas.ir.CodePoint;
 import org.farkas.model.Assumption;
 import org.farkas.model.Decision;
 import org.farkas.model.RunEnd;
+import org.farkas.source.CppOptions;
 import org.farkas.source.FurtherArguments;
 import org.farkas.testcase.ShapeOptions;
 import org.junit.jupiter.api.Test;
@@ -51,7 +52,8 @@ class CertificateJsonTest {
           FurtherArguments.of("log", List.of("int", "const char *")),
           3,
           true,
-          Set.of("f"));
+          Set.of("f"),
+          CppOptions.DEFAULT);
 
   private static Certificate certificate() {
     ExplorationTreeBuilder<String> tree = new ExplorationTreeBuilder<>();

@@ -240,6 +240,14 @@ public final class Options {
           .help(
               "A stubbed function or function pointer that allocates or frees memory, such as"
                   + " pool_get, 'arena_alloc(_, size)' or 'pool_put(free)' (repeatable).");
+  public static final Option<Boolean> PRIVATE_ACCESS =
+      toggle("private-access", INPUTS, FILE, C)
+          .help(
+              "C++: for targets that public calls do not reach, let tests set private members and"
+                  + " call private methods. Such tests are marked.");
+  public static final Option<String> INSTANTIATE =
+      text("instantiate", "TEMPLATE<ARGUMENTS>", INPUTS, LIST, FILE, C)
+          .help("C++: also test this instance of a template, such as 'Ring<int, 4>' (repeatable).");
   public static final Option<String> VARIADIC =
       text("variadic", "TYPE[,TYPE...]", INPUTS, C)
           .help(

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.GenerateOptions;
 import org.farkas.app.UnitEngine;
+import org.farkas.app.c.ClangEngine;
 import org.farkas.app.delivery.CertificateFiles;
 import org.farkas.app.delivery.InputsFile;
 import org.farkas.app.delivery.StoredSeeds;
@@ -22,7 +23,6 @@ import org.farkas.app.project.store.FunctionState;
 import org.farkas.app.project.store.ProjectLayout;
 import org.farkas.app.rerun.ChangedBehaviour;
 import org.farkas.base.Budget;
-import org.farkas.base.ContentHash;
 import org.farkas.base.DiagnosticException;
 import org.farkas.base.SourceSpan;
 import org.farkas.base.json.RecordJson;
@@ -33,6 +33,7 @@ import org.farkas.criteria.Ledger;
 import org.farkas.criteria.SuitePlan;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
+import org.farkas.exec.observe.AssertedCalls;
 import org.farkas.job.output.OutputFile;
 import org.farkas.model.RunEnd;
 import org.farkas.replay.store.StoredSuite;
@@ -45,6 +46,7 @@ import org.farkas.search.StrategyResult;
 import org.farkas.search.UnitCode;
 import org.farkas.search.portfolio.Strategy;
 import org.farkas.source.CppFunction;
+import org.farkas.source.FunctionInfo;
 import org.farkas.source.Language;
 import org.farkas.source.PreparedEntry;
 import org.farkas.testcase.InputVector;
@@ -120,17 +122,11 @@ final class FunctionStore {
     // The fingerprint does not cover the other functions that tests call to build a state.
     if (!held && suite.isPresent() && (!unchanged || callsOthers(suite.get()))) {
       Map<String, List<String>> calls = state.map(FunctionState::calls).orElse(Map.of());
-      if (calls.getOrDefault(ENTRY_PLAN, entryPlan()).equals(entryPlan())) {
-        changes =
-            StoredBehaviour.changes(
-                module.engine,
-                suite.get(),
-                calls,
-                options.assertedCalls(module.engine.program().module(), module.engine.source()));
-      } else {
-        module.user.note(
-            module.engine.source().shownName(function)
-                + ": tests now build its inputs differently, so old results are not compared");
+      if (!suite.get().cpp().firstEdition()) {
+        compare(suite.get(), calls, module.engine);
+      } else if (!InputsFile.isCurrent(suite.get(), module.engine)
+          || !suite.get().flags().equals(module.paths.flags())) {
+        compare(suite.get(), calls, module.firstEdition());
       }
     }
     Stream<InputVector> stored =
@@ -153,22 +149,31 @@ final class FunctionStore {
     return unchanged ? withVerdicts(tests, state.orElseThrow(), path) : tests;
   }
 
+  private void compare(StoredSuite suite, Map<String, List<String>> calls, ClangEngine engine) {
+    List<String> plan = entryPlan(engine);
+    if (calls.getOrDefault(ENTRY_PLAN, plan).equals(plan)) {
+      AssertedCalls asserted = options.assertedCalls(engine.program().module(), engine.source());
+      changes = StoredBehaviour.changes(engine, suite, calls, asserted);
+    } else {
+      module.user.note(
+          engine.source().shownName(function)
+              + ": tests now build its inputs differently, so old results are not compared");
+    }
+  }
+
   private static boolean callsOthers(StoredSuite suite) {
     return suite.tests().stream()
         .anyMatch(test -> PreparedEntry.isEntry(test.inputs().layout().function()));
   }
 
   /** A hash of the calls that the inputs of a C++ function select; empty for C. */
-  private List<String> entryPlan() {
-    return module
-        .engine
+  private List<String> entryPlan(ClangEngine engine) {
+    return engine
         .source()
         .function(function)
-        .orElseThrow()
-        .cpp()
+        .flatMap(FunctionInfo::cpp)
         .flatMap(CppFunction::entry)
-        .map(entry -> new ContentHash().add(entry.unit().toString()).add(entry.result().toString()))
-        .map(hash -> List.of(hash.toString()))
+        .map(entry -> List.of(entry.planHash()))
         .orElse(List.of());
   }
 
@@ -307,7 +312,7 @@ final class FunctionStore {
     module.layout.out().store(new OutputFile(folder + "/" + file.path(), file.content(), false));
     writtenCalls = new HashMap<>();
     if (module.engine.source().language().has(Language.Trait.GENERATED_ENTRIES)) {
-      writtenCalls.put(ENTRY_PLAN, entryPlan());
+      writtenCalls.put(ENTRY_PLAN, entryPlan(module.engine));
     }
     StoredHeap heap = new StoredHeap(module.engine);
     for (SuitePlan.PlannedTest planned : plan.tests()) {

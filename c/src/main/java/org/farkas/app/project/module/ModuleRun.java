@@ -112,7 +112,11 @@ public final class ModuleRun {
     List<FunctionSearch> all = List.copyOf(searches.values());
     time.forEach(List.of(module.engine), ClangEngine::prepare);
     module.engine.uncontainedNote().ifPresent(module.user::note);
-    time.forEach(all, FunctionSearch::restore);
+    try {
+      time.forEach(all, FunctionSearch::restore);
+    } finally {
+      module.closeFirstEdition();
+    }
     Map<Boolean, List<FunctionSearch>> byHelper =
         all.stream()
             .collect(

@@ -64,6 +64,7 @@ public final class OpenModule {
   private final TargetKeys keys;
   private final AtomicInteger credited = new AtomicInteger();
   private @Nullable String programHash;
+  private @Nullable ClangEngine firstEdition;
 
   /**
    * Takes over an open engine.
@@ -143,6 +144,21 @@ public final class OpenModule {
   synchronized String key(Target target) {
     String key = keys.of(target);
     return target.function() + key.substring(key.lastIndexOf(':'));
+  }
+
+  /** The engine that runs the stored C++ tests of commit 4939df9d. */
+  synchronized ClangEngine firstEdition() {
+    if (firstEdition == null) {
+      firstEdition = engine.openFirstEdition();
+    }
+    return firstEdition;
+  }
+
+  synchronized void closeFirstEdition() {
+    if (firstEdition != null) {
+      firstEdition.close();
+      firstEdition = null;
+    }
   }
 
   synchronized String programHash() {

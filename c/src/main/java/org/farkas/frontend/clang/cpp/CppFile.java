@@ -1,5 +1,6 @@
 package org.farkas.frontend.clang.cpp;
 
+import org.farkas.source.CppOptions;
 import org.jspecify.annotations.NullMarked;
 
 /** What the entries of one file are planned from. It is valid as long as the file's tree is. */
@@ -11,4 +12,5 @@ record CppFile(
     MemberUses uses,
     StubPlan stubs,
     ObserverPlan observers,
-    IdleAssignments idle) {}
+    IdleAssignments idle,
+    CppOptions options) {}

@@ -1,17 +1,5 @@
 package org.farkas.frontend.clang.cpp;
 
-import static org.bytedeco.llvm.global.clang.CXCursor_FriendDecl;
-import static org.bytedeco.llvm.global.clang.CXLinkage_External;
-import static org.bytedeco.llvm.global.clang.CXTLS_None;
-import static org.bytedeco.llvm.global.clang.clang_Cursor_isNull;
-import static org.bytedeco.llvm.global.clang.clang_Type_getSizeOf;
-import static org.bytedeco.llvm.global.clang.clang_getCursorDefinition;
-import static org.bytedeco.llvm.global.clang.clang_getCursorLinkage;
-import static org.bytedeco.llvm.global.clang.clang_getCursorTLSKind;
-import static org.bytedeco.llvm.global.clang.clang_isCursorDefinition;
-import static org.bytedeco.llvm.global.clang.clang_isPODType;
-
-import java.lang.foreign.Linker;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,14 +13,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bytedeco.javacpp.PointerScope;
-import org.bytedeco.llvm.clang.CXCursor;
-import org.farkas.base.DebugLog;
 import org.farkas.base.Resources;
-import org.farkas.base.SourceSpan;
 import org.farkas.cfg.edges.FlowGraphs;
 import org.farkas.frontend.clang.ast.AstNode;
-import org.farkas.frontend.clang.ast.CTypeReader;
 import org.farkas.frontend.clang.ast.OriginalText;
 import org.farkas.frontend.clang.ast.TranslationUnit;
 import org.farkas.frontend.clang.constants.ConstantFinder;
@@ -48,13 +31,13 @@ import org.farkas.frontend.clang.mutants.MutatedText;
 import org.farkas.frontend.clang.probes.Probes;
 import org.farkas.frontend.clang.text.Columns;
 import org.farkas.model.Mutant;
-import org.farkas.source.CType;
 import org.farkas.source.CompilerChoices;
 import org.farkas.source.CppDoubles;
 import org.farkas.source.CppEntry;
 import org.farkas.source.CppFunction;
 import org.farkas.source.CppStub;
 import org.farkas.source.DataModel;
+import org.farkas.source.EntryRequest;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.Imports;
 import org.farkas.source.Language;
@@ -63,7 +46,6 @@ import org.farkas.source.PointeeTypes;
 import org.farkas.source.SourceModel;
 import org.farkas.source.UnhashedText;
 import org.farkas.source.UnmarkedCode;
-import org.farkas.source.VariableInfo;
 import org.farkas.source.WeakDefinitions;
 import org.farkas.source.constants.NamedConstants;
 import org.farkas.source.stubs.StubSummaries;
@@ -79,12 +61,8 @@ public final class CppSource {
   private static final Pattern GENERATED =
       Pattern.compile("(?m)^(%s|%s)([^/:]+)/?(\\d*):".formatted(EntryText.MARKER, StubText.MARKER));
 
-  private static final CType.Function NO_ENTRY =
-      new CType.Function(new CType.Void(), List.of(), false, true);
-
-  private final List<FunctionInfo> functions;
-  private final Map<String, VariableInfo> variables = new LinkedHashMap<>();
-  private final Map<String, String> storage = new LinkedHashMap<>();
+  private final CppUnits units;
+  private final CppVariables variables;
   private final Map<CppStub, FunctionInfo> stubs;
   private final Map<String, String> fakes;
   private final Map<String, List<CppEntry.DataMember>> state;
@@ -108,7 +86,8 @@ public final class CppSource {
       String text,
       String macros,
       MarkRequest onRequest,
-      ClangFlags flags) {
+      ClangFlags flags,
+      EntryRequest entries) {
     CppDeclarations declarations = new CppDeclarations(unit);
     dataModel =
         DataModel.of(unit.pointerBytes(), flags.original())
@@ -171,17 +150,10 @@ public final class CppSource {
             uses,
             plan,
             observers,
-            new IdleAssignments(declarations, text, types, classes));
-    functions = new ArrayList<>();
-    for (Map.Entry<String, AstNode> each : named.entrySet()) {
-      AstNode node = each.getValue();
-      SourceSpan where = original.whereNamed(node);
-      try (PointerScope _ = new PointerScope()) {
-        functions.add(describe(each.getKey(), node, file, thrown.all(), where));
-        classes.forget();
-      }
-    }
-    declarations.variables().forEach(each -> addVariable(each, file, original));
+            new IdleAssignments(declarations, text, types, classes),
+            entries.cpp());
+    units = new CppUnits(named, file, thrown.all(), original);
+    variables = new CppVariables(file, original);
     stubs = new LinkedHashMap<>(plan.stubs());
     fakes = new LinkedHashMap<>(plan.declarations());
     List<Integer> ends = main.map(Instrumenter::ends).orElse(List.of());
@@ -204,109 +176,16 @@ public final class CppSource {
       String text,
       String macros,
       MarkRequest onRequest,
-      ClangFlags flags) {
-    return new CppSource(unit, original, text, macros, onRequest, flags);
-  }
-
-  private static FunctionInfo describe(
-      String name, AstNode node, CppFile file, List<String> exceptions, SourceSpan where) {
-    CXCursor cursor = node.cursor();
-    String qualified = CppNames.qualified(cursor);
-    boolean friend = node.parent() != null && node.parent().kind() == CXCursor_FriendDecl;
-    boolean helper = CppDeclarations.templated(node) || friend || !CppNames.isPublic(cursor);
-    EntryPlan plan = new EntryPlan(file, cursor);
-    Optional<CppEntry> entry = Optional.empty();
-    String obstacle =
-        "templates, private and protected methods, and friends that are defined in a class are"
-            + " not units; test a caller";
-    if (!helper) {
-      try {
-        entry = plan.plan(exceptions);
-        obstacle = plan.obstacle();
-      } catch (RuntimeException | StackOverflowError e) {
-        DebugLog.failure("the calls of " + name + " cannot be planned", e);
-        obstacle = "Farkas failed to plan its calls (a fault of Farkas, not of the source): " + e;
-      }
-    }
-    return new FunctionInfo(
-        name,
-        name,
-        entry.isPresent() ? plan.signature().type(name) : NO_ENTRY,
-        entry.isPresent() ? plan.signature().parameters() : List.of(),
-        helper || clang_getCursorLinkage(cursor) != CXLinkage_External,
-        true,
-        false,
-        false,
-        false,
-        where,
-        Optional.of(
-            new CppFunction(
-                qualified,
-                CppNames.signature(cursor),
-                CppDeclarations.symbol(node),
-                helper,
-                entry,
-                obstacle)));
-  }
-
-  /** A variable that the file only declares gets storage, unless it needs a constructor. */
-  private void addVariable(AstNode node, CppFile file, OriginalText original) {
-    CXCursor cursor = node.cursor();
-    boolean foreign =
-        clang_Cursor_isNull(clang_getCursorDefinition(cursor)) != 0
-            && file.stubs().isMentioned(node)
-            && Linker.nativeLinker().defaultLookup().find(node.spelling()).isEmpty();
-    if (foreign || clang_isCursorDefinition(cursor) != 0) {
-      input(node, file.types(), original).ifPresent(each -> variables.put(each.irName(), each));
-    }
-    if (foreign
-        && isSettable(node)
-        && clang_isPODType(node.type()) != 0
-        && clang_Type_getSizeOf(node.type()) > 0) {
-      storage.put(
-          CppDeclarations.symbol(node),
-          "__typeof__(%1$s) %1$s = {};\n".formatted(CppNames.qualified(cursor)));
-    }
-  }
-
-  private static boolean isSettable(AstNode variable) {
-    return !CppDeclarations.templated(variable)
-        && CppNames.isPublic(variable.cursor())
-        && !CTypeReader.constant(variable.type())
-        && clang_getCursorTLSKind(variable.cursor()) == CXTLS_None;
-  }
-
-  /** The variable, if tests can set it. */
-  private static Optional<VariableInfo> input(
-      AstNode node, PlainTypes types, OriginalText original) {
-    CXCursor cursor = node.cursor();
-    if (!isSettable(node)) {
-      return Optional.empty();
-    }
-    boolean local = clang_getCursorLinkage(cursor) != CXLinkage_External;
-    return types
-        .read(node.type())
-        .map(
-            type ->
-                new VariableInfo(
-                    CppNames.qualified(cursor),
-                    CppDeclarations.symbol(node),
-                    type,
-                    false,
-                    true,
-                    false,
-                    local,
-                    clang_isCursorDefinition(cursor) != 0,
-                    false,
-                    false,
-                    Optional.empty(),
-                    original.whereNamed(node)));
+      ClangFlags flags,
+      EntryRequest entries) {
+    return new CppSource(unit, original, text, macros, onRequest, flags, entries);
   }
 
   public SourceModel model(Path file) {
     // No analysis says where the order of evaluation matters, so every proof names it.
-    Set<String> names = functions.stream().map(FunctionInfo::name).collect(Collectors.toSet());
-    List<FunctionInfo> all = new ArrayList<>(functions);
+    Set<String> names =
+        units.functions().stream().map(FunctionInfo::name).collect(Collectors.toSet());
+    List<FunctionInfo> all = new ArrayList<>(units.functions());
     all.add(StubText.choice(CppStub.BEYOND));
     stubs.forEach(
         (stub, ofC) -> {
@@ -318,7 +197,7 @@ public final class CppSource {
     return new SourceModel(
         file,
         all,
-        List.copyOf(variables.values()),
+        variables.inputs(),
         finder.decisions(),
         finder.conditions(),
         finder.switches(),
@@ -361,29 +240,27 @@ public final class CppSource {
 
   private String entries(String helpers, BiFunction<FunctionInfo, CppEntry, String> writer) {
     StringBuilder added =
-        new StringBuilder("\n# 1 \"farkas-runtime\"\n")
+        new StringBuilder(UnhashedText.REST + "# 1 \"farkas-runtime\"\n")
             .append(Resources.text(CppSource.class, "runtime.cpp"));
     added.append(CppRuntime.libraryModels());
     added
         .append(Resources.text(CppSource.class, "entries.cpp"))
         .append(StubText.of(doubles(), stubs))
         .append(helpers);
-    StringBuilder unhashed = new StringBuilder(UnhashedText.REST + CppRuntime.streamChecks());
-    for (FunctionInfo function : functions) {
-      StringBuilder part = function.name().equals("main") ? unhashed : added;
+    for (FunctionInfo function : units.functions()) {
       function
           .cpp()
           .flatMap(CppFunction::entry)
-          .ifPresent(entry -> part.append(writer.apply(function, entry)));
+          .ifPresent(entry -> added.append(writer.apply(function, entry)));
     }
-    added.append(unhashed);
+    added.append("\n").append(CppRuntime.streamChecks());
     return new String(
         added.toString().getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
   }
 
   /** The stubs, fakes and variables that stand for the rest of the program. */
   public CppDoubles doubles() {
-    return new CppDoubles(fakes, List.copyOf(stubs.keySet()), storage);
+    return new CppDoubles(fakes, List.copyOf(stubs.keySet()), variables.storage());
   }
 
   public Columns columns() {
@@ -420,46 +297,14 @@ public final class CppSource {
       dropped |=
           place.group(1).equals(StubText.MARKER)
               ? dropDouble(place.group(2))
-              : dropEntry(place.group(2), place.group(3), errors.get(i));
+              : units.dropEntry(place.group(2), place.group(3), errors.get(i));
     }
     return dropped;
   }
 
   private boolean dropDouble(String name) {
-    if (storage.remove(name) != null) {
-      variables.remove(name);
-      return true;
-    }
-    return fakes.remove(name) != null || stubs.keySet().removeIf(it -> it.symbol().equals(name));
-  }
-
-  private boolean dropEntry(String name, String call, String error) {
-    for (int i = 0; i < functions.size(); i++) {
-      FunctionInfo each = functions.get(i);
-      CppFunction cpp = each.cpp().orElseThrow();
-      if (cpp.entry().isPresent() && each.name().equals(name)) {
-        boolean whole = call.isEmpty();
-        CppFunction rest =
-            whole
-                ? cpp.refused("the call that Farkas generates does not compile: " + error)
-                : cpp.with(cpp.entry().get().without(Integer.parseInt(call)));
-        functions.set(
-            i,
-            new FunctionInfo(
-                name,
-                name,
-                whole ? NO_ENTRY : each.type(),
-                whole ? List.of() : each.parameters(),
-                each.fileLocal(),
-                true,
-                false,
-                false,
-                false,
-                each.where(),
-                Optional.of(rest)));
-        return !rest.equals(cpp);
-      }
-    }
-    return false;
+    return variables.drop(name)
+        || fakes.remove(name) != null
+        || stubs.keySet().removeIf(it -> it.symbol().equals(name));
   }
 }

@@ -61,7 +61,7 @@ final class EntryText {
   }
 
   @SuppressWarnings("AnnotateFormatMethod") // the annotation is no dependency of Farkas
-  private void line(String format, Object... values) {
+  void line(String format, Object... values) {
     out.append(format.formatted(values)).append('\n');
   }
 
@@ -105,9 +105,8 @@ final class EntryText {
    * @param call the marker's suffix for the call that an error would cost
    */
   private void declare(CppArgument argument, String call) {
-    if (argument instanceof CppArgument.Elements list) {
-      list.elements().forEach(each -> declare(each, call));
-    } else if (argument instanceof Instance object) {
+    argument.parts().forEach(each -> declare(each, call));
+    if (argument instanceof Instance object) {
       for (Recipe recipe : object.recipes()) {
         Step construction = recipe.construction();
         declare(
@@ -211,42 +210,10 @@ final class EntryText {
   }
 
   private void buildArguments(CppCall call) {
-    call.inOrder().forEach(this::build);
+    call.inOrder().forEach(new ArgumentStatements(this)::build);
   }
 
-  /** Writes the statements that must precede the argument's expression. */
-  private void build(CppArgument argument) {
-    switch (argument) {
-      case CppArgument.Text it ->
-          bound(
-              "!" + parameter(it.parameter()),
-              "a std::string or string_view with a NUL character in it",
-              "nullptr");
-      case CppArgument.Span it ->
-          beyond(
-              it.size(), "a std::span input with more than %d elements".formatted(it.capacity()));
-      case CppArgument.Callback it -> beyond(it.selector(), "a callback that is not a stub");
-      case CppArgument.Elements it -> elements(it);
-      case Instance it -> instance(it);
-      case CppArgument.Value _, CppArgument.Reference _, CppArgument.Self _ -> {}
-    }
-  }
-
-  private void elements(CppArgument.Elements list) {
-    int count = list.elements().size();
-    if (list.longer()) {
-      beyond(list.size(), "a std::vector input with more than %d elements".formatted(count));
-    }
-    for (int i = 0; i < count; i++) {
-      if (!(list.elements().get(i) instanceof CppArgument.Value)) {
-        line(list.size() < 0 ? "{" : "if (%s > %d) {".formatted(parameter(list.size()), i));
-        build(list.elements().get(i));
-        line("}");
-      }
-    }
-  }
-
-  private void instance(Instance object) {
+  void instance(Instance object) {
     String selector = parameter(object.selector());
     if (!object.beyond().isEmpty()) { // the constructors may all fail
       bound(selector + " == " + (BEYOND + 1), object.beyond(), "nullptr");
@@ -344,17 +311,11 @@ final class EntryText {
     line("}");
   }
 
-  private void beyond(int selector, String reason) {
-    if (selector >= 0) {
-      bound(parameter(selector) + " == " + BEYOND, reason, "nullptr");
-    }
-  }
-
   /**
    * A path on which something unknown happens. Every prover finds it in the way of the unit's
    * targets, so a limit on the inputs is never taken for a proof. It has the line of the unit.
    */
-  private void bound(String condition, String reason, String object) {
+  void bound(String condition, String reason, String object) {
     line("# %d %s", function.where().line(), quoted(function.where().file()));
     line(
         "if (%s) FARKAS_BOUND(__farkas_bound_%s, %s, (%s))",

@@ -1,0 +1,81 @@
+package org.farkas.source;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.farkas.base.DiagnosticException;
+import org.farkas.report.coverage.Printable;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * What decides the {@link CppEntry entries} of a C++ file, besides its text. Stored tests and
+ * certificates record it, because their inputs are the parameters of those entries.
+ *
+ * @param firstEdition whether entries have the parameters and calls that commit 4939df9d gave them.
+ *     This is only used to run or check what that version stored.
+ * @param privateAccess whether tests may set private members and call private methods
+ * @param instantiate further instances of templates, such as {@code Ring<int, 4>}
+ */
+@NullMarked
+public record CppOptions(boolean firstEdition, boolean privateAccess, List<String> instantiate) {
+  private static final String EDITION = "entryEdition";
+  private static final String CURRENT_EDITION = "2";
+  private static final String PRIVATE_ACCESS = "privateAccess";
+  private static final String INSTANTIATE = "instantiate";
+
+  /** These texts are compiled, also when they come from a certificate that someone else wrote. */
+  private static final Pattern INSTANCE =
+      Pattern.compile("[\\w:]{1,200}<[\\w:<>,*&()\\[\\] +-]{0,800}>");
+
+  public static final CppOptions DEFAULT = new CppOptions(false, false, List.of());
+  public static final CppOptions FIRST_EDITION = new CppOptions(true, false, List.of());
+
+  public CppOptions {
+    instantiate = List.copyOf(instantiate);
+    for (String each : instantiate) {
+      if (!INSTANCE.matcher(each).matches()) {
+        throw DiagnosticException.user(
+            "bad-option",
+            "--instantiate '%s' is not a template with arguments".formatted(Printable.line(each)),
+            "write it like 'Ring<int, 4>' or 'geo::clamp<float>'");
+      }
+    }
+  }
+
+  /** Reads the options of a file from what {@link #settings} has returned. */
+  public static CppOptions stored(Path file, Map<String, String> settings) {
+    if (!Language.of(file).has(Language.Trait.GENERATED_ENTRIES)) {
+      return DEFAULT;
+    }
+    String edition = settings.get(EDITION);
+    if (edition != null && !edition.equals(CURRENT_EDITION)) {
+      throw DiagnosticException.user(
+          "result-too-new",
+          "the results for %s were made by a newer version of Farkas".formatted(file),
+          "use the Farkas that wrote them, or generate them again");
+    }
+    return new CppOptions(
+        edition == null,
+        settings.containsKey(PRIVATE_ACCESS),
+        settings.getOrDefault(INSTANTIATE, "").lines().toList());
+  }
+
+  /** What the stored results of a file record; nothing for C. */
+  public SortedMap<String, String> settings(Path file) {
+    SortedMap<String, String> settings = new TreeMap<>();
+    if (firstEdition || !Language.of(file).has(Language.Trait.GENERATED_ENTRIES)) {
+      return settings;
+    }
+    settings.put(EDITION, CURRENT_EDITION);
+    if (privateAccess) {
+      settings.put(PRIVATE_ACCESS, "true");
+    }
+    if (!instantiate.isEmpty()) {
+      settings.put(INSTANTIATE, String.join("\n", instantiate));
+    }
+    return settings;
+  }
+}
