@@ -27,7 +27,17 @@ public sealed interface CppArgument {
    * @param element their type
    */
   record Span(int parameter, int size, int capacity, String type, String element)
-      implements CppArgument {}
+      implements CppArgument {
+    @Override
+    public int selector() {
+      return size;
+    }
+
+    @Override
+    public int alternatives() {
+      return capacity + 1;
+    }
+  }
 
   /**
    * A library type that is built from a list in braces.
@@ -37,6 +47,21 @@ public sealed interface CppArgument {
    */
   record Elements(int size, String type, List<CppArgument> elements, boolean longer)
       implements CppArgument {
+    @Override
+    public int selector() {
+      return size;
+    }
+
+    @Override
+    public int alternatives() {
+      return elements.size() + 1;
+    }
+
+    @Override
+    public List<CppArgument> parts(long selected) {
+      return elements.stream().limit(size < 0 ? Long.MAX_VALUE : selected).toList();
+    }
+
     public String built(List<String> values) {
       return type + "{" + String.join(", ", values) + "}";
     }
@@ -47,7 +72,12 @@ public sealed interface CppArgument {
    *
    * @param selector 1 for an empty one
    */
-  record Callback(int selector, String type, CppStub stub) implements CppArgument {}
+  record Callback(int selector, String type, CppStub stub) implements CppArgument {
+    @Override
+    public int alternatives() {
+      return 2;
+    }
+  }
 
   /** The object of the {@link Instance} that is being prepared. */
   record Self(int instance) implements CppArgument {}
@@ -132,6 +162,26 @@ public sealed interface CppArgument {
           ? Optional.of(choices.get((int) number - 1))
           : Optional.empty();
     }
+  }
+
+  /** The parameter that holds its value or its address; or -1. */
+  default int parameter() {
+    return -1;
+  }
+
+  /** The parameter that chooses among its alternatives; or -1. */
+  default int selector() {
+    return -1;
+  }
+
+  /** How many values of the selector, from 0, differ in meaning. It is not for an instance. */
+  default int alternatives() {
+    return 1;
+  }
+
+  /** Those of its {@link #parts()} that a value of the selector needs. */
+  default List<CppArgument> parts(long selected) {
+    return List.of();
   }
 
   /** The arguments from which it may be built, other than those of an object's calls. */
