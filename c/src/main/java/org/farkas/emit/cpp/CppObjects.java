@@ -73,6 +73,15 @@ final class CppObjects {
         .orElseThrow();
   }
 
+  InputVector inputs() {
+    return inputs;
+  }
+
+  /** The literal for a number in a parameter that is a structure. */
+  String literal(int parameter, CppValues.Leaf leaf) {
+    return values.literal(leaf, value(parameter(parameter)));
+  }
+
   /** The value of a selector. */
   long selector(int index) {
     return index < 0 ? 0 : value(parameter(index)).bits(0, Byte.SIZE);

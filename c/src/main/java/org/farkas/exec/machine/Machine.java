@@ -83,6 +83,7 @@ public final class Machine {
    */
   public State start(InputLayout layout, ShapeOptions options, Assignment model) {
     State state = entry(layout, Optional.empty());
+    state.adopt(model); // it decides the long call sequences of C++
     InputState inputs = state.inputState();
     for (InputObject object : layout.objects()) {
       inputMemory.makeSymbolic(state, object, inputs.objects().get(object.id()), options);

@@ -114,18 +114,6 @@ final class EntryChoices {
 
   private void add(CppArgument argument) {
     switch (argument) {
-      case CppArgument.Value it -> use(it.parameter());
-      case CppArgument.Reference it -> use(it.parameter());
-      case CppArgument.Text it -> use(it.parameter());
-      case CppArgument.Span it -> {
-        use(it.parameter());
-        select(it.size(), upTo(it.capacity()));
-      }
-      case CppArgument.Elements it -> {
-        long size = select(it.size(), upTo(it.elements().size()));
-        it.elements().stream().limit(it.size() < 0 ? Long.MAX_VALUE : size).forEach(this::add);
-      }
-      case CppArgument.Callback it -> select(it.selector(), upTo(1));
       case Instance it -> {
         List<Long> values = upTo(it.recipes().size() - 1);
         if (it.passing().nullable()) {
@@ -133,7 +121,12 @@ final class EntryChoices {
         }
         it.chosen(select(it.selector(), values)).ifPresent(this::add);
       }
-      case CppArgument.Self _ -> {}
+      default -> {
+        use(argument.parameter());
+        argument
+            .parts(select(argument.selector(), upTo(argument.alternatives() - 1)))
+            .forEach(this::add);
+      }
     }
   }
 
