@@ -9,10 +9,11 @@ import org.jspecify.annotations.NullMarked;
  * @param signature such as {@code ns::Pump::step(int) const}
  * @param symbol the mangled name of its body; empty for templates, constructors and destructors,
  *     which have several, and for {@code main}, which is renamed
- * @param helper whether only other functions can call it: a template, or a method that is not
- *     public
+ * @param helper whether only other functions can call it: a template, an instance without an entry,
+ *     or a method that is not public
  * @param entry empty if tests cannot call it
  * @param obstacle why not; empty if they can
+ * @param instance present for an instance of a template
  */
 @NullMarked
 public record CppFunction(
@@ -21,13 +22,33 @@ public record CppFunction(
     String symbol,
     boolean helper,
     Optional<CppEntry> entry,
-    String obstacle) {
+    String obstacle,
+    Optional<Instance> instance) {
+  /**
+   * An instance of a template has an entry and no decisions. These belong to the template's own
+   * function, which has no entry.
+   *
+   * @param template the name of that function
+   * @param all whether every instance that the file makes of this template has a function
+   * @param request the value of {@code --instantiate} that asks for it; or empty
+   */
+  public record Instance(
+      String template, String templateQualifiedName, boolean all, String request) {}
+
   public CppFunction with(CppEntry other) {
-    return new CppFunction(qualifiedName, signature, symbol, helper, Optional.of(other), obstacle);
+    return new CppFunction(
+        qualifiedName, signature, symbol, false, Optional.of(other), "", instance);
   }
 
   /** The same function without an entry. */
   public CppFunction refused(String reason) {
-    return new CppFunction(qualifiedName, signature, symbol, helper, Optional.empty(), reason);
+    return new CppFunction(
+        qualifiedName,
+        signature,
+        symbol,
+        helper || instance.isPresent(),
+        Optional.empty(),
+        reason,
+        instance);
   }
 }

@@ -76,6 +76,11 @@ public record FunctionInfo(
     return cpp.filter(CppFunction::helper).isPresent();
   }
 
+  @Override
+  public Optional<String> template() {
+    return cpp.flatMap(CppFunction::instance).map(CppFunction.Instance::template);
+  }
+
   /** False for a C++ function without an entry. */
   public boolean callable() {
     return cpp.filter(each -> each.entry().isEmpty()).isEmpty();

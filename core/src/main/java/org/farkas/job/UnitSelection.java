@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.farkas.base.DiagnosticException;
 import org.farkas.model.DecisionModel;
 import org.farkas.model.SourceFunction;
@@ -22,7 +23,8 @@ public final class UnitSelection {
     if (names.isEmpty()) {
       return own.stream().filter(name -> !source.function(name).orElseThrow().helper()).toList();
     }
-    List<String> resolved = names.stream().map(name -> resolved(source, name)).toList();
+    List<String> resolved =
+        names.stream().flatMap(name -> units(source, resolved(source, name))).toList();
     for (String name : resolved) {
       Optional<? extends SourceFunction> function = source.function(name);
       if (function.isEmpty() || function.get().fromSystemHeader()) {
@@ -39,6 +41,16 @@ public final class UnitSelection {
       }
     }
     return List.copyOf(new LinkedHashSet<>(resolved));
+  }
+
+  /** A template stands for its instances. */
+  private static Stream<String> units(DecisionModel source, String name) {
+    List<String> instances =
+        source.functions().stream()
+            .filter(each -> each.template().equals(Optional.of(name)) && !each.helper())
+            .map(SourceFunction::name)
+            .toList();
+    return instances.isEmpty() ? Stream.of(name) : instances.stream();
   }
 
   /**
@@ -74,7 +86,8 @@ public final class UnitSelection {
         : source.functions().stream()
             .filter(
                 f ->
-                    f.qualifiedName().equals(text) || f.signature().replace(" ", "").equals(wanted))
+                    f.qualifiedName().replace(" ", "").equals(wanted)
+                        || f.signature().replace(" ", "").equals(wanted))
             .toList();
   }
 

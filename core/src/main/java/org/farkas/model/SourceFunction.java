@@ -1,5 +1,6 @@
 package org.farkas.model;
 
+import java.util.Optional;
 import org.farkas.base.SourceSpan;
 import org.jspecify.annotations.NullMarked;
 
@@ -22,6 +23,11 @@ public interface SourceFunction {
   /** Whether it is tested only through its callers. */
   default boolean helper() {
     return false;
+  }
+
+  /** For an instance of a template, the name of the function that has its targets. */
+  default Optional<String> template() {
+    return Optional.empty();
   }
 
   SourceSpan where();

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -21,7 +22,9 @@ import org.farkas.app.project.build.Makefile;
 import org.farkas.app.project.callees.Callees;
 import org.farkas.app.project.callees.ProjectCode;
 import org.farkas.app.project.existing.TestFiles;
+import org.farkas.app.project.module.ExclusiveHeaders;
 import org.farkas.app.project.module.ModuleOptions;
+import org.farkas.app.project.scope.IncludeGraph;
 import org.farkas.app.project.scope.ModuleScope;
 import org.farkas.app.project.scope.UnreachedHeaders;
 import org.farkas.app.project.sources.ModuleSource;
@@ -94,10 +97,16 @@ public final class CProject implements Project, AutoCloseable {
       Path path, List<String> includes, List<String> excludes, Callees callees) {
     /** Whether it is a source file, and nothing remains to be chosen. */
     public boolean isOneFile() {
-      return !Files.isDirectory(path)
-          && !ProjectSources.isDatabase(path)
-          && includes.isEmpty()
-          && excludes.isEmpty();
+      return isSourceFile() && includes.isEmpty() && excludes.isEmpty();
+    }
+
+    /** Whether it is a {@code .h} file of C++, which only a generated source file can compile. */
+    public boolean needsHost() {
+      return HeaderLibrary.isCppHeader(path);
+    }
+
+    private boolean isSourceFile() {
+      return !Files.isDirectory(path) && !ProjectSources.isDatabase(path);
     }
   }
 
@@ -117,8 +126,14 @@ public final class CProject implements Project, AutoCloseable {
     this.filter =
         new FileFilter(
             selection.includes(), selection.excludes(), measures ? TestFiles::isTest : _ -> false);
-    ProjectSources listed = ProjectSources.of(selection.path(), filter, measures, out, user::note);
-    if (!measures || !OwnTests.hasHeaders(listed, filter)) {
+    boolean mayBeEmpty = measures || HeaderLibrary.mayBeIn(selection.path());
+    ProjectSources listed =
+        ProjectSources.of(selection.path(), filter, mayBeEmpty, out, user::note);
+    List<Path> library =
+        !measures && listed.chosen(filter).isEmpty() && !selection.isSourceFile()
+            ? HeaderLibrary.headers(listed, filter, out)
+            : List.of();
+    if (measures ? !OwnTests.hasHeaders(listed, filter) : library.isEmpty()) {
       requireSources(listed.chosen(filter), listed, selection);
     }
     out.check();
@@ -126,13 +141,24 @@ public final class CProject implements Project, AutoCloseable {
         options
             .existing()
             .map(_ -> OwnTests.measure(selection, listed, filter, options, user, whole));
-    ProjectSources found = own.map(OwnTests::sources).orElse(listed);
-    List<ModuleSource> chosen = own.map(OwnTests::modules).orElseGet(() -> found.chosen(filter));
+    boolean hosted = !measures && selection.needsHost();
+    ProjectSources found =
+        hosted
+            ? new ProjectSources(listed.root(), List.of())
+            : own.map(OwnTests::sources).orElse(listed);
+    List<ModuleSource> chosen;
+    if (hosted) {
+      chosen = HeaderLibrary.host(found, listed.files().getFirst().file(), out);
+    } else if (!library.isEmpty()) {
+      chosen = HeaderLibrary.hosts(found, library, out);
+    } else {
+      chosen = own.map(OwnTests::modules).orElseGet(() -> found.chosen(filter));
+    }
     requireSources(chosen, found, selection);
     filter
         .unusedIncludes(
-            measures
-                ? OwnTests.files(found.root())
+            measures || !library.isEmpty()
+                ? IncludeGraph.files(found.root())
                 : found.files().stream().map(ModuleSource::file).toList())
         .forEach(user::note);
     this.layout = new ProjectLayout(found.root(), out);
@@ -140,7 +166,13 @@ public final class CProject implements Project, AutoCloseable {
     this.user = user;
     this.measurement = own.map(OwnTests::measurement);
     RecordedCalls calls = own.map(OwnTests::calls).orElseGet(RecordedCalls::new);
-    this.optionsOf = optionsOf.andThen(each -> each.withExisting(measurement, calls));
+    Map<Path, Set<Path>> exclusive = exclusiveFiles(found, chosen, selection);
+    this.optionsOf =
+        file -> {
+          ModuleOptions all = optionsOf.apply(file).withExisting(measurement, calls);
+          Set<Path> files = exclusive.get(found.root().relativize(file).normalize());
+          return files == null ? all : ExclusiveHeaders.add(all, files);
+        };
     this.excludes = selection.excludes();
     this.names =
         Stream.concat(found.files().stream(), chosen.stream())
@@ -169,6 +201,21 @@ public final class CProject implements Project, AutoCloseable {
             .collect(Collectors.toSet());
     this.tree = tree(selection.path());
     noteRenamed(chosen);
+  }
+
+  /** For each C++ module, the files that no other source of the project reads. */
+  private static Map<Path, Set<Path>> exclusiveFiles(
+      ProjectSources found, List<ModuleSource> chosen, Selection selection) {
+    Set<Path> cpp =
+        Stream.concat(found.files().stream(), chosen.stream())
+            .map(ModuleSource::file)
+            .filter(file -> Language.of(file).has(Language.Trait.GENERATED_ENTRIES))
+            .collect(Collectors.toSet());
+    // A single file says nothing about the other users of its headers.
+    return (cpp.isEmpty() || selection.isSourceFile()
+            ? new IncludeGraph(found.root(), List.of())
+            : IncludeGraph.below(found.root()))
+        .exclusive(cpp);
   }
 
   private static void requireSources(
@@ -226,10 +273,14 @@ public final class CProject implements Project, AutoCloseable {
     ExitStatus header =
         write(List.of(text(SharedRuntimeStyle.HEADER, SharedRuntimeStyle.header())));
     ProjectJob.Outcome outcome = new ProjectJob(this, options, user, whole).run();
+    ExitStatus status = outcome.status().and(header);
     if (outcome.report().failures().isEmpty() && !whole.cancelled()) {
       noteUnknownAllocators();
+      for (DiagnosticException each : UnusedRequests.of(modules)) {
+        status = status.and(user.failed("", each));
+      }
     }
-    return new ProjectJob.Outcome(outcome.report(), outcome.status().and(header));
+    return new ProjectJob.Outcome(outcome.report(), status);
   }
 
   /** One list serves all files, so a name is wrong only if none of them has it. */

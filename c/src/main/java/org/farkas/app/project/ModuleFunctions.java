@@ -7,11 +7,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.project.ModuleSurvey.Definition;
 import org.farkas.app.project.scope.ModuleScope;
 import org.farkas.app.project.sources.ModuleSource;
+import org.farkas.base.SourceSpan;
 import org.farkas.report.Untested;
+import org.farkas.source.CppFunction;
+import org.farkas.source.FunctionInfo;
 import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
 
@@ -35,6 +40,7 @@ final class ModuleFunctions {
   private final List<Definition> claimed = new ArrayList<>();
 
   private final Set<String> executed;
+  private final List<ModuleSurvey.Instance> instances;
 
   /**
    * Claims the functions of headers in the project.
@@ -47,6 +53,7 @@ final class ModuleFunctions {
     this.project = project;
     this.source = source;
     this.read = survey.read();
+    this.instances = survey.instances();
     for (Definition each : survey.functions()) {
       Path file = file(each);
       // A #line directive may name a file that does not exist.
@@ -57,6 +64,43 @@ final class ModuleFunctions {
       }
     }
     survey.unmarked().forEach(this::unmarked);
+    Set<String> owned = Set.copyOf(names);
+    instances.stream()
+        .filter(each -> each.obstacle().isEmpty() && owned.contains(each.template()))
+        .forEach(each -> names.add(each.name()));
+  }
+
+  /** Whether a module may claim a function, so that it needs an entry. */
+  static Predicate<FunctionInfo> mayClaim(CProject project, ModuleSource source) {
+    return function -> {
+      Path header = Path.of(function.where().file());
+      Path file = project.layout.relative(header);
+      // An instance has the place of its template, and the file that makes it tests it.
+      return file.equals(source.file())
+          || !Files.exists(project.layout.root().resolve(file))
+          || function
+              .cpp()
+              .flatMap(CppFunction::instance)
+              .filter(it -> !it.request().isEmpty())
+              .isPresent()
+          || (isOwnHeader(project, source, file)
+              && (function.template().isPresent() || !project.belongsToOther(header, source.file()))
+              && !project.headerFunctions.contains(
+                  key(file, function.where(), templateName(function))));
+    };
+  }
+
+  private static String templateName(FunctionInfo function) {
+    return function
+        .cpp()
+        .flatMap(CppFunction::instance)
+        .map(CppFunction.Instance::templateQualifiedName)
+        .orElse(function.qualifiedName());
+  }
+
+  /** Overloads and specialisations share a name. C and C++ modules must get the same key. */
+  private static String key(Path file, SourceSpan where, String qualifiedName) {
+    return "%s:%d:%d:%s".formatted(file, where.line(), where.column(), qualifiedName);
   }
 
   private void unmarked(ModuleSurvey.Unmarked code) {
@@ -82,14 +126,7 @@ final class ModuleFunctions {
   }
 
   private void ofHeader(Definition function) {
-    // Overloads and specialisations share a name. C and C++ modules must get the same key.
-    String key =
-        "%s:%d:%d:%s"
-            .formatted(
-                file(function),
-                function.where().line(),
-                function.where().column(),
-                function.qualifiedName());
+    String key = key(file(function), function.where(), function.qualifiedName());
     if (!canTest(function)) {
       unclaimed.put(key, untested(function));
     } else if (ofHeaders.computeIfAbsent(key, project.headerFunctions::add)) {
@@ -106,10 +143,14 @@ final class ModuleFunctions {
             : !project.belongsToOther(Path.of(function.where().file()), source.file()));
   }
 
-  private static String obstacle(Definition function) {
+  private String obstacle(Definition function) {
     if (function.helper()) {
-      return "no tested function calls it, and tests do not call templates, friends, or methods"
-          + " that are not public";
+      return "no tested function calls it, and "
+          + instances.stream()
+              .filter(each -> each.template().equals(function.name()) && !each.obstacle().isEmpty())
+              .map(ModuleSurvey.Instance::obstacle)
+              .findFirst()
+              .orElse(function.obstacle());
     }
     return function.obstacle().isEmpty()
         ? "it belongs to the source file with its header's name, which has not tested it"
@@ -117,6 +158,10 @@ final class ModuleFunctions {
   }
 
   private boolean isOwnHeader(Path file) {
+    return isOwnHeader(project, source, file);
+  }
+
+  private static boolean isOwnHeader(CProject project, ModuleSource source, Path file) {
     return project.isOwnHeader(file) && systemFolders(source).noneMatch(file::startsWith);
   }
 
@@ -142,7 +187,17 @@ final class ModuleFunctions {
 
   /** What the module leaves untested if it finishes. */
   ModuleScope scope() {
-    return new ModuleScope(read, unclaimed, untested);
+    return new ModuleScope(read, unclaimed, untested, requests());
+  }
+
+  private Map<String, String> requests() {
+    return instances.stream()
+        .filter(each -> !each.request().isEmpty())
+        .collect(
+            Collectors.toMap(
+                ModuleSurvey.Instance::request,
+                ModuleSurvey.Instance::obstacle,
+                (one, other) -> other.isEmpty() ? other : one));
   }
 
   /** The same if it does not: no other module tests the functions that it has claimed. */
@@ -154,6 +209,6 @@ final class ModuleFunctions {
                 each ->
                     Untested.estimated(
                         file(each).toString(), each.where().line(), each.shownName(), reason));
-    return new ModuleScope(read, unclaimed, lost.toList());
+    return new ModuleScope(read, unclaimed, lost.toList(), requests());
   }
 }

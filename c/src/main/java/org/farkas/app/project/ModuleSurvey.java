@@ -27,6 +27,7 @@ import org.jspecify.annotations.NullMarked;
  * @param functions those that the user's files define, in source order
  * @param read the project's files that the module was compiled from, from the root
  * @param hashes of these files, and of those that describe its stubs
+ * @param instances the instances of C++ templates
  * @param helpedByAuto see {@link org.farkas.app.project.callees.StubbedCallees#helpedByAuto}
  */
 @NullMarked
@@ -35,6 +36,7 @@ record ModuleSurvey(
     List<Unmarked> unmarked,
     List<String> read,
     Map<String, String> hashes,
+    List<Instance> instances,
     Map<String, String> helpedByAuto) {
 
   /**
@@ -56,6 +58,13 @@ record ModuleSurvey(
       String obstacle,
       long targets,
       Map<String, Long> byCriterion) {}
+
+  /**
+   * See {@link CppFunction.Instance}.
+   *
+   * @param obstacle why tests cannot call it; empty if they can
+   */
+  record Instance(String name, String template, String request, String obstacle) {}
 
   /**
    * Code without targets.
@@ -95,7 +104,7 @@ record ModuleSurvey(
     return new ModuleSurvey(
         source.functions().stream()
             .filter(each -> each.defined() && !each.fromSystemHeader())
-            .filter(each -> !preconditions.contains(each.name()))
+            .filter(each -> !preconditions.contains(each.name()) && each.template().isEmpty())
             .map(
                 each ->
                     definition(
@@ -113,7 +122,19 @@ record ModuleSurvey(
             .toList(),
         read,
         ModuleState.hashes(Stream.concat(read.stream(), callees).toList(), root),
+        source.functions().stream().flatMap(ModuleSurvey::instance).toList(),
         module.stubbed().helpedByAuto());
+  }
+
+  private static Stream<Instance> instance(FunctionInfo function) {
+    return function.cpp().stream()
+        .flatMap(
+            cpp ->
+                cpp.instance().stream()
+                    .map(
+                        it ->
+                            new Instance(
+                                function.name(), it.template(), it.request(), cpp.obstacle())));
   }
 
   private static Definition definition(

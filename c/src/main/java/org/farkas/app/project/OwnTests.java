@@ -9,12 +9,11 @@ import org.farkas.app.existing.ExistingTests;
 import org.farkas.app.project.existing.HeaderHosts;
 import org.farkas.app.project.existing.NativeMeter;
 import org.farkas.app.project.existing.TestFiles;
-import org.farkas.app.project.scope.HeaderText;
+import org.farkas.app.project.scope.IncludeGraph;
 import org.farkas.app.project.sources.ModuleSource;
 import org.farkas.app.project.sources.ProjectSources;
 import org.farkas.app.project.sources.RecordedFlags;
 import org.farkas.base.Budget;
-import org.farkas.base.ProjectFiles;
 import org.farkas.criteria.Criterion;
 import org.farkas.job.Suggestions;
 import org.farkas.job.UserInterface;
@@ -22,6 +21,8 @@ import org.farkas.job.existing.Measurement;
 import org.farkas.job.output.OutputFolder;
 import org.farkas.job.project.FileFilter;
 import org.farkas.job.project.ProjectOptions;
+import org.farkas.source.FileKind;
+import org.farkas.source.Language;
 import org.farkas.testcase.recorded.RecordedCalls;
 import org.jspecify.annotations.NullMarked;
 
@@ -40,12 +41,8 @@ record OwnTests(
 
   /** Whether there is something to measure even without a source file. */
   static boolean hasHeaders(ProjectSources found, FileFilter filter) {
-    return files(found.root()).stream()
-        .anyMatch(file -> HeaderHosts.isHeader(file) && filter.takes(file));
-  }
-
-  static List<Path> files(Path root) {
-    return ProjectFiles.below(root, "").stream().map(root::relativize).toList();
+    return IncludeGraph.files(found.root()).stream()
+        .anyMatch(file -> FileKind.HEADER.has(file) && filter.takes(file));
   }
 
   static OwnTests measure(
@@ -58,7 +55,7 @@ record OwnTests(
     noteTests(selection, found, filter, user);
     Path home = ProjectSources.home(selection.path());
     Path root = found.root();
-    List<Path> files = files(root);
+    IncludeGraph graph = IncludeGraph.below(root);
     Predicate<Path> wanted =
         file ->
             selection.isOneFile()
@@ -66,8 +63,7 @@ record OwnTests(
                 : filter.takes(file);
     // The functions of a chosen file's headers are targets too, whatever the globs say.
     Set<Path> included =
-        HeaderText.includedBy(
-            found.chosen(filter).stream().map(ModuleSource::file).toList(), files, root);
+        graph.includedBy(found.chosen(filter).stream().map(ModuleSource::file).toList());
     Predicate<Path> inScope =
         file -> {
           Path own = root.relativize(home.resolve(file));
@@ -86,7 +82,7 @@ record OwnTests(
     ProjectSources sources =
         ProjectSources.statesFlags(selection.path()) ? found : flags.appliedTo(found);
     List<ModuleSource> chosen = sources.chosen(filter);
-    List<ModuleSource> hosts = headers.write(sources, chosen, files, flags, out);
+    List<ModuleSource> hosts = headers.write(sources, chosen, graph, flags::of, Language::of, out);
     return new OwnTests(
         measurement,
         meter.calls(),

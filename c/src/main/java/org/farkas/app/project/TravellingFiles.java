@@ -17,6 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.farkas.app.project.sources.ModuleSource;
+import org.farkas.source.FileKind;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -26,8 +27,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class TravellingFiles {
-  private static final Pattern HEADER =
-      Pattern.compile("(?s).*\\.(h|H|hh|hpp|hxx|inc|inl|ipp|tpp|tcc|def)");
 
   private static final Pattern NAMED =
       Pattern.compile(
@@ -105,13 +104,13 @@ final class TravellingFiles {
         .matcher(text)
         .results()
         .map(each -> each.group(1))
-        .filter(HEADER.asMatchPredicate())
+        .filter(FileKind::isIncluded)
         .forEach(name -> addNamed(from, name));
   }
 
   private void addNamed(Path from, String name) {
     add(resolve(from, name));
-    boolean listed = HEADER.matcher(name).matches() && !name.matches("(?s)(.*/)?\\..*");
+    boolean listed = FileKind.isIncluded(name) && !name.matches("(?s)(.*/)?\\..*");
     if (!listed && names.add(name)) {
       folders.forEach(folder -> add(resolve(folder, name)));
     }
@@ -132,7 +131,7 @@ final class TravellingFiles {
 
           @Override
           public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-            if (HEADER.matcher(file.toString()).matches()) {
+            if (FileKind.isIncluded(file.toString())) {
               add(file);
             }
             return FileVisitResult.CONTINUE;

@@ -1,5 +1,7 @@
 package org.farkas.app.search;
 
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,9 +24,16 @@ final class CppCallees {
 
   CppCallees(Program program, CallGraph calls) {
     this.calls = calls;
+    Map<SourceSpan, List<String>> byLine = new HashMap<>();
+    program
+        .module()
+        .functions()
+        .forEach(
+            (name, body) ->
+                byLine.computeIfAbsent(line(body.where()), _ -> new ArrayList<>()).add(name));
     program.source().functions().stream()
         .filter(FunctionInfo::defined)
-        .forEach(each -> bodies.put(each.name(), bodies(program, each)));
+        .forEach(each -> bodies.put(each.name(), bodies(each, byLine)));
   }
 
   static Set<String> of(Program program, CallGraph calls, String name) {
@@ -44,16 +53,14 @@ final class CppCallees {
   }
 
   /** Templates, constructors and destructors have several bodies, which share their line. */
-  private static List<String> bodies(Program program, FunctionInfo function) {
+  private static List<String> bodies(FunctionInfo function, Map<SourceSpan, List<String>> byLine) {
     String symbol = function.cpp().orElseThrow().symbol();
-    if (!symbol.isEmpty()) {
-      return List.of(symbol);
-    }
-    SourceSpan where = function.where();
-    return program.module().functions().values().stream()
-        .filter(
-            each -> each.where().line() == where.line() && each.where().file().equals(where.file()))
-        .map(each -> each.name())
-        .toList();
+    return symbol.isEmpty()
+        ? byLine.getOrDefault(line(function.where()), List.of())
+        : List.of(symbol);
+  }
+
+  private static SourceSpan line(SourceSpan where) {
+    return new SourceSpan(where.file(), where.line(), 0);
   }
 }

@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.farkas.cfg.CallGraph;
 import org.farkas.frontend.clang.Program;
+import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
 import org.farkas.source.Language.Trait;
 import org.jspecify.annotations.NullMarked;
@@ -39,6 +40,9 @@ public final class StaticHelpers {
   private final Map<String, Set<String>> helpers = new HashMap<>();
   private final Set<String> searchedThroughCallers = new HashSet<>();
   private final boolean allCallersKnown;
+
+  /** By C++ template, its instances, if their entries call all that the file makes. */
+  private final Map<String, Set<String>> instances = new HashMap<>();
 
   public StaticHelpers(Program program) {
     CallGraph calls = CallGraph.of(program.module());
@@ -89,7 +93,7 @@ public final class StaticHelpers {
   private void addCpp(Program program, CallGraph calls, List<FunctionInfo> defined) {
     Set<String> candidates =
         defined.stream()
-            .filter(each -> each.fileLocal() || !each.callable())
+            .filter(each -> each.template().isEmpty() && (each.fileLocal() || !each.callable()))
             .map(FunctionInfo::name)
             .collect(Collectors.toSet());
     CppCallees callees = new CppCallees(program, calls);
@@ -103,6 +107,23 @@ public final class StaticHelpers {
         reached.forEach(it -> callers.computeIfAbsent(it, _ -> new TreeSet<>()).add(entry.name()));
       }
     }
+    defined.stream()
+        .filter(each -> each.template().isPresent())
+        .collect(Collectors.groupingBy(each -> each.template().orElseThrow()))
+        .forEach(
+            (template, all) -> {
+              if (all.stream().allMatch(each -> standsForInstance(each, calls))) {
+                instances.put(
+                    template, all.stream().map(FunctionInfo::name).collect(Collectors.toSet()));
+              }
+            });
+  }
+
+  /** Deduction, overloads or a virtual call could make an entry run another function. */
+  private static boolean standsForInstance(FunctionInfo function, CallGraph calls) {
+    CppFunction cpp = function.cpp().orElseThrow();
+    return cpp.instance().orElseThrow().all()
+        && (cpp.symbol().isEmpty() || calls.directCallees(function.name()).contains(cpp.symbol()));
   }
 
   private static Set<String> reached(String entry, Set<String> candidates, CallGraph calls) {
@@ -149,8 +170,16 @@ public final class StaticHelpers {
     return callers.getOrDefault(function, new TreeSet<>());
   }
 
-  /** Whether proofs for these entry points cover every run of a helper. */
+  /** The instances of a template; none unless their proofs are about all that the file makes. */
+  public Set<String> instances(String template) {
+    return instances.getOrDefault(template, Set.of());
+  }
+
+  /** Whether proofs for these entry points cover every run of a helper in this file. */
   public boolean areAllCallers(String helper, Set<String> entryPoints) {
+    if (instances.containsKey(helper)) {
+      return entryPoints.containsAll(instances(helper));
+    }
     return allCallersKnown && isHelper(helper) && entryPoints.containsAll(callers(helper));
   }
 }

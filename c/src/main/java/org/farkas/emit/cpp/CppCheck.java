@@ -109,7 +109,7 @@ record CppCheck(String path, Kind kind, String expected) {
   }
 
   private String call() {
-    String value = readable(subject());
+    String value = macroArgument(readable(subject()));
     if (!subject().equals(path)) {
       return "TRUE(%s %s nullptr);".formatted(value, kind == Kind.TRUE ? "!=" : "==");
     }
@@ -120,6 +120,11 @@ record CppCheck(String path, Kind kind, String expected) {
       case NAN -> "TRUE(std::isnan(%s));".formatted(value);
       case ADDRESS -> "TRUE(%s == %s);".formatted(value, expected);
     };
+  }
+
+  /** The comma in {@code Ring<int, 2>::size()} would end the argument. */
+  static String macroArgument(String expression) {
+    return expression.matches("(?s)[^(\"]*,.*") ? "(" + expression + ")" : expression;
   }
 
   private static String readable(String path) {

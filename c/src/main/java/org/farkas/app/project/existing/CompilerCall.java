@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.frontend.clang.driver.ClangFlags;
 import org.farkas.frontend.clang.driver.ResponseFiles;
+import org.farkas.source.FileKind;
 import org.farkas.source.Language;
 import org.jspecify.annotations.NullMarked;
 
@@ -55,7 +56,7 @@ record CompilerCall(Path compiler, Path directory, List<List<String>> arguments)
   private boolean makesCode() {
     return !has(NO_OBJECT.pattern())
         && !has("-x ?.*-header")
-        && inputs().anyMatch(each -> !HeaderHosts.isHeader(Path.of(each)));
+        && inputs().anyMatch(each -> !FileKind.HEADER.has(Path.of(each)));
   }
 
   boolean links() {

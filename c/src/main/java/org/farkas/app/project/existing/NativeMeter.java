@@ -21,6 +21,7 @@ import org.farkas.job.existing.Measurement;
 import org.farkas.model.Decision;
 import org.farkas.replay.build.NativeBuild;
 import org.farkas.report.coverage.Printable;
+import org.farkas.source.FileKind;
 import org.farkas.testcase.recorded.RecordedCalls;
 import org.farkas.trace.Observations;
 import org.jspecify.annotations.NullMarked;
@@ -28,7 +29,6 @@ import org.jspecify.annotations.NullMarked;
 /** Builds a C or C++ project with instrumentation, runs its tests, and reads what they covered. */
 @NullMarked
 public final class NativeMeter implements ExistingTests.Meter {
-  private static final List<String> SOURCE_ENDINGS = List.of(".c", ".cc", ".cpp", ".cxx", ".C");
 
   private final Predicate<Path> inScope;
   private final Set<Decision.Kind> marks;
@@ -123,11 +123,9 @@ public final class NativeMeter implements ExistingTests.Meter {
   /** Objects that the user has built already must be built again. */
   private static void outdateObjects(Path copy) throws IOException {
     FileTime now = FileTime.from(Instant.now());
-    for (String ending : SOURCE_ENDINGS) {
-      for (Path file : ProjectFiles.below(copy, ending)) {
-        if (!Files.isSymbolicLink(file)) {
-          Files.setLastModifiedTime(file, now);
-        }
+    for (Path file : ProjectFiles.below(copy, "")) {
+      if (FileKind.SOURCE.has(file) && !Files.isSymbolicLink(file)) {
+        Files.setLastModifiedTime(file, now);
       }
     }
   }

@@ -17,6 +17,7 @@ import org.farkas.report.Totals;
 import org.farkas.search.Candidate;
 import org.farkas.search.Finding;
 import org.farkas.search.StrategyResult;
+import org.farkas.source.FunctionInfo;
 import org.jspecify.annotations.NullMarked;
 
 /** Condenses the report of a module's suite for the project's report. */
@@ -37,8 +38,11 @@ final class ModuleReports {
         report.items().stream().collect(Collectors.groupingBy(Report.Item::function));
     List<ModuleReport.FunctionEntry> functions = new ArrayList<>();
     for (String name : module.functions) {
-      SourceSpan where =
-          layout.portable(module.engine.source().function(name).orElseThrow().where());
+      FunctionInfo function = module.engine.source().function(name).orElseThrow();
+      if (function.template().isPresent()) {
+        continue; // its template has the targets
+      }
+      SourceSpan where = layout.portable(function.where());
       functions.add(
           new ModuleReport.FunctionEntry(
               report.header().shown(name),

@@ -15,6 +15,7 @@ import org.farkas.certificate.Certificate;
 import org.farkas.criteria.Ledger;
 import org.farkas.criteria.Target;
 import org.farkas.criteria.Verdict;
+import org.farkas.model.Assumption;
 import org.farkas.model.OpenReason;
 import org.farkas.report.ModuleReport;
 import org.farkas.search.Candidate;
@@ -52,7 +53,10 @@ final class ModuleVerdicts {
         module.helpers.callers(target.function()).stream()
             .filter(each -> proof(each, target).isPresent())
             .toList();
-    if (!module.helpers.areAllCallers(target.function(), Set.copyOf(callers))) {
+    Set<String> instances = module.helpers.instances(target.function());
+    if (!module.helpers.areAllCallers(target.function(), Set.copyOf(callers))
+        || (!instances.isEmpty()
+            && !ExclusiveHeaders.seesAllInstances(module, target.function()))) {
       return Optional.empty();
     }
     List<Verdict.Infeasible> proofs =
@@ -60,7 +64,22 @@ final class ModuleVerdicts {
     return Optional.of(
         new Verdict.Infeasible(
             proofs.stream().map(Verdict.Infeasible::certificate).collect(Collectors.joining(", ")),
-            proofs.stream().flatMap(each -> each.assumptions().stream()).distinct().toList()));
+            Stream.concat(
+                    proofs.stream().flatMap(each -> each.assumptions().stream()),
+                    Stream.of(instances).filter(each -> !each.isEmpty()).map(this::onlyInstances))
+                .distinct()
+                .toList()));
+  }
+
+  private Assumption onlyInstances(Set<String> instances) {
+    return new Assumption(
+        Assumption.Kind.OBJECTS,
+        "",
+        instances.stream()
+            .map(module.engine.source()::shownName)
+            .sorted()
+            .collect(Collectors.joining(" and ", "the template has no instances but ", "")),
+        false);
   }
 
   /** A function's proof, named {@code function/certificate}. */
@@ -96,8 +115,19 @@ final class ModuleVerdicts {
   }
 
   private Verdict.Open open(Target target) {
-    return Stream.concat(
-            Stream.of(target.function()), module.helpers.callers(target.function()).stream())
+    Set<String> instances = module.helpers.instances(target.function());
+    if (!instances.isEmpty() && instances.stream().allMatch(it -> proof(it, target).isPresent())) {
+      return new Verdict.Open(
+          new OpenReason.Unsupported(
+              "it is infeasible in the instances that %s makes, but other files may make others"
+                  .formatted(module.paths.file())),
+          SourceSpan.UNKNOWN);
+    }
+    return Stream.of(
+            Stream.of(target.function()),
+            instances.stream().sorted(),
+            module.helpers.callers(target.function()).stream())
+        .flatMap(each -> each)
         .flatMap(function -> verdict(function, target).stream())
         .filter(Verdict.Open.class::isInstance)
         .map(Verdict.Open.class::cast)
@@ -130,7 +160,7 @@ final class ModuleVerdicts {
             each ->
                 new OpenReason.Unsupported(
                     each.helper()
-                        ? "no unit of this file reaches it, and it is no unit itself"
+                        ? "no unit of this file reaches it, and " + each.obstacle()
                         : each.obstacle()))
         .orElse(new OpenReason.OutOfBudget("no time was left for its function"));
   }

@@ -4,15 +4,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
-import java.util.Collection;
-import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /** What the text of a file shows without a compiler, whose flags for it are unknown. */
@@ -42,6 +35,12 @@ public record HeaderText(String text) {
       Pattern.compile(
           "\\)\\s*+(?:(?:const|noexcept|override|final|mutable|requires|try|->|&|:)[^(){};]*+)?\\{");
 
+  private static final Pattern CPP =
+      Pattern.compile("\\b(template\\s*+<|(namespace|class)\\s++\\w++\\s*+[{:]|std::)");
+
+  private static final Pattern FOR_BOTH =
+      Pattern.compile("(?m)(ifn?def|defined)[ \\t(]*+__cplusplus[ \\t\\r)]*+$");
+
   /** A file that cannot be read is empty. */
   public static HeaderText of(Path file) {
     try {
@@ -51,37 +50,25 @@ public record HeaderText(String text) {
     }
   }
 
-  /**
-   * The files that some files may include, directly or not. All paths start at the root.
-   *
-   * @param candidates the project's files
-   */
-  public static Set<Path> includedBy(
-      Collection<Path> files, Collection<Path> candidates, Path root) {
-    Map<Path, List<Path>> byName =
-        candidates.stream().collect(Collectors.groupingBy(Path::getFileName));
-    Set<Path> found = new HashSet<>();
-    Deque<Path> pending = new ArrayDeque<>(files);
-    while (!pending.isEmpty()) {
-      for (String include : of(root.resolve(pending.remove())).includes()) {
-        byName.getOrDefault(Path.of(include.replaceAll(".*/|\\x00", "")), List.of()).stream()
-            .filter(each -> ("/" + each).endsWith("/" + include) && found.add(each))
-            .forEach(pending::add);
-      }
-    }
-    return found;
-  }
-
   /** The names in its {@code #include} lines, whatever conditions stand around them. */
   List<String> includes() {
     return INCLUDE.matcher(text).results().map(each -> each.group(1)).toList();
   }
 
   public boolean hasFunctionBody() {
+    return BODY.matcher(code()).find();
+  }
+
+  /** Whether it has words of C++, and does not adapt itself to C. */
+  public boolean needsCpp() {
+    return CPP.matcher(code()).find() && !FOR_BOTH.matcher(text).find();
+  }
+
+  private String code() {
     String code = text.replaceAll("\\\\\\r?\\n", "");
     for (Pattern each : List.of(PROSE, DIRECTIVE, ATTRIBUTE)) {
       code = each.matcher(code).replaceAll(" ");
     }
-    return BODY.matcher(code).find();
+    return code;
   }
 }

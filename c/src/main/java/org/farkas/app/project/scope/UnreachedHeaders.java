@@ -4,18 +4,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.job.output.Manifest;
+import org.farkas.source.FileKind;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -25,10 +20,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class UnreachedHeaders {
-  private static final Pattern HEADER =
-      Pattern.compile("(?s).*\\.(h|H|hh|hpp|hxx|inl|ipp|tpp|tcc)");
-  private static final Pattern SOURCE = Pattern.compile("(?s).*\\.(c|C|cc|cpp|cxx|c\\+\\+)");
-
   private final Path root;
   private final Path out;
   private final Set<Path> modules;
@@ -54,20 +45,21 @@ public final class UnreachedHeaders {
     } catch (IOException _) {
       return; // no compiler can read it either
     }
-    List<Path> sources = files(entries, SOURCE);
+    List<Path> sources = files(entries, FileKind.SOURCE::has);
     boolean built =
         sources.isEmpty() ? parentIsBuilt : sources.stream().anyMatch(modules::contains);
     if (built) {
-      headers.addAll(files(entries, HEADER));
+      headers.addAll(
+          files(entries, it -> FileKind.HEADER.has(it) || FileKind.HEADER_BODIES.has(it)));
     }
     entries.stream()
         .filter(each -> Files.isDirectory(each, LinkOption.NOFOLLOW_LINKS) && !isOutput(each))
         .forEach(each -> list(each, built || folder.equals(root)));
   }
 
-  private List<Path> files(List<Path> entries, Pattern kind) {
+  private List<Path> files(List<Path> entries, Predicate<Path> kind) {
     return entries.stream()
-        .filter(each -> kind.matcher(name(each)).matches() && Files.isRegularFile(each))
+        .filter(each -> kind.test(each) && Files.isRegularFile(each))
         .map(root::relativize)
         .toList();
   }
@@ -89,22 +81,10 @@ public final class UnreachedHeaders {
     if (headers.stream().filter(chosen).allMatch(read::contains)) {
       return List.of();
     }
-    Map<String, List<Path>> byName =
-        Stream.concat(headers.stream(), read.stream())
-            .collect(Collectors.groupingBy(UnreachedHeaders::name));
-    Set<Path> named = new HashSet<>(read);
-    Deque<Path> pending = new ArrayDeque<>(read);
-    while (!pending.isEmpty()) {
-      for (String include : HeaderText.of(root.resolve(pending.remove())).includes()) {
-        List<Path> meant =
-            byName.getOrDefault(include.substring(include.lastIndexOf('/') + 1), List.of()).stream()
-                .filter(each -> ("/" + each).endsWith("/" + include))
-                .toList();
-        if (meant.stream().noneMatch(read::contains)) {
-          meant.stream().filter(named::add).forEach(pending::add);
-        }
-      }
-    }
+    Set<Path> named =
+        new IncludeGraph(root, Stream.concat(headers.stream(), read.stream()).toList())
+            .includedBy(read, read);
+    named.addAll(read);
     return headers.stream()
         .filter(each -> !named.contains(each) && chosen.test(each))
         .filter(each -> HeaderText.of(root.resolve(each)).hasFunctionBody())

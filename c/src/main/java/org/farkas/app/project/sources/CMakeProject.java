@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.app.ScratchFolder;
@@ -17,6 +16,7 @@ import org.farkas.base.ToolRun;
 import org.farkas.job.output.OutputFile;
 import org.farkas.job.output.OutputFolder;
 import org.farkas.replay.build.NativeBuild;
+import org.farkas.source.FileKind;
 import org.jspecify.annotations.NullMarked;
 
 /** Configures a CMake project in a scratch folder to get its compilation database. */
@@ -27,7 +27,6 @@ final class CMakeProject {
   /** The folder of the output that keeps the headers which CMake generates; suites need them. */
   private static final String GENERATED = "generated/cmake";
 
-  private static final Pattern HEADER = Pattern.compile(".*\\.(h|hh|hpp|hxx|inc|def|inl)");
   private static final long TIMEOUT_MILLIS = 600_000;
 
   private CMakeProject() {}
@@ -102,7 +101,7 @@ final class CMakeProject {
     try (Stream<Path> all = Files.walk(build)) {
       for (Path file : all.filter(Files::isRegularFile).toList()) {
         String path = build.relativize(file).toString();
-        if (HEADER.matcher(path).matches() && !path.contains("CMakeFiles/") && wanted.test(path)) {
+        if (FileKind.isIncluded(path) && !path.contains("CMakeFiles/") && wanted.test(path)) {
           out.store(new OutputFile(folder + "/" + path, Files.readAllBytes(file), false));
         }
       }

@@ -24,6 +24,7 @@ import org.farkas.base.DiagnosticException;
 import org.farkas.base.ProjectFiles;
 import org.farkas.base.SourceSpan;
 import org.farkas.frontend.clang.driver.CommandWords;
+import org.farkas.source.FileKind;
 import org.jspecify.annotations.NullMarked;
 
 /** Reads a {@code compile_commands.json}, one entry at a time. */
@@ -100,7 +101,7 @@ final class CompilationDatabase {
       for (Path source : GeneratedSources.sourcesOf(file, directory)) {
         Path real =
             realFolder(source.normalize().resolveSibling(".")).resolve(source.getFileName());
-        if (ProjectSources.isSource(real)) {
+        if (FileKind.SOURCE.has(real)) {
           files.putIfAbsent(real, new SourceFile(real, directory, flags));
         } else {
           others.add(real);

@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.farkas.base.DiagnosticException;
 import org.farkas.job.output.Manifest;
+import org.farkas.source.FileKind;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -38,6 +39,7 @@ final class PlainFolder {
       Set.of("stddef.h", "stdbool.h", "stdarg.h", "stdatomic.h", "float.h");
 
   private final Path root;
+  private final List<Path> files;
   private final Map<Path, List<Path>> byName;
   private final Map<Path, List<Include>> includes = new HashMap<>();
 
@@ -45,6 +47,7 @@ final class PlainFolder {
 
   private PlainFolder(Path root, List<Path> files) {
     this.root = root;
+    this.files = files;
     this.byName = files.stream().collect(Collectors.groupingBy(Path::getFileName));
   }
 
@@ -53,10 +56,14 @@ final class PlainFolder {
    * results.
    */
   static List<SourceFile> read(Path folder, Path out) {
+    PlainFolder plain = of(folder, out);
+    return plain.files.stream().filter(FileKind.SOURCE::has).map(plain::source).toList();
+  }
+
+  static PlainFolder of(Path folder, Path out) {
     List<Path> files = new ArrayList<>();
     list(folder, out, files);
-    PlainFolder plain = new PlainFolder(folder, files);
-    return files.stream().filter(ProjectSources::isSource).map(plain::source).toList();
+    return new PlainFolder(folder, files);
   }
 
   private static void list(Path folder, Path out, List<Path> files) {
@@ -86,7 +93,7 @@ final class PlainFolder {
   }
 
   /** Follows the includes, whatever conditions stand around them. */
-  private SourceFile source(Path file) {
+  SourceFile source(Path file) {
     Set<Path> folders = new LinkedHashSet<>();
     Set<Path> seen = new HashSet<>(Set.of(file));
     Deque<Path> pending = new ArrayDeque<>(seen);

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -93,11 +94,6 @@ public record ProjectSources(Path root, List<ModuleSource> files) {
                     .anyMatch(Files::exists))
         .findFirst()
         .orElse(folder.endsWith("build") ? parent(folder) : folder);
-  }
-
-  /** Whether a file is compiled by itself, as C or as C++. */
-  public static boolean isSource(Path file) {
-    return file.toString().matches("(?s).*\\.(?i:c|cc|cpp|cxx|c\\+\\+)");
   }
 
   /** Whether the user's own compilation database gives the flags of the files. */
@@ -188,6 +184,12 @@ public record ProjectSources(Path root, List<ModuleSource> files) {
                     ? flag.replaceAll(Pattern.quote(root.toString()) + "(?![\\w.-])", ".")
                     : flag)
         .toList();
+  }
+
+  /** The {@code -I} flags that headers need if no build describes them; all paths are absolute. */
+  public Function<Path, List<String>> guessedFlags(Path out) {
+    PlainFolder folder = PlainFolder.of(root, out);
+    return file -> folder.source(file).flags();
   }
 
   /** The files that the user chose. */

@@ -1,10 +1,40 @@
 package org.farkas.frontend.clang.ast;
 
 import static org.bytedeco.llvm.global.clang.*;
+import static org.bytedeco.llvm.global.clang.CXCursor_BinaryOperator;
+import static org.bytedeco.llvm.global.clang.CXCursor_FieldDecl;
 import static org.bytedeco.llvm.global.clang.CXCursor_InitListExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_UnaryOperator;
+import static org.bytedeco.llvm.global.clang.CXEval_Float;
+import static org.bytedeco.llvm.global.clang.CXEval_Int;
 import static org.bytedeco.llvm.global.clang.CXType_ConstantArray;
 import static org.bytedeco.llvm.global.clang.CXType_Invalid;
 import static org.bytedeco.llvm.global.clang.CXType_Record;
+import static org.bytedeco.llvm.global.clang.clang_Cursor_Evaluate;
+import static org.bytedeco.llvm.global.clang.clang_Cursor_getNumArguments;
+import static org.bytedeco.llvm.global.clang.clang_EvalResult_dispose;
+import static org.bytedeco.llvm.global.clang.clang_EvalResult_getAsDouble;
+import static org.bytedeco.llvm.global.clang.clang_EvalResult_getAsLongLong;
+import static org.bytedeco.llvm.global.clang.clang_EvalResult_getAsUnsigned;
+import static org.bytedeco.llvm.global.clang.clang_EvalResult_getKind;
+import static org.bytedeco.llvm.global.clang.clang_EvalResult_isUnsignedInt;
+import static org.bytedeco.llvm.global.clang.clang_Location_isFromMainFile;
+import static org.bytedeco.llvm.global.clang.clang_Location_isInSystemHeader;
+import static org.bytedeco.llvm.global.clang.clang_equalLocations;
+import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
+import static org.bytedeco.llvm.global.clang.clang_getCursorBinaryOperatorKind;
+import static org.bytedeco.llvm.global.clang.clang_getCursorDefinition;
+import static org.bytedeco.llvm.global.clang.clang_getCursorExtent;
+import static org.bytedeco.llvm.global.clang.clang_getCursorLocation;
+import static org.bytedeco.llvm.global.clang.clang_getCursorReferenced;
+import static org.bytedeco.llvm.global.clang.clang_getCursorSemanticParent;
+import static org.bytedeco.llvm.global.clang.clang_getCursorSpelling;
+import static org.bytedeco.llvm.global.clang.clang_getCursorType;
+import static org.bytedeco.llvm.global.clang.clang_getCursorUnaryOperatorKind;
+import static org.bytedeco.llvm.global.clang.clang_getRangeEnd;
+import static org.bytedeco.llvm.global.clang.clang_getRangeStart;
+import static org.bytedeco.llvm.global.clang.clang_getSpecializedCursorTemplate;
+import static org.bytedeco.llvm.global.clang.clang_isDeclaration;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -119,6 +149,51 @@ public final class AstNode {
    */
   public boolean usersText() {
     return clang_Location_isFromMainFile(location()) != 0 && !inSystemHeader();
+  }
+
+  /**
+   * The declaration that this one was instantiated from, or itself. Only that one shows default
+   * arguments and member initialisers before they are used.
+   */
+  public AstNode written() {
+    if (kind == CXCursor_FieldDecl) {
+      String name = spelling();
+      return other(clang_getCursorSemanticParent(cursor))
+          .flatMap(AstNode::template)
+          .flatMap(each -> each.written().definition())
+          .stream()
+          .flatMap(each -> each.children().stream())
+          .filter(each -> each.kind() == kind && each.spelling().equals(name))
+          .findFirst()
+          .orElse(this);
+    }
+    return template().map(AstNode::written).orElse(this);
+  }
+
+  /** Its definition; that of its template if nothing has instantiated it. */
+  public Optional<AstNode> definition() {
+    return other(clang_getCursorDefinition(cursor))
+        .or(() -> template().flatMap(AstNode::definition));
+  }
+
+  /** The template, or the member of one, that it is an instance or a specialisation of. */
+  public Optional<AstNode> template() {
+    return other(clang_getSpecializedCursorTemplate(cursor));
+  }
+
+  /** An instantiated function has the place of its template, and an explicit specialisation not. */
+  boolean isInstantiatedBody() {
+    return clang_Cursor_getNumArguments(cursor) >= 0
+        && template()
+            .flatMap(AstNode::definition)
+            .filter(each -> clang_equalLocations(each.location(), location()) != 0)
+            .isPresent();
+  }
+
+  private Optional<AstNode> other(CXCursor declaration) {
+    return clang_isDeclaration(declaration.kind()) == 0
+        ? Optional.empty()
+        : Optional.of(new AstNode(unit, declaration, null, -1));
   }
 
   /** Forgets the nodes below, before the scope that holds their cursors is closed. */

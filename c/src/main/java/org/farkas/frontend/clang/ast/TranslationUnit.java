@@ -1,7 +1,45 @@
 package org.farkas.frontend.clang.ast;
 
 import static org.bytedeco.llvm.global.clang.*;
+import static org.bytedeco.llvm.global.clang.CXChildVisit_Continue;
+import static org.bytedeco.llvm.global.clang.CXCursor_MacroExpansion;
+import static org.bytedeco.llvm.global.clang.CXDiagnostic_Error;
+import static org.bytedeco.llvm.global.clang.CXTranslationUnit_DetailedPreprocessingRecord;
 import static org.bytedeco.llvm.global.clang.CXTranslationUnit_Incomplete;
+import static org.bytedeco.llvm.global.clang.CXTranslationUnit_None;
+import static org.bytedeco.llvm.global.clang.CXVisit_Continue;
+import static org.bytedeco.llvm.global.clang.clang_Location_isFromMainFile;
+import static org.bytedeco.llvm.global.clang.clang_Location_isInSystemHeader;
+import static org.bytedeco.llvm.global.clang.clang_TargetInfo_dispose;
+import static org.bytedeco.llvm.global.clang.clang_TargetInfo_getPointerWidth;
+import static org.bytedeco.llvm.global.clang.clang_TargetInfo_getTriple;
+import static org.bytedeco.llvm.global.clang.clang_Type_visitFields;
+import static org.bytedeco.llvm.global.clang.clang_createIndex;
+import static org.bytedeco.llvm.global.clang.clang_defaultDiagnosticDisplayOptions;
+import static org.bytedeco.llvm.global.clang.clang_disposeDiagnostic;
+import static org.bytedeco.llvm.global.clang.clang_disposeTranslationUnit;
+import static org.bytedeco.llvm.global.clang.clang_formatDiagnostic;
+import static org.bytedeco.llvm.global.clang.clang_getChildDiagnostics;
+import static org.bytedeco.llvm.global.clang.clang_getCursorLocation;
+import static org.bytedeco.llvm.global.clang.clang_getCursorSpelling;
+import static org.bytedeco.llvm.global.clang.clang_getDiagnostic;
+import static org.bytedeco.llvm.global.clang.clang_getDiagnosticInSet;
+import static org.bytedeco.llvm.global.clang.clang_getDiagnosticLocation;
+import static org.bytedeco.llvm.global.clang.clang_getDiagnosticSeverity;
+import static org.bytedeco.llvm.global.clang.clang_getExpansionLocation;
+import static org.bytedeco.llvm.global.clang.clang_getFileLocation;
+import static org.bytedeco.llvm.global.clang.clang_getFileName;
+import static org.bytedeco.llvm.global.clang.clang_getLocationForOffset;
+import static org.bytedeco.llvm.global.clang.clang_getNumDiagnostics;
+import static org.bytedeco.llvm.global.clang.clang_getNumDiagnosticsInSet;
+import static org.bytedeco.llvm.global.clang.clang_getSpellingLocation;
+import static org.bytedeco.llvm.global.clang.clang_getTranslationUnitCursor;
+import static org.bytedeco.llvm.global.clang.clang_getTranslationUnitTargetInfo;
+import static org.bytedeco.llvm.global.clang.clang_isPreprocessing;
+import static org.bytedeco.llvm.global.clang.clang_parseTranslationUnit2;
+import static org.bytedeco.llvm.global.clang.clang_toggleCrashRecovery;
+import static org.bytedeco.llvm.global.clang.clang_visitCXXBaseClasses;
+import static org.bytedeco.llvm.global.clang.clang_visitChildren;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -9,12 +47,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.bytedeco.javacpp.BytePointer;
 import org.bytedeco.javacpp.PointerPointer;
 import org.bytedeco.llvm.clang.CXClientData;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXCursorVisitor;
 import org.bytedeco.llvm.clang.CXDiagnostic;
+import org.bytedeco.llvm.clang.CXDiagnosticSet;
 import org.bytedeco.llvm.clang.CXFieldVisitor;
 import org.bytedeco.llvm.clang.CXFile;
 import org.bytedeco.llvm.clang.CXIndex;
@@ -25,6 +66,7 @@ import org.bytedeco.llvm.clang.CXType;
 import org.bytedeco.llvm.clang.CXUnsavedFile;
 import org.farkas.base.Background;
 import org.farkas.base.DiagnosticException;
+import org.farkas.base.SourceSpan;
 import org.farkas.frontend.clang.driver.ClangTools;
 
 /**
@@ -39,6 +81,7 @@ public final class TranslationUnit implements AutoCloseable {
   private final ChildCollector childCollector = new ChildCollector();
   private final FieldCollector fieldCollector = new FieldCollector();
   private final Map<Long, String> fileNames = new HashMap<>();
+  private final List<CXCursor> instantiations = new ArrayList<>();
   private List<AstNode> topLevel;
   private List<MacroUse> macroUses;
 
@@ -55,8 +98,7 @@ public final class TranslationUnit implements AutoCloseable {
    */
   public static TranslationUnit parse(Path file, List<String> flags) {
     return new TranslationUnit(
-        parse(indices().getFirst(), file, flags, CXTranslationUnit_DetailedPreprocessingRecord),
-        file);
+        parse(index(flags, 0), file, flags, CXTranslationUnit_DetailedPreprocessingRecord), file);
   }
 
   /**
@@ -65,7 +107,7 @@ public final class TranslationUnit implements AutoCloseable {
    * @param asWritten whether function templates stay uninstantiated, which halves the time
    */
   public static Pending parseAhead(Path file, List<String> flags, boolean asWritten) {
-    CXIndex index = indices().getLast();
+    CXIndex index = index(flags, 1);
     int options = asWritten ? CXTranslationUnit_Incomplete : CXTranslationUnit_None;
     return new Pending(file, Background.start("parser", () -> parse(index, file, flags, options)));
   }
@@ -123,16 +165,19 @@ public final class TranslationUnit implements AutoCloseable {
   }
 
   /**
-   * An index for each of the two threads that parse. Making an index switches libclang's crash
+   * The index of one of the two threads that parse. Making an index switches libclang's crash
    * recovery on, which would take SIGSEGV away from the JVM; it has to be switched off at once.
+   *
+   * <p>An index for C++ excludes precompiled headers. A file's children are then the declarations
+   * that clang gives its code generator, and these include the instantiated functions.
    */
-  private static synchronized List<CXIndex> indices() {
+  private static synchronized CXIndex index(List<String> flags, int thread) {
     if (indices == null) {
       ClangTools.loadLibraries();
-      indices = List.of(clang_createIndex(0, 0), clang_createIndex(0, 0));
+      indices = Stream.of(0, 0, 1, 1).map(local -> clang_createIndex(local, 0)).toList();
       clang_toggleCrashRecovery(0);
     }
-    return indices;
+    return indices.get((flags.contains("c++") ? 2 : 0) + thread);
   }
 
   /**
@@ -153,7 +198,8 @@ public final class TranslationUnit implements AutoCloseable {
   /**
    * An error.
    *
-   * @param line as line markers have it
+   * @param line as line markers have it; in generated text, if the error or one of its notes is
+   *     there
    */
   public record SyntaxError(String text, int line) {}
 
@@ -166,14 +212,29 @@ public final class TranslationUnit implements AutoCloseable {
           String text =
               clang_formatDiagnostic(diagnostic, clang_defaultDiagnosticDisplayOptions())
                   .getString();
-          int line = OriginalText.presumed(clang_getDiagnosticLocation(diagnostic)).line();
-          return Optional.of(new SyntaxError(text, line));
+          return Optional.of(new SyntaxError(text, line(diagnostic)));
         }
       } finally {
         clang_disposeDiagnostic(diagnostic);
       }
     }
     return Optional.empty();
+  }
+
+  private static int line(CXDiagnostic error) {
+    CXDiagnosticSet notes = clang_getChildDiagnostics(error);
+    List<SourceSpan> places =
+        Stream.concat(
+                Stream.of(error),
+                IntStream.range(0, clang_getNumDiagnosticsInSet(notes))
+                    .mapToObj(i -> clang_getDiagnosticInSet(notes, i)))
+            .map(each -> OriginalText.presumed(clang_getDiagnosticLocation(each)))
+            .toList();
+    return places.stream()
+        .filter(each -> each.file().startsWith("farkas-"))
+        .findFirst()
+        .orElse(places.getFirst())
+        .line();
   }
 
   Path file() {
@@ -206,6 +267,12 @@ public final class TranslationUnit implements AutoCloseable {
     return topLevel;
   }
 
+  /** The functions that clang has instantiated from templates outside system headers. */
+  public List<CXCursor> instantiations() {
+    visitTopLevel();
+    return instantiations;
+  }
+
   /** A macro that is expanded in the file itself, at a byte offset. */
   public record MacroUse(String name, int offset) {}
 
@@ -224,7 +291,12 @@ public final class TranslationUnit implements AutoCloseable {
     for (CXCursor cursor : children(clang_getTranslationUnitCursor(handle))) {
       int kind = cursor.kind();
       if (clang_isPreprocessing(kind) == 0) {
-        topLevel.add(new AstNode(this, cursor, null, topLevel.size()));
+        AstNode node = new AstNode(this, cursor, null, topLevel.size());
+        if (!node.inSystemHeader() && node.isInstantiatedBody()) {
+          instantiations.add(cursor);
+        } else {
+          topLevel.add(node);
+        }
       } else if (kind == CXCursor_MacroExpansion
           && clang_Location_isFromMainFile(clang_getCursorLocation(cursor)) != 0) {
         int offset = fileLocation(clang_getCursorLocation(cursor)).offset();
@@ -240,6 +312,11 @@ public final class TranslationUnit implements AutoCloseable {
   /** The members of a record type, anonymous ones and unnamed bit-fields as such. */
   List<CXCursor> fields(CXType type) {
     return fieldCollector.collect(type);
+  }
+
+  /** The base specifiers of a class, also of an instance of a template. */
+  List<CXCursor> bases(CXType type) {
+    return fieldCollector.collectBases(type);
   }
 
   /** A position in a file. */
@@ -325,6 +402,12 @@ public final class TranslationUnit implements AutoCloseable {
     List<CXCursor> collect(CXType type) {
       found = new ArrayList<>();
       clang_Type_visitFields(type, this, null);
+      return found;
+    }
+
+    List<CXCursor> collectBases(CXType type) {
+      found = new ArrayList<>();
+      clang_visitCXXBaseClasses(type, this, null);
       return found;
     }
 

@@ -40,16 +40,21 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.farkas.exec.library.LibraryModels;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.TranslationUnit;
+import org.farkas.source.CppOptions;
 import org.jspecify.annotations.NullMarked;
 
 /** The functions and variables that the user's text declares, in all namespaces and classes. */
 @NullMarked
 final class CppDeclarations {
+  private static final int LONGEST_NAME = 80;
+
   private final List<AstNode> definitions = new ArrayList<>();
   private final List<AstNode> variables = new ArrayList<>();
   private final List<AstNode> initialised = new ArrayList<>();
@@ -58,8 +63,32 @@ final class CppDeclarations {
   private final Map<String, Set<String>> overloads = new HashMap<>();
   private final Set<String> taken = new HashSet<>();
 
+  private final TranslationUnit unit;
+  private Optional<TemplateInstances> instances = Optional.empty();
+
   CppDeclarations(TranslationUnit unit) {
+    this.unit = unit;
     unit.topLevel().forEach(this::add);
+  }
+
+  /**
+   * Adds the instances of templates; the first edition has none.
+   *
+   * @param enter gets each instantiated body that may show more than its template
+   * @param look then gets the nodes of that body
+   */
+  void addInstances(
+      PlainTypes types, CppOptions options, Consumer<AstNode> enter, Consumer<AstNode> look) {
+    if (!options.firstEdition()) {
+      TemplateInstances found = new TemplateInstances(unit, this, types, options);
+      found.walk(enter, look);
+      classes.addAll(found.polymorphicClasses());
+      instances = Optional.of(found);
+    }
+  }
+
+  Optional<TemplateInstances> instances() {
+    return instances;
   }
 
   private void add(AstNode node) {
@@ -133,7 +162,7 @@ final class CppDeclarations {
     return undefined.values();
   }
 
-  /** The classes that are defined, and are no templates. */
+  /** The classes that are defined, and the instances of templates that have virtual methods. */
   List<AstNode> classes() {
     return classes;
   }
@@ -152,8 +181,10 @@ final class CppDeclarations {
     return variables;
   }
 
+  /** Whether a call needs arguments of exactly the parameters' types. */
   boolean overloaded(CXCursor function) {
-    return overloads.getOrDefault(CppNames.qualified(function), Set.of()).size() > 1;
+    return (instances.isPresent() && TemplateArguments.areTakenBy(function))
+        || overloads.getOrDefault(CppNames.qualified(function), Set.of()).size() > 1;
   }
 
   /**
@@ -164,13 +195,24 @@ final class CppDeclarations {
     if (isMain(function)) {
       return "main";
     }
-    String stem = CppNames.identifier(CppNames.qualified(function.cursor()));
+    String qualified = CppNames.qualified(function.cursor());
+    return entryName(
+        CppNames.identifier(qualified), overloads.getOrDefault(qualified, Set.of()).size());
+  }
+
+  /** The same for an instance of a template. It also names a folder, so its length is limited. */
+  String instanceName(CXCursor function) {
+    String name = CppNames.identifier(CppNames.instance(function));
+    return entryName(
+        name.length() > LONGEST_NAME ? CppNames.identifier(CppNames.qualified(function)) : name, 1);
+  }
+
+  private String entryName(String stem, int namesakes) {
     boolean reserved =
         stem.isEmpty()
             || stem.equals("main")
             || Linker.nativeLinker().defaultLookup().find(stem).isPresent()
             || LibraryModels.treatment(stem) != LibraryModels.Treatment.STUB;
-    int namesakes = overloads.getOrDefault(CppNames.qualified(function.cursor()), Set.of()).size();
     String name = reserved || namesakes > 1 ? stem + "_1" : stem;
     for (int number = 1; !taken.add(name); number++) {
       name = stem + "_" + number;

@@ -13,6 +13,7 @@ import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isConst;
 import static org.bytedeco.llvm.global.clang.clang_getCXXAccessSpecifier;
 import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
 import static org.bytedeco.llvm.global.clang.clang_getCursorDisplayName;
+import static org.bytedeco.llvm.global.clang.clang_getCursorLexicalParent;
 import static org.bytedeco.llvm.global.clang.clang_getCursorSemanticParent;
 import static org.bytedeco.llvm.global.clang.clang_getCursorSpelling;
 import static org.bytedeco.llvm.global.clang.clang_getTypeSpelling;
@@ -46,14 +47,40 @@ final class CppNames {
     return name;
   }
 
+  /** The name of a function with the template arguments of its class and its own. */
+  static String instance(CXCursor function) {
+    CXCursor scope = clang_getCursorSemanticParent(function);
+    String owner = isClass(scope.kind()) ? of(CppTypes.of(scope)) : "";
+    return owner.contains("<")
+        ? owner + "::" + member(function)
+        : qualified(function) + TemplateArguments.of(function);
+  }
+
+  /** How a call names a free or static function. Only its arguments lead to a friend in a class. */
+  static String callee(CXCursor function) {
+    boolean hidden =
+        isClass(clang_getCursorLexicalParent(function).kind())
+            && !isClass(clang_getCursorSemanticParent(function).kind());
+    return hidden ? member(function) : "::" + instance(function);
+  }
+
+  /** How a call names a method after the dot. */
+  static String member(CXCursor function) {
+    return clang_getCursorSpelling(function).getString() + TemplateArguments.of(function);
+  }
+
   /** The qualified name with the parameters' types as they are written. */
   static String signature(CXCursor function) {
+    return signature(qualified(function), function);
+  }
+
+  static String signature(String name, CXCursor function) {
     String shown = clang_getCursorDisplayName(function).getString();
     String parameters =
         shown.substring(
             Math.min(shown.length(), clang_getCursorSpelling(function).getString().length()));
-    return qualified(function)
-        + parameters
+    return name
+        + parameters.replaceFirst("^<>", "")
         + (clang_CXXMethod_isConst(function) != 0 ? " const" : "");
   }
 

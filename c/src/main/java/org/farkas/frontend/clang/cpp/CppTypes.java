@@ -1,5 +1,7 @@
 package org.farkas.frontend.clang.cpp;
 
+import static org.bytedeco.llvm.global.clang.CXType_ConstantArray;
+import static org.bytedeco.llvm.global.clang.CXType_Enum;
 import static org.bytedeco.llvm.global.clang.CXType_IncompleteArray;
 import static org.bytedeco.llvm.global.clang.CXType_LValueReference;
 import static org.bytedeco.llvm.global.clang.CXType_Pointer;
@@ -8,6 +10,7 @@ import static org.bytedeco.llvm.global.clang.CXType_Record;
 import static org.bytedeco.llvm.global.clang.clang_Type_getNumTemplateArguments;
 import static org.bytedeco.llvm.global.clang.clang_Type_getTemplateArgumentAsType;
 import static org.bytedeco.llvm.global.clang.clang_getArgType;
+import static org.bytedeco.llvm.global.clang.clang_getArrayElementType;
 import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
 import static org.bytedeco.llvm.global.clang.clang_getCursorResultType;
 import static org.bytedeco.llvm.global.clang.clang_getCursorType;
@@ -28,6 +31,8 @@ import org.jspecify.annotations.NullMarked;
 final class CppTypes {
   private static final Pattern LAST_NUMBER = Pattern.compile(".*, (\\d{1,9})(?:UL?)?>");
   private static final Pattern TYPE_PARAMETER = Pattern.compile("type-parameter-0-(\\d+)");
+
+  private static final Pattern UNNAMED = Pattern.compile("\\((lambda|unnamed|anonymous) ");
 
   private CppTypes() {}
 
@@ -69,9 +74,21 @@ final class CppTypes {
     return clang_getCanonicalType(clang_Type_getTemplateArgumentAsType(template, index));
   }
 
+  /** Whether code at file scope can name a type, with all its template arguments. */
+  static boolean isSpellable(CXType type) {
+    return switch (type.kind()) {
+      case CXType_Pointer, CXType_LValueReference, CXType_RValueReference ->
+          isSpellable(clang_getPointeeType(type));
+      case CXType_ConstantArray -> isSpellable(clang_getArrayElementType(type));
+      case CXType_Record, CXType_Enum ->
+          PlainTypes.accessible(type) && !UNNAMED.matcher(CppNames.of(type)).find();
+      default -> true;
+    };
+  }
+
   /**
-   * A type in a member of a class. A parameter of the class's template, or a reference to one,
-   * becomes its argument; other dependent types stay, and are not supported.
+   * A type in a member of a class. Only the first edition has dependent ones: a parameter of the
+   * class's template, or a reference to one, becomes its argument, and others are not supported.
    */
   static CXType within(CXType owner, CXType member) {
     Matcher parameter = TYPE_PARAMETER.matcher(CppNames.unqualified(referred(member)));

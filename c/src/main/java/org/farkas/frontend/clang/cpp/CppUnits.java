@@ -1,13 +1,23 @@
 package org.farkas.frontend.clang.cpp;
 
+import static org.bytedeco.llvm.global.clang.CXCursor_Constructor;
+import static org.bytedeco.llvm.global.clang.CXCursor_Destructor;
 import static org.bytedeco.llvm.global.clang.CXCursor_FriendDecl;
 import static org.bytedeco.llvm.global.clang.CXLinkage_External;
+import static org.bytedeco.llvm.global.clang.clang_Cursor_getMangling;
 import static org.bytedeco.llvm.global.clang.clang_getCursorLinkage;
 
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bytedeco.javacpp.PointerScope;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.farkas.base.DebugLog;
@@ -15,83 +25,206 @@ import org.farkas.base.SourceSpan;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.OriginalText;
 import org.farkas.source.CType;
+import org.farkas.source.CppArgument;
+import org.farkas.source.CppCall;
 import org.farkas.source.CppEntry;
 import org.farkas.source.CppFunction;
 import org.farkas.source.FunctionInfo;
 import org.jspecify.annotations.NullMarked;
 
-/** The functions of a C++ file, each with its entry if tests can call it. */
+/**
+ * The functions of a C++ file, each with its entry if tests can call it. The instances of templates
+ * follow the definitions.
+ */
 @NullMarked
 final class CppUnits {
   private static final CType.Function NO_ENTRY =
       new CType.Function(new CType.Void(), List.of(), false, true);
 
-  private final List<FunctionInfo> functions = new ArrayList<>();
+  /** All entries are compiled, and a library such as Eigen has thousands of instances. */
+  private static final int MOST_PLANNED_INSTANCES = 300;
+
+  private static final String NOT_PUBLIC = "tests do not call methods that are not public";
+
+  private final Map<String, FunctionInfo> functions = new LinkedHashMap<>();
+
+  CppUnits(
+      Map<String, AstNode> definitions,
+      CppFile file,
+      List<String> exceptions,
+      OriginalText original) {
+    this(definitions, file, exceptions, original, _ -> true);
+  }
 
   /**
    * Plans the entries.
    *
    * @param definitions by the names of their entries
    * @param exceptions the types that the file throws
+   * @param wanted whether a function, which it gets without an entry, needs one
    */
   CppUnits(
       Map<String, AstNode> definitions,
       CppFile file,
       List<String> exceptions,
-      OriginalText original) {
-    for (Map.Entry<String, AstNode> each : definitions.entrySet()) {
-      AstNode node = each.getValue();
-      SourceSpan where = original.whereNamed(node);
-      try (PointerScope _ = new PointerScope()) {
-        functions.add(describe(each.getKey(), node, file, exceptions, where));
-        file.classes().forget();
-      }
-    }
+      OriginalText original,
+      Predicate<FunctionInfo> wanted) {
+    List<Unplanned> own = new ArrayList<>();
+    List<Unplanned> instances = new ArrayList<>();
+    definitions.forEach(
+        (name, node) -> own.add(describe(name, node, original.whereNamed(node), file, instances)));
+    Stream.concat(own.stream(), instances.stream())
+        .forEach(each -> functions.put(each.function().name(), each.function()));
+    own.stream()
+        .filter(each -> !each.function().helper() && wanted.test(each.function()))
+        .forEach(each -> plan(each, file, exceptions));
+    instances.stream()
+        .filter(each -> wanted.test(each.function()))
+        .sorted(Comparator.comparingInt(Unplanned::rank))
+        .limit(MOST_PLANNED_INSTANCES)
+        .forEach(each -> plan(each, file, exceptions));
   }
+
+  /**
+   * A function without its entry.
+   *
+   * @param rank the instances with the lowest ranks are planned
+   */
+  private record Unplanned(FunctionInfo function, CXCursor cursor, int rank) {}
 
   List<FunctionInfo> functions() {
-    return List.copyOf(functions);
+    return List.copyOf(functions.values());
   }
 
-  private static FunctionInfo describe(
-      String name, AstNode node, CppFile file, List<String> exceptions, SourceSpan where) {
+  private static Unplanned describe(
+      String name, AstNode node, SourceSpan where, CppFile file, List<Unplanned> instances) {
     CXCursor cursor = node.cursor();
-    String qualified = CppNames.qualified(cursor);
     boolean friend = node.parent() != null && node.parent().kind() == CXCursor_FriendDecl;
-    boolean helper = CppDeclarations.templated(node) || friend || !CppNames.isPublic(cursor);
-    EntryPlan plan = new EntryPlan(file, cursor);
-    Optional<CppEntry> entry = Optional.empty();
-    String obstacle =
-        "templates, private and protected methods, and friends that are defined in a class are"
-            + " not units; test a caller";
-    if (!helper) {
-      try {
-        entry = plan.plan(exceptions);
-        obstacle = plan.obstacle();
-      } catch (RuntimeException | StackOverflowError e) {
-        DebugLog.failure("the calls of " + name + " cannot be planned", e);
-        obstacle = "Farkas failed to plan its calls (a fault of Farkas, not of the source): " + e;
+    String obstacle = "";
+    if (!isUnit(cursor, file)) {
+      obstacle = NOT_PUBLIC;
+    } else if (file.declarations().instances().isEmpty()) {
+      obstacle = friend || CppDeclarations.templated(node) ? "it is a template or a friend" : "";
+    } else if (CppDeclarations.templated(node)) {
+      TemplateInstances.Choice choice = file.declarations().instances().get().of(node);
+      for (TemplateInstances.Instance each : choice.instances()) {
+        instances.add(instance(name, cursor, where, choice, each, file));
       }
+      obstacle = obstacle(choice);
     }
+    CppFunction function =
+        new CppFunction(
+            CppNames.qualified(cursor),
+            CppNames.signature(cursor),
+            CppDeclarations.symbol(node),
+            !obstacle.isEmpty(),
+            Optional.empty(),
+            obstacle,
+            Optional.empty());
+    boolean local = function.helper() || clang_getCursorLinkage(cursor) != CXLinkage_External;
+    return new Unplanned(info(name, local, where, function, NO_ENTRY, List.of()), cursor, 0);
+  }
+
+  private static boolean isUnit(CXCursor function, CppFile file) {
+    return CppNames.isPublic(function);
+  }
+
+  private static String obstacle(TemplateInstances.Choice choice) {
+    if (!choice.instances().isEmpty()) {
+      return "a template is tested only through its instances";
+    }
+    return choice.instantiated()
+        ? "tests cannot name the arguments of this template"
+        : "nothing instantiates this template; name an instance with --instantiate";
+  }
+
+  private static Unplanned instance(
+      String template,
+      CXCursor definition,
+      SourceSpan where,
+      TemplateInstances.Choice choice,
+      TemplateInstances.Instance instance,
+      CppFile file) {
+    CXCursor cursor = instance.function();
+    String shown = CppNames.instance(cursor);
+    boolean several = cursor.kind() == CXCursor_Constructor || cursor.kind() == CXCursor_Destructor;
+    // Nothing checks which instance of a constructor template a call selects.
+    boolean certain = !several || !TemplateArguments.areTakenBy(cursor);
+    CppFunction function =
+        new CppFunction(
+            shown,
+            CppNames.signature(shown, cursor),
+            several ? "" : clang_Cursor_getMangling(cursor).getString(),
+            true,
+            Optional.empty(),
+            "the file has too many instances of templates; name this one with --instantiate",
+            Optional.of(
+                new CppFunction.Instance(
+                    template,
+                    CppNames.qualified(definition),
+                    choice.all() && certain,
+                    instance.request())));
+    return new Unplanned(
+        info(file.declarations().instanceName(cursor), false, where, function, NO_ENTRY, List.of()),
+        cursor,
+        instance.request().isEmpty() ? choice.instances().indexOf(instance) : -1);
+  }
+
+  private void plan(Unplanned unplanned, CppFile file, List<String> exceptions) {
+    FunctionInfo function = unplanned.function();
+    String name = function.name();
+    try (PointerScope _ = new PointerScope()) {
+      EntryPlan plan = new EntryPlan(file, unplanned.cursor());
+      plan.plan(exceptions)
+          .ifPresentOrElse(
+              entry ->
+                  replace(
+                      function,
+                      function.cpp().orElseThrow().with(entry),
+                      plan.signature().type(name),
+                      plan.signature().parameters()),
+              () -> refuse(function, plan.obstacle()));
+    } catch (RuntimeException | StackOverflowError e) {
+      DebugLog.failure("the calls of " + name + " cannot be planned", e);
+      refuse(
+          function, "Farkas failed to plan its calls (a fault of Farkas, not of the source): " + e);
+    } finally {
+      file.classes().forget();
+    }
+  }
+
+  private void refuse(FunctionInfo function, String reason) {
+    replace(function, function.cpp().orElseThrow().refused(reason), NO_ENTRY, List.of());
+  }
+
+  private void replace(
+      FunctionInfo old,
+      CppFunction cpp,
+      CType.Function type,
+      List<FunctionInfo.Parameter> parameters) {
+    functions.put(
+        old.name(), info(old.name(), old.fileLocal(), old.where(), cpp, type, parameters));
+  }
+
+  private static FunctionInfo info(
+      String name,
+      boolean fileLocal,
+      SourceSpan where,
+      CppFunction cpp,
+      CType.Function type,
+      List<FunctionInfo.Parameter> parameters) {
     return new FunctionInfo(
         name,
         name,
-        entry.isPresent() ? plan.signature().type(name) : NO_ENTRY,
-        entry.isPresent() ? plan.signature().parameters() : List.of(),
-        helper || clang_getCursorLinkage(cursor) != CXLinkage_External,
+        type,
+        parameters,
+        fileLocal,
         true,
         false,
         false,
         false,
         where,
-        Optional.of(
-            new CppFunction(
-                qualified,
-                CppNames.signature(cursor),
-                CppDeclarations.symbol(node),
-                helper,
-                entry,
-                obstacle)));
+        Optional.of(cpp));
   }
 
   /**
@@ -100,32 +233,65 @@ final class CppUnits {
    * @param call the id of a call; empty for the whole entry
    */
   boolean dropEntry(String name, String call, String error) {
-    for (int i = 0; i < functions.size(); i++) {
-      FunctionInfo each = functions.get(i);
-      CppFunction cpp = each.cpp().orElseThrow();
-      if (cpp.entry().isPresent() && each.name().equals(name)) {
-        boolean whole = call.isEmpty();
-        CppFunction rest =
-            whole
-                ? cpp.refused("the call that Farkas generates does not compile: " + error)
-                : cpp.with(cpp.entry().get().without(Integer.parseInt(call)));
-        functions.set(
-            i,
-            new FunctionInfo(
-                name,
-                name,
-                whole ? NO_ENTRY : each.type(),
-                whole ? List.of() : each.parameters(),
-                each.fileLocal(),
-                true,
-                false,
-                false,
-                false,
-                each.where(),
-                Optional.of(rest)));
-        return !rest.equals(cpp);
+    FunctionInfo function = functions.get(name);
+    if (function == null || !function.callable()) {
+      return false;
+    }
+    CppEntry entry = function.cpp().flatMap(CppFunction::entry).orElseThrow();
+    int id = call.isEmpty() ? entry.unit().id() : Integer.parseInt(call);
+    // Clang reports an instance that does not compile only for its first use.
+    Set<String> members =
+        membersOfInstances(entry).entrySet().stream()
+            .filter(each -> each.getKey() == id)
+            .map(Map.Entry::getValue)
+            .collect(Collectors.toSet());
+    if (call.isEmpty()) {
+      refuse(function, "the call that Farkas generates does not compile: " + error);
+    } else {
+      omit(function, Set.of(id));
+    }
+    if (!members.isEmpty()) {
+      functions().forEach(each -> omitMembers(each, members));
+    }
+    return call.isEmpty() || !entry.omitted().contains(id);
+  }
+
+  private void omitMembers(FunctionInfo function, Set<String> members) {
+    for (CppEntry entry : function.cpp().flatMap(CppFunction::entry).stream().toList()) {
+      Map<Integer, String> calls = membersOfInstances(entry);
+      calls.remove(entry.unit().id());
+      calls.values().retainAll(members);
+      omit(function, calls.keySet());
+    }
+  }
+
+  private void omit(FunctionInfo function, Set<Integer> calls) {
+    CppFunction cpp = function.cpp().orElseThrow();
+    CppEntry entry = cpp.entry().orElseThrow();
+    for (int each : calls) {
+      entry = entry.without(each);
+    }
+    replace(function, cpp.with(entry), function.type(), function.parameters());
+  }
+
+  /** By the id of each call of a method of a template's instance, a name for that method. */
+  private static Map<Integer, String> membersOfInstances(CppEntry entry) {
+    Map<Integer, String> members = new HashMap<>();
+    for (CppArgument.Instance object : entry.instances()) {
+      for (CppArgument.Recipe recipe : object.recipes()) {
+        boolean receiver = entry.unit().arguments().indexOf(object) == 0;
+        Stream.concat(
+                recipe.preparation().stream().flatMap(step -> step.choices().stream()),
+                Stream.of(entry.unit()).filter(_ -> receiver))
+            .filter(each -> each.form() == CppCall.Form.METHOD && recipe.type().contains("<"))
+            .forEach(
+                each ->
+                    members.put(
+                        each.id(),
+                        "%s::%s/%d"
+                            .formatted(recipe.type(), each.callee(), each.arguments().size())));
       }
     }
-    return false;
+    return members;
   }
 }

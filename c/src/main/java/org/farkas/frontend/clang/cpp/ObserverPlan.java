@@ -8,10 +8,8 @@ import static org.bytedeco.llvm.global.clang.CXType_Record;
 import static org.bytedeco.llvm.global.clang.CXType_Void;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isConst;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_isBitField;
-import static org.bytedeco.llvm.global.clang.clang_Cursor_isNull;
 import static org.bytedeco.llvm.global.clang.clang_Type_getNumTemplateArguments;
 import static org.bytedeco.llvm.global.clang.clang_getArrayElementType;
-import static org.bytedeco.llvm.global.clang.clang_getCursorDefinition;
 import static org.bytedeco.llvm.global.clang.clang_getCursorSpelling;
 import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
 import static org.bytedeco.llvm.global.clang.clang_isCursorDefinition;
@@ -201,8 +199,7 @@ final class ObserverPlan {
   }
 
   private boolean isObserver(AstNode method) {
-    if (clang_Cursor_isNull(clang_getCursorDefinition(method.cursor())) != 0
-        || NO_STATE.matcher(method.spelling()).matches()) {
+    if (method.definition().isEmpty() || NO_STATE.matcher(method.spelling()).matches()) {
       return false;
     }
     MemberUses.Uses body = uses.of(method.spelling());

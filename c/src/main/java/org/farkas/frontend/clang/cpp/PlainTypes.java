@@ -2,7 +2,6 @@ package org.farkas.frontend.clang.cpp;
 
 import static org.bytedeco.llvm.global.clang.CXCursor_CXXBaseSpecifier;
 import static org.bytedeco.llvm.global.clang.CXCursor_CXXMethod;
-import static org.bytedeco.llvm.global.clang.CXCursor_ClassTemplate;
 import static org.bytedeco.llvm.global.clang.CXCursor_Constructor;
 import static org.bytedeco.llvm.global.clang.CXCursor_ConversionFunction;
 import static org.bytedeco.llvm.global.clang.CXCursor_Destructor;
@@ -25,19 +24,16 @@ import static org.bytedeco.llvm.global.clang.CXType_Void;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isVirtual;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_isAnonymousRecordDecl;
 import static org.bytedeco.llvm.global.clang.clang_Cursor_isBitField;
-import static org.bytedeco.llvm.global.clang.clang_Location_isInSystemHeader;
 import static org.bytedeco.llvm.global.clang.clang_Type_getAlignOf;
+import static org.bytedeco.llvm.global.clang.clang_Type_getNumTemplateArguments;
 import static org.bytedeco.llvm.global.clang.clang_Type_getOffsetOf;
 import static org.bytedeco.llvm.global.clang.clang_Type_getSizeOf;
 import static org.bytedeco.llvm.global.clang.clang_getArrayElementType;
 import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
-import static org.bytedeco.llvm.global.clang.clang_getCursorDefinition;
-import static org.bytedeco.llvm.global.clang.clang_getCursorLocation;
 import static org.bytedeco.llvm.global.clang.clang_getCursorSemanticParent;
 import static org.bytedeco.llvm.global.clang.clang_getFieldDeclBitWidth;
 import static org.bytedeco.llvm.global.clang.clang_getNumElements;
 import static org.bytedeco.llvm.global.clang.clang_getPointeeType;
-import static org.bytedeco.llvm.global.clang.clang_getSpecializedCursorTemplate;
 import static org.bytedeco.llvm.global.clang.clang_getTemplateCursorKind;
 import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
 import static org.bytedeco.llvm.global.clang.clang_getUnqualifiedType;
@@ -51,12 +47,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.bytedeco.llvm.clang.CXCursor;
 import org.bytedeco.llvm.clang.CXType;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.CTypeReader;
 import org.farkas.frontend.clang.ast.TranslationUnit;
 import org.farkas.source.CType;
+import org.farkas.source.CppOptions;
 import org.farkas.source.DataModel;
 import org.jspecify.annotations.NullMarked;
 
@@ -69,12 +67,18 @@ import org.jspecify.annotations.NullMarked;
 final class PlainTypes {
   private final TranslationUnit unit;
   private final CTypeReader numbers;
+  private final MemberReader members;
   private final boolean signedChar;
   private final Map<String, CType.Record> records = new HashMap<>();
   private final Map<String, Optional<CType>> known = new HashMap<>();
   private final Set<String> withInitialisers = new HashSet<>();
 
   PlainTypes(TranslationUnit unit, DataModel model) {
+    this(unit, model, CppOptions.FIRST_EDITION);
+  }
+
+  PlainTypes(TranslationUnit unit, DataModel model, CppOptions options) {
+    this.members = new MemberReader(unit, options);
     this.signedChar = model.signedChar();
     this.unit = unit;
     this.numbers = new CTypeReader(unit);
@@ -105,18 +109,8 @@ final class PlainTypes {
         unit.pointerBytes());
   }
 
-  /** The members of a class; of an instance of the user's template, those of the template. */
   List<AstNode> members(CXType type) {
-    CXCursor declaration = clang_getTypeDeclaration(clang_getCanonicalType(type));
-    List<AstNode> own = new AstNode(unit, declaration, null, -1).children();
-    CXCursor template = clang_getSpecializedCursorTemplate(declaration);
-    boolean instance =
-        own.stream().noneMatch(each -> clang_isDeclaration(each.kind()) != 0)
-            && template.kind() == CXCursor_ClassTemplate
-            && clang_Location_isInSystemHeader(clang_getCursorLocation(template)) == 0;
-    return instance
-        ? new AstNode(unit, clang_getCursorDefinition(template), null, -1).children()
-        : own;
+    return members.of(type);
   }
 
   /** Whether it is a structure that is only declared, so that a pointer to it is a handle. */
@@ -150,7 +144,7 @@ final class PlainTypes {
     return accessible(type) && CppNames.unqualified(type).matches("[\\w: ]+");
   }
 
-  /** Whether it is neither local nor a private or protected member. */
+  /** Whether neither it nor a template argument is local, or a private or protected member. */
   static boolean accessible(CXType type) {
     CXCursor scope = clang_getTypeDeclaration(clang_getCanonicalType(type));
     for (; clang_isDeclaration(scope.kind()) != 0; scope = clang_getCursorSemanticParent(scope)) {
@@ -160,11 +154,16 @@ final class PlainTypes {
               || kind == CXCursor_EnumDecl
               || kind == CXCursor_Namespace
               || kind == CXCursor_LinkageSpec;
-      if (!named || !CppNames.isPublic(scope)) {
+      if (!named || !CppNames.isPublic(scope) || !hasSpellableArguments(CppTypes.of(scope))) {
         return false;
       }
     }
     return true;
+  }
+
+  private static boolean hasSpellableArguments(CXType type) {
+    return IntStream.range(0, clang_Type_getNumTemplateArguments(type))
+        .allMatch(i -> CppTypes.isSpellable(CppTypes.argument(type, i)));
   }
 
   private boolean plainRecord(CXType type, Set<String> seen) {
@@ -253,7 +252,7 @@ final class PlainTypes {
       CXCursor field = member.cursor();
       if (member.kind() == CXCursor_FieldDecl && !member.spelling().isEmpty()) {
         int width = clang_Cursor_isBitField(field) != 0 ? clang_getFieldDeclBitWidth(field) : -1;
-        if (hasInitialiser(member)) {
+        if (hasInitialiser(member.written())) {
           withInitialisers.add(name);
         }
         fields.add(

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.farkas.frontend.clang.ast.AstNode;
 import org.farkas.frontend.clang.ast.OriginalText;
@@ -26,6 +25,7 @@ import org.farkas.frontend.clang.instrument.VolatileAccesses;
 import org.farkas.frontend.clang.mutants.Change;
 import org.farkas.frontend.clang.mutants.MutatedText;
 import org.farkas.model.Decision;
+import org.farkas.source.FileKind;
 import org.farkas.source.Postcondition;
 import org.farkas.source.SourceModel;
 import org.jspecify.annotations.NullMarked;
@@ -33,7 +33,6 @@ import org.jspecify.annotations.NullMarked;
 /** Adds the {@link Probe}s that were asked for to one file. Not thread-safe. */
 @NullMarked
 public final class Probes {
-  private static final Pattern HEADER = Pattern.compile("\\.(h|hh|hpp|hxx)$");
   private static final int MAX_PROBES_OF_HEADERS = 400;
 
   private final ProbeMarks marks = new ProbeMarks();
@@ -128,7 +127,7 @@ public final class Probes {
   /** A library in a header is seldom in scope, and its probes would take long to compile. */
   private boolean admits(Set<Change> ofFunction) {
     String file = ofFunction.iterator().next().mutant().where().file();
-    if (!HEADER.matcher(file).find()) {
+    if (!FileKind.isIncluded(file)) {
       return true;
     }
     mutantsOfHeaders += ofFunction.size();

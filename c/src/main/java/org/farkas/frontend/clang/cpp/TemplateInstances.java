@@ -1,0 +1,215 @@
+package org.farkas.frontend.clang.cpp;
+
+import static org.bytedeco.llvm.global.clang.CXCursor_CXXBaseSpecifier;
+import static org.bytedeco.llvm.global.clang.CXCursor_CXXThrowExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_DeclRefExpr;
+import static org.bytedeco.llvm.global.clang.CXCursor_FriendDecl;
+import static org.bytedeco.llvm.global.clang.CXType_Record;
+import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isVirtual;
+import static org.bytedeco.llvm.global.clang.clang_Cursor_getMangling;
+import static org.bytedeco.llvm.global.clang.clang_Cursor_getNumArguments;
+import static org.bytedeco.llvm.global.clang.clang_Cursor_isNull;
+import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
+import static org.bytedeco.llvm.global.clang.clang_getCursorDefinition;
+import static org.bytedeco.llvm.global.clang.clang_getCursorLexicalParent;
+import static org.bytedeco.llvm.global.clang.clang_getCursorSemanticParent;
+import static org.bytedeco.llvm.global.clang.clang_getTypedefDeclUnderlyingType;
+import static org.bytedeco.llvm.global.clang.clang_isDeclaration;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.bytedeco.javacpp.PointerScope;
+import org.bytedeco.llvm.clang.CXCursor;
+import org.bytedeco.llvm.clang.CXType;
+import org.farkas.frontend.clang.ast.AstNode;
+import org.farkas.frontend.clang.ast.TranslationUnit;
+import org.farkas.frontend.clang.instrument.CppSyntax;
+import org.farkas.source.CppOptions;
+import org.jspecify.annotations.NullMarked;
+
+/** Chooses the instances of a file's templates that tests call. */
+@NullMarked
+final class TemplateInstances {
+  private static final int MOST_INSTANCES = 6;
+
+  /** For a member that the file does not use, so many instances of its class are tried. */
+  private static final int MOST_UNUSED = 2;
+
+  /**
+   * A function without template parameters.
+   *
+   * @param request the value of {@code --instantiate} that asks for it; or empty
+   */
+  record Instance(CXCursor function, String request) {}
+
+  /**
+   * The instances of one definition.
+   *
+   * @param all whether they include every instance that the file makes
+   * @param instantiated whether the file makes one, even if tests cannot name it
+   */
+  record Choice(List<Instance> instances, boolean all, boolean instantiated) {}
+
+  private final TranslationUnit unit;
+  private final PlainTypes types;
+
+  // These three have the offset of a definition's name as their key.
+  private final Map<Integer, List<CXCursor>> made = new LinkedHashMap<>();
+  private final Map<Integer, List<CXCursor>> unused = new HashMap<>();
+  private final Map<Integer, List<Instance>> requested = new HashMap<>();
+
+  private final Set<String> seenClasses = new HashSet<>();
+  private final Map<String, AstNode> polymorphic = new LinkedHashMap<>();
+
+  TemplateInstances(
+      TranslationUnit unit, CppDeclarations declarations, PlainTypes types, CppOptions options) {
+    this.unit = unit;
+    this.types = types;
+    RequestedInstances.in(unit, options).forEach(this::addRequest);
+    for (CXCursor each : unit.instantiations()) {
+      made.computeIfAbsent(place(node(each)), _ -> new ArrayList<>()).add(each);
+      CXCursor scope = clang_getCursorSemanticParent(each);
+      addClass(CppTypes.of(scope));
+      if (clang_CXXMethod_isVirtual(each) != 0 && CppClasses.isUsers(CppTypes.of(scope))) {
+        polymorphic.putIfAbsent(CppNames.of(CppTypes.of(scope)), node(scope));
+      }
+    }
+    declarations.initialised().forEach(it -> addClass(CppTypes.target(CppTypes.of(it.cursor()))));
+    declarations.classes().forEach(each -> addBases(each.children()));
+  }
+
+  private AstNode node(CXCursor cursor) {
+    return new AstNode(unit, cursor, null, -1);
+  }
+
+  private int place(AstNode function) {
+    return unit.fileLocation(function.definition().orElse(function).location()).offset();
+  }
+
+  private void addRequest(String value, AstNode probe) {
+    CXType type = clang_getCanonicalType(clang_getTypedefDeclUnderlyingType(probe.cursor()));
+    Stream<AstNode> functions =
+        type.kind() == CXType_Record
+            ? functions(types.members(type))
+            : descendants(probe)
+                .filter(each -> each.kind() == CXCursor_DeclRefExpr)
+                .limit(1)
+                .map(each -> node(each.referenced()));
+    functions.forEach(
+        each ->
+            requested
+                .computeIfAbsent(place(each), _ -> new ArrayList<>())
+                .add(new Instance(each.cursor(), value)));
+  }
+
+  private static Stream<AstNode> descendants(AstNode node) {
+    return Stream.concat(
+        Stream.of(node), node.children().stream().flatMap(TemplateInstances::descendants));
+  }
+
+  /** A class is instantiated without the members that nothing uses; tests may call these too. */
+  private void addClass(CXType type) {
+    if (type.kind() == CXType_Record
+        && CppNames.of(type).contains("<")
+        && seenClasses.add(CppNames.unqualified(type))
+        && CppClasses.isUsers(type)) {
+      List<AstNode> members = types.members(type);
+      functions(members)
+          .filter(each -> clang_Cursor_isNull(clang_getCursorDefinition(each.cursor())) != 0)
+          .forEach(
+              each ->
+                  unused.computeIfAbsent(place(each), _ -> new ArrayList<>()).add(each.cursor()));
+      addBases(members);
+    }
+  }
+
+  private void addBases(List<AstNode> members) {
+    members.stream()
+        .filter(each -> each.kind() == CXCursor_CXXBaseSpecifier)
+        .forEach(each -> addClass(CppTypes.of(each.cursor())));
+  }
+
+  private static Stream<AstNode> functions(List<AstNode> members) {
+    return members.stream()
+        .flatMap(it -> it.kind() == CXCursor_FriendDecl ? it.children().stream() : Stream.of(it))
+        .filter(each -> clang_Cursor_getNumArguments(each.cursor()) >= 0);
+  }
+
+  /** The instances with virtual methods, which tests can pass in place of their bases. */
+  Collection<AstNode> polymorphicClasses() {
+    return polymorphic.values();
+  }
+
+  /** Shows the first bodies of each template, whose calls and types no longer depend on it. */
+  void walk(Consumer<AstNode> enter, Consumer<AstNode> look) {
+    for (List<CXCursor> bodies : made.values()) {
+      try (PointerScope _ = new PointerScope()) {
+        for (CXCursor each : bodies.subList(0, Math.min(bodies.size(), MOST_INSTANCES))) {
+          AstNode function = node(each);
+          enter.accept(function);
+          List<AstNode> nodes =
+              CppSyntax.code(function).stream().flatMap(TemplateInstances::descendants).toList();
+          nodes.forEach(look);
+          if (nodes.stream().noneMatch(it -> it.kind() == CXCursor_CXXThrowExpr)) {
+            break; // the others would only add the types of exceptions
+          }
+        }
+      }
+    }
+  }
+
+  /** The instances of a definition. An explicit specialisation is its own instance. */
+  Choice of(AstNode definition) {
+    int place = unit.fileLocation(definition.location()).offset();
+    List<CXCursor> bodies =
+        isDependent(definition.cursor())
+            ? made.getOrDefault(place, List.of())
+            : List.of(definition.cursor());
+    List<Instance> chosen = new ArrayList<>(requested.getOrDefault(place, List.of()));
+    Set<String> names = new HashSet<>();
+    chosen.removeIf(each -> !names.add(identity(each.function())));
+    bodies.stream()
+        .filter(each -> isNameable(each) && !names.contains(identity(each)))
+        .limit(MOST_INSTANCES)
+        .forEach(each -> chosen.add(new Instance(each, "")));
+    if (chosen.isEmpty()) {
+      unused.getOrDefault(place, List.of()).stream()
+          .limit(MOST_UNUSED)
+          .filter(each -> MemberReader.mayCompile(node(each)))
+          .forEach(each -> chosen.add(new Instance(each, "")));
+    }
+    chosen.forEach(each -> names.add(identity(each.function())));
+    return new Choice(
+        chosen,
+        bodies.stream().map(TemplateInstances::identity).allMatch(names::contains),
+        !bodies.isEmpty());
+  }
+
+  private static String identity(CXCursor function) {
+    return clang_Cursor_getMangling(function).getString();
+  }
+
+  private static boolean isDependent(CXCursor function) {
+    return Stream.<UnaryOperator<CXCursor>>of(
+            each -> clang_getCursorSemanticParent(each), each -> clang_getCursorLexicalParent(each))
+        .flatMap(
+            parent ->
+                Stream.iterate(function, each -> clang_isDeclaration(each.kind()) != 0, parent))
+        .anyMatch(each -> CppNames.isTemplate(each.kind()));
+  }
+
+  private static boolean isNameable(CXCursor function) {
+    CXCursor scope = clang_getCursorSemanticParent(function);
+    return (!CppNames.isClass(scope.kind()) || CppClasses.isUsers(CppTypes.of(scope)))
+        && CppTypes.parameters(CppTypes.of(function)).stream().allMatch(CppTypes::isSpellable);
+  }
+}
