@@ -55,7 +55,7 @@ public final class FunctionRun {
     Optional<CProject> project = Optional.empty();
     try {
       ModuleOptions given = optionsOf.apply(selection.path());
-      if (selection.isOneFile()) {
+      if (selection.isOneFile() && !selection.needsHost()) {
         choose(open(engines, given, given.general().source()), given.general().functions());
       } else {
         project = Optional.of(new CProject(selection, options, optionsOf, user, whole));

@@ -116,7 +116,8 @@ record SuiteStatements(CppScenario test) {
   /** The call of the unit, and the checks of its result. */
   private List<String> call(List<CppCheck> result, boolean releases, boolean usesObject) {
     if (test.calls.throwing().isPresent()) {
-      return List.of(expectedException(test.calls.throwing().get()));
+      String call = test.calls.throwing().get().replaceFirst("^\\(void\\)", "");
+      return List.of(expectedException("(void)" + CppCheck.macroArgument(call)));
     }
     List<String> lines = new ArrayList<>(CppCheck.statements(result));
     if (!releases && lines.isEmpty()) {

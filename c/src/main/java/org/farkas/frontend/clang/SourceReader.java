@@ -27,6 +27,7 @@ import org.farkas.frontend.clang.ast.TranslationUnit;
 import org.farkas.frontend.clang.ast.TranslationUnit.MacroUse;
 import org.farkas.frontend.clang.constants.ConstantFinder;
 import org.farkas.frontend.clang.cpp.CppSource;
+import org.farkas.frontend.clang.cpp.RequestedInstances;
 import org.farkas.frontend.clang.declarations.ContainerUses;
 import org.farkas.frontend.clang.declarations.DeclarationDescriber;
 import org.farkas.frontend.clang.declarations.DeclarationReader;
@@ -216,9 +217,14 @@ final class SourceReader {
     Set<String> conflicts = new LinkedHashSet<>();
     for (int round = 0; round < MAX_ROUNDS; round++) {
       String text = PreprocessedText.of(raw, conflicts);
-      Files.writeString(preprocessed, text, StandardCharsets.ISO_8859_1);
+      RequestedInstances requested =
+          new RequestedInstances(
+              driver.language().equals("c++") ? entries.cpp().instantiate() : List.of(), text);
+      String extended = text + requested.text();
+      Files.writeString(preprocessed, extended, StandardCharsets.ISO_8859_1);
       try (TranslationUnit unit = parse(preprocessed)) {
-        if (!conflicts.addAll(expandedTwice(unit, text))) {
+        if (!conflicts.addAll(expandedTwice(unit, extended))) {
+          requested.requireNoErrors(unit);
           unit.requireNoErrors();
           return reading.of(text, unit, original.unit());
         }

@@ -1,5 +1,6 @@
 package org.farkas.frontend.clang.cpp;
 
+import static org.bytedeco.llvm.global.clang.CXCursor_ParmDecl;
 import static org.bytedeco.llvm.global.clang.CXType_FunctionProto;
 import static org.bytedeco.llvm.global.clang.CXType_LValueReference;
 import static org.bytedeco.llvm.global.clang.CXType_Pointer;
@@ -125,9 +126,12 @@ final class ArgumentPlan {
   }
 
   private static boolean hasDefault(AstNode function, int index) {
-    return new AstNode(
-            function.unit(), clang_Cursor_getArgument(function.cursor(), index), null, -1)
-        .children().stream().anyMatch(each -> clang_isExpression(each.kind()) != 0);
+    return function.written().children().stream()
+        .filter(each -> each.kind() == CXCursor_ParmDecl)
+        .skip(index)
+        .limit(1)
+        .flatMap(each -> each.children().stream())
+        .anyMatch(each -> clang_isExpression(each.kind()) != 0);
   }
 
   /** Empty if the type is not supported. */

@@ -32,11 +32,9 @@ import static org.bytedeco.llvm.global.clang.clang_Type_getSizeOf;
 import static org.bytedeco.llvm.global.clang.clang_getCXXAccessSpecifier;
 import static org.bytedeco.llvm.global.clang.clang_getCanonicalType;
 import static org.bytedeco.llvm.global.clang.clang_getCursorAvailability;
-import static org.bytedeco.llvm.global.clang.clang_getCursorDefinition;
 import static org.bytedeco.llvm.global.clang.clang_getCursorLocation;
 import static org.bytedeco.llvm.global.clang.clang_getCursorSpelling;
 import static org.bytedeco.llvm.global.clang.clang_getTypeDeclaration;
-import static org.bytedeco.llvm.global.clang.clang_isDeclaration;
 
 import java.util.HashMap;
 import java.util.HashSet;
@@ -156,7 +154,8 @@ final class CppClasses {
   }
 
   static boolean isAvailable(AstNode member) {
-    return clang_getCursorAvailability(member.cursor()) != CXAvailability_NotAvailable;
+    return clang_getCursorAvailability(member.cursor()) != CXAvailability_NotAvailable
+        && MemberReader.isSafe(member);
   }
 
   /** The constructors that it declares, and those that it inherits with {@code using}. */
@@ -307,9 +306,8 @@ final class CppClasses {
 
   /** Whether a method only returns a member, so that it cannot fail. */
   static boolean isGetter(AstNode declaration) {
-    AstNode method =
-        new AstNode(declaration.unit(), clang_getCursorDefinition(declaration.cursor()), null, -1);
-    if (clang_isDeclaration(method.kind()) == 0
+    AstNode method = declaration.definition().orElse(null);
+    if (method == null
         || method.children().isEmpty()
         || clang_Cursor_getNumArguments(method.cursor()) != 0) {
       return false;

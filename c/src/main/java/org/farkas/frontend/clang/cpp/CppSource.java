@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -97,7 +98,7 @@ public final class CppSource {
                     .target()
                     .map(_ -> "C++ types may be laid out differently on the target")
                     .or(flags::proofObstacle));
-    PlainTypes types = new PlainTypes(unit, dataModel);
+    PlainTypes types = new PlainTypes(unit, dataModel, entries.cpp());
     ThrownTypes thrown = new ThrownTypes(types);
     finder = CppDefinitions.finder(original, text, onRequest.kinds());
     MutantFinder mutantFinder = new MutantFinder(original, text, onRequest.mutants());
@@ -126,6 +127,8 @@ public final class CppSource {
         .initialised()
         .forEach(each -> finder.skipLambdas(CppNames.qualified(each.cursor()), each));
     finder.finish();
+    declarations.addInstances(
+        types, entries.cpp(), uses::enter, ((Consumer<AstNode>) uses::look).andThen(thrown::look));
     graphs = flow.graphs(finder);
     ConstantFinder constantFinder = new ConstantFinder(original, Language.CPP);
     declarations.definitions().forEach(constantFinder::add);

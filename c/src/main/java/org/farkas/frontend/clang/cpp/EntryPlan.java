@@ -73,8 +73,8 @@ final class EntryPlan {
     }
     CXCursor scope = clang_getCursorSemanticParent(function);
     if (!CppNames.isClass(scope.kind()) || clang_CXXMethod_isStatic(function) != 0) {
-      String name = CppNames.qualified(function);
-      String callee = "::" + (name.equals("main") ? BuildSettings.RENAMED_MAIN : name);
+      String name = CppNames.callee(function);
+      String callee = name.equals("::main") ? "::" + BuildSettings.RENAMED_MAIN : name;
       return own(unit).map(own -> arguments.call(CppCall.Form.FUNCTION, callee, function, own));
     }
     CXType owner = CppTypes.of(scope);

@@ -5,8 +5,6 @@ import static org.bytedeco.llvm.global.clang.CXCursor_Constructor;
 import static org.bytedeco.llvm.global.clang.CXCursor_Destructor;
 import static org.bytedeco.llvm.global.clang.CXCursor_FieldDecl;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isDefaulted;
-import static org.bytedeco.llvm.global.clang.clang_Cursor_isNull;
-import static org.bytedeco.llvm.global.clang.clang_getCursorDefinition;
 
 import java.util.HashSet;
 import java.util.List;
@@ -71,7 +69,7 @@ final class IdleAssignments {
   }
 
   private static boolean hasNoBody(AstNode function) {
-    return clang_Cursor_isNull(clang_getCursorDefinition(function.cursor())) != 0;
+    return function.definition().isEmpty();
   }
 
   private static boolean onlyPassesValues(CppArgument.Recipe recipe) {

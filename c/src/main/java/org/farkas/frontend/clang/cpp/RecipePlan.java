@@ -10,10 +10,7 @@ import static org.bytedeco.llvm.global.clang.CXType_Void;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isConst;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isDefaulted;
 import static org.bytedeco.llvm.global.clang.clang_CXXMethod_isStatic;
-import static org.bytedeco.llvm.global.clang.clang_Cursor_isNull;
 import static org.bytedeco.llvm.global.clang.clang_getArrayElementType;
-import static org.bytedeco.llvm.global.clang.clang_getCursorDefinition;
-import static org.bytedeco.llvm.global.clang.clang_getCursorSpelling;
 import static org.bytedeco.llvm.global.clang.clang_getNumElements;
 import static org.bytedeco.llvm.global.clang.clang_isExpression;
 
@@ -147,7 +144,7 @@ final class RecipePlan {
     boolean accessor = CppTypes.isReference(CppTypes.result(cursor));
     return arguments.call(
         accessor ? CppCall.Form.ACCESSOR : CppCall.Form.FUNCTION,
-        "::" + CppNames.qualified(cursor),
+        CppNames.callee(cursor),
         cursor,
         values);
   }
@@ -156,7 +153,7 @@ final class RecipePlan {
   private static boolean isFactory(AstNode method, CXType type, boolean destructible) {
     CXType result = CppTypes.result(method.cursor());
     return clang_CXXMethod_isStatic(method.cursor()) != 0
-        && clang_Cursor_isNull(clang_getCursorDefinition(method.cursor())) == 0
+        && method.definition().isPresent()
         && CppNames.of(CppTypes.referred(result)).equals(CppNames.unqualified(type))
         && (destructible || CppTypes.isReference(result));
   }
@@ -272,9 +269,7 @@ final class RecipePlan {
     List<AstNode> constructors =
         classes.own(type, CXCursor_Constructor).stream()
             .filter(each -> clang_CXXMethod_isDefaulted(each.cursor()) == 0)
-            .map(
-                each ->
-                    new AstNode(each.unit(), clang_getCursorDefinition(each.cursor()), null, -1))
+            .flatMap(each -> each.definition().stream())
             .filter(each -> each.kind() == CXCursor_Constructor)
             .toList();
     Set<String> unset = new HashSet<>(members);
@@ -290,7 +285,8 @@ final class RecipePlan {
             .filter(field -> field.canonicalTypeKind() != CXType_Record)
             .anyMatch(
                 field ->
-                    field.children().stream().noneMatch(it -> clang_isExpression(it.kind()) != 0));
+                    field.written().children().stream()
+                        .noneMatch(it -> clang_isExpression(it.kind()) != 0));
   }
 
   /**
@@ -301,7 +297,7 @@ final class RecipePlan {
     List<AstNode> methods =
         classes.methods(type).stream()
             .filter(each -> clang_CXXMethod_isConst(each.cursor()) == 0)
-            .filter(each -> clang_Cursor_isNull(clang_getCursorDefinition(each.cursor())) == 0)
+            .filter(each -> each.definition().isPresent())
             .toList();
     List<AstNode> direct = writing(methods, place.uses().used());
     Set<String> needed = new HashSet<>();
@@ -360,7 +356,7 @@ final class RecipePlan {
 
   /** The call of a method. A fake's methods hide the overloads of its base class. */
   CppCall method(CXType type, CXCursor method, CppArgument object, List<CppArgument> values) {
-    String name = clang_getCursorSpelling(method).getString();
+    String name = CppNames.member(method);
     boolean overloaded = file.declarations().overloaded(method);
     boolean constant = clang_CXXMethod_isConst(method) != 0;
     boolean hidden =
